@@ -66,11 +66,10 @@ class Raft:
         if self.mistake == "forgets":
             return
         vote = {"term": self.current_term, "voted_for": self.voted_for}
-        # A node that is killed meanwhile still has the old file.
+        # A node that is killed meanwhile still has the old file. Only processes crash here, so there is no fsync,
+        # which takes seconds while other programs write to the disk.
         with open(self.file_name + ".new", "w") as file:
             file.writelines(json.dumps(line) + "\n" for line in [vote, *self.log])
-            file.flush()
-            os.fsync(file.fileno())
         os.replace(self.file_name + ".new", self.file_name)
 
     def report(self):

@@ -47,8 +47,8 @@ impl LiveProcess {
         };
         for line in BufReader::new(output).lines() {
             let line = line?;
-            let (name, address) = line.split_once(' ').unwrap_or_default();
-            let address = address.trim().to_owned();
+            let (name, rest) = line.split_once(' ').unwrap_or_default();
+            let address = rest.trim().to_owned();
             match name {
                 "tls" => live.tls = address,
                 "watch" => live.watch = address,

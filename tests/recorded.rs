@@ -220,7 +220,7 @@ fn restore_body(name: &str, recorded: &str) -> String {
         _ => value(&name.replace("quota-put-", "q"), 9_000),
     };
     assert!(body.starts_with(prefix), "{name}");
-    let length = length.trim_end_matches(" bytes>");
-    assert_eq!(body.len().to_string(), length, "{name}");
+    let digits = length.trim_end_matches(" bytes>");
+    assert_eq!(body.len().to_string(), digits, "{name}");
     body
 }

@@ -141,8 +141,8 @@ pub fn replay(
             continue;
         }
         let typed = lease_ids.translate(&lines.join("\n"));
-        let output = run(&to_node(&typed, endpoint));
-        let output: Vec<&str> = output.lines().collect();
+        let text = run(&to_node(&typed, endpoint));
+        let output: Vec<&str> = text.lines().collect();
         lease_ids.add(&printed, &output);
         let mask = |line: &str| {
             if lines[0].contains("etcdutl snapshot status") {

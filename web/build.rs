@@ -63,8 +63,8 @@ fn files_in_story(files_of_raft: &mut BTreeMap<String, Messages>) -> BTreeMap<St
         for (id, text) in story {
             let told = files_of_raft
                 .get_mut(name)
-                .and_then(|messages| messages.get_mut(id));
-            let told = told.unwrap_or_else(|| panic!("library/{name}.ftl: {name}.ftl has no {id}"));
+                .and_then(|messages| messages.get_mut(id))
+                .unwrap_or_else(|| panic!("library/{name}.ftl: {name}.ftl has no {id}"));
             told.arguments.extend(text.arguments.iter().cloned());
             told.has_marks |= text.has_marks;
         }
@@ -199,13 +199,13 @@ fn write_module(code: &mut String, name: &str, messages: &Messages, has_story: b
             has_marks,
         } = text;
         let in_rust = |dashed: &str| dashed.replace('-', "_");
-        let parameters = arguments
+        let parameters: Vec<String> = arguments
             .iter()
-            .map(|argument| format!("{}: impl Into<Argument>", in_rust(argument)));
+            .map(|argument| format!("{}: impl Into<Argument>", in_rust(argument)))
+            .collect();
         let given = arguments
             .iter()
             .map(|argument| format!("(\"{argument}\", {}.into())", in_rust(argument)));
-        let parameters: Vec<String> = parameters.collect();
         let (result, call) = if arguments.is_empty() && !has_marks {
             ("&'static str", format!("fixed({file}, \"{id}\")"))
         } else {

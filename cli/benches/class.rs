@@ -22,8 +22,8 @@ const PICTURE_BYTES: usize = 60_000;
 type Result<T> = std::result::Result<T, Box<dyn Error + Send + Sync>>;
 
 fn open(address: &str, path: &str) -> Result<WebSocket<TcpStream>> {
-    let host = address.trim_start_matches("http://");
-    let host = host.split('/').next().unwrap_or(host);
+    let url = address.trim_start_matches("http://");
+    let host = url.split('/').next().unwrap_or(url);
     let stream = TcpStream::connect(host)?;
     stream.set_nodelay(true)?;
     stream.set_read_timeout(Some(Duration::from_secs(20)))?;

@@ -62,6 +62,6 @@ fn only_argument(arguments: &mut Parser, name: &str) -> anyhow::Result<Option<Os
             other => return Err(other.unexpected().into()),
         }
     }
-    let only = only.with_context(|| format!("{name} is missing"))?;
-    Ok(Some(only))
+    let value = only.with_context(|| format!("{name} is missing"))?;
+    Ok(Some(value))
 }

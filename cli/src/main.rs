@@ -67,10 +67,10 @@ fn run_command(mut arguments: Parser) -> anyhow::Result<ExitCode> {
     let subcommand = arguments
         .raw_args()?
         .next_if(|word| !word.as_encoded_bytes().starts_with(b"-"));
-    let Some(name) = subcommand else {
+    let Some(word) = subcommand else {
         return page::page(&mut arguments);
     };
-    let name = name.to_string_lossy();
+    let name = word.to_string_lossy();
     if name == "help" {
         return help::print(help::ALL);
     }

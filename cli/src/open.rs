@@ -27,8 +27,8 @@ pub(crate) fn open(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
             other => return Err(other.unexpected().into()),
         }
     }
-    let run = run.context("FILE is missing")?;
-    let (name, text) = input::read_file_or_link(&run)?;
+    let source = run.context("FILE is missing")?;
+    let (name, text) = input::read_file_or_link(&source)?;
     let session = input::read_session(&text).with_context(|| name.clone())?;
     drop(text);
     let recording = input::recording_of(&session).context(name)?;

@@ -114,8 +114,8 @@ fn why_shows_a_chain_of_causes_that_can_be_navigated() -> Result<()> {
         let mut selected = chain.clone();
         let shown = format!("{}*", chain[1]);
         selected[1] = &shown;
-        let selected = selected.join(" ");
-        page.wait_for(&selected, &format!("({CHAIN}) === '{selected}'"))?;
+        let expected = selected.join(" ");
+        page.wait_for(&expected, &format!("({CHAIN}) === '{expected}'"))?;
 
         press(page, "Escape")?;
         page.wait_for("no chain", &format!("({CHAIN}) === ''"))?;

@@ -409,10 +409,10 @@ impl Page {
             "[...{ENTRIES}].map(entry => [entry.dataset.exit, entry.textContent])"
         ))?;
         let read = |entry: &Value| {
-            let exit = entry[0].as_str().unwrap_or_default();
-            let exit = exit
+            let status = entry[0].as_str().unwrap_or_default();
+            let exit = status
                 .parse()
-                .with_context(|| format!("invalid exit status: {exit:?}"))?;
+                .with_context(|| format!("invalid exit status: {status:?}"))?;
             Ok(Entry {
                 exit,
                 text: entry[1].as_str().unwrap_or_default().to_owned(),

@@ -94,8 +94,8 @@ impl AuthFixture {
             role: role.to_owned(),
         };
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-        let found = self.catalog.role(&request).expect("the role exists").perm;
-        let found = found
+        let permissions = self.catalog.role(&request).expect("the role exists").perm;
+        let found = permissions
             .iter()
             .map(|p| (text(&p.key), text(&p.range_end), p.perm_type));
         found.collect()

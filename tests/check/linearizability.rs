@@ -212,8 +212,8 @@ fn random_history(seed: u64) -> Vec<Call> {
             }
             _ => {
                 if let Some(place) = random_place(&mut random, &open, Option::is_some) {
-                    let (start, done) = open.remove(place);
-                    let done = done.expect("it was just found");
+                    let (start, pending) = open.remove(place);
+                    let done = pending.expect("it was just found");
                     calls.push(Call {
                         start,
                         end: now,

@@ -81,12 +81,12 @@ fn watch_output_is_the_same_as_recorded() {
         run_line("etcdctl put other y");
         run_line("etcdctl put foo bar");
         run_line(&format!("{} &", lines[0]));
-        let mut output = run_line("etcdctl put foo A");
-        output += &run_line("etcdctl del foo");
-        let output: Vec<&str> = output.lines().collect();
+        let mut text = run_line("etcdctl put foo A");
+        text += &run_line("etcdctl del foo");
+        let output: Vec<&str> = text.lines().collect();
         let is_watch_output =
             |line: &&&str| !line.starts_with(['$', '[']) && !matches!(**line, "OK" | "1");
-        let output: Vec<String> = output
+        let watched: Vec<String> = output
             .iter()
             .filter(is_watch_output)
             .map(|line| mask(line))
@@ -96,7 +96,7 @@ fn watch_output_is_the_same_as_recorded() {
         let mut printed: Vec<String> = printed.iter().map(with_revisions).collect();
         // The recorded watches ended with the test.
         assert_eq!(printed.pop().as_deref(), Some("[exit 124]"));
-        assert_eq!(output, printed, "{}", lines[0]);
+        assert_eq!(watched, printed, "{}", lines[0]);
     }
 }
 

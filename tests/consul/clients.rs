@@ -39,9 +39,9 @@ fn an_export_can_be_imported() {
     let mut lab = cluster(1, 1);
     succeed(&mut lab, n(1), "consul kv put -flags=7 shop/a 1");
     succeed(&mut lab, n(1), "consul kv put shop/b 'two words'");
-    let json = succeed(&mut lab, n(1), "consul kv export shop/");
+    let exported = succeed(&mut lab, n(1), "consul kv export shop/");
     succeed(&mut lab, n(1), "consul kv delete -recurse shop/");
-    let json: String = json.split_whitespace().collect();
+    let json: String = exported.split_whitespace().collect();
     let printed = succeed(&mut lab, n(1), &format!("consul kv import '{json}'"));
     assert_eq!(printed.trim_end(), "Imported: shop/a\nImported: shop/b");
     assert_eq!(

@@ -18,7 +18,7 @@ pub(crate) fn serve(
     call_member: &mut dyn FnMut(&str, &Value) -> Value,
 ) -> String {
     let body: Value = serde_json::from_str(body).expect("a recorded body is JSON");
-    let response = match path {
+    let result = match path {
         "/v3/lock/lock" => lock(&body, call_member),
         "/v3/lock/unlock" => header_or_error(&call_member(
             "/v3/kv/deleterange",
@@ -48,7 +48,7 @@ pub(crate) fn serve(
         }
         _ => Err(format!("there is no {path}")),
     };
-    let response = response.unwrap_or_else(|error| {
+    let response = result.unwrap_or_else(|error| {
         // The service returns the message of its client's error, without the code.
         json!({"code": 2, "message": error})
     });

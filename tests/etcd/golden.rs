@@ -228,24 +228,24 @@ impl Replay {
     fn stream_difference(&mut self, call: &Call) -> Option<String> {
         let node = Self::node(call);
         let steps = steps(call);
-        let mut stream: Option<RequestId> = None;
+        let mut opened: Option<RequestId> = None;
         let mut difference = None;
         for step in &steps {
             match step {
                 Step::Send(text) => {
-                    let request = match &*call.path {
+                    let parsed = match &*call.path {
                         gateway::KEEP_ALIVE_PATH => {
                             gateway::parse_keep_alive_request(&self.translate(text))
                         }
                         _ => gateway::parse_watch_request(&self.translate(text)),
                     };
-                    let request = request.expect(&call.name);
-                    let action = match stream {
+                    let request = parsed.expect(&call.name);
+                    let action = match opened {
                         None => with_token(&self.token(call), Action::OpenStream { node, request }),
                         Some(stream) => Action::SendOnStream { stream, request },
                     };
                     let number = self.lab.act(action);
-                    stream = stream.or(number);
+                    opened = opened.or(number);
                     self.lab.run_for(SEND_PAUSE_MS * 1_000);
                 }
                 Step::Call(path, body, recorded) => {
@@ -256,7 +256,7 @@ impl Replay {
             }
         }
         self.lab.run_for(read_time_ms(call) * 1_000);
-        let stream = stream.expect("a stream has a first message");
+        let stream = opened.expect("a stream has a first message");
         let received = self.lab.run.take_stream_update(stream).unwrap_or_default();
         if received.ended.is_none() {
             self.lab.act(Action::CloseStream { stream });

@@ -123,12 +123,12 @@ fn clients_work_as_those_of_lin_kv() {
         }
         kinds.insert(kind.to_owned());
         assert!(body["key"].as_u64().is_some_and(|key| key < 2), "{body}");
-        let value = match kind {
+        let field = match kind {
             "write" => &body["value"],
             "cas" => &body["to"],
             _ => continue,
         };
-        let value = value.as_u64().expect("a value is a number");
+        let value = field.as_u64().expect("a value is a number");
         assert!(written.insert(value), "{value} is written twice");
     }
     assert_eq!(Vec::from_iter(kinds), ["cas", "read", "write"]);

@@ -207,11 +207,11 @@ fn differences(failover: &Failover, section: &Section, seed: u64) -> Vec<String>
                 (command, replay.lab.shell_line(command))
             }
             StepKind::Typed { prompt, line } => {
-                let (_, port) = prompt
+                let (_, digits) = prompt
                     .trim_end_matches("> ")
                     .split_once(':')
                     .expect("an address");
-                let port = port.parse().expect("a port");
+                let port = digits.parse().expect("a port");
                 (line, replay.lab.type_line("", port, line).1)
             }
             StepKind::Remark(text) | StepKind::Shell(text) => {

@@ -117,12 +117,12 @@ pub(crate) fn timeline(section: &Section) -> Vec<Logged> {
         .filter(|line| !line.trim().is_empty());
     lines
         .map(|line| {
-            let (time, rest) = line
+            let (time, after_time) = line
                 .trim_start()
                 .split_once(' ')
                 .expect("a time and a text");
             let at_ms = time.parse().expect("a time in ms");
-            let rest = rest.trim_start();
+            let rest = after_time.trim_start();
             if let Some(text) = rest.strip_prefix("== ") {
                 let (who, text) = (String::new(), text.to_owned());
                 return Logged { at_ms, who, text };

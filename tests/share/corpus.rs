@@ -422,11 +422,11 @@ fn refused_texts_have_an_error() {
         let error = share::read_session(&text).expect_err(&text);
         found.push(format!("{text}\n! {error}\n"));
     }
-    let found = found.join("\n");
+    let text_found = found.join("\n");
     if std::env::var_os("GLASSRAFT_ACCEPT").is_some() {
-        fs::write(&path, &found).expect("a file can be written");
+        fs::write(&path, &text_found).expect("a file can be written");
     }
-    for (line, wanted) in found.lines().zip(file.lines()) {
+    for (line, wanted) in text_found.lines().zip(file.lines()) {
         assert_eq!(line, wanted);
     }
 }

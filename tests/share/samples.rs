@@ -170,11 +170,11 @@ pub(crate) fn cluster() -> Recording {
     lab.request(leader, list(true));
     let members = lab.request(leader, list(false));
     let members = lab.outcome(members);
-    let learner = match &*members {
+    let member = match &*members {
         Ok(Response::MemberList(found)) => found.members.iter().find(|member| member.is_learner),
         other => panic!("no list of members: {other:?}"),
     };
-    let learner = learner.expect("n4 is a learner").id;
+    let learner = member.expect("n4 is a learner").id;
     lab.request(leader, promote(learner));
     lab.run_for(1_000_000);
     lab.request(leader, remove(learner));

@@ -86,8 +86,8 @@ pub(crate) fn uses_of_other_systems(sources: &Sources) -> Vec<String> {
             continue;
         };
         for mention in &module.mentions {
-            let used = resolve(&modules, path, mention);
-            let used = used
+            let resolved = resolve(&modules, path, mention);
+            let used = resolved
                 .as_deref()
                 .and_then(|used| used.strip_prefix(&all[..])?.first());
             if let Some(used) = used.filter(|used| *used != own && systems.contains(used)) {
@@ -253,11 +253,11 @@ mod tests {
             .iter()
             .map(|(name, text)| (format!("core/src/{name}"), *text))
             .collect();
-        let named: Vec<_> = named
+        let borrowed: Vec<_> = named
             .iter()
             .map(|(name, text)| (name.as_str(), *text))
             .collect();
-        Sources::made_up(&named)
+        Sources::made_up(&borrowed)
     }
 
     /// The complaints if a file of the log has this text.

@@ -3,6 +3,7 @@
 //! - [`layers`]: a module of `core/` or `web/` uses only lower layers, and no layer has a circle;
 //! - [`documents`]: paths in documents exist;
 //! - [`items`]: public items of `core/` are documented;
+//! - [`names`]: a name keeps its meaning within a block;
 //! - [`tidy`]: limits for all files, and what clippy must forbid in `core/`.
 //!
 //! Each rule is a function from sources to complaints. The tests beside it show that it finds
@@ -13,6 +14,7 @@
 mod documents;
 mod items;
 mod layers;
+mod names;
 mod sources;
 mod tidy;
 
@@ -69,6 +71,11 @@ fn clippy_forbids_clocks_and_hash_order_in_the_core() {
 #[test]
 fn the_sources_are_tidy() {
     expect_none(&tidy::rust(&Sources::tracked()));
+}
+
+#[test]
+fn a_name_keeps_its_meaning_within_a_block() {
+    expect_none(&names::bound_again(&Sources::tracked()));
 }
 
 #[test]

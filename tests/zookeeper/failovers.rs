@@ -406,12 +406,12 @@ fn e1_a_server_that_returns_gets_what_it_lacks() {
             server: Some(line.server),
             text: line.text.clone(),
         });
-    let recorded = recorded
+    let without_times = recorded
         .into_iter()
         .map(|entry| Entry { at_ms: 0, ..entry });
     compare_logs(
         &logged.collect::<Vec<_>>(),
-        &recorded.collect::<Vec<_>>(),
+        &without_times.collect::<Vec<_>>(),
         0,
     );
 }

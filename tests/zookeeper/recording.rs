@@ -131,9 +131,9 @@ impl Session {
             client
         });
         let (line, at_ms) = split_time(line);
-        let (_, command) = line.split_once("] ").unwrap_or((line, ""));
+        let (_, typed) = line.split_once("] ").unwrap_or((line, ""));
         self.printed[client].push(line.trim_end().to_owned());
-        let command = command.trim().to_owned();
+        let command = typed.trim().to_owned();
         self.typed.push(Typed {
             at_ms,
             what: Line::Command { client, command },
@@ -158,10 +158,10 @@ impl Session {
 
 /// Splits `COMMAND   [at 50 ms, took 63 ms]`.
 fn split_time(line: &str) -> (&str, Option<u64>) {
-    let Some((line, time)) = line.split_once("   [at ") else {
+    let Some((line, after)) = line.split_once("   [at ") else {
         return (line, None);
     };
-    let time = time.split(' ').next().and_then(|time| time.parse().ok());
+    let time = after.split(' ').next().and_then(|time| time.parse().ok());
     (line, time)
 }
 
@@ -183,8 +183,8 @@ pub(crate) fn timeline(lines: &[String]) -> Vec<Entry> {
         .skip(1)
         .take_while(|line| !line.starts_with("-- "))
         .filter_map(|line| {
-            let (at_ms, rest) = line.trim_start().split_once(' ')?;
-            let rest = rest.trim_start();
+            let (at_ms, after_time) = line.trim_start().split_once(' ')?;
+            let rest = after_time.trim_start();
             let (server, text) = match rest.strip_prefix("server ") {
                 Some(rest) => {
                     let (server, text) = rest.split_once("  ")?;

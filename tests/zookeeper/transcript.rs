@@ -131,9 +131,9 @@ fn replay_multi(ensemble: &mut Ensemble, section: &Section) {
             None => groups.push(Vec::new()),
         }
     }
-    let groups = groups.iter().filter(|group| !group.is_empty());
-    assert_eq!(groups.clone().count(), 2);
-    for group in groups {
+    let filled = groups.iter().filter(|group| !group.is_empty());
+    assert_eq!(filled.clone().count(), 2);
+    for group in filled {
         let operations = group
             .iter()
             .map(|line| {

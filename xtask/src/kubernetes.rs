@@ -166,10 +166,10 @@ impl Cluster {
         let mut nodes = Vec::new();
         for line in BufReader::new(output).lines() {
             let line = line?;
-            let Some((name, address)) = line.split_once(' ') else {
+            let Some((name, rest)) = line.split_once(' ') else {
                 continue;
             };
-            let address = address.trim().to_owned();
+            let address = rest.trim().to_owned();
             match name {
                 // The last address follows when the cluster has a leader.
                 "act" => {

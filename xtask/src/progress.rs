@@ -67,8 +67,8 @@ fn read(output: impl Read, what: &str) -> Result<String> {
 fn parts(state: &str) -> Option<(u32, u32)> {
     let (_, bar) = state.split_once("Building")?;
     let (_, numbers) = bar.split_once(']')?;
-    let (done, all) = numbers.trim_start().split_once('/')?;
-    let all = all.split(|c: char| !c.is_ascii_digit()).next()?;
+    let (done, rest) = numbers.trim_start().split_once('/')?;
+    let all = rest.split(|c: char| !c.is_ascii_digit()).next()?;
     Some((done.parse().ok()?, all.parse().ok()?))
 }
 

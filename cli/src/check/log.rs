@@ -36,32 +36,32 @@ pub(super) fn read(text: &str) -> anyhow::Result<Vec<Event<'_>>> {
 
 /// Reads `PROCESS :TYPE :OPERATION VALUE`, and maybe an error; `None` for what is about something else.
 fn read_line(number: usize, line: &str, is_log: bool) -> anyhow::Result<Option<Event<'_>>> {
-    let (process, rest) = split_word(line);
+    let (process_word, rest) = split_word(line);
     let (kind, rest) = split_word(rest);
     if !is_operation(line) {
         // `:nemesis` is the test's own process, which causes faults.
-        let is_fault = process.starts_with(':') && kind.starts_with(':');
-        let is_empty = process.is_empty() || process.starts_with(';');
+        let is_fault = process_word.starts_with(':') && kind.starts_with(':');
+        let is_empty = process_word.is_empty() || process_word.starts_with(';');
         ensure!(
             is_log || is_fault || is_empty,
             "this is no operation; it should be as `0 :invoke :write 1'"
         );
         return Ok(None);
     }
-    let process = process.parse()?;
+    let process = process_word.parse()?;
     let kind = EventKind::parse(&kind[1..])?;
-    let (operation, rest) = split_word(rest);
-    let operation = operation
+    let (keyword, rest) = split_word(rest);
+    let operation = keyword
         .strip_prefix(':')
         .context("the operation is missing")?;
-    let (value, error) = match edn::read(rest) {
+    let (value, after_value) = match edn::read(rest) {
         Ok((value, error)) => (Some(value), error),
         // The error can stand in place of the value, in any words.
         Err(_) if matches!(kind, EventKind::Fail | EventKind::Info) => (None, rest),
         Err(_) if rest.trim().is_empty() => bail!("the value is missing"),
         Err(_) => bail!("the value `{}' cannot be read", rest.trim()),
     };
-    let error = error.trim();
+    let error = after_value.trim();
     // Some tests log more, as in `:hint 0`. Other words are part of no operation.
     ensure!(
         matches!(kind, EventKind::Fail | EventKind::Info)

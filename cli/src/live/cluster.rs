@@ -182,14 +182,14 @@ impl Cluster {
     pub(super) async fn run_line(&self, node: Option<NodeId>, line: String) -> Option<LineResult> {
         let ticket = self.ticket();
         let before = self.processes.borrow().clone();
-        let (reply, result) = oneshot::channel();
+        let (reply, replied) = oneshot::channel();
         self.send(Command::Line {
             ticket: ticket.number,
             node,
             line,
             reply: Some(reply),
         });
-        let result = result.await.ok();
+        let result = replied.await.ok();
         self.until_served(&before).await;
         result
     }

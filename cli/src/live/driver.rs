@@ -424,12 +424,12 @@ impl Driver {
 
     /// Starts the next command of a caller, or replies if there is none.
     fn start_next(&mut self, ticket: u64, mut lines: Lines) {
-        let Some((node, line)) = lines.waiting.pop_front() else {
+        let Some((named_node, line)) = lines.waiting.pop_front() else {
             self.ended_lines.push(lines);
             return;
         };
         // The node of the line before may have been killed by it.
-        let node = node.unwrap_or_else(|| prompt_node(self.run.frame()));
+        let node = named_node.unwrap_or_else(|| prompt_node(self.run.frame()));
         lines.running = self.console.submit(&mut self.run, node, &line);
         self.open.insert(ticket, Open::Lines(lines));
     }

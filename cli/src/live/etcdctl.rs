@@ -138,10 +138,10 @@ impl Etcdctl {
     fn start(&self, node: NodeId, line: &str) -> Result<(Child, String), String> {
         let (words, input) = words_and_input(line)?;
         // Most examples choose the version of the API, which is 3 here.
-        let words = words
+        let without_version = words
             .strip_prefix(&["ETCDCTL_API=3".to_owned()])
             .unwrap_or(&words);
-        let Some((program, arguments)) = words.split_first() else {
+        let Some((program, arguments)) = without_version.split_first() else {
             return Err("the line is empty".to_owned());
         };
         if program != "etcdctl" {

@@ -191,7 +191,7 @@ fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Address
         }
     }
     listeners.truncate(1 + usize::from(first));
-    let listeners = listeners.into_iter().map(|listener| {
+    let nonblocking = listeners.into_iter().map(|listener| {
         listener.set_nonblocking(true)?;
         TcpListener::from_std(listener)
     });
@@ -200,7 +200,7 @@ fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Address
         ip: options.listen,
         ports: ports.into_iter().skip(1).collect(),
     };
-    Ok((listeners.collect::<Result<_, _>>()?, addresses))
+    Ok((nonblocking.collect::<Result<_, _>>()?, addresses))
 }
 
 /// Prints a text, and after it the addresses of the page.

@@ -36,8 +36,8 @@ impl Followed<'_> {
             Self::Program(program) => (program, ""),
             Self::SavedRun => ("live", " data-saved"),
         };
-        let program = program.replace('&', "&amp;").replace('"', "&quot;");
-        format!("<meta name=\"glassraft-live\" content=\"{program}\"{is_saved}>").into()
+        let escaped = program.replace('&', "&amp;").replace('"', "&quot;");
+        format!("<meta name=\"glassraft-live\" content=\"{escaped}\"{is_saved}>").into()
     }
 }
 

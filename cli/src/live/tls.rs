@@ -126,12 +126,12 @@ impl Tls {
         let folder = made.folder.path();
         make_files(folder, listen).with_context(|| folder.display().to_string())?;
         let own = folder.join("ca.crt");
-        let trusted = trusted.or(made.has_client.then_some(&own));
+        let trusted_or_own = trusted.or(made.has_client.then_some(&own));
         Ok(Some(Self {
             acceptor: acceptor(
                 &folder.join("server.crt"),
                 &folder.join("server.key"),
-                trusted,
+                trusted_or_own,
             )?,
             made: Some(made),
         }))
@@ -225,10 +225,10 @@ fn acceptor(
     trusted_ca: Option<&Path>,
 ) -> anyhow::Result<TlsAcceptor> {
     let provider = provider();
-    let config = ServerConfig::builder_with_provider(Arc::clone(&provider))
+    let versions = ServerConfig::builder_with_provider(Arc::clone(&provider))
         .with_safe_default_protocol_versions()?;
-    let config = match trusted_ca {
-        None => config.with_no_client_auth(),
+    let builder = match trusted_ca {
+        None => versions.with_no_client_auth(),
         Some(file) => {
             let mut trusted = RootCertStore::empty();
             for authority in read_certificates(file)? {
@@ -236,14 +236,14 @@ fn acceptor(
                 added.with_context(|| file.display().to_string())?;
             }
             let verifier = WebPkiClientVerifier::builder_with_provider(Arc::new(trusted), provider);
-            config.with_client_cert_verifier(verifier.build()?)
+            versions.with_client_cert_verifier(verifier.build()?)
         }
     };
     let certificates = read_certificates(certificate)?;
     let Ok(private) = PrivateKeyDer::from_pem_slice(&read(key)?) else {
         bail!("{}: there is no private key in PEM format", key.display());
     };
-    let mut config = config
+    let mut config = builder
         .with_single_cert(certificates, private)
         .map_err(|error| {
             let (key, certificate) = (key.display(), certificate.display());

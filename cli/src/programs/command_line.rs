@@ -36,14 +36,14 @@ fn whole_paths(here: &Path, word: &str) -> Option<String> {
     {
         return None;
     }
-    let paths = paths.into_iter().map(|path| {
+    let absolute = paths.into_iter().map(|path| {
         if is_relative(&path) {
             whole(&path).unwrap_or(path)
         } else {
             path
         }
     });
-    env::join_paths(paths).ok()?.into_string().ok()
+    env::join_paths(absolute).ok()?.into_string().ok()
 }
 
 /// A path as one word of the shell, with quotes if it needs them.

@@ -143,14 +143,14 @@ pub(crate) fn soak(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
         file.is_none() && workload.is_none() && !plays_all && lines_limit.is_none(),
         "a FILE, --workload, --all and --shorten are for a program: --program is missing"
     );
-    let jobs = jobs.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get));
+    let threads = jobs.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get));
     options.broken_rules = broken_rules.into();
     ensure!(
         options.system == SystemId::Etcd || options.broken_rules == BrokenRules::default(),
         "--break needs the system etcd: its rules are those of Raft"
     );
-    let seeds = seeds.context("--seeds is missing, as in `--seeds 0..1000'")?;
-    let summary = play_seeds(&seeds, jobs, options)?;
+    let range = seeds.context("--seeds is missing, as in `--seeds 0..1000'")?;
+    let summary = play_seeds(&range, threads, options)?;
     print(&summary)?;
     Ok(match summary.broken {
         0 => ExitCode::SUCCESS,

@@ -48,8 +48,8 @@ fn series(url: &str) -> BTreeMap<String, f64> {
 
 /// A name, followed by the names of its labels.
 fn shape(series: &str) -> String {
-    let (name, labels) = series.split_once('{').unwrap_or((series, ""));
-    let labels: BTreeSet<&str> = labels
+    let (name, pairs) = series.split_once('{').unwrap_or((series, ""));
+    let labels: BTreeSet<&str> = pairs
         .split(',')
         .filter_map(|label| label.split_once('='))
         .map(|(label, _)| label)

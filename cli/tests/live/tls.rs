@@ -69,8 +69,10 @@ async fn get_by_http1(url: &str, authority: &str, path: &str) -> String {
     let stream = TcpStream::connect(url.trim_start_matches("https://")).await;
     let name = ServerName::try_from("localhost").expect("a name");
     let connector = TlsConnector::from(Arc::new(config));
-    let stream = connector.connect(name, stream.expect("the node is up"));
-    let mut stream = stream.await.expect("the certificate is valid");
+    let mut stream = connector
+        .connect(name, stream.expect("the node is up"))
+        .await
+        .expect("the certificate is valid");
     let request = format!("GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
     stream.write_all(request.as_bytes()).await.expect("sent");
     let mut response = String::new();

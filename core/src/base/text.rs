@@ -40,9 +40,9 @@ pub(crate) fn parse_decimal(text: &str, unit: u64) -> Option<u128> {
     // The largest units are a day in µs and an hour in ns: 12 digits are precise enough.
     let fraction = &fraction[..fraction.len().min(12)];
     let scale: u128 = fraction.bytes().map(|_| 10).product();
-    let fraction: u128 = fraction.parse().unwrap_or(0);
+    let numerator: u128 = fraction.parse().unwrap_or(0);
     let unit = u128::from(unit);
-    Some(whole * unit + unit * fraction / scale)
+    Some(whole * unit + unit * numerator / scale)
 }
 
 #[cfg(test)]

@@ -77,8 +77,10 @@ fn keys(frame: &Frame, prefix: &str) -> BTreeSet<String> {
     let versions = frame.nodes.iter().flat_map(|node| node.keyspace.values());
     let mut found = BTreeSet::new();
     for version in versions {
-        let key = std::str::from_utf8(&version.kv.key).ok();
-        let key = key.filter(is_plain).filter(|key| key.starts_with(prefix));
+        let key = std::str::from_utf8(&version.kv.key)
+            .ok()
+            .filter(is_plain)
+            .filter(|key| key.starts_with(prefix));
         found.extend(key.map(str::to_owned));
         if found.len() == MAX_KEYS {
             break;

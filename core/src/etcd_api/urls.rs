@@ -13,8 +13,8 @@ pub(crate) fn parse_urls(
 }
 
 fn parse_url(text: &str) -> Result<String, String> {
-    let (scheme, address) = text.split_once("://").unwrap_or_default();
-    let scheme = scheme.to_ascii_lowercase();
+    let (typed_scheme, address) = text.split_once("://").unwrap_or_default();
+    let scheme = typed_scheme.to_ascii_lowercase();
     let (host, path) = address.split_at(address.find('/').unwrap_or(address.len()));
     let colons = host.matches(':').count();
     let error = if !matches!(&scheme[..], "http" | "https" | "unix" | "unixs") {

@@ -64,8 +64,8 @@ impl SceneSource {
     /// There is no such scene, or the link is damaged.
     pub fn from_fragment(fragment: &str) -> Option<Result<(Self, Option<usize>), String>> {
         let rest = fragment.strip_prefix(SCENE)?;
-        let (scene, pause) = rest.split_once(PAUSE).unwrap_or((rest, ""));
-        let pause = pause
+        let (scene, number) = rest.split_once(PAUSE).unwrap_or((rest, ""));
+        let pause = number
             .parse()
             .ok()
             .and_then(|pause: usize| pause.checked_sub(1));

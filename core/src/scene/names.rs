@@ -115,9 +115,9 @@ impl Names {
             ));
         }
         let usage = "write `let NAME = WORDS'";
-        let (names, words) = definition.split_once('=').ok_or(usage)?;
-        let names: Vec<&str> = names.split_whitespace().collect();
-        let mut words = words.split_whitespace();
+        let (left, right) = definition.split_once('=').ok_or(usage)?;
+        let names: Vec<&str> = left.split_whitespace().collect();
+        let mut words = right.split_whitespace();
         let (last, first) = names.split_last().ok_or(usage)?;
         for &name in &names {
             if !is_name(name) {

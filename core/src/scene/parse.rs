@@ -255,8 +255,10 @@ impl Scene {
     fn read_restarts(&mut self) -> Result<(), SceneError> {
         let can_restart = self.systems.len() == 1 && self.systems[0] != SystemId::Maelstrom;
         for (index, step) in self.steps.iter_mut().enumerate() {
-            let reveal = step.question.iter();
-            let reveal = reveal.flat_map(|question| &question.reveal.commands);
+            let reveal = step
+                .question
+                .iter()
+                .flat_map(|question| &question.reveal.commands);
             let mut commands = step.part.commands.iter().chain(reveal).enumerate();
             let found = commands.find_map(|(at, command)| Some((at, command, command.again()?)));
             let Some((at, command, settings)) = found else {
@@ -280,8 +282,8 @@ impl Scene {
     /// Reads the `name: value` lines at the start of the file.
     fn read_settings(&mut self, first: usize, settings: &str) -> Result<(), SceneError> {
         for (line, setting) in (first + 1..).zip(settings.lines()) {
-            let (name, value) = setting.split_once(':').unwrap_or((setting, ""));
-            let value = value.trim();
+            let (name, after_colon) = setting.split_once(':').unwrap_or((setting, ""));
+            let value = after_colon.trim();
             let error =
                 |expected: &str| SceneError::new(line, format!("`{value}' is not {expected}"));
             match name.trim() {

@@ -305,8 +305,10 @@ impl FaultRecorder {
     fn pause(&mut self, at: Micros, is_calm: bool) {
         if let Some(elected_at) = self.elected_at.take() {
             // The election may be over when the line begins, so it does not wait for a change.
-            let former = self.former.filter(|former| Some(*former) != self.leader);
-            let former = former.and_then(|former| self.names.get(&former));
+            let former = self
+                .former
+                .filter(|former| Some(*former) != self.leader)
+                .and_then(|former| self.names.get(&former));
             let but = former.map_or(String::new(), |name| format!(" and not leader {{{name}}}"));
             self.write(format!("until leader{but} within 15s"));
             self.now = elected_at;

@@ -63,9 +63,9 @@ pub fn read_session(text: &str) -> Result<Session, ReadError> {
 ///
 /// # Errors
 /// The text is none of these, or invalid.
-pub fn read_session_of_size(text: &str, size: Size) -> Result<Session, ReadError> {
-    let text = clean_text(text);
-    let text = text.trim();
+pub fn read_session_of_size(input: &str, size: Size) -> Result<Session, ReadError> {
+    let cleaned = clean_text(input);
+    let text = cleaned.trim();
     if text.is_empty() {
         return Err(ReadError::Empty);
     }

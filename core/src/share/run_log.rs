@@ -107,8 +107,8 @@ pub fn actions_json(actions: &[Action]) -> String {
 /// # Errors
 /// The text is invalid.
 pub fn read_actions(text: &str) -> Result<Vec<Action>, ScenarioError> {
-    let actions: Vec<FileAction> = serde_json::from_str(text).map_err(|error| invalid(&error))?;
-    let actions = actions.into_iter().map(Action::try_from);
+    let in_file: Vec<FileAction> = serde_json::from_str(text).map_err(|error| invalid(&error))?;
+    let actions = in_file.into_iter().map(Action::try_from);
     actions
         .collect::<Result<_, _>>()
         .map_err(|error| invalid(&error))

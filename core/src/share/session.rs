@@ -286,10 +286,10 @@ fn read_branches(
         let actions = if BranchId(number) == active {
             recording.actions.clone()
         } else {
-            let Object(scenario) = file
+            let Object(unchecked) = file
                 .scenario
                 .ok_or(SessionError::MissingScenario { number })?;
-            let scenario = scenario
+            let scenario = unchecked
                 .check()
                 .map_err(|error| SessionError::Branch { number, error })?;
             let other = scenario.recording;

@@ -221,11 +221,11 @@ impl<T: Copy> EventQueue<T> {
             self.set_bucket_head(bucket, item.next);
             return Some(slot);
         }
-        let key = key.filter(|key| time_of(*key) <= until)?;
+        let due = key.filter(|key| time_of(*key) <= until)?;
         self.heap.pop();
         let next = self.heap.peek();
         self.heap_at = next.map_or(Micros::MAX, |Reverse(later)| time_of(*later));
-        Some((key & ((1 << SLOT_BITS) - 1)) as u32)
+        Some((due & ((1 << SLOT_BITS) - 1)) as u32)
     }
 }
 

@@ -34,8 +34,8 @@ pub(crate) fn compare(program: &[OsString]) -> Result<ExitCode> {
     let (etcd, here) = thread::scope(|scope| {
         let etcd = scope.spawn(|| output(program, etcd));
         let here = output(program, here);
-        let etcd = etcd.join().unwrap_or_else(|why| resume_unwind(why));
-        anyhow::Ok((etcd.context("on a real etcd")?, here.context("here")?))
+        let on_etcd = etcd.join().unwrap_or_else(|why| resume_unwind(why));
+        anyhow::Ok((on_etcd.context("on a real etcd")?, here.context("here")?))
     })?;
     let longest = etcd.len().max(here.len());
     let line = |lines: &[String], number: usize| lines.get(number).cloned().unwrap_or_default();

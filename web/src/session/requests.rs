@@ -78,11 +78,12 @@ impl ClientRow {
         // The newest clients have the highest numbers.
         let left_out = rows.len().saturating_sub(MAX_ROWS);
         let typed = usize::from(rows.contains_key(&None));
-        let rows = rows
+        let shown = rows
             .into_iter()
             .enumerate()
             .filter(|(place, _)| *place < typed || *place >= typed + left_out);
-        rows.map(|(_, row)| row)
+        shown
+            .map(|(_, row)| row)
             .map(|(client, requests)| Self { client, requests })
             .collect()
     }

@@ -72,11 +72,11 @@ fn bundle(file: File) -> Bundle {
     };
     add("SPELL", numbers, 0);
     add("ORDINAL", ordinals, 1);
-    let added = bundle.add_function("GROUPED", |given, _| match given.first() {
+    let with_groups = bundle.add_function("GROUPED", |given, _| match given.first() {
         Some(FluentValue::Number(number)) => FluentValue::from(grouped(whole(number))),
         _ => FluentValue::Error,
     });
-    let added = added.and_then(|()| {
+    let added = with_groups.and_then(|()| {
         bundle.add_function("CAPITAL", |given, _| match given.first() {
             Some(FluentValue::String(marked)) => FluentValue::from(markup::capitalized(marked)),
             _ => FluentValue::Error,

@@ -199,7 +199,7 @@ fn NoticeBar() -> Html {
         })
     });
     let store = use_store();
-    let notice = notice.map(|notice: Rc<Notice>| {
+    let alert = notice.map(|notice: Rc<Notice>| {
         let button = match &*notice {
             Notice::Restored(_) => {
                 let onclick = store.on_click(SessionCommand::StartFresh);
@@ -224,5 +224,5 @@ fn NoticeBar() -> Html {
             </div>
         }
     });
-    html! { <>{ notice }</> }
+    html! { <>{ alert }</> }
 }

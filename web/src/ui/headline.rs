@@ -23,10 +23,10 @@ pub(crate) fn headline(view: &View) -> Option<Phrase> {
             options.is_some_and(|options| options.pre_vote)
         });
     let situation = &view.throttled.situation;
-    let after = words::after(system, &caption.sentence, situation, has_pre_vote);
+    let consequence = words::after(system, &caption.sentence, situation, has_pre_vote);
     // What follows is often the answer.
     let scene = view.throttled.scene.as_ref();
-    let after = after.filter(|_| !scene.is_some_and(SceneView::waits_for_answer));
+    let after = consequence.filter(|_| !scene.is_some_and(SceneView::waits_for_answer));
     Some(match after {
         Some(after) => sentence.and(" ").and(after),
         None => sentence,

@@ -111,13 +111,13 @@ fn shapes(voice: Voice, system: SystemId) -> Html {
         let shape = html! { <>{ message_shape(&packet, 1.0) }{ flag_shape(flag, 1.0) }</> };
         Some(item(words::stage::flag(flag), shape))
     });
-    let entries = [
+    let kinds = [
         (texts::help::committed(), ""),
         (texts::help::uncommitted(), "uncommitted"),
         (texts::help::unsynced(), "uncommitted unsynced"),
         (texts::help::doomed(), "uncommitted doomed"),
     ];
-    let entries = entries.map(|(name, class)| {
+    let entries = kinds.map(|(name, class)| {
         html! {
             <div key={name}><dt><span class={classes!("entry", "term-4", class)}><b>{ "4" }</b></span></dt><dd>{ name }</dd></div>
         }

@@ -128,9 +128,9 @@ fn is_waiting(view: &View) -> bool {
 /// The answer that a letter chooses, while the question of a scene is open.
 fn answer(key: &str, scene: &SceneView) -> Option<SessionCommand> {
     let pause = scene.pauses[scene.current];
-    let question = scene.played.steps[pause.step].question.as_ref();
+    let asked = scene.played.steps[pause.step].question.as_ref();
     let is_open = scene.arrived && !scene.left && !pause.answered;
-    let question = question.filter(|_| is_open)?;
+    let question = asked.filter(|_| is_open)?;
     let index = ["a", "b", "c", "d"]
         .iter()
         .position(|letter| key.eq_ignore_ascii_case(letter))?;

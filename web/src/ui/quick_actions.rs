@@ -153,7 +153,7 @@ fn Hidden(props: &QuickActionsProps) -> Html {
         cluster.is_some_and(|cluster| cluster.may_act)
     });
     let toggle = |shows_all: bool| props.on_show.reform(move |_: MouseEvent| shows_all);
-    let (text, button) = match (props.shows_all, count) {
+    let (text, action) = match (props.shows_all, count) {
         (true, _) => (
             texts::quick_actions::all_shown().to_owned(),
             Some((texts::quick_actions::hide(), toggle(false))),
@@ -165,7 +165,7 @@ fn Hidden(props: &QuickActionsProps) -> Html {
             Some((texts::quick_actions::show(), toggle(true))),
         ),
     };
-    let button = button.map(|(label, onclick)| {
+    let button = action.map(|(label, onclick)| {
         html! { <button type="button" class="plain" data-testid="show-messages" {onclick}>{ label }</button> }
     });
     html! { <p>{ text }{ " " }{ for button }</p> }

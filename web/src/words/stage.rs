@@ -317,8 +317,8 @@ pub(crate) fn copies(voice: Voice, entry: &EntryCopies) -> String {
     if !entry.forgotten_by.is_empty() {
         parts.push(texts::copies::forgotten(voice, names(&entry.forgotten_by)));
     }
-    let parts: Vec<String> = parts.iter().map(Phrase::text).collect();
-    parts.join("; ") + "."
+    let said: Vec<String> = parts.iter().map(Phrase::text).collect();
+    said.join("; ") + "."
 }
 
 /// Where an entry is, and whether that is enough.

@@ -276,16 +276,16 @@ fn parse_endpoints(
     context: &CommandContext<'_>,
     command: &ParsedCommand<'_>,
 ) -> Result<Vec<Endpoint>, CommandOutput> {
-    let Some(endpoints) = command.flags.get("endpoints") else {
+    let Some(list) = command.flags.get("endpoints") else {
         return Ok(vec![Endpoint::of_node(context.node)]);
     };
     let count = context.run.frame().nodes.len();
-    let endpoints = endpoints.split(',').enumerate().map(|(place, text)| {
+    let endpoints = list.split(',').enumerate().map(|(place, text)| {
         let node = node_at(text, place, context.node)
             .filter(|node| node.index() < count)
             .ok_or_else(|| {
-                let host = text.strip_prefix("http://").unwrap_or(text);
-                let host = host.strip_suffix(":2379").unwrap_or(host);
+                let address = text.strip_prefix("http://").unwrap_or(text);
+                let host = address.strip_suffix(":2379").unwrap_or(address);
                 bad_args(format!(
                     "there is no endpoint \"{host}\" here; the endpoints are n1 to n{count}"
                 ))

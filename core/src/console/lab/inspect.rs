@@ -65,10 +65,10 @@ fn versions(frame: &Frame, key: &str) -> String {
             None => texts.push((vec![node.node.to_string()], text)),
         }
     }
-    let texts = texts
+    let sections = texts
         .iter()
         .map(|(nodes, text)| format!("{}:\n{}\n", nodes.join(" "), text.trim_end()));
-    texts.collect()
+    sections.collect()
 }
 
 /// An entry as text. The write of an object of Kubernetes is named by its purpose.

@@ -121,8 +121,10 @@ impl Task for StepTask {
         }
         let within = short_seconds(self.within_us);
         let (counted, count) = (self.counted, self.count);
-        let name = STEP_KINDS.iter().find(|(_, kind)| *kind == self.kind);
-        let name = name.map_or("", |(name, _)| name);
+        let name = STEP_KINDS
+            .iter()
+            .find(|(_, kind)| *kind == self.kind)
+            .map_or("", |(name, _)| name);
         let mut output = CommandOutput::success(&self.events);
         output.print(
             StdStream::Stderr,

@@ -329,10 +329,9 @@ fn is_redis_prompt(text: &str) -> bool {
 
 /// The port in the address of a prompt.
 fn port_of(prompt: &str) -> Option<u16> {
-    let (_, port) = prompt.split_once(':')?;
-    let port = port.trim_start();
+    let address = prompt.split_once(':')?.1.trim_start();
     // `[zk: localhost:2181(CONNECTED) 0`
-    let port = port.split_once(':').map_or(port, |(_, port)| port);
+    let port = address.split_once(':').map_or(address, |(_, port)| port);
     let end = port.find(|letter: char| !letter.is_ascii_digit());
     port[..end.unwrap_or(port.len())].parse().ok()
 }
@@ -373,8 +372,11 @@ mod tests {
 
     #[test]
     fn a_quote_that_nothing_closes_belongs_to_its_line() {
-        let found = text_commands(SystemId::Etcd, "a\nb 'c\nd \"e\nf");
-        let found: Vec<_> = found.iter().map(|one| (one.offset, &*one.text)).collect();
+        let commands = text_commands(SystemId::Etcd, "a\nb 'c\nd \"e\nf");
+        let found: Vec<_> = commands
+            .iter()
+            .map(|one| (one.offset, &*one.text))
+            .collect();
         assert_eq!(found, [(0, "a"), (1, "b 'c"), (2, "d \"e"), (3, "f")]);
     }
 

@@ -94,11 +94,11 @@ fn start_at_depth(
     tokens: &[Token],
     depth: u32,
 ) -> Result<Started, CommandOutput> {
-    let Some((name, arguments)) = tokens.split_first() else {
+    let Some((first, arguments)) = tokens.split_first() else {
         return Ok(Started::Ended(CommandOutput::default()));
     };
-    words::words(std::slice::from_ref(name))?;
-    let name = name.text.as_str();
+    words::words(std::slice::from_ref(first))?;
+    let name = first.text.as_str();
     let system = context.run.setup().system;
     if let Some(command) = lab::find_command(system, name) {
         return start_command(context, command, name, arguments, depth);

@@ -37,7 +37,7 @@ impl TimeoutOptions {
         let mut index = 0;
         while let Some(option) = arguments.get(index).filter(|word| word.starts_with('-')) {
             index += 1;
-            let (name, value) = match option.split_once('=') {
+            let (name, attached) = match option.split_once('=') {
                 Some((name, value)) if name.starts_with("--") => (name, Some(value)),
                 _ if !option.starts_with("--") && option.len() > 2 && option.is_ascii() => {
                     (&option[..2], Some(&option[2..]))
@@ -53,7 +53,7 @@ impl TimeoutOptions {
                 "-k" | "--kill-after" | "-s" | "--signal" => {}
                 _ => return Err(fail(format!("unrecognized option '{option}'"))),
             }
-            let value = value
+            let value = attached
                 .or_else(|| {
                     index += 1;
                     arguments.get(index - 1).map(String::as_str)

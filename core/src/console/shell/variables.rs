@@ -44,16 +44,16 @@ impl Variables {
 
     /// Executes an assignment. Once exported, a variable remains so.
     pub(crate) fn assign(&mut self, assignment: &str, export: bool) -> Result<(), CommandOutput> {
-        let (name, value) = assignment.split_once('=').unwrap_or((assignment, ""));
+        let (name, text) = assignment.split_once('=').unwrap_or((assignment, ""));
         let is_known = self.0.contains_key(name);
-        if value.len() > MAX_VALUE_BYTES || !is_known && self.0.len() == MAX_VARIABLES {
+        if text.len() > MAX_VALUE_BYTES || !is_known && self.0.len() == MAX_VARIABLES {
             let message = format!(
                 "bash: {name}: a shell has at most {MAX_VARIABLES} variables of {MAX_VALUE_BYTES} bytes"
             );
             return Err(CommandOutput::failure(message, 1));
         }
         let is_exported = export || self.exported(name).is_some();
-        let value = value.to_owned();
+        let value = text.to_owned();
         self.0
             .insert(name.to_owned(), Variable { value, is_exported });
         Ok(())

@@ -100,12 +100,12 @@ pub(crate) fn parse_stream_request(
     number: u8,
     value: &RawValue,
 ) -> Result<StreamRequest, UnmarshalError> {
-    let message = match number {
+    let schema = match number {
         0 => Some(WatchRequest::schema()),
         _ => MessageSchema::of_request(KEEP_ALIVE),
     };
     let missing = || UnmarshalError::new("Not Found");
-    let message = message.ok_or_else(missing)?;
+    let message = schema.ok_or_else(missing)?;
     let bytes = message.proto_from_value(value, UnknownFields::Reject)?;
     StreamRequest::decode(number, &bytes).ok_or_else(missing)
 }

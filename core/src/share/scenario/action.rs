@@ -99,8 +99,8 @@ impl<'de> Visitor<'de> for ActionVisitor {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<FileAction, A::Error> {
-        let name: Option<String> = map.next_key()?;
-        let name = name.ok_or_else(|| A::Error::custom("it does not say what was done"))?;
+        let key: Option<String> = map.next_key()?;
+        let name = key.ok_or_else(|| A::Error::custom("it does not say what was done"))?;
         let short = json::variants::<ShortAction>();
         let plain = json::variants::<Action>();
         let is_in = |names: &[&str]| names.contains(&&*name);
@@ -246,8 +246,9 @@ impl TryFrom<FileAction> for Action {
 
 fn stream_request(call: &str, message: Option<&RawValue>) -> Result<StreamRequest, UnmarshalError> {
     let known = StreamRequest::LABELS;
-    let number = known.iter().position(|label| *label == call);
-    let number = number
+    let number = known
+        .iter()
+        .position(|label| *label == call)
         .and_then(|number| u8::try_from(number).ok())
         .ok_or_else(|| unknown_name("stream", call, &known))?;
     parse_stream_request(number, message.unwrap_or(RawValue::NULL))

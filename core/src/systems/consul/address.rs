@@ -16,8 +16,8 @@ pub(super) fn http(node: NodeId) -> String {
 /// The node whose agent has this HTTP address.
 pub(super) fn at_http(address: &str) -> Option<NodeId> {
     let address = address.strip_prefix("http://").unwrap_or(address);
-    let (host, port) = address.split_once(':')?;
-    let port: u16 = port.parse().ok()?;
+    let (host, digits) = address.split_once(':')?;
+    let port: u16 = digits.parse().ok()?;
     let number = u8::try_from(port.checked_sub(FIRST_HTTP_PORT)? + 1).ok()?;
     NodeId::new(number).filter(|_| matches!(host, HTTP_HOST | "localhost"))
 }

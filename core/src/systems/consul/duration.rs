@@ -15,8 +15,8 @@ pub(super) fn parse_ms(text: &str) -> Result<u64, String> {
         let (unit, left) = unit.split_at(unit.find(is_digit).unwrap_or(unit.len()));
         let known = UNITS.iter().find(|(name, _)| *name == unit);
         let unit_ms = known.ok_or_else(invalid)?.1;
-        let number: u64 = number.parse().map_err(|_| invalid())?;
-        total_ms = total_ms.saturating_add(number.saturating_mul(unit_ms));
+        let count: u64 = number.parse().map_err(|_| invalid())?;
+        total_ms = total_ms.saturating_add(count.saturating_mul(unit_ms));
         rest = left;
     }
     if text.is_empty() {

@@ -311,8 +311,8 @@ fn understand(body: &Body, client: &Client) -> (String, Outcome) {
         _ => Outcome::Unknown,
     };
     let said = body.fields.get("text").map(text).unwrap_or_default();
-    let code = code.map_or_else(String::new, |code| format!(" {code}"));
-    (format!("error{code}: {said}"), outcome)
+    let shown_code = code.map_or_else(String::new, |code| format!(" {code}"));
+    (format!("error{shown_code}: {said}"), outcome)
 }
 
 /// The request that the words stand for.

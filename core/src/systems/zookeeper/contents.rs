@@ -101,8 +101,11 @@ impl NodeContents for ZooKeeperContents {
             let value = [client, expiry].into_iter().flatten().collect::<Vec<_>>();
             Fact::new("Sessions", session.to_string(), value.join(", "))
         }));
-        let watches = self.watches.on_data().map(|watch| (watch, "data"));
-        let watches = watches.chain(self.watches.on_children().map(|watch| (watch, "children")));
+        let watches = self
+            .watches
+            .on_data()
+            .map(|watch| (watch, "data"))
+            .chain(self.watches.on_children().map(|watch| (watch, "children")));
         facts.extend(watches.take(max).map(|((path, session, _), what)| {
             Fact::new("Watches", format!("{path} by {session}"), what)
         }));

@@ -157,8 +157,9 @@ impl SavedBranches {
     /// The head of the active branch, after [`Self::check`].
     fn checked_head(&self) -> Result<RunPosition, BranchError> {
         self.check()?;
-        let active = self.active_branch();
-        let active = active.ok_or(BranchError::Unknown(self.active))?;
+        let active = self
+            .active_branch()
+            .ok_or(BranchError::Unknown(self.active))?;
         Ok(active.branch.head)
     }
 }

@@ -86,8 +86,8 @@ fn replay(recording: Recording, end: RunPosition) -> Result<Replay, BranchError>
 fn replay_to_fork(all: &SavedBranches, saved: &SavedBranch) -> Result<Replay, BranchError> {
     let mut others = all.branches.iter();
     let parent = others.find(|other| Some(other.branch.id) == saved.branch.parent);
-    let parent: &[RecordedAction] = parent.map_or(&[], |parent| &parent.actions);
-    let pairs = parent.iter().zip(&saved.actions);
+    let inherited: &[RecordedAction] = parent.map_or(&[], |parent| &parent.actions);
+    let pairs = inherited.iter().zip(&saved.actions);
     let shared = pairs.take_while(|(theirs, own)| theirs == own).count();
     let mut recording = all.recording_of(saved);
     recording.actions.truncate(shared);

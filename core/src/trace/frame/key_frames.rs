@@ -135,8 +135,8 @@ impl KeyFrames {
             is_kept
         });
         for index in 1..self.frames.len() {
-            let (before, rest) = self.frames.split_at_mut(index);
-            let before = before.last().map(|key| &key.frame);
+            let (earlier, rest) = self.frames.split_at_mut(index);
+            let before = earlier.last().map(|key| &key.frame);
             rest[0].bytes = rest[0].unshared_bytes(before);
         }
         self.bytes = self.frames.iter().map(|key| key.bytes).sum();

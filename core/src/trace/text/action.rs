@@ -240,10 +240,11 @@ fn workload_text(workload: &Workload) -> String {
     } = workload;
     // Nothing for other workloads, so that the hashes of old runs stay the same.
     let lin_kv = if *lin_kv { " lin_kv=yes" } else { "" };
-    let exercise = exercise.map_or(String::new(), |known| format!(" exercise={}", known.name()));
+    let exercise_field =
+        exercise.map_or(String::new(), |known| format!(" exercise={}", known.name()));
     format!(
         "clients={clients} keys={keys} read_percent={read_percent} \
-         serializable_percent={serializable_percent} think={} timeout={timeout_us}{lin_kv}{exercise}",
+         serializable_percent={serializable_percent} think={} timeout={timeout_us}{lin_kv}{exercise_field}",
         range_text(*think)
     )
 }

@@ -100,11 +100,11 @@ fn parse_output(text: &str, exit: i32) -> Output {
 
 /// Runs a line in the simulated console, and returns its output and exit status.
 fn run_line(here: &mut BlockingConsole, typed: &str) -> Result<(String, i32)> {
-    let mut output = None;
+    let mut last_output = None;
     for line in typed.split('\n') {
-        output = here.run_line(line);
+        last_output = here.run_line(line);
     }
-    let output = output.context("the command is incomplete")?;
+    let output = last_output.context("the command is incomplete")?;
     let (_, output) = output
         .split_once('\n')
         .context("the output starts with the line")?;

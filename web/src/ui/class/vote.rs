@@ -42,14 +42,14 @@ pub(crate) struct VoteProps {
 pub(crate) fn Vote(props: &VoteProps) -> Html {
     let VoteProps { scene, class } = props;
     let on_next = use_store().on_click(SessionCommand::NextPause);
-    let sentence = use_view(headline);
+    let phrase = use_view(headline);
     let pause = scene.pauses[scene.current];
     let name = scene.question_name().unwrap_or_default();
     let phase = class.phase_of(&name).unwrap_or(VotePhase::Done);
     let Some(question) = &scene.played.steps[pause.step].question else {
         return html! {};
     };
-    let sentence = sentence.as_ref().map(phrase_html);
+    let sentence = phrase.as_ref().map(phrase_html);
     let text = text_html(&question.text);
     let (lead, title) = match phase {
         _ if pause.answered => (html! {}, html! { { for sentence } }),

@@ -200,8 +200,8 @@ impl<'a> FormInput<'a> {
 
     fn one_by_one(&self) -> Vec<(FormField, String)> {
         let prefix = self.prefix();
-        let latency = self.wants(FormField::Latency) || self.wants(FormField::Shape);
-        let latency = latency.then(|| {
+        let wants_latency = self.wants(FormField::Latency) || self.wants(FormField::Shape);
+        let latency = wants_latency.then(|| {
             let (times, shape) = (self.value(FormField::Latency), self.value(FormField::Shape));
             (
                 FormField::Latency,

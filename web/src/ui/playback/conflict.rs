@@ -30,8 +30,8 @@ fn just_broken(view: &View) -> Option<EventId> {
     }
     let mut promises = view.throttled.promises.iter();
     let (_, broken) = promises.find(|(promise, _)| *promise == Promise::Linearizability)?;
-    let broken = broken.as_ref()?;
-    (!view.playing && view.now < broken.time + BROKEN_SHOWN_US).then_some(broken.at)
+    let violation = broken.as_ref()?;
+    (!view.playing && view.now < violation.time + BROKEN_SHOWN_US).then_some(violation.at)
 }
 
 #[component]

@@ -76,8 +76,10 @@ fn label(shown: &ShownMark) -> (Option<String>, &'static str) {
         }
         MarkKind::Action(action) => (action_label(action, node), "fault"),
         MarkKind::Committed { .. } => {
-            let value = shown.value.as_ref();
-            let value = value.map(|value| beginning(value, MAX_VALUE_CHARS));
+            let value = shown
+                .value
+                .as_ref()
+                .map(|value| beginning(value, MAX_VALUE_CHARS));
             (value.map(texts::playback::committed), COMMIT)
         }
     };

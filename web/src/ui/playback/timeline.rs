@@ -142,13 +142,13 @@ fn draw_mark(mark: Mark, y: f64) -> Html {
         text,
         class,
     } = mark;
-    let text = text.map(|text| {
+    let label = text.map(|text| {
         html! { <text x={px(x)} y={px(y - 13.0)} data-event={event.0.to_string()}>{ text }</text> }
     });
     html! {
         <g key={event.0} class={classes!("mark", class)} data-testid="timeline-mark">
             <line x1={px(x)} x2={px(x)} y1={px(y - 10.0)} y2={px(y - 5.0)} />
-            <>{ text }</>
+            <>{ label }</>
         </g>
     }
 }

@@ -45,7 +45,7 @@ pub(crate) fn command_html(entry: &ConsoleEntry, ended: bool) -> Html {
         .output
         .iter()
         .any(|line| line.stream == StdStream::Stderr);
-    let below = below.iter().take(MAX_LINES).map(|line| {
+    let spans = below.iter().take(MAX_LINES).map(|line| {
         html! { <span class={if is_error { "err" } else { "out" }}>{ clipped(line, 200) }</span> }
     });
     html! {
@@ -53,7 +53,7 @@ pub(crate) fn command_html(entry: &ConsoleEntry, ended: bool) -> Html {
             <span class="prompt">{ format!("{}$", entry.node) }</span>
             <span class="line">{ entry.line.trim_end_matches(" &") }</span>
             <span class="answer">{ beside }</span>
-            { for below }
+            { for spans }
         </div>
     }
 }

@@ -16,7 +16,7 @@ const TWO_LINES: usize = 104;
 
 #[component]
 pub(super) fn CaptionBar() -> Html {
-    let (announcement, events) = use_view(|view| {
+    let (announced, events) = use_view(|view| {
         let throttled = &view.throttled;
         (throttled.announcement.clone(), throttled.frame.events)
     });
@@ -30,7 +30,7 @@ pub(super) fn CaptionBar() -> Html {
         (length > TWO_LINES).then_some("very-long"),
     );
     let announcement =
-        announcement.map(|caption| words::sentence(voice, system, &caption.sentence).text());
+        announced.map(|caption| words::sentence(voice, system, &caption.sentence).text());
     html! {
         <header class="headline" data-testid="event" data-event={events.to_string()}>
             <p class={classes!("sentence", length)} data-testid="sentence">{ for sentence.as_ref().map(phrase_html) }</p>
@@ -44,8 +44,8 @@ pub(super) fn CaptionBar() -> Html {
 #[component]
 fn Broken() -> Html {
     let broken = use_view(|view| {
-        let broken = view.throttled.promises.iter();
-        let broken = broken.filter_map(|(promise, broken)| Some((*promise, broken.clone()?)));
+        let verdicts = view.throttled.promises.iter();
+        let broken = verdicts.filter_map(|(promise, broken)| Some((*promise, broken.clone()?)));
         broken.min_by_key(|(_, violation)| violation.at)
     });
     let store = use_store();

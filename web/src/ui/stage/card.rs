@@ -56,8 +56,8 @@ struct ValueProps {
 /// Whether this value has just replaced an old one, so that now all nodes have the same.
 #[hook]
 fn use_is_last(value: &ShownValue) -> bool {
-    let last = use_mut_ref(|| (value.clone(), false));
-    let mut last = last.borrow_mut();
+    let cell = use_mut_ref(|| (value.clone(), false));
+    let mut last = cell.borrow_mut();
     if last.0 != *value {
         let was_old = last.0.freshness == Freshness::Old && last.0.text != value.text;
         *last = (value.clone(), was_old && value.freshness == Freshness::Same);
@@ -82,7 +82,7 @@ fn Value(props: &ValueProps) -> Html {
         Freshness::Old => ("old", Some(texts::stage::old())),
     };
     let bar = (height * 0.07).clamp(3.0, 7.0);
-    let small = small.min(font * 0.8);
+    let tag_font = small.min(font * 0.8);
     // A new value is another element, which turns into view.
     let key = format!("{} {}", value.text, value.is_absent);
     html! {
@@ -93,7 +93,7 @@ fn Value(props: &ValueProps) -> Html {
                 <text font-size={px(*font)} dy="0.36em">{ &value.text }</text>
             </g>
             if let Some(tag) = tag {
-                <text class="tag" x={px(width - 5.0)} y={px(small * 1.05)} font-size={px(small)}>{ tag }</text>
+                <text class="tag" x={px(width - 5.0)} y={px(tag_font * 1.05)} font-size={px(tag_font)}>{ tag }</text>
             }
         </g>
     }

@@ -94,7 +94,7 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
 }
 
 fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
-    let (user, workload) = (status(view, node, false), status(view, node, true));
+    let (of_user, workload) = (status(view, node, false), status(view, node, true));
     // Kubernetes reads and watches all the time. Only waiting and failing are worth showing.
     let is_news = |status: &ClientStatus| {
         matches!(
@@ -103,7 +103,7 @@ fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
         )
     };
     let is_busy = view.frame.has_kubernetes();
-    let user = user.filter(|(status, _)| !is_busy || is_news(status));
+    let user = of_user.filter(|(status, _)| !is_busy || is_news(status));
     let client = AtNode {
         node: node.index(),
         user,

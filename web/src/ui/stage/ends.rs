@@ -48,7 +48,7 @@ pub(super) fn Ends(props: &EndsProps) -> Html {
         return html! {};
     }
     let font = layout.measures.small;
-    let ends = ends.iter().filter_map(|(node, lines)| {
+    let drawn = ends.iter().filter_map(|(node, lines)| {
         let column = layout.columns.get(node.index())?;
         let top = layout.rows.get(column.row)?.log + layout.measures.chip + 14.0;
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a column has some letters")]
@@ -60,5 +60,5 @@ pub(super) fn Ends(props: &EndsProps) -> Html {
         });
         Some(html! { <g key={node.number()} data-testid={format!("end-{node}")}>{ for lines }</g> })
     });
-    html! { <g class="ends">{ for ends }</g> }
+    html! { <g class="ends">{ for drawn }</g> }
 }

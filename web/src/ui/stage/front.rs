@@ -80,11 +80,11 @@ pub(super) fn Fronts(props: &FrontsProps) -> Html {
     let label = leader
         .filter(|leader| is_first_click && fronts.iter().all(|(node, _)| node != leader))
         .and_then(|leader| label_at(props, leader, system));
-    let fronts = fronts.into_iter().filter_map(|(node, front)| {
+    let drawn = fronts.into_iter().filter_map(|(node, front)| {
         let room = room(layout, node, *props.lifts.get(node)?)?;
         Some(html! { <g key={node} data-testid={format!("front-{}", node + 1)}>{ draw(layout, &front, room) }</g> })
     });
-    html! { <g class="fronts"><g>{ for fronts }</g><>{ label }</></g> }
+    html! { <g class="fronts"><g>{ for drawn }</g><>{ label }</></g> }
 }
 
 fn label_at(props: &FrontsProps, leader: usize, system: SystemId) -> Option<Html> {

@@ -38,8 +38,10 @@ pub(super) fn Labels(props: &LabelsProps) -> Html {
         SystemId::Consul => texts::stage::keys(),
         _ => texts::stage::catalog(),
     });
-    let rows = layout.rows.iter();
-    let rows = rows.map(|row| names(layout, content, row, catalog));
+    let rows = layout
+        .rows
+        .iter()
+        .map(|row| names(layout, content, row, catalog));
     html! { <g class="names">{ for rows }</g> }
 }
 

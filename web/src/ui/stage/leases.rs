@@ -40,7 +40,7 @@ pub(super) fn Leases(props: &LeasesProps) -> Html {
         return html! {};
     };
     let (inset, font) = (column.width * 0.08, layout.measures.small);
-    let leases = leases.into_iter().filter_map(|lease| {
+    let drawn = leases.into_iter().filter_map(|lease| {
         let shown = content.keys.rows.get(lease.row)?;
         let (top, end) = shown.span;
         let card = layout.measures.card;
@@ -60,7 +60,7 @@ pub(super) fn Leases(props: &LeasesProps) -> Html {
             </g>
         })
     });
-    html! { <g class="leases">{ for leases }</g> }
+    html! { <g class="leases">{ for drawn }</g> }
 }
 
 /// The index of the leader, and the leases that it counts.

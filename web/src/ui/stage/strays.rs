@@ -40,10 +40,10 @@ pub(super) fn Strays(props: &StraysProps) -> Html {
     if !is_recent {
         return html! {};
     }
-    let strays = strays
+    let drawn = strays
         .iter()
         .filter_map(|(node, stray)| draw(*node, stray, props));
-    html! { <g>{ for strays }</g> }
+    html! { <g>{ for drawn }</g> }
 }
 
 /// The end of the message, below the node on its left: its client stands above.

@@ -30,12 +30,12 @@ pub(super) struct TimerProps {
 pub(super) fn Timer(props: &TimerProps) -> Html {
     let TimerProps { node, layout, lift } = props;
     let id = *node;
-    let passed = use_view(move |view| passed(view, id));
+    let of_timeout = use_view(move |view| passed(view, id));
     let Some(center) = layout.center(id.index(), *lift) else {
         return html! { <g /> };
     };
     let radius = layout.measures.timer_radius();
-    let passed = passed.filter(|_| layout.measures.radius >= SMALLEST_PX && *lift == 0.0);
+    let passed = of_timeout.filter(|_| layout.measures.radius >= SMALLEST_PX && *lift == 0.0);
     let arc = passed.map(|passed| {
         let whole = TAU * radius;
         let filled = whole * passed;

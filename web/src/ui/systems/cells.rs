@@ -130,12 +130,12 @@ fn spoken(system: SystemId, step: &LaneStep) -> String {
         let role = words::stage::role(Voice::Technical, system, node.state);
         let value = node.value.as_ref();
         let answer = answer.filter(|(at, _)| *at == node.node);
-        let facts = [
+        let known = [
             Some(texts::side_by_side::node(node.node, role)),
             value.map(texts::side_by_side::has_value),
             answer.map(|(_, answer)| texts::side_by_side::client_heard(answer)),
         ];
-        let facts: Vec<_> = facts.iter().flatten().map(Phrase::text).collect();
+        let facts: Vec<_> = known.iter().flatten().map(Phrase::text).collect();
         facts.join(", ")
     });
     nodes.collect::<Vec<_>>().join("; ")

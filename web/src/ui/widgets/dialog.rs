@@ -37,7 +37,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
     let dialog = use_modal(props.open);
     let close = props.on_close.reform(|_: MouseEvent| ());
     let title_id = format!("{}-title", props.test_id);
-    let notice = notice.map(|notice: std::rc::Rc<Notice>| {
+    let alert = notice.map(|notice: std::rc::Rc<Notice>| {
         html! { <p class="problem" role="alert">{ phrase_html(&words::notice(&notice)) }</p> }
     });
     html! {
@@ -48,7 +48,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
                 <button type="button" onclick={close}>{ texts::common::close() }</button>
             </header>
             if props.open {
-                { notice }
+                { alert }
                 { props.children.clone() }
             }
         </dialog>

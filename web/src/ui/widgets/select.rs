@@ -35,12 +35,12 @@ pub(crate) fn Select(props: &SelectProps) -> Html {
             on_select.emit(index);
         }
     });
-    let options = options.iter().enumerate().map(|(index, (value, text))| {
+    let items = options.iter().enumerate().map(|(index, (value, text))| {
         html! {
             <option key={value.clone()} value={value.clone()} selected={Some(index) == *selected}>{ text }</option>
         }
     });
     html! {
-        <select data-testid={*test_id} aria-label={*label} title={*label} {onchange}>{ for options }</select>
+        <select data-testid={*test_id} aria-label={*label} title={*label} {onchange}>{ for items }</select>
     }
 }

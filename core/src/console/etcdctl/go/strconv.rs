@@ -16,11 +16,11 @@ pub(crate) fn parse_bool(text: &str) -> Result<bool, String> {
 /// `strconv.ParseInt` with 64 bits. With base 0, the prefix `0x`, `0o`, `0b` or `0` sets the
 /// base.
 pub(crate) fn parse_int(text: &str, base: u32) -> Result<i64, String> {
-    let (sign, digits) = match text.strip_prefix('-') {
+    let (sign, unsigned) = match text.strip_prefix('-') {
         Some(digits) => ("-", digits),
         None => ("", text.strip_prefix('+').unwrap_or(text)),
     };
-    let digits = digits.to_ascii_lowercase();
+    let digits = unsigned.to_ascii_lowercase();
     let (base, digits) = match digits.as_bytes() {
         _ if base != 0 => (base, &digits[..]),
         [b'0', b'x', ..] => (16, &digits[2..]),

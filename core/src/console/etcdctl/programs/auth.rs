@@ -73,23 +73,24 @@ fn request(request: Request, text: ResponseText) -> SingleRequest {
 }
 
 pub(crate) fn role_add(command: &ParsedCommand<'_>) -> ProgramResult {
-    let name = command.only_argument("role add command requires role name as its argument")?;
-    let text = ResponseText::Text(format!("Role {name} created"));
-    let name = name.to_owned();
+    let argument = command.only_argument("role add command requires role name as its argument")?;
+    let text = ResponseText::Text(format!("Role {argument} created"));
+    let name = argument.to_owned();
     request(Request::RoleAdd(AuthRoleAddRequest { name }), text).boxed()
 }
 
 pub(crate) fn role_delete(command: &ParsedCommand<'_>) -> ProgramResult {
-    let role = command.only_argument("role delete command requires role name as its argument")?;
-    let text = ResponseText::Text(format!("Role {role} deleted"));
-    let role = role.to_owned();
+    let argument =
+        command.only_argument("role delete command requires role name as its argument")?;
+    let text = ResponseText::Text(format!("Role {argument} deleted"));
+    let role = argument.to_owned();
     request(Request::RoleDelete(AuthRoleDeleteRequest { role }), text).boxed()
 }
 
 pub(crate) fn role_get(command: &ParsedCommand<'_>) -> ProgramResult {
-    let role = command.only_argument("role get command requires role name as its argument")?;
-    let text = ResponseText::Role(role.to_owned());
-    let role = role.to_owned();
+    let argument = command.only_argument("role get command requires role name as its argument")?;
+    let text = ResponseText::Role(argument.to_owned());
+    let role = argument.to_owned();
     request(Request::RoleGet(AuthRoleGetRequest { role }), text).boxed()
 }
 
@@ -169,9 +170,10 @@ pub(crate) fn role_revoke(command: &ParsedCommand<'_>) -> ProgramResult {
 }
 
 pub(crate) fn user_delete(command: &ParsedCommand<'_>) -> ProgramResult {
-    let name = command.only_argument("user delete command requires user name as its argument")?;
-    let text = ResponseText::Text(format!("User {name} deleted"));
-    let name = name.to_owned();
+    let argument =
+        command.only_argument("user delete command requires user name as its argument")?;
+    let text = ResponseText::Text(format!("User {argument} deleted"));
+    let name = argument.to_owned();
     request(Request::UserDelete(AuthUserDeleteRequest { name }), text).boxed()
 }
 

@@ -103,8 +103,9 @@ impl Bootstrap {
     pub(crate) fn nodes(&self, node_count: usize) -> Result<Vec<NodeId>, String> {
         let mut nodes = Vec::new();
         for (name, url) in &self.members {
-            let node = NodeId::parse(name).filter(|node| node.index() < node_count);
-            let node = node.filter(|node| *url == peer_url(node.number().into()));
+            let node = NodeId::parse(name)
+                .filter(|node| node.index() < node_count)
+                .filter(|node| *url == peer_url(node.number().into()));
             nodes.push(node.ok_or_else(|| {
                 format!(
                     "no node here is {name}={url}: those there are go from n1={} to n{node_count}",

@@ -223,8 +223,8 @@ impl CheckPerf {
             }
             (Phase::Delete | Phase::Compact, _) if self.defragment => {
                 self.phase = Phase::Defragment;
-                let endpoint = client.endpoints().first();
-                let endpoint = endpoint.map_or(String::new(), |endpoint| endpoint.text.clone());
+                let first = client.endpoints().first();
+                let endpoint = first.map_or(String::new(), |endpoint| endpoint.text.clone());
                 client.print(&format!("Defragmenting {endpoint:?}"));
                 client.send(Request::Defragment(DefragmentRequest {}))
             }

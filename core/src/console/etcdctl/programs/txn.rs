@@ -238,10 +238,9 @@ impl Scanned {
         };
         scanned.key = Some(key);
         // A blank in the format needs one in the text.
-        let Some(rest) = rest.strip_prefix(')').filter(|rest| rest.starts_with(' ')) else {
+        let Some(rest) = rest.strip_prefix(") ").map(str::trim_start) else {
             return scanned;
         };
-        let rest = rest.trim_start();
         let end = rest.find(char::is_whitespace).unwrap_or(rest.len());
         let (operator, rest) = rest.split_at(end);
         if operator.is_empty() {

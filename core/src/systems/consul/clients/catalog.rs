@@ -122,12 +122,12 @@ fn list_services(words: &[String], beside: NodeId) -> Result<Command, String> {
     only_options(&flags)?;
     let (shows_tags, wanted) = (flags.has("tags"), flags.get("node").to_owned());
     let node = flags.node(beside)?;
-    let request = if wanted.is_empty() {
+    let listing = if wanted.is_empty() {
         Request::get("/v1/catalog/services")
     } else {
         Request::get(format!("/v1/catalog/node/{wanted}"))
     };
-    let request = request.flag("stale", flags.has("stale"));
+    let request = listing.flag("stale", flags.has("stale"));
     let print = move |sent: &Request, result: CallResult| -> Printed {
         let response = body(sent, node, result).map_err(|error| {
             if wanted.is_empty() {
@@ -192,12 +192,12 @@ fn list_nodes(words: &[String], beside: NodeId) -> Result<Command, String> {
     only_options(&flags)?;
     let (is_detailed, service) = (flags.has("detailed"), flags.get("service").to_owned());
     let node = flags.node(beside)?;
-    let request = if service.is_empty() {
+    let listing = if service.is_empty() {
         Request::get("/v1/catalog/nodes")
     } else {
         Request::get(format!("/v1/health/service/{service}"))
     };
-    let request = request.flag("stale", flags.has("stale"));
+    let request = listing.flag("stale", flags.has("stale"));
     let print = move |sent: &Request, result: CallResult| -> Printed {
         let response = body(sent, node, result).map_err(|error| {
             if service.is_empty() {

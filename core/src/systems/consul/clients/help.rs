@@ -122,8 +122,8 @@ pub(super) fn check(words: &[String]) -> Result<(), Stop> {
         if path.is_empty() && LACKING.contains(&name) {
             return Err(format!("the simulation has no consul {name}").into());
         }
-        let longer = format!("{path} {name}");
-        let longer = longer.trim_start();
+        let joined = format!("{path} {name}");
+        let longer = joined.trim_start();
         let Some((.., arguments, _)) = find(longer) else {
             let status = if path.is_empty() { UNKNOWN_COMMAND } else { 1 };
             return Err(Stop::new(usage(&path), status));

@@ -50,8 +50,8 @@ impl Import {
                 return Err(problem.into());
             }
         };
-        let entries: Result<Vec<Entry>, String> = read(&data);
-        let entries = entries.map_err(|error| format!("Cannot unmarshal data: {error}"))?;
+        let parsed: Result<Vec<Entry>, String> = read(&data);
+        let entries = parsed.map_err(|error| format!("Cannot unmarshal data: {error}"))?;
         let left = entries.into_iter().map(|entry| {
             let key = entry.key;
             let value = base64_text::decode(&entry.value)

@@ -82,17 +82,17 @@ impl Lock {
         let switches = ["child-exit-code", "pass-stdin", "shell", "verbose"];
         let options = ["n", "name", "timeout", "try", "monitor-retry"];
         let flags = Flags::parse(words, &switches, &options)?;
-        let [prefix, command @ ..] = flags.arguments.as_slice() else {
+        let [path, child @ ..] = flags.arguments.as_slice() else {
             return Err("Key prefix and child command must be specified".to_owned());
         };
-        if command.is_empty() {
+        if child.is_empty() {
             return Err("Key prefix and child command must be specified".to_owned());
         }
         if !matches!(flags.get("n"), "" | "1") {
             return Err("Only locks with one holder are simulated".to_owned());
         }
-        let prefix = prefix.trim_matches('/');
-        let command = command.join(" ");
+        let prefix = path.trim_matches('/');
+        let command = child.join(" ");
         let timeout = match flags.get("timeout") {
             "" => flags.get("try"),
             timeout => timeout,

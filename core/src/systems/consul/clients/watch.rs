@@ -119,8 +119,8 @@ impl Task for Watch {
             return;
         };
         // An index that goes back means that the client has to start again.
-        let index = index.unwrap_or(0);
-        self.index = if index < self.index { 0 } else { index };
+        let newest = index.unwrap_or(0);
+        self.index = if newest < self.index { 0 } else { newest };
         if self.last.as_ref() != Some(&value) {
             steps.print(if self.runs_on {
                 value.clone()

@@ -31,11 +31,11 @@ impl World<Consul> {
         } = next;
         self.environment.cause = Some(cause);
         // Keys of Consul do not begin with a slash.
-        let key = key.trim_start_matches('/').to_owned();
+        let path = key.trim_start_matches('/').to_owned();
         let mut words = vec!["consul".to_owned(), "kv".to_owned()];
         words.push(if value.is_some() { "put" } else { "get" }.to_owned());
         words.extend(is_serializable.then(|| "-stale".to_owned()));
-        words.push(key);
+        words.push(path);
         words.extend(value);
         let node = self.server_in_turn(sequence);
         let id = self.environment.programs.next_id();

@@ -254,8 +254,8 @@ fn parse_transaction(request: &Request) -> Result<Target, Response> {
             format!("Transaction contains too many operations ({count} > {MAX_OPERATIONS})");
         return Err(Response::new(413, problem));
     }
-    let operations = operations.into_iter().map(|operation| operation.key);
-    let command = Command::Transaction(operations.collect());
+    let on_keys = operations.into_iter().map(|operation| operation.key);
+    let command = Command::Transaction(on_keys.collect());
     Ok(Target::Servers(Call::Write(command)))
 }
 

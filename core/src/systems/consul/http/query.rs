@@ -55,9 +55,9 @@ pub(in crate::systems::consul) fn read_response(
             (state.sessions_index.max(1), Some(to_json(&sessions)))
         }
         Query::Sessions(node) => {
-            let sessions = state.sessions.values();
+            let all = state.sessions.values();
             let is_wanted = |of: &str| node.as_deref().is_none_or(|node| node == of);
-            let sessions: Vec<_> = sessions
+            let sessions: Vec<_> = all
                 .filter(|session| is_wanted(&session.node))
                 .map(|session| &**session)
                 .collect();

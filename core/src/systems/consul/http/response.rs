@@ -58,11 +58,11 @@ pub(in crate::systems::consul) fn write_response(reply: Result<CommandResult, St
         Ok(CommandResult::Done(has_effect)) => Response::ok(has_effect.to_string()),
         Ok(CommandResult::Session(id)) => Response::ok(format!("{{\"ID\":\"{id}\"}}")),
         Ok(CommandResult::Transaction(found)) => {
-            let results = pairs(&found);
-            let results = results
+            let results = pairs(&found)
                 .iter()
-                .map(|pair| format!("{{\"KV\":{}}}", to_json(pair)));
-            let results = results.collect::<Vec<_>>().join(",");
+                .map(|pair| format!("{{\"KV\":{}}}", to_json(pair)))
+                .collect::<Vec<_>>()
+                .join(",");
             Response::ok(format!("{{\"Results\":[{results}],\"Errors\":null}}"))
         }
         Ok(CommandResult::Prevented(problems)) => {

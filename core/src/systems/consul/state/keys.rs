@@ -118,8 +118,8 @@ impl Keys {
         if prefix.is_empty() {
             return self.index.max(1);
         }
-        let found = self.with_prefix(prefix);
-        let found = found.iter().map(|(_, entry)| entry.modify_index);
+        let entries = self.with_prefix(prefix);
+        let found = entries.iter().map(|(_, entry)| entry.modify_index);
         let deleted = self
             .tombstones
             .iter()

@@ -183,12 +183,12 @@ impl Membership {
         }
         self.validate_urls(member)?;
         let is_free = |id: &u64| !self.members.contains_key(id);
-        let node = match node_of_urls(&member.peer_urls) {
+        let free = match node_of_urls(&member.peer_urls) {
             // Otherwise the member on this node has other addresses since an update.
             Some(node) => Some(node).filter(is_free),
             None => (FIRST_ELSEWHERE..=u8::MAX.into()).find(is_free),
         };
-        let node = node.ok_or(Error::PeerUrlExists)?;
+        let node = free.ok_or(Error::PeerUrlExists)?;
         let learners = self.members.values().filter(|other| other.is_learner);
         if member.is_learner && learners.count() >= MAX_LEARNERS {
             return Err(Error::TooManyLearners);

@@ -55,8 +55,8 @@ impl fmt::Display for EntryText<'_> {
             Some((what, key)) => {
                 let shown = &key[..key.len().min(MAX_KEY_BYTES)];
                 let cut = if shown.len() < key.len() { "…" } else { "" };
-                let shown = shown.escape_ascii();
-                write!(f, "`{what} {shown}{cut}' of term {term}")
+                let escaped = shown.escape_ascii();
+                write!(f, "`{what} {escaped}{cut}' of term {term}")
             }
             None => write!(f, "an entry of term {term} ({bytes} bytes)"),
         }

@@ -166,11 +166,12 @@ impl Watcher {
         let revision = |event: &Event| event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
         let last = response.events.last().map(revision)?;
         let (first, already_received) = (self.next, self.received);
-        let of_last = response
+        let in_response = response
             .events
             .iter()
-            .filter(|event| revision(event) == last);
-        let of_last = of_last.count() + if last == first { already_received } else { 0 };
+            .filter(|event| revision(event) == last)
+            .count();
+        let of_last = in_response + if last == first { already_received } else { 0 };
         (self.next, self.received) = if response.fragment {
             (last, of_last)
         } else {

@@ -30,8 +30,8 @@ pub(in crate::systems::redis) fn score_text(score: f64) -> String {
         return score.to_string();
     }
     let text = format!("{score:.16e}");
-    let (digits, exponent) = text.split_once('e').unwrap_or((&text, "0"));
-    let exponent: i32 = exponent.parse().unwrap_or_default();
+    let (digits, power) = text.split_once('e').unwrap_or((&text, "0"));
+    let exponent: i32 = power.parse().unwrap_or_default();
     let trimmed = |number: &str| {
         if number.contains('.') {
             number

@@ -63,11 +63,11 @@ impl Sentinel {
         random: &mut RandomStream,
         effects: &mut Effects,
     ) -> Reply {
-        let words: Vec<String> = command
+        let owned: Vec<String> = command
             .iter()
             .map(|word| String::from_utf8_lossy(word).into_owned())
             .collect();
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        let words: Vec<&str> = owned.iter().map(String::as_str).collect();
         let name = words[0].to_lowercase();
         match (&*name, &words[1..]) {
             ("ping", _) => Reply::Status("PONG"),

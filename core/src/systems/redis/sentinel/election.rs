@@ -140,8 +140,8 @@ impl Sentinel {
             *votes.entry(own).or_default() += 1;
         }
         let needed = self.majority().max(self.memory.settings.quorum);
-        let mut votes = votes.into_iter();
-        votes
+        let mut counts = votes.into_iter();
+        counts
             .find(|(_, count)| *count >= needed)
             .map(|(winner, _)| winner)
     }

@@ -68,12 +68,12 @@ impl Arguments {
             options: Vec::new(),
             words: Vec::new(),
         };
-        let mut rest = rest.iter();
-        while let Some(word) = rest.next() {
+        let mut unread = rest.iter();
+        while let Some(word) = unread.next() {
             match word.strip_prefix('-').filter(|options| !options.is_empty()) {
                 None => arguments.words.push(word.clone()),
-                Some("-") => arguments.words.extend(rest.by_ref().cloned()),
-                Some(options) => arguments.read_options(options, &mut rest)?,
+                Some("-") => arguments.words.extend(unread.by_ref().cloned()),
+                Some(options) => arguments.read_options(options, &mut unread)?,
             }
         }
         Ok(arguments)

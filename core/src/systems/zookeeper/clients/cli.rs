@@ -206,8 +206,8 @@ impl World<ZooKeeper> {
             }
             Step::Redo(number) => {
                 let mut lines = cli.history.iter();
-                let line = lines.find(|(known, _)| *known == number);
-                let line = line
+                let line = lines
+                    .find(|(known, _)| *known == number)
                     .map(|(_, line)| Rc::clone(line))
                     .filter(|_| number + 1 < cli.lines);
                 let problem = match line {

@@ -173,12 +173,12 @@ fn parse_read(arguments: &Arguments) -> Result<Option<(Read, Print)>, Mistake> {
         "ls" if arguments.has("R") => (Read::Descendants(arguments.path()?), Print::Lines),
         "ls" => (Read::Children(arguments.path()?), Print::Children(has_stat)),
         "deleteall" => {
-            let batch = arguments
+            let given = arguments
                 .value("b")
                 .map(str::parse::<i32>)
                 .transpose()
                 .map_err(|_| "-b argument must be an int value".to_owned())?;
-            let batch = batch.map_or(BATCH, |batch| usize::try_from(batch).unwrap_or(0));
+            let batch = given.map_or(BATCH, |batch| usize::try_from(batch).unwrap_or(0));
             (Read::Descendants(arguments.path()?), Print::Found { batch })
         }
         "getAcl" => (

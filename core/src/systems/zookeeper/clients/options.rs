@@ -63,9 +63,10 @@ impl Options {
 pub(super) fn servers(addresses: &str) -> Result<Vec<NodeId>, String> {
     let server = |address: &str| {
         let (host, port) = address.split_once(':').unwrap_or((address, "2181"));
-        let port = port.parse().ok().and_then(address::server_at);
+        let server = port.parse().ok().and_then(address::server_at);
         let is_local = [HOST, "localhost"].contains(&host);
-        port.filter(|_| is_local)
+        server
+            .filter(|_| is_local)
             .ok_or_else(|| format!("Unable to resolve address: {address}"))
     };
     addresses.split(',').map(server).collect()

@@ -264,15 +264,15 @@ impl Server {
                 return Ok(Response::Paths(paths));
             }
         };
-        let node = self.tree.get(path);
+        let found = self.tree.get(path);
         let waits_for_node = matches!(read, Read::Exists(_));
-        if is_watched && (node.is_some() || waits_for_node) {
+        if is_watched && (found.is_some() || waits_for_node) {
             match read {
                 Read::Children(_) => self.watches.watch_children(path, session),
                 _ => self.watches.watch_data(path, session),
             }
         }
-        let node = node.ok_or(ErrorCode::NoNode)?;
+        let node = found.ok_or(ErrorCode::NoNode)?;
         Ok(match read {
             Read::Data(_) => Response::Data(node.data.clone(), node.stat()),
             Read::Children(_) => {

@@ -38,10 +38,10 @@ impl<'a> Options<'a> {
         };
         let url = self.url.strip_prefix("http://").unwrap_or(self.url);
         let (host, path) = url.split_at(url.find('/').unwrap_or(url.len()));
-        let (path, parameters) = path.split_once('?').unwrap_or((path, ""));
+        let (path, query) = path.split_once('?').unwrap_or((path, ""));
         let mut request = Request::new(method, decoded(path));
         request.body = self.body.clone().unwrap_or_default();
-        let parameters = parameters
+        let parameters = query
             .split('&')
             .filter(|parameter| !parameter.is_empty())
             .map(|text| text.split_once('=').unwrap_or((text, "")));
@@ -57,8 +57,8 @@ fn decoded(text: &str) -> String {
     let mut bytes = Vec::new();
     let mut rest = text.as_bytes();
     while let Some((first, after)) = rest.split_first() {
-        let code = after.get(..2).filter(|_| *first == b'%');
-        let code = code.and_then(|code| std::str::from_utf8(code).ok());
+        let digits = after.get(..2).filter(|_| *first == b'%');
+        let code = digits.and_then(|code| std::str::from_utf8(code).ok());
         match code.and_then(|code| u8::from_str_radix(code, 16).ok()) {
             Some(byte) => {
                 bytes.push(byte);
@@ -136,6 +136,6 @@ pub(super) fn key_access(words: &[String]) -> Option<KeyAccess> {
         return is_write.then(|| KeyAccess::OtherWrite(key.map(str::to_owned)));
     }
     let is_judged = request.parameter("consistent").is_some() && request.parameter("raw").is_some();
-    let key = key.filter(|_| is_judged)?;
-    Some(KeyAccess::Read(key.to_owned()))
+    let read_key = key.filter(|_| is_judged)?;
+    Some(KeyAccess::Read(read_key.to_owned()))
 }

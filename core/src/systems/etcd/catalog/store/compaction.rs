@@ -59,8 +59,10 @@ impl Catalog {
     /// # Errors
     /// The new revision is too high.
     pub fn bump_revision(&mut self, by: i64) -> Result<(), Error> {
-        let revision = self.revision().checked_add(by);
-        let revision = revision.filter(|revision| *revision <= MAX_REVISION);
+        let revision = self
+            .revision()
+            .checked_add(by)
+            .filter(|revision| *revision <= MAX_REVISION);
         self.set_revision(revision.ok_or(Error::FutureRevision)?);
         self.compact(self.revision())
     }

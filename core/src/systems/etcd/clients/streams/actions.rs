@@ -211,8 +211,8 @@ impl World<Etcd> {
             return;
         }
         let (member, mut host) = self.member_and_host(node);
-        let token = token.as_deref().unwrap_or("");
-        member.stream_request(id, &request, token, &mut host);
+        let token_or_empty = token.as_deref().unwrap_or("");
+        member.stream_request(id, &request, token_or_empty, &mut host);
     }
 
     /// Closes the node's side of a stream, if the stream is connected.

@@ -73,8 +73,7 @@ impl Server {
                 return;
             }
         }
-        let waiter = waiter.and_then(|waiter| self.retry_login(waiter, &result, host));
-        if let Some(waiter) = waiter {
+        if let Some(waiter) = waiter.and_then(|waiter| self.retry_login(waiter, &result, host)) {
             let result = result.map(|response| self.with_header(response));
             waiter.respond(result, host);
         }

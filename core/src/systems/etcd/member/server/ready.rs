@@ -106,8 +106,8 @@ impl Server {
             self.raft.log_mut().set_hard_state(hard_state.clone());
             self.raft.hard_state = hard_state;
         }
-        let snapshot = self.raft.raw.raft.raft_log.unstable.snapshot.as_ref();
-        let snapshot = snapshot.map(|snapshot| snapshot.get_metadata().index);
+        let unstable_snapshot = self.raft.raw.raft.raft_log.unstable.snapshot.as_ref();
+        let snapshot = unstable_snapshot.map(|snapshot| snapshot.get_metadata().index);
         let installed = snapshot.and_then(|_| self.snapshots.take_received());
         if let Some(state) = &installed {
             self.install_snapshot(state, host);

@@ -49,8 +49,7 @@ fn deadline(call: &Call<'_>) -> Result<Option<u64>, Reply> {
     let seconds = call
         .arguments
         .last()
-        .and_then(|text| data::parse_float(text));
-    let seconds = seconds
+        .and_then(|text| data::parse_float(text))
         .filter(|seconds| seconds.is_finite())
         .ok_or_else(|| Reply::error("timeout is not a float or out of range"))?;
     if seconds < 0.0 {

@@ -31,11 +31,11 @@ fn set(fields: &mut Vec<Field>, name: &Bytes, value: Bytes) -> bool {
 
 /// `HSET`, and `HMSET`, which does not count the new fields.
 pub(super) fn hset(call: &mut Call<'_>) -> CommandResult {
-    let (key, pairs) = (&call.arguments[1], &call.arguments[2..]);
-    if !pairs.len().is_multiple_of(2) {
+    let (key, rest) = (&call.arguments[1], &call.arguments[2..]);
+    if !rest.len().is_multiple_of(2) {
         return Err(wrong_arity(&call.name()));
     }
-    let pairs = pairs.as_chunks::<2>().0.iter();
+    let pairs = rest.as_chunks::<2>().0.iter();
     let new = call.server.data.edit_hash(key, |fields| {
         let new = pairs.filter(|[name, value]| set(fields, name, value.clone()));
         new.count()

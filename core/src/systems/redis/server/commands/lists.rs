@@ -146,10 +146,10 @@ pub(super) fn lrem(call: &mut Call<'_>) -> CommandResult {
         } else {
             places.take(most).collect()
         };
-        let found: BTreeSet<usize> = found.into_iter().collect();
+        let removed: BTreeSet<usize> = found.into_iter().collect();
         let mut place = 0..;
-        list.retain(|_| place.next().is_none_or(|place| !found.contains(&place)));
-        found.len()
+        list.retain(|_| place.next().is_none_or(|place| !removed.contains(&place)));
+        removed.len()
     })?;
     if removed > 0 {
         call.edited("lrem", key);
@@ -227,11 +227,11 @@ pub(super) fn lpos(call: &mut Call<'_>) -> CommandResult {
         places.reverse();
     }
     let skipped = usize::try_from(rank.unsigned_abs() - 1).map_err(|_| not_an_integer())?;
-    let mut places = places.into_iter().skip(skipped).map(Reply::count);
+    let mut replies = places.into_iter().skip(skipped).map(Reply::count);
     now(match count {
-        None => places.next().unwrap_or(Reply::Nil),
-        Some(0) => Reply::Array(places.collect()),
-        Some(count) => Reply::Array(places.take(count).collect()),
+        None => replies.next().unwrap_or(Reply::Nil),
+        Some(0) => Reply::Array(replies.collect()),
+        Some(count) => Reply::Array(replies.take(count).collect()),
     })
 }
 

@@ -192,8 +192,8 @@ pub(super) fn store_combination(call: &mut Call<'_>) -> CommandResult {
 
 /// `SINTERCARD NUMKEYS KEY … [LIMIT n]`.
 pub(super) fn sintercard(call: &mut Call<'_>) -> CommandResult {
-    let count = parse(&call.arguments[1]).and_then(|count| usize::try_from(count).ok());
-    let count = count
+    let count = parse(&call.arguments[1])
+        .and_then(|count| usize::try_from(count).ok())
         .filter(|count| *count > 0)
         .ok_or_else(|| Reply::error("numkeys should be greater than 0"))?;
     let Some(keys) = call.arguments.get(2..2 + count) else {

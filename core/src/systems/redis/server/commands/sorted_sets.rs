@@ -111,10 +111,10 @@ pub(super) fn zadd(call: &mut Call<'_>) -> CommandResult {
     let key = &call.arguments[1];
     let (options, first) = AddOptions::parse(call)?;
     let pairs = call.arguments[first..].as_chunks::<2>().0.iter();
-    let scores: Option<Vec<(f64, &Bytes)>> = pairs
+    let parsed: Option<Vec<(f64, &Bytes)>> = pairs
         .map(|[score, member]| Some((parse_float(score)?, member)))
         .collect();
-    let scores = scores.ok_or_else(|| Reply::error("value is not a valid float"))?;
+    let scores = parsed.ok_or_else(|| Reply::error("value is not a valid float"))?;
     let (mut new, mut changed, mut sum) = (0, 0, None);
     call.server.data.edit_scores(key, |members| {
         for (given, member) in scores {
@@ -174,14 +174,14 @@ pub(super) fn zrank(call: &mut Call<'_>) -> CommandResult {
     let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
     let mut known = members.iter();
     let place = known.position(|(_, member)| *member == call.arguments[2]);
-    let place = place.map(|place| {
+    let rank = place.map(|place| {
         if call.name() == "zrevrank" {
             members.len() - 1 - place
         } else {
             place
         }
     });
-    now(place.map_or(Reply::Nil, Reply::count))
+    now(rank.map_or(Reply::Nil, Reply::count))
 }
 
 /// Removes members that fulfil a condition, and replies with their number.

@@ -159,11 +159,11 @@ pub(super) fn getset(call: &mut Call<'_>) -> CommandResult {
 
 /// `MSET`, and `MSETNX`, which sets all keys or none.
 pub(super) fn mset(call: &mut Call<'_>) -> CommandResult {
-    let pairs = &call.arguments[1..];
-    if !pairs.len().is_multiple_of(2) {
+    let rest = &call.arguments[1..];
+    if !rest.len().is_multiple_of(2) {
         return Err(wrong_arity(&call.name()));
     }
-    let pairs = pairs.as_chunks::<2>().0;
+    let pairs = rest.as_chunks::<2>().0;
     let only_new = call.name() == "msetnx";
     let is_known = |[key, _]: &[Bytes; 2]| call.server.data.get(key, call.now_ms).is_some();
     if only_new && pairs.iter().any(is_known) {

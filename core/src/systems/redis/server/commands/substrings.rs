@@ -51,10 +51,10 @@ pub(super) fn setrange(call: &mut Call<'_>) -> CommandResult {
 
 /// The byte of a bit and the mask for it. The first bit is the highest of the first byte.
 fn bit(call: &Call<'_>) -> Result<(usize, u8), Reply> {
-    let offset = parse(&call.arguments[2]).and_then(|offset| usize::try_from(offset).ok());
-    let offset = offset.filter(|offset| *offset < 8 * MAX_BYTES);
-    let problem = || Reply::error("bit offset is not an integer or out of range");
-    let offset = offset.ok_or_else(problem)?;
+    let offset = parse(&call.arguments[2])
+        .and_then(|offset| usize::try_from(offset).ok())
+        .filter(|offset| *offset < 8 * MAX_BYTES)
+        .ok_or_else(|| Reply::error("bit offset is not an integer or out of range"))?;
     Ok((offset / 8, 0x80 >> (offset % 8)))
 }
 

@@ -276,12 +276,12 @@ impl Server {
         // The crate refuses a configuration without voters, and one that does not follow joint
         // consensus.
         let is_joint = conf_change.changes.len() > 1;
-        let conf_state = if is_joint && self.breaks(BrokenRule::ChangeAtOnce) {
+        let applied = if is_joint && self.breaks(BrokenRule::ChangeAtOnce) {
             self.change_at_once(conf_change.changes)
         } else {
             self.raft.raw.apply_conf_change(&conf_change)
         };
-        let conf_state = conf_state.map_err(|_| Error::NotEnoughStarted)?;
+        let conf_state = applied.map_err(|_| Error::NotEnoughStarted)?;
         let behaviour = self.identity.behaviour;
         self.cluster.apply(change, Some(conf_state), behaviour);
         Ok(())

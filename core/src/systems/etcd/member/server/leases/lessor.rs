@@ -141,8 +141,8 @@ impl Lessor {
             } else {
                 count += 1;
                 if count > EACH_SECOND {
-                    let delay = SECOND_US * count / EACH_SECOND;
-                    let delay = delay.saturating_sub(expires_at - base);
+                    let spread = SECOND_US * count / EACH_SECOND;
+                    let delay = spread.saturating_sub(expires_at - base);
                     next = base + delay;
                     at = expires_at + delay;
                 }

@@ -181,8 +181,8 @@ impl Server {
             return None;
         }
         let catalog = self.catalog.clone();
-        let (_, result) = self.execute(operation, host);
-        let result = result.map(|response| self.with_header(response));
+        let (_, executed) = self.execute(operation, host);
+        let result = executed.map(|response| self.with_header(response));
         self.catalog = catalog;
         Some(result)
     }

@@ -31,11 +31,13 @@ struct ClientProgram {
 }
 
 /// How client programs begin the line that refuses an unknown command or flag.
-const MISUNDERSTOOD: [&str; 7] = [
+const MISUNDERSTOOD: [&str; 8] = [
     "Error: unknown command ",
     "Error: unknown flag: ",
     "Error: unknown shorthand flag: ",
     "(error) ERR unknown command '",
+    // The same from `redis-cli --raw`.
+    "ERR unknown command '",
     "Command not found: ",
     "Usage: consul",
     "no such request: ",

@@ -20,12 +20,23 @@ fn each_program_says_that_it_does_not_know_a_command() {
         (SystemId::Etcd, "etcdctl get a --nonsense"),
         (SystemId::Etcd, "etcdctl get a -Z"),
         (SystemId::Redis, "nosuch a"),
+        (SystemId::Redis, "redis-cli --raw nosuch a"),
         (SystemId::ZooKeeper, "nosuch a"),
         (SystemId::Consul, "consul nosuch"),
         (SystemId::Maelstrom, "nosuch a"),
     ] {
         let output = console(system).run_line(line).expect("it is complete");
         assert!(output.lines().any(is_misunderstood), "{output}");
+    }
+}
+
+#[test]
+fn an_unknown_command_is_not_tried_again() {
+    for line in ["retry 30 nosuch", "retry 30 redis-cli -e --raw nosuch"] {
+        let mut console = console(SystemId::Redis);
+        let start = console.run().now();
+        let output = console.run_line(line).expect("it is complete");
+        assert!(console.run().now() < start + 1_000_000, "{output}");
     }
 }
 

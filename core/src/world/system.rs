@@ -76,8 +76,6 @@ pub(crate) type SplitLine = fn(&str) -> Result<Vec<String>, String>;
 /// What is known of a system without running it.
 #[derive(Debug)]
 pub struct SystemInfo {
-    /// What it calls the node that takes the writes, a node that copies it, and the number of an election.
-    pub terms: [&'static str; 3],
     /// The names of its client programs. The console runs a line without a known command with the first.
     pub programs: &'static [&'static str],
     /// How the first program splits a line, if it reads lines. Then the console keeps a session of it at each

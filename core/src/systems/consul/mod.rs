@@ -49,7 +49,6 @@ use crate::world::SystemInfo;
 
 /// What the list of systems says about Consul.
 pub(crate) const INFO: SystemInfo = SystemInfo {
-    terms: ["leader", "follower", "term"],
     programs: &["consul", "curl"],
     split_line: None,
     help: "\

@@ -31,7 +31,6 @@ type Host<'a> = NodeHost<'a, Etcd>;
 
 /// What the list of systems says about etcd. `etcdctl` runs on the console (`console/etcdctl/`).
 pub(crate) const INFO: SystemInfo = SystemInfo {
-    terms: ["leader", "follower", "term"],
     programs: &[],
     split_line: None,
     help: "",

@@ -40,7 +40,6 @@ pub const ENDED: &str = "the program has ended";
 
 /// What the list of systems says about such nodes.
 pub(crate) const INFO: SystemInfo = SystemInfo {
-    terms: ["leader", "follower", "term"],
     programs: clients::PROGRAMS,
     split_line: Some(clients::split_line),
     help: "\

@@ -42,7 +42,6 @@ use crate::world::SystemInfo;
 
 /// What the list of systems says about Redis.
 pub(crate) const INFO: SystemInfo = SystemInfo {
-    terms: ["primary", "replica", "epoch"],
     programs: &["redis-cli", "redis-server"],
     split_line: Some(clients::split_line),
     help: "\

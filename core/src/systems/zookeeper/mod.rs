@@ -44,7 +44,6 @@ use crate::world::SystemInfo;
 
 /// What the list of systems says about ZooKeeper.
 pub(crate) const INFO: SystemInfo = SystemInfo {
-    terms: ["leader", "follower", "epoch"],
     programs: &["zkCli.sh", "zkCli", "nc"],
     split_line: Some(clients::split_line),
     help: "\

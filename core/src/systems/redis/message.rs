@@ -178,7 +178,13 @@ impl Message {
             Body::Continue { epoch, .. }
             | Body::AskVote { epoch, .. }
             | Body::ReplicaOf { epoch, .. } => (*epoch, 0, 0),
-            _ => (0, 0, 0),
+            Body::Closed
+            | Body::Connect
+            | Body::Connected
+            | Body::Ping
+            | Body::Pong
+            | Body::Info
+            | Body::Report(_) => (0, 0, 0),
         }
     }
 }

@@ -214,6 +214,21 @@ fn a_request_to_a_stopped_node_succeeds_after_its_restart() {
     assert!(lab.outcome(id).is_ok());
 }
 
+/// A run stores few results that nobody takes, but that is no reason to forget a request that is still open.
+#[test]
+fn a_request_gets_its_result_after_thousands_of_newer_ones() {
+    let mut lab = Lab::with_leader(3, 7);
+    let (leader, node) = (lab.leader(), lab.follower());
+    lab.crash(node);
+    let oldest = lab.request(node, put("a", "1"));
+    for _ in 0..2_000 {
+        lab.request(leader, get("b"));
+    }
+    lab.run_for(1_000_000);
+    lab.restart(node);
+    assert!(lab.outcome(oldest).is_ok());
+}
+
 /// The result of the write is unknown, so the client does not retry it. A read is retried.
 #[test]
 fn a_crash_fails_pending_writes_and_retries_reads() {

@@ -1,13 +1,13 @@
 //! What the user's requests, streams and programs have received, stored until the caller takes it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::base::RequestId;
 use crate::etcd_api::{RequestResult, StreamResponse, StreamUpdate};
 use crate::world::{Action, EventKind, Output, ProgramEvent, StreamEvent};
 
-/// The maximum number of requests, of streams and of programs in an inbox. The oldest are dropped.
+/// The maximum number of results, of streams and of programs in an inbox. The oldest are dropped.
 const MAX_STORED: usize = 1_600;
 
 /// The maximum number of messages stored for one stream or program. The oldest are dropped.
@@ -34,8 +34,9 @@ struct Stream {
 /// What the user's clients have received. Those of the workload, and those outside of the simulation, are left out.
 #[derive(Debug, Default)]
 pub(super) struct Inbox {
-    /// The results; `None` while a request is open.
-    requests: BTreeMap<RequestId, Option<RequestResult>>,
+    /// None of them is dropped, because a caller waits for each. The world limits their number.
+    open_requests: BTreeSet<RequestId>,
+    results: BTreeMap<RequestId, RequestResult>,
     streams: BTreeMap<RequestId, Stream>,
     programs: BTreeMap<RequestId, ProgramUpdate>,
 }
@@ -44,9 +45,11 @@ impl Inbox {
     /// Starts to store what the request, stream or program receives that an action has started.
     pub(super) fn open(&mut self, id: RequestId, action: &Action) {
         match action {
-            Action::Request { .. } => insert(&mut self.requests, id),
-            Action::OpenStream { .. } => insert(&mut self.streams, id),
-            Action::StartProgram { .. } => insert(&mut self.programs, id),
+            Action::Request { .. } => {
+                self.open_requests.insert(id);
+            }
+            Action::OpenStream { .. } => insert(&mut self.streams, id, Stream::default()),
+            Action::StartProgram { .. } => insert(&mut self.programs, id, ProgramUpdate::default()),
             Action::WithToken { action, .. } => self.open(id, action),
             _ => {}
         }
@@ -54,10 +57,8 @@ impl Inbox {
 
     pub(super) fn apply(&mut self, event: &EventKind) {
         match event {
-            EventKind::Responded { id, result, .. } => {
-                if let Some(stored) = self.requests.get_mut(id) {
-                    *stored = Some(Rc::clone(result));
-                }
+            EventKind::Responded { id, result, .. } if self.open_requests.remove(id) => {
+                insert(&mut self.results, *id, Rc::clone(result));
             }
             EventKind::Stream { id, event, .. } => {
                 if let Some(stream) = self.streams.get_mut(id) {
@@ -75,9 +76,7 @@ impl Inbox {
 
     /// Takes the result of a request that has ended.
     pub(super) fn take_result(&mut self, id: RequestId) -> Option<RequestResult> {
-        let result = self.requests.get_mut(&id)?.take()?;
-        self.requests.remove(&id);
-        Some(result)
+        self.results.remove(&id)
     }
 
     /// Takes what came on a stream. Forgets the stream if it has ended.
@@ -99,11 +98,11 @@ impl Inbox {
     }
 }
 
-fn insert<T: Default>(stored: &mut BTreeMap<RequestId, T>, id: RequestId) {
+fn insert<T>(stored: &mut BTreeMap<RequestId, T>, id: RequestId, value: T) {
     if stored.len() == MAX_STORED {
         stored.pop_first();
     }
-    stored.insert(id, T::default());
+    stored.insert(id, value);
 }
 
 /// Stores a message, and drops the oldest one if there are too many.

@@ -133,6 +133,16 @@ mod tests {
         names.collect()
     }
 
+    /// A number without a word would read “The 11 is on its way.”
+    #[test]
+    fn each_vote_of_a_cluster_has_an_ordinal() {
+        for next in 1..=glassraft_core::base::MAX_NODES {
+            let given = [("missing", 1_u8.into()), ("next", next.into())];
+            let text = phrase(File::Elections, "under-way", given).text();
+            assert!(!text.contains(char::is_numeric), "{text}");
+        }
+    }
+
     /// Fluent shows as much as it can of a message with a mistake, such as a reference to a message that does not exist.
     #[test]
     fn no_message_has_a_mistake() {

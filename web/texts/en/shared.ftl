@@ -1,5 +1,6 @@
 # Words that all files may use.
 
-# The words for 0, 1, 2 and so on, and for the first, the second and so on. Higher numbers are digits.
+# The words for 0, 1, 2 and so on, and for the first, the second and so on, up to the size of the largest cluster.
+# Higher numbers are digits.
 numbers = no one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen
-ordinals = first second third fourth fifth sixth seventh eighth ninth tenth
+ordinals = first second third fourth fifth sixth seventh eighth ninth tenth eleventh twelfth thirteenth fourteenth fifteenth

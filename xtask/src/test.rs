@@ -161,10 +161,12 @@ fn parse(mut args: Parser) -> Result<(Vec<&'static Step>, Vec<String>)> {
             );
         }
     }
-    let is_wanted = |step: &&Step| match (wanted.is_empty(), names.is_empty()) {
-        (false, _) => wanted.iter().any(|word| word == step.name),
-        (true, true) => true,
-        (true, false) => matches!(step.name, "native" | "wasm" | "browser"),
+    let is_wanted = |step: &&Step| {
+        if !wanted.is_empty() {
+            wanted.iter().any(|word| word == step.name)
+        } else {
+            names.is_empty() || matches!(step.name, "native" | "wasm" | "browser")
+        }
     };
     Ok((STEPS.iter().filter(is_wanted).collect(), names))
 }

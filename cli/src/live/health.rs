@@ -191,10 +191,12 @@ async fn run(node: &Node, checks: &[(&str, Check)], is_verbose: bool) -> HttpRes
             }
         };
     }
-    match (status, is_verbose) {
-        (StatusCode::OK, true) => text(status, list + "ok\n"),
-        (StatusCode::OK, false) => text(status, "ok\n".to_owned()),
-        _ => text(status, list + "\n"),
+    if status != StatusCode::OK {
+        text(status, list + "\n")
+    } else if is_verbose {
+        text(status, list + "ok\n")
+    } else {
+        text(status, "ok\n".to_owned())
     }
 }
 

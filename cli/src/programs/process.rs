@@ -205,18 +205,20 @@ impl Output {
             (self.lines, self.reports) = (0, 0);
         }
         let is_error = self.is_error;
-        let (count, limit, what) = match (is_error, text.starts_with('{')) {
-            (true, true) => (
+        let (count, limit, what) = if !is_error {
+            (&mut self.lines, MAX_MESSAGES, MESSAGES_LEFT_OUT)
+        } else if text.starts_with('{') {
+            (
                 &mut self.reports,
                 MAX_MESSAGES,
                 "reports in a second: the others are left out",
-            ),
-            (true, false) => (
+            )
+        } else {
+            (
                 &mut self.lines,
                 MAX_ERRORS,
                 "lines in a second: the others are left out",
-            ),
-            (false, _) => (&mut self.lines, MAX_MESSAGES, MESSAGES_LEFT_OUT),
+            )
         };
         *count += 1;
         let is_first = *count == limit + 1;

@@ -73,10 +73,12 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
             lines_limit: options.lines_limit,
         })?,
     };
-    Ok(match is_broken {
-        _ if search.0.is_interrupted() => ExitCode::from(INTERRUPTED),
-        true => ExitCode::FAILURE,
-        false => ExitCode::SUCCESS,
+    Ok(if search.0.is_interrupted() {
+        ExitCode::from(INTERRUPTED)
+    } else if is_broken {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
     })
 }
 

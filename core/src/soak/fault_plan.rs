@@ -136,10 +136,12 @@ impl FaultPlan {
         let mut random = Pcg32::seed_from_u64(seed);
         let has_planned = has_leader && nodes > 2;
         let is_eventual = exercise.is_some_and(Exercise::is_eventual);
-        let kinds = match (has_planned, is_eventual) {
-            (_, true) => &WITHOUT_CRASHES[..],
-            (true, false) => &ALL,
-            (false, false) => &ALL[..UNPLANNED],
+        let kinds = if is_eventual {
+            &WITHOUT_CRASHES[..]
+        } else if has_planned {
+            &ALL
+        } else {
+            &ALL[..UNPLANNED]
         };
         let mut faults = Vec::new();
         if has_planned {
@@ -170,11 +172,13 @@ impl FaultPlan {
                 exercise.name()
             )
         });
-        let start = match (has_leader, exercise) {
-            (true, _) => "until leader within 15s",
-            (false, None) => "sleep 5",
+        let start = if has_leader {
+            "until leader within 15s"
+        } else if exercise.is_none() {
+            "sleep 5"
+        } else {
             // There is no leader to wait for.
-            (false, Some(_)) => "sleep 1",
+            "sleep 1"
         };
         Self {
             title: format!("Random faults, seed {seed}"),

@@ -209,10 +209,12 @@ fn watch_row(watch: &Watch) -> Html {
     } else {
         texts::streams::seen_revision(watch.revision, seen)
     };
-    let state = match (watch.is_broken, watch.number) {
-        (true, _) => texts::streams::reconnecting(),
-        (false, None) => texts::streams::starting(),
-        (false, Some(_)) => texts::streams::active(),
+    let state = if watch.is_broken {
+        texts::streams::reconnecting()
+    } else if watch.number.is_none() {
+        texts::streams::starting()
+    } else {
+        texts::streams::active()
     };
     html! {
         <tr key={row_key(watch)} data-testid="watch-row"

@@ -322,10 +322,12 @@ pub(crate) fn WriteStory(props: &WriteStoryProps) -> Html {
     let is_ahead = |step: &WriteStep| matches!(step, WriteStep::Waiting(_) | WriteStep::Unanswered);
     let present = steps.iter().rposition(|step| !is_ahead(step));
     let step = |(place, step): (usize, &WriteStep)| {
-        let class = match (is_ahead(step), Some(place) == present) {
-            (true, _) => "ahead",
-            (false, true) => "present",
-            (false, false) => "done",
+        let class = if is_ahead(step) {
+            "ahead"
+        } else if Some(place) == present {
+            "present"
+        } else {
+            "done"
         };
         html! { <li key={place} {class}>{ phrase_html(&words::write_step(&value, step)) }</li> }
     };

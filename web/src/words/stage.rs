@@ -399,11 +399,13 @@ pub(crate) fn same_messages(own_type: &str, count: usize) -> String {
 /// The name at the cross where a message ends that has no receiver. Nothing, if it would have no letter.
 pub(crate) fn no_such_receiver(receiver: &str, letters: usize) -> String {
     let room = letters.saturating_sub(1).min(MAX_RECEIVER_CHARS);
-    match (room, receiver.chars().count() <= room) {
-        (_, true) => format!("{}?", beginning(receiver.as_bytes(), room)),
-        (0..=2, false) => String::new(),
+    if receiver.chars().count() <= room {
+        format!("{}?", beginning(receiver.as_bytes(), room))
+    } else if room <= 2 {
+        String::new()
+    } else {
         // The sign of the omission needs room, too.
-        (_, false) => format!("{}?", beginning(receiver.as_bytes(), room - 1)),
+        format!("{}?", beginning(receiver.as_bytes(), room - 1))
     }
 }
 

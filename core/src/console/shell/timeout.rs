@@ -75,10 +75,12 @@ impl TimeoutOptions {
         }
         Ok(Self {
             after_us: (us > 0).then_some(us),
-            exit: match (signal, preserve_status) {
-                (Signal::Kill, _) => Signal::Kill.exit_status(),
-                (_, true) => Signal::Terminate.exit_status(),
-                _ => TIMED_OUT,
+            exit: if signal == Signal::Kill {
+                Signal::Kill.exit_status()
+            } else if preserve_status {
+                Signal::Terminate.exit_status()
+            } else {
+                TIMED_OUT
             },
             signal,
             words: index + 1,

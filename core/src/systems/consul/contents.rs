@@ -48,10 +48,12 @@ impl ConsulContents {
 
 impl NodeContents for ConsulContents {
     fn summary(&self) -> String {
-        let role = match (self.is_leader, self.leader) {
-            (true, _) => "leader".to_owned(),
-            (false, Some(leader)) => format!("follower of={leader}"),
-            (false, None) => "no leader".to_owned(),
+        let role = if self.is_leader {
+            "leader".to_owned()
+        } else if let Some(leader) = self.leader {
+            format!("follower of={leader}")
+        } else {
+            "no leader".to_owned()
         };
         let state = &self.state;
         format!(

@@ -170,10 +170,12 @@ impl NodeContents for RedisContents {
             facts.push(Fact::new("Server", "offset", server.offset.to_string()));
         }
         let sentinel = &self.sentinel;
-        let opinion = match (sentinel.has_agreed, sentinel.is_primary_down) {
-            (true, _) => "down, and others agree",
-            (false, true) => "down",
-            (false, false) => "up",
+        let opinion = if sentinel.has_agreed {
+            "down, and others agree"
+        } else if sentinel.is_primary_down {
+            "down"
+        } else {
+            "up"
         };
         let task = match sentinel.failover {
             _ if sentinel.is_tilted => "distrusts its clock",

@@ -19,10 +19,12 @@ impl<S: System> World<S> {
     }
 
     pub(crate) fn check_restart(&self, node: NodeId) -> Result<(), ActionError> {
-        match self.existing_member(node)?.is_running() {
-            true if self.is_paused(node) => Err(ActionError::AlreadyPaused(node)),
-            true => Err(ActionError::AlreadyUp(node)),
-            false => S::check_restart(self, node),
+        if !self.existing_member(node)?.is_running() {
+            S::check_restart(self, node)
+        } else if self.is_paused(node) {
+            Err(ActionError::AlreadyPaused(node))
+        } else {
+            Err(ActionError::AlreadyUp(node))
         }
     }
 

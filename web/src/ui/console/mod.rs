@@ -131,10 +131,12 @@ fn OneEntry(props: &EntryProps) -> Html {
         reads,
     } = props;
     let store = use_store();
-    let waiting = match (*reads, *paused) {
-        (true, _) => texts::console::reading_input(),
-        (false, true) => texts::console::paused(),
-        (false, false) => texts::console::running(),
+    let waiting = if *reads {
+        texts::console::reading_input()
+    } else if *paused {
+        texts::console::paused()
+    } else {
+        texts::console::running()
     };
     let send = |command: SessionCommand| {
         let store = store.clone();

@@ -46,10 +46,12 @@ fn content(store: &Store, voice: (Voice, SystemId), detail: &EventDetail) -> Htm
         }
     });
     let effects = &detail.effects;
-    let effects_note = match (effects.is_empty(), detail.has_more_effects) {
-        (true, _) => texts::event_list::no_effects(),
-        (false, true) => texts::event_list::more_effects(),
-        (false, false) => "",
+    let effects_note = if effects.is_empty() {
+        texts::event_list::no_effects()
+    } else if detail.has_more_effects {
+        texts::event_list::more_effects()
+    } else {
+        ""
     };
     html! {
         <>

@@ -156,15 +156,15 @@ fn Place() -> Html {
             <Select test_id="branch" label={texts::playback::branch()} options={names.collect::<Vec<_>>()} selected={chosen} on_select={on_choose} />
         }
     });
-    let end = match (busy, live) {
-        (true, _) => {
-            html! { <Button test_id="cancel" label={texts::playback::cancel()} onclick={cancel} /> }
-        }
+    let end = if busy {
+        html! { <Button test_id="cancel" label={texts::playback::cancel()} onclick={cancel} /> }
+    } else if !live && !has_scene {
         // A scene has its own way to the newest moment.
-        (false, false) if !has_scene => html! {
+        html! {
             <Button test_id="to-live" title={texts::playback::go_to_newest()} label={texts::playback::newest()} onclick={store.on_click(SessionCommand::ToLive)} />
-        },
-        _ => html! {},
+        }
+    } else {
+        html! {}
     };
     html! { <div class="place">{ switch }{ end }</div> }
 }

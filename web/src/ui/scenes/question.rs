@@ -50,10 +50,12 @@ pub(super) fn question_html(
             return html! {};
         }
         let onclick = store.on_click(SessionCommand::Guess(index));
-        let mark = match (is_right, is_guess) {
-            (true, _) => texts::scenes::right(),
-            (false, true) => texts::scenes::guess(),
-            (false, false) => "",
+        let mark = if is_right {
+            texts::scenes::right()
+        } else if is_guess {
+            texts::scenes::guess()
+        } else {
+            ""
         };
         let reason = question
             .reasons

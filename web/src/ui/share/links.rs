@@ -36,10 +36,12 @@ pub(super) fn Links() -> Html {
         use_callback((), move |(), ()| store.address())
     };
     let chars = store.address().chars().count();
-    let note = match (store.exceeds_link(), browser::is_file()) {
-        (true, _) => texts::share::link_too_long(),
-        (false, true) => texts::share::link_in_file_note(),
-        (false, false) => texts::share::link_note(),
+    let note = if store.exceeds_link() {
+        texts::share::link_too_long()
+    } else if browser::is_file() {
+        texts::share::link_in_file_note()
+    } else {
+        texts::share::link_note()
     };
     html! {
         <section class="lab-section">

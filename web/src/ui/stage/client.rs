@@ -131,10 +131,12 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
                 let stream = view.frame.stream_use(node).filter(|_| !workload)?;
                 return Some((ClientStatus::Streams(stream), None));
             };
-            let status = match (reply.ok, reply.unknown) {
-                (true, _) => ClientStatus::Answered,
-                (false, true) => ClientStatus::GaveUp,
-                (false, false) => ClientStatus::Failed,
+            let status = if reply.ok {
+                ClientStatus::Answered
+            } else if reply.unknown {
+                ClientStatus::GaveUp
+            } else {
+                ClientStatus::Failed
             };
             Some((status, reply.read.clone()))
         }
@@ -246,20 +248,22 @@ fn draw_box(
     let middle = place.middle();
     let is_above = (middle.x - node.x).abs() < 1.0;
     // The line ends at the edge of the node.
-    let wire = match (is_above, middle.x < node.x) {
-        (true, _) => format!(
+    let wire = if is_above {
+        format!(
             "M{} {}V{}",
             px(middle.x),
             px(place.bottom()),
             px(node.y - radius)
-        ),
-        (false, true) => format!(
+        )
+    } else if middle.x < node.x {
+        format!(
             "M{} {}H{}",
             px(place.right()),
             px(middle.y),
             px(node.x - radius * 0.9)
-        ),
-        (false, false) => format!("M{} {}H{}", px(x), px(middle.y), px(node.x + radius * 0.9)),
+        )
+    } else {
+        format!("M{} {}H{}", px(x), px(middle.y), px(node.x + radius * 0.9))
     };
     let heard = match read {
         Some(ReadReply {

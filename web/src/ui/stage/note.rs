@@ -52,13 +52,13 @@ pub(super) fn Note(props: &NoteProps) -> Html {
             let kind = row.kind.as_ref();
             kind.map_or(name.clone(), |kind| format!("{kind} {name}"))
         });
-        let text = match is_first_click {
-            true => texts::systems::first_click(system).text(),
+        let text = if is_first_click {
+            texts::systems::first_click(system).text()
+        } else if !layout.has_catalogs || keys.rows.is_empty() && keys.others > 0 {
             // The newest catalog can be empty, and an older one not.
-            false if !layout.has_catalogs || keys.rows.is_empty() && keys.others > 0 => {
-                return html! {};
-            }
-            false => words::stage::shown_keys(&names.collect::<Vec<_>>()),
+            return html! {};
+        } else {
+            words::stage::shown_keys(&names.collect::<Vec<_>>())
         };
         return html! { <p class="keys-note">{ text }</p> };
     }

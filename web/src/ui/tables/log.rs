@@ -333,10 +333,12 @@ fn cell(logs: &Logs, node: &NodeFrame, index: u64, shown: Option<&LogEntry>) -> 
         (!is_synced).then_some("unsynced"),
         is_doomed.then_some("doomed"),
     );
-    let state = Argument::Choice(match (is_committed, is_synced) {
-        (true, _) => "committed",
-        (false, true) => "synced",
-        (false, false) => "unsynced",
+    let state = Argument::Choice(if is_committed {
+        "committed"
+    } else if is_synced {
+        "synced"
+    } else {
+        "unsynced"
     });
     let hint = texts::panel::entry_hint(index, is_doomed, state, term, command(entry));
     let down = node.role().is_none().then_some("down");

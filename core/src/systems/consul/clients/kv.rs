@@ -62,16 +62,16 @@ fn get(words: &[String], beside: NodeId) -> Result<Command, String> {
     let key = only_key(&flags, names || tree)?;
     let node = flags.node(beside)?;
     let request = Request::get(path(&key)).flag("stale", flags.has("stale"));
-    let request = match (names, tree) {
-        (true, _) => {
-            let separator = match flags.get("separator") {
-                "" => "/",
-                separator => separator,
-            };
-            request.flag("keys", true).with("separator", separator)
-        }
-        (false, true) => request.flag("recurse", true),
-        (false, false) => request,
+    let request = if names {
+        let separator = match flags.get("separator") {
+            "" => "/",
+            separator => separator,
+        };
+        request.flag("keys", true).with("separator", separator)
+    } else if tree {
+        request.flag("recurse", true)
+    } else {
+        request
     };
     let (is_detailed, is_base64) = (flags.has("detailed"), flags.has("base64"));
     let print = move |sent: &Request, result: CallResult| -> Printed {
@@ -93,10 +93,12 @@ fn get(words: &[String], beside: NodeId) -> Result<Command, String> {
             } else {
                 pair.value.clone()
             };
-            match (is_detailed, tree) {
-                (true, _) => detailed(pair, &value),
-                (false, true) => format!("{}:{value}", pair.key),
-                (false, false) => value,
+            if is_detailed {
+                detailed(pair, &value)
+            } else if tree {
+                format!("{}:{value}", pair.key)
+            } else {
+                value
             }
         });
         let between = if is_detailed { "\n\n" } else { "\n" };
@@ -180,11 +182,14 @@ fn put(words: &[String], beside: NodeId, input: Option<&str>) -> Result<Command,
     let mut request = put_request(&key, data, flags.number("flags")?);
     let index = flags.number("modify-index")?;
     let cas = flags.has("cas");
-    request = match (cas, acquires, releases) {
-        (true, ..) => request.with("cas", index.to_string()),
-        (false, true, _) => request.with("acquire", session),
-        (false, false, true) => request.with("release", session),
-        (false, false, false) => request,
+    request = if cas {
+        request.with("cas", index.to_string())
+    } else if acquires {
+        request.with("acquire", session)
+    } else if releases {
+        request.with("release", session)
+    } else {
+        request
     };
     let print = move |sent: &Request, result: CallResult| -> Printed {
         let response = body(sent, node, result).map_err(|error| {
@@ -194,11 +199,14 @@ fn put(words: &[String], beside: NodeId, input: Option<&str>) -> Result<Command,
                 format!("Error! Failed writing data: {error}")
             }
         })?;
-        match response.body == "true" {
-            true if acquires && !cas => Ok(format!("Success! Lock acquired on: {key}")),
-            true if releases && !cas => Ok(format!("Success! Lock released on: {key}")),
-            true => Ok(format!("Success! Data written to: {key}")),
-            false => Err(not_written(&key, cas.then_some(index), acquires)),
+        if response.body != "true" {
+            Err(not_written(&key, cas.then_some(index), acquires))
+        } else if acquires && !cas {
+            Ok(format!("Success! Lock acquired on: {key}"))
+        } else if releases && !cas {
+            Ok(format!("Success! Lock released on: {key}"))
+        } else {
+            Ok(format!("Success! Data written to: {key}"))
         }
     };
     Ok(Command::new(node, request, print))
@@ -238,15 +246,21 @@ fn delete(words: &[String], beside: NodeId) -> Result<Command, String> {
         request
     };
     let print = move |sent: &Request, result: CallResult| -> Printed {
-        let response = body(sent, node, result).map_err(|error| match (tree, cas) {
-            (true, _) => format!("Error! Did not delete prefix {key}: {error}"),
-            (false, true) => format!("Error! Did not delete key {key}: {error}"),
-            (false, false) => format!("Error deleting key {key}: {error}"),
+        let response = body(sent, node, result).map_err(|error| {
+            if tree {
+                format!("Error! Did not delete prefix {key}: {error}")
+            } else if cas {
+                format!("Error! Did not delete key {key}: {error}")
+            } else {
+                format!("Error deleting key {key}: {error}")
+            }
         })?;
-        match (response.body == "true", tree) {
-            (false, _) => Err(format!("Error! Did not delete key {key}: CAS failed")),
-            (true, true) => Ok(format!("Success! Deleted keys with prefix: {key}")),
-            (true, false) => Ok(format!("Success! Deleted key: {key}")),
+        if response.body != "true" {
+            Err(format!("Error! Did not delete key {key}: CAS failed"))
+        } else if tree {
+            Ok(format!("Success! Deleted keys with prefix: {key}"))
+        } else {
+            Ok(format!("Success! Deleted key: {key}"))
         }
     };
     Ok(Command::new(node, request, print))

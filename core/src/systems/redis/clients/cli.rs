@@ -194,10 +194,12 @@ impl Environment<Redis> {
         };
         let (node, cli) = (program.node, &program.state);
         let address = cli.options.address();
-        let prompt = match (is_connected, cli.is_in_transaction) {
-            (false, _) => "not connected> ".to_owned(),
-            (true, false) => format!("{address}> "),
-            (true, true) => format!("{address}(TX)> "),
+        let prompt = if !is_connected {
+            "not connected> ".to_owned()
+        } else if cli.is_in_transaction {
+            format!("{address}(TX)> ")
+        } else {
+            format!("{address}> ")
         };
         self.emit_program(id, node, ProgramEvent::Prompted(prompt.into()));
     }

@@ -24,10 +24,12 @@ impl Sentinel {
         let server = format!(
             "# Server\nredis_version:{VERSION}\nredis_mode:sentinel\nrun_id:{run_id}\ntcp_port:{port}\n"
         );
-        let status = match (self.agreed_down_since_ms, self.is_primary_down()) {
-            (Some(_), _) => "odown",
-            (None, true) => "sdown",
-            (None, false) => "ok",
+        let status = if self.agreed_down_since_ms.is_some() {
+            "odown"
+        } else if self.is_primary_down() {
+            "sdown"
+        } else {
+            "ok"
         };
         let (tilt, tilt_s) = match self.tilt_until_ms {
             Some(until_ms) => {

@@ -129,12 +129,14 @@ impl<'a> Options<'a> {
             while !left.is_empty() {
                 let (meaning, rest) = find(left).ok_or_else(|| unknown(word, left))?;
                 left = if meaning.has_value() { "" } else { rest };
-                let value = match (meaning.has_value(), rest) {
-                    (false, _) => "",
-                    (true, "") => words.next().ok_or_else(|| {
+                let value = if !meaning.has_value() {
+                    ""
+                } else if rest.is_empty() {
+                    words.next().ok_or_else(|| {
                         Stop::new(format!("curl: option {word}: requires parameter\n{TRY}"), 2)
-                    })?,
-                    (true, rest) => rest,
+                    })?
+                } else {
+                    rest
                 };
                 match meaning {
                     Meaning::Method => options.method = Some(value),

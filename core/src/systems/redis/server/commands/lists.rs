@@ -28,10 +28,12 @@ impl End {
 
     /// The end that an argument names.
     fn at(call: &Call<'_>, place: usize) -> Result<Self, Reply> {
-        match (call.is(place, "LEFT"), call.is(place, "RIGHT")) {
-            (true, _) => Ok(Self::Left),
-            (_, true) => Ok(Self::Right),
-            _ => Err(syntax_error()),
+        if call.is(place, "LEFT") {
+            Ok(Self::Left)
+        } else if call.is(place, "RIGHT") {
+            Ok(Self::Right)
+        } else {
+            Err(syntax_error())
         }
     }
 
@@ -176,10 +178,12 @@ pub(super) fn linsert(call: &mut Call<'_>) -> CommandResult {
     let [_, key, _, pivot, item] = call.arguments else {
         return Err(syntax_error());
     };
-    let behind = match (call.is(2, "BEFORE"), call.is(2, "AFTER")) {
-        (true, _) => 0,
-        (_, true) => 1,
-        _ => return Err(syntax_error()),
+    let behind = if call.is(2, "BEFORE") {
+        0
+    } else if call.is(2, "AFTER") {
+        1
+    } else {
+        return Err(syntax_error());
     };
     let list = call.server.data.list(key, call.now_ms)?;
     if list.is_empty() {

@@ -131,10 +131,12 @@ pub(super) fn zadd(call: &mut Call<'_>) -> CommandResult {
     if sum.is_some() {
         call.edited("zadd", key);
     }
-    now(match (options.adds, options.counts_changed) {
-        (true, _) => score_reply(sum),
-        (false, true) => Reply::count(changed),
-        (false, false) => Reply::count(new),
+    now(if options.adds {
+        score_reply(sum)
+    } else if options.counts_changed {
+        Reply::count(changed)
+    } else {
+        Reply::count(new)
     })
 }
 

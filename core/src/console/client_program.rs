@@ -13,7 +13,7 @@ use crate::systems;
 use crate::trace::Run;
 use crate::world::{Action, Outcome, Output, ProgramAction};
 
-use super::context::{CommandContext, Started, Task};
+use super::context::{CommandContext, Process, Started};
 use super::shell::signal::Signal;
 
 /// A program, or one line that was typed at a session.
@@ -160,7 +160,7 @@ fn act(run: &mut Run, program: RequestId, input: ProgramAction) -> Result<(), Co
         .map_err(|error| CommandOutput::failure(error.to_string(), 1))
 }
 
-impl Task for ClientProgram {
+impl Process for ClientProgram {
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,

@@ -1,7 +1,7 @@
 //! How commands run: the interface of a command that waits, and the context it runs in.
 //!
 //! Some commands run others: `timeout 2 COMMAND`, `etcdctl lock NAME COMMAND`. To them the
-//! other command is a [`Task`]. `etcdctl` starts it through [`CommandContext::start_nested`],
+//! other command is a [`Process`]. `etcdctl` starts it through [`CommandContext::start_nested`],
 //! because its modules lie below the shell, which knows every command.
 
 use std::collections::BTreeMap;
@@ -35,7 +35,7 @@ pub(crate) struct CommandContext<'a> {
     /// The variables of the shell.
     pub(crate) variables: &'a mut Variables,
     /// Starts a command that another command runs.
-    pub(crate) start_nested: fn(&mut CommandContext<'_>, &[String]) -> Box<dyn Task>,
+    pub(crate) start_nested: fn(&mut CommandContext<'_>, &[String]) -> Box<dyn Process>,
 }
 
 impl CommandContext<'_> {
@@ -62,7 +62,7 @@ pub(crate) enum Started {
     /// The command has already ended.
     Ended(CommandOutput),
     /// The command waits for something.
-    Waiting(Box<dyn Task>),
+    Waiting(Box<dyn Process>),
     /// `clear`: the console forgets what was printed.
     Clear,
     /// `kill %JOB`: the console sends a signal to these commands.
@@ -70,13 +70,13 @@ pub(crate) enum Started {
 }
 
 impl Started {
-    pub(crate) fn waiting(task: impl Task + 'static) -> Self {
-        Self::Waiting(Box::new(task))
+    pub(crate) fn waiting(process: impl Process + 'static) -> Self {
+        Self::Waiting(Box::new(process))
     }
 }
 
 /// A command that waits. It never blocks: the console polls it after every step of the world.
-pub(crate) trait Task: fmt::Debug {
+pub(crate) trait Process: fmt::Debug {
     /// Continues the command as far as possible. Returns its last output once it has ended,
     /// and appends earlier output to `printed`.
     fn poll(
@@ -118,7 +118,7 @@ pub(crate) trait Task: fmt::Debug {
         false
     }
 
-    /// Pauses the process of the command, or lets it continue. The console does not poll it meanwhile.
+    /// Pauses the command, or lets it continue. The console does not poll it meanwhile.
     fn pause(&mut self, _context: &mut CommandContext<'_>, _pause: bool) {}
 
     /// Closes the command's streams before it is dropped.
@@ -135,7 +135,7 @@ pub(crate) trait Task: fmt::Debug {
 }
 
 /// A nested command that ended as soon as it started.
-impl Task for CommandOutput {
+impl Process for CommandOutput {
     fn poll(
         &mut self,
         _: &mut CommandContext<'_>,

@@ -27,7 +27,7 @@
 //! # The way of a line
 //! `terminal.rs` keeps the lines, their output and the running commands. `shell/` splits a line, and
 //! `shell/start.rs` finds what it names: a command of the shell, a command of the lab (`lab/`) or a
-//! client program of the system. Whatever takes time is a `Task` (`context.rs`), which is polled.
+//! client program of the system. Whatever takes time is a `Process` (`context.rs`), which is polled.
 //!
 //! To add a command of the lab, begin with a row of the table in `lab/help.rs`.
 

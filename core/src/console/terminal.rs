@@ -10,7 +10,7 @@ use crate::stdio::{
 };
 use crate::trace::Run;
 
-use super::context::{CommandContext, Started, Task};
+use super::context::{CommandContext, Process, Started};
 use super::entries::{ConsoleEntry, Entries, EntryId, MAX_ENTRIES, OutputLimits};
 use super::shell::lexer;
 use super::shell::script::text_commands;
@@ -61,7 +61,7 @@ struct SharedState {
 struct RunningCommand {
     entry: EntryId,
     node: NodeId,
-    task: Box<dyn Task>,
+    process: Box<dyn Process>,
 }
 
 impl SharedState {
@@ -164,7 +164,7 @@ impl Console {
             let last = self.started;
             let mut running = self.running.iter();
             if let Some(command) = running.find(|command| Some(command.entry) == last) {
-                if !command.task.reads_input() {
+                if !command.process.reads_input() {
                     return;
                 }
                 let id = command.entry;
@@ -194,10 +194,10 @@ impl Console {
         let id = self.state.entries.add(node, line);
         match self.start(run, id, node, line) {
             Started::Ended(output) => self.state.entries.finish(id, output),
-            Started::Waiting(task) => self.running.push(RunningCommand {
+            Started::Waiting(process) => self.running.push(RunningCommand {
                 entry: id,
                 node,
-                task,
+                process,
             }),
             Started::Clear => self.state.entries.clear(id),
             Started::Signal(targets, signal) => {
@@ -261,7 +261,7 @@ impl Console {
             let id = command.entry;
             let mut printed = Vec::new();
             let mut context = self.state.context(run, command.node, None);
-            let ended = command.task.poll(&mut context, &mut printed);
+            let ended = command.process.poll(&mut context, &mut printed);
             self.state.entries.print(id, printed);
             match ended {
                 Some(output) => {
@@ -310,20 +310,20 @@ impl Console {
     pub fn next_deadline(&self) -> Option<Micros> {
         let deadlines = self
             .polled()
-            .filter_map(|command| command.task.next_deadline());
+            .filter_map(|command| command.process.next_deadline());
         deadlines.min()
     }
 
     /// The oldest running `run`, `step` or `until`.
     #[must_use]
     pub fn time_advancing_entry(&self) -> Option<&Rc<ConsoleEntry>> {
-        self.find_running(|task| task.advances_time())
+        self.find_running(|process| process.advances_time())
     }
 
     /// The oldest running command that ends if time passes.
     #[must_use]
     pub fn waiting_entry(&self) -> Option<&Rc<ConsoleEntry>> {
-        self.find_running(|task| task.ends_without_input())
+        self.find_running(|process| process.ends_without_input())
     }
 
     /// The running commands that are not paused.
@@ -332,8 +332,8 @@ impl Console {
         running.filter(|command| !self.state.is_paused(command.entry))
     }
 
-    fn find_running(&self, is_wanted: impl Fn(&dyn Task) -> bool) -> Option<&Rc<ConsoleEntry>> {
-        let found = self.polled().find(|command| is_wanted(&*command.task))?;
+    fn find_running(&self, is_wanted: impl Fn(&dyn Process) -> bool) -> Option<&Rc<ConsoleEntry>> {
+        let found = self.polled().find(|command| is_wanted(&*command.process))?;
         self.entry(found.entry)
     }
 
@@ -363,7 +363,7 @@ impl Console {
         if let Some(index) = self.index_of(id) {
             let mut command = self.running.remove(index);
             let mut context = self.state.context(run, command.node, None);
-            command.task.close(&mut context);
+            command.process.close(&mut context);
         }
         self.state.entries.finish(id, output);
     }
@@ -376,11 +376,11 @@ impl Console {
         let mut context = self.state.context(run, command.node, None);
         if let Signal::Stop | Signal::Continue = signal {
             let pause = signal == Signal::Stop;
-            command.task.pause(&mut context, pause);
+            command.process.pause(&mut context, pause);
             self.state.entries.pause(id, pause);
             return;
         }
-        if !command.task.signal(&mut context, signal) {
+        if !command.process.signal(&mut context, signal) {
             self.running.remove(index);
             let output = CommandOutput::silent(signal.exit_status());
             self.state.entries.finish(id, output);
@@ -406,7 +406,7 @@ impl Console {
     #[must_use]
     pub fn entry_reading_input(&self) -> Option<EntryId> {
         let mut running = self.running.iter();
-        let reader = running.rfind(|command| command.task.reads_input());
+        let reader = running.rfind(|command| command.process.reads_input());
         reader.map(|command| command.entry)
     }
 
@@ -418,10 +418,10 @@ impl Console {
 
     fn type_without_poll(&mut self, id: EntryId, line: Option<&str>) {
         let mut running = self.running.iter_mut();
-        let reader = running.find(|command| command.entry == id && command.task.reads_input());
+        let reader = running.find(|command| command.entry == id && command.process.reads_input());
         if let Some(command) = reader {
-            let prompt = command.task.prompt().to_owned();
-            command.task.type_line(line);
+            let prompt = command.process.prompt().to_owned();
+            command.process.type_line(line);
             let echo = line.map(|line| OutputLine {
                 stream: StdStream::Stdin,
                 text: prompt + &displayed(line),

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use std::task::Poll;
 
 use crate::base::{MAX_TIME_US, Micros, NodeId, RequestId};
-use crate::console::context::{CommandContext, Task};
+use crate::console::context::{CommandContext, Process};
 use crate::etcd_api::{
     AuthenticateRequest, Error, Request, RequestResult, Response, StreamRequest, StreamResponse,
     client_url,
@@ -117,7 +117,7 @@ pub(crate) struct ClientState {
     streams: Vec<Option<RequestId>>,
     stream_events: VecDeque<ClientEvent>,
     /// The command that `lock` and `watch` run.
-    pub(crate) nested: Option<Box<dyn Task>>,
+    pub(crate) nested: Option<Box<dyn Process>>,
     /// Whether the program waits for a line of standard input.
     pub(crate) reads_line: bool,
     pub(crate) timer: Option<Micros>,

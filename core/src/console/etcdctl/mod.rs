@@ -2,7 +2,7 @@
 //!
 //! [`start`] parses a line with the table in `commands.rs` and turns it into a
 //! [`Program`](program::Program). The programs are in `programs/`; `put`, for example, is
-//! [`programs::kv::put`], which makes a `PutRequest` of the arguments. A [`Process`]
+//! [`programs::kv::put`], which makes a `PutRequest` of the arguments. A [`ToolProcess`]
 //! runs the program: its client applies the request to the run, and prints the response as
 //! `print/` formats it.
 //!
@@ -38,7 +38,7 @@ use client::{ClientOptions, ClientState, Endpoint};
 use command_line::{ParsedCommand, bad_args, usage_error};
 use login::{Login, PROMPT};
 use print::Printer;
-use process::Process;
+use process::ToolProcess;
 use program::ProgramResult;
 use programs::{
     auth, check_perf, endpoints, files, kv, lease, locks, maintenance, members, snapshot, txn,
@@ -80,7 +80,7 @@ pub(crate) fn start(
             let note = format!("`etcdctl {path}' is `etcdutl {path}' since etcd 3.6");
             client.printed.extend(lines(StdStream::Stderr, &note));
         }
-        return Ok(Started::waiting(Process { program, client }));
+        return Ok(Started::waiting(ToolProcess { program, client }));
     }
     command.flags.read_environment(context.variables)?;
     let credentials = command.credentials();
@@ -114,7 +114,7 @@ pub(crate) fn start(
     let input = context.input.filter(|_| !kv::reads_value(&command));
     let stdin = Stdin::new(input.unwrap_or_default(), context.input_is_complete);
     let client = ClientState::new(options, stdin);
-    Ok(Started::waiting(Process { program, client }))
+    Ok(Started::waiting(ToolProcess { program, client }))
 }
 
 /// Checks `ETCDCTL_API`, which chooses the version of the API.

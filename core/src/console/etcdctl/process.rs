@@ -3,7 +3,7 @@
 use std::ops::ControlFlow::Break;
 
 use crate::base::Micros;
-use crate::console::context::{CommandContext, Task};
+use crate::console::context::{CommandContext, Process};
 use crate::stdio::{CommandOutput, OutputLine};
 
 use super::client::{Client, ClientEvent, ClientState};
@@ -11,12 +11,12 @@ use super::program::Program;
 
 /// A program with its client.
 #[derive(Debug)]
-pub(super) struct Process {
+pub(super) struct ToolProcess {
     pub(super) program: Box<dyn Program>,
     pub(super) client: ClientState,
 }
 
-impl Task for Process {
+impl Process for ToolProcess {
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,

@@ -37,8 +37,8 @@ pub(crate) struct SingleRequest {
     /// `None` once sent.
     request: Option<Request>,
     text: ResponseText,
-    /// Describes the task in the error message: `failed to grant lease`.
-    task: Option<&'static str>,
+    /// Describes the purpose in the error message: `failed to grant lease`.
+    purpose: Option<&'static str>,
     has_timeout: bool,
     /// The exit status if the request fails.
     failure: i32,
@@ -49,7 +49,7 @@ impl SingleRequest {
         Self {
             request: Some(request),
             text: ResponseText::Response,
-            task: None,
+            purpose: None,
             has_timeout: true,
             failure: ERROR,
         }
@@ -65,9 +65,9 @@ impl SingleRequest {
         self
     }
 
-    /// Adds `failed to TASK` to the error message.
-    pub(crate) fn failing_to(mut self, task: &'static str) -> Self {
-        self.task = Some(task);
+    /// Adds `failed to PURPOSE` to the error message.
+    pub(crate) fn failing_to(mut self, purpose: &'static str) -> Self {
+        self.purpose = Some(purpose);
         self
     }
 
@@ -98,8 +98,8 @@ impl Program for SingleRequest {
         let ClientEvent::Response(result, _) = event else {
             return Continue(());
         };
-        if let (Err(error), Some(task)) = (&*result, self.task) {
-            return client.fail(format_args!("failed to {task} ({error})"), ERROR);
+        if let (Err(error), Some(purpose)) = (&*result, self.purpose) {
+            return client.fail(format_args!("failed to {purpose} ({error})"), ERROR);
         }
         let response = match &*result {
             Ok(response) => response,

@@ -14,8 +14,8 @@ use super::arguments::LabError;
 use super::command::LabCommand;
 use super::condition::{Condition, ConditionContext};
 use super::help::is_client_line;
-use super::members::MemberTask;
-use super::tasks::{StepTask, UntilTask};
+use super::members::MemberProcess;
+use super::processes::{StepProcess, UntilProcess};
 
 pub(crate) fn execute(
     context: &mut CommandContext<'_>,
@@ -32,11 +32,11 @@ pub(crate) fn execute(
             count,
             kind,
             within_us,
-        } => Started::waiting(StepTask::new(run, count, kind, within_us)),
+        } => Started::waiting(StepProcess::new(run, count, kind, within_us)),
         LabCommand::Until {
             condition,
             within_us,
-        } => Started::waiting(UntilTask::new(run, condition, within_us)),
+        } => Started::waiting(UntilProcess::new(run, condition, within_us)),
         LabCommand::Expect(condition) => Started::Ended(expect(context, &condition)),
         LabCommand::ExpectOutput { job, text } => {
             Started::Ended(expect_output(context, job, &text))
@@ -48,7 +48,7 @@ pub(crate) fn execute(
         }
         LabCommand::Members { command, on } => {
             let on = on.unwrap_or(context.node);
-            Started::waiting(MemberTask::start(run, on, command)?)
+            Started::waiting(MemberProcess::start(run, on, command)?)
         }
     })
 }

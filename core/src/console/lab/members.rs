@@ -4,7 +4,7 @@
 //! sends the change with the ID that it finds there. As in etcd, the list can be stale.
 
 use crate::base::{Micros, NodeId, RequestId};
-use crate::console::context::{CommandContext, Task};
+use crate::console::context::{CommandContext, Process};
 use crate::console::notation::short_seconds;
 use crate::etcd_api::{
     self, Error, MemberAddRequest, MemberInfo, MemberListRequest, MemberPromoteRequest,
@@ -63,7 +63,7 @@ fn member_node(args: &mut Arguments<'_>) -> Result<NodeId, LabError> {
 
 /// A membership command that waits for a response.
 #[derive(Debug)]
-pub(crate) struct MemberTask {
+pub(crate) struct MemberProcess {
     command: MembershipCommand,
     /// The node that receives the requests.
     on: NodeId,
@@ -72,7 +72,7 @@ pub(crate) struct MemberTask {
     finds_member: bool,
 }
 
-impl MemberTask {
+impl MemberProcess {
     /// Sends the first request.
     pub(crate) fn start(
         run: &mut Run,
@@ -116,7 +116,7 @@ impl MemberTask {
     }
 }
 
-impl Task for MemberTask {
+impl Process for MemberProcess {
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,

@@ -16,7 +16,7 @@ mod members;
 mod network;
 mod nodes;
 pub mod presets;
-mod tasks;
+mod processes;
 mod time;
 pub(crate) mod wait;
 

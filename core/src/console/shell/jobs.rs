@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::console::context::{CommandContext, Task};
+use crate::console::context::{CommandContext, Process};
 use crate::console::entries::{Entries, EntryId};
 use crate::stdio::{CommandOutput, OutputLine};
 
@@ -16,7 +16,7 @@ pub(crate) struct WaitForJobs {
     returns_status: bool,
 }
 
-impl Task for WaitForJobs {
+impl Process for WaitForJobs {
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,

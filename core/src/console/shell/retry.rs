@@ -2,7 +2,7 @@
 
 use crate::base::Micros;
 use crate::console::client_program::is_misunderstood;
-use crate::console::context::{CommandContext, Started, Task};
+use crate::console::context::{CommandContext, Process, Started};
 use crate::console::notation::parse_gnu_time_us;
 use crate::stdio::{CommandOutput, OutputLine, StdStream};
 
@@ -32,7 +32,7 @@ pub(super) struct Retry {
     input: Option<String>,
     variables: Variables,
     /// `None` between two tries.
-    running: Option<Box<dyn Task>>,
+    running: Option<Box<dyn Process>>,
     advances_time: bool,
     next_at: Micros,
     ends_at: Micros,
@@ -72,13 +72,13 @@ impl Retry {
     }
 
     fn run(&mut self, started: Result<Started, CommandOutput>) {
-        let task: Box<dyn Task> = match started {
-            Ok(Started::Waiting(task)) => Box::new(Timeout::at(task, self.ends_at)),
+        let process: Box<dyn Process> = match started {
+            Ok(Started::Waiting(process)) => Box::new(Timeout::at(process, self.ends_at)),
             Ok(Started::Ended(output)) | Err(output) => Box::new(output),
             Ok(Started::Clear | Started::Signal(..)) => Box::new(CommandOutput::default()),
         };
-        self.advances_time = task.advances_time();
-        self.running = Some(task);
+        self.advances_time = process.advances_time();
+        self.running = Some(process);
     }
 
     fn try_again(&mut self, context: &mut CommandContext<'_>) {
@@ -90,7 +90,7 @@ impl Retry {
     }
 }
 
-impl Task for Retry {
+impl Process for Retry {
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,
@@ -135,7 +135,7 @@ impl Task for Retry {
 
     fn ends_without_input(&self) -> bool {
         let running = self.running.as_ref();
-        running.is_none_or(|task| task.ends_without_input())
+        running.is_none_or(|process| process.ends_without_input())
     }
 
     /// Also between two tries.
@@ -145,11 +145,11 @@ impl Task for Retry {
 
     fn reads_input(&self) -> bool {
         let running = self.running.as_ref();
-        running.is_some_and(|task| task.reads_input())
+        running.is_some_and(|process| process.reads_input())
     }
 
     fn prompt(&self) -> &str {
-        self.running.as_ref().map_or("", |task| task.prompt())
+        self.running.as_ref().map_or("", |process| process.prompt())
     }
 
     fn type_line(&mut self, line: Option<&str>) {
@@ -162,7 +162,7 @@ impl Task for Retry {
     fn signal(&mut self, context: &mut CommandContext<'_>, signal: Signal) -> bool {
         self.ends_at = 0;
         let running = self.running.as_mut();
-        running.is_some_and(|task| task.signal(context, signal))
+        running.is_some_and(|process| process.signal(context, signal))
     }
 
     fn pause(&mut self, context: &mut CommandContext<'_>, pause: bool) {

@@ -1,7 +1,7 @@
 //! `sleep`, as GNU coreutils has it.
 
 use crate::base::{MAX_TIME_US, Micros};
-use crate::console::context::{CommandContext, Task};
+use crate::console::context::{CommandContext, Process};
 use crate::console::notation::parse_gnu_time_us;
 use crate::stdio::{CommandOutput, OutputLine};
 
@@ -30,7 +30,7 @@ impl Sleep {
     }
 }
 
-impl Task for Sleep {
+impl Process for Sleep {
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,

@@ -1,7 +1,7 @@
 //! Starting a command by its name.
 
 use crate::console::client_program;
-use crate::console::context::{CommandContext, Started, Task};
+use crate::console::context::{CommandContext, Process, Started};
 use crate::console::etcdctl::{self, Tool};
 use crate::console::lab::{self, CommandName};
 use crate::stdio::{CommandOutput, displayed, nearest};
@@ -80,11 +80,11 @@ pub(crate) fn start_session_line(context: &mut CommandContext<'_>, line: &str) -
 }
 
 /// Starts a command that another command runs.
-pub(crate) fn start_nested(context: &mut CommandContext<'_>, words: &[String]) -> Box<dyn Task> {
+pub(crate) fn start_nested(context: &mut CommandContext<'_>, words: &[String]) -> Box<dyn Process> {
     let tokens: Vec<Token> = words.iter().map(|word| Token::word(word)).collect();
     match start(context, &tokens) {
         Started::Ended(output) => Box::new(output),
-        Started::Waiting(task) => task,
+        Started::Waiting(process) => process,
         Started::Clear | Started::Signal(..) => Box::new(CommandOutput::default()),
     }
 }
@@ -189,8 +189,8 @@ fn start_timeout(
     let now = context.run.now();
     let started = start_at_depth(context, command, depth + 1)?;
     Ok(match (started, options.after_us) {
-        (Started::Waiting(task), Some(after_us)) => {
-            Started::waiting(Timeout::new(task, options, now.saturating_add(after_us)))
+        (Started::Waiting(process), Some(after_us)) => {
+            Started::waiting(Timeout::new(process, options, now.saturating_add(after_us)))
         }
         (started, _) => started,
     })

@@ -1,7 +1,7 @@
 //! `timeout`, as GNU coreutils has it.
 
 use crate::base::Micros;
-use crate::console::context::{CommandContext, Task};
+use crate::console::context::{CommandContext, Process};
 use crate::console::notation::parse_gnu_time_us;
 use crate::stdio::{CommandOutput, OutputLine};
 
@@ -91,7 +91,7 @@ impl TimeoutOptions {
 /// Runs a command and sends it a signal when the time has run out.
 #[derive(Debug)]
 pub(crate) struct Timeout {
-    command: Box<dyn Task>,
+    command: Box<dyn Process>,
     /// `None` once the signal was sent.
     expires_at: Option<Micros>,
     exit: i32,
@@ -99,7 +99,11 @@ pub(crate) struct Timeout {
 }
 
 impl Timeout {
-    pub(crate) fn new(command: Box<dyn Task>, options: TimeoutOptions, expires_at: Micros) -> Self {
+    pub(crate) fn new(
+        command: Box<dyn Process>,
+        options: TimeoutOptions,
+        expires_at: Micros,
+    ) -> Self {
         Self {
             command,
             expires_at: Some(expires_at),
@@ -109,7 +113,7 @@ impl Timeout {
     }
 
     /// Ends a command at a time with status 124.
-    pub(crate) fn at(command: Box<dyn Task>, expires_at: Micros) -> Self {
+    pub(crate) fn at(command: Box<dyn Process>, expires_at: Micros) -> Self {
         Self {
             command,
             expires_at: Some(expires_at),
@@ -119,7 +123,7 @@ impl Timeout {
     }
 }
 
-impl Task for Timeout {
+impl Process for Timeout {
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,

@@ -2,7 +2,7 @@
 
 use crate::base::Micros;
 use crate::base::text::seconds;
-use crate::console::context::{CommandContext, Task};
+use crate::console::context::{CommandContext, Process};
 use crate::console::notation::short_seconds;
 use crate::stdio::{CommandOutput, OutputLine, StdStream};
 use crate::trace::{Run, StepKind, StepMatcher, Trace, text};
@@ -14,12 +14,12 @@ use super::wait::{ConditionWait, WaitResult};
 
 /// `until`: waits for a condition.
 #[derive(Debug)]
-pub(crate) struct UntilTask {
+pub(crate) struct UntilProcess {
     wait: ConditionWait,
     next_check_at: Micros,
 }
 
-impl UntilTask {
+impl UntilProcess {
     pub(crate) fn new(run: &Run, condition: Condition, within_us: Micros) -> Self {
         let wait = ConditionWait::new(condition, within_us, run.frame(), run.now());
         Self {
@@ -29,7 +29,7 @@ impl UntilTask {
     }
 }
 
-impl Task for UntilTask {
+impl Process for UntilProcess {
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,
@@ -58,7 +58,7 @@ impl Task for UntilTask {
 
 /// `step`: counts steps of a kind.
 #[derive(Debug)]
-pub(crate) struct StepTask {
+pub(crate) struct StepProcess {
     count: u32,
     kind: StepKind,
     matcher: StepMatcher,
@@ -70,7 +70,7 @@ pub(crate) struct StepTask {
     events: String,
 }
 
-impl StepTask {
+impl StepProcess {
     pub(crate) fn new(run: &Run, count: u32, kind: StepKind, within_us: Micros) -> Self {
         Self {
             count,
@@ -97,7 +97,7 @@ impl StepTask {
     }
 }
 
-impl Task for StepTask {
+impl Process for StepProcess {
     /// The world cannot stop between two events of the same instant, so more steps than `count`
     /// can be counted.
     fn poll(

@@ -8,7 +8,7 @@ use crate::world::{
 };
 
 use super::catalog::SharedVersions;
-use super::clients::{Caller, ClientTimer, Clients, Input};
+use super::clients::{Caller, ClientMessage, ClientTimer, Clients};
 use super::member::{Member, Message};
 use super::{Etcd, Host};
 
@@ -19,7 +19,7 @@ impl Parts for Etcd {
     type Program = NoProgram;
     type Heard = ();
     type Pool = Pool;
-    type ClientMessage = Input;
+    type ClientMessage = ClientMessage;
     type Timer = ClientTimer;
 }
 

@@ -18,5 +18,5 @@ mod streams;
 mod workload;
 
 pub(super) use pending::Caller;
-pub(super) use state::{ClientTimer, Clients, Input};
+pub(super) use state::{ClientMessage, ClientTimer, Clients};
 pub use streams::{ClientLease, ClientLeases, ClientWatcher, ClientWatchers};

@@ -8,7 +8,7 @@ use crate::systems::etcd::Etcd;
 use crate::world::{ActionError, Environment, EventKind, ScheduledEvent, World, ensure};
 
 use super::pending::{MAX_REQUESTS, PendingRequest, RetryDecision};
-use super::state::{ClientTimer, Input};
+use super::state::{ClientMessage, ClientTimer};
 
 impl World<Etcd> {
     pub(crate) fn check_request(&self, node: NodeId) -> Result<(), ActionError> {
@@ -71,7 +71,7 @@ impl World<Etcd> {
         if !member.serves_clients() {
             environment.retry_to_connect(id);
         } else if let Some(backlog) = &mut environment.node(node).backlog {
-            if backlog.request(Input::Request(id, request, token)) {
+            if backlog.request(ClientMessage::Request(id, request, token)) {
                 environment.clients.requests.mark_sent(id);
             } else {
                 environment.retry_to_connect(id);
@@ -104,7 +104,7 @@ impl World<Etcd> {
         let index = pending.node.index();
         if let Some(backlog) = &mut environment.nodes[index].backlog {
             if is_sent {
-                backlog.end(Input::Cancel(id));
+                backlog.end(ClientMessage::Cancel(id));
             }
         } else if self.members[index].cancel(id) {
             environment.clients.requests.mark_dropped(id);

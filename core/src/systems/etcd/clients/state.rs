@@ -30,7 +30,7 @@ pub(crate) enum ClientTimer {
 
 /// What a client sends to its node. Requests come with the client's auth token.
 #[derive(Debug)]
-pub(crate) enum Input {
+pub(crate) enum ClientMessage {
     /// A request.
     Request(RequestId, Rc<Request>, Option<Rc<str>>),
     /// The client of a request gave up.

@@ -49,7 +49,7 @@ use crate::base::{
     Role,
 };
 use crate::etcd_api::{Request, RestoreConfig, StatusResponse, StreamRequest};
-use crate::systems::etcd::clients::Input;
+use crate::systems::etcd::clients::ClientMessage;
 use crate::systems::etcd::{Etcd, Host};
 use crate::world::{Node, NodeEvent};
 
@@ -463,18 +463,18 @@ impl Node<Etcd> for Member {
         self.with_server(host, |server, host| server.deliver(message, host));
     }
 
-    fn receive(&mut self, input: Input, host: &mut Host<'_>) {
+    fn receive(&mut self, input: ClientMessage, host: &mut Host<'_>) {
         match input {
-            Input::Request(id, request, token) => {
+            ClientMessage::Request(id, request, token) => {
                 self.request(id, request, token.as_deref().unwrap_or(""), host);
             }
-            Input::Cancel(id) => {
+            ClientMessage::Cancel(id) => {
                 self.cancel(id);
             }
-            Input::StreamRequest(id, request, token) => {
+            ClientMessage::StreamRequest(id, request, token) => {
                 self.stream_request(id, &request, token.as_deref().unwrap_or(""), host);
             }
-            Input::CloseStream(id) => self.close_stream(id),
+            ClientMessage::CloseStream(id) => self.close_stream(id),
         }
     }
 

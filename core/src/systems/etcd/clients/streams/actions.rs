@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::base::{NodeId, RequestId};
 use crate::etcd_api::{Error, Response, StreamRequest, StreamResponse, WatchRequestUnion};
 use crate::systems::etcd::Etcd;
-use crate::systems::etcd::clients::state::{ClientTimer, Input};
+use crate::systems::etcd::clients::state::{ClientMessage, ClientTimer};
 use crate::world::{
     Action, ActionError, Environment, EventId, EventKind, ProgramEvent, ScheduledEvent,
     Simulation as _, StreamEvent, World, ensure, ensure_valid,
@@ -203,7 +203,7 @@ impl World<Etcd> {
         };
         let (node, token) = (stream.node, stream.caller.token.clone());
         if let Some(backlog) = &mut environment.node(node).backlog {
-            if !backlog.request(Input::StreamRequest(id, request, token)) {
+            if !backlog.request(ClientMessage::StreamRequest(id, request, token)) {
                 self.close_stream_at_node(id);
                 let error = Error::ConnectionClosed;
                 self.environment.interrupt_stream(id, error, false);
@@ -224,7 +224,7 @@ impl World<Etcd> {
         };
         let index = stream.node.index();
         match &mut environment.nodes[index].backlog {
-            Some(backlog) => backlog.end(Input::CloseStream(id)),
+            Some(backlog) => backlog.end(ClientMessage::CloseStream(id)),
             None => self.members[index].close_stream(id),
         }
     }

@@ -16,7 +16,7 @@ use lexopt::{Arg, Parser, ValueExt as _};
 use crate::output::Output;
 use crate::{help, input, promises};
 
-/// The most events in the formats that need all events at once.
+/// The maximum number of events in the formats that need all events at once.
 const MAX_EXPORTED: usize = 1_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,13 +7,13 @@ use serde_json::{Value, json};
 
 use super::compressed::Compressed;
 
-/// The most phones. Further ones are refused.
+/// The maximum number of phones. Further ones are refused.
 pub(super) const MAX_PHONES: usize = 1_000;
 
-/// The most questions of a scene that are kept. The page asks few.
+/// The maximum number of questions of a scene that are kept. The page asks few.
 const MAX_BALLOTS: usize = 200;
 
-/// The most answers to a question.
+/// The maximum number of answers to a question.
 const MAX_ANSWERS: usize = 26;
 
 /// A phone that has not answered this many questions in a row is not counted any more.

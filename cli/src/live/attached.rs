@@ -46,7 +46,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 /// How long a member may take to answer.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
-/// The most keys that a member is asked for: one more than the page lists, so that it knows of more.
+/// The maximum number of keys that a member is asked for: one more than the page lists, so that it knows of more.
 const MAX_KEYS: i64 = 1_001;
 
 /// The largest response that is read: many keys can have large values.

@@ -25,10 +25,10 @@ use tokio_rustls::TlsAcceptor;
 use super::authority::Corrected;
 use super::cluster::{Cluster, Process, Served, start_of};
 
-/// The most connections to a node. Further ones are closed at once.
+/// The maximum number of connections to a node. Further ones are closed at once.
 const MAX_CONNECTIONS: usize = 1_000;
 
-/// The most calls at once on a connection.
+/// The maximum number of concurrent calls on a connection.
 const MAX_CALLS: u32 = 10_000;
 
 /// How long a client may take for the handshake of TLS (`client/pkg/transport/listener_tls.go`,

@@ -17,13 +17,13 @@ use super::feed::Board;
 /// The node of a line that names none.
 const FIRST: NodeId = NodeId::new(1).expect("1 is a valid number");
 
-/// The most commands at once.
+/// The maximum number of commands that run at once.
 const MAX_RUNNING: usize = 16;
 
-/// The most lines of output that are kept of a command.
+/// The maximum number of output lines that are kept for a command.
 const MAX_LINES: usize = 1_000;
 
-/// The most bytes that are shown of a line.
+/// The maximum length of a shown line, in bytes.
 const MAX_LINE_BYTES: usize = 10_000;
 
 /// The commands that use the cluster and nothing else. The holder of the token may use the cluster, and not

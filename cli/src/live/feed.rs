@@ -24,7 +24,7 @@ const MARK_INTERVAL_US: Micros = 50_000;
 /// The time between two checkpoints.
 const CHECKPOINT_INTERVAL_US: Micros = 1_000_000;
 
-/// The most lines typed at a real cluster that are kept.
+/// The maximum number of lines typed at a real cluster that are kept.
 const MAX_ENTRIES: u64 = 200;
 
 /// About how much a page gets at once.

@@ -8,16 +8,16 @@ use serde::{Deserialize, Serialize};
 use super::Speed;
 use super::file_error::FileError;
 
-/// The most sessions with a name.
+/// The maximum number of sessions with a name.
 pub(crate) const MAX_NAMED: usize = 50;
 
-/// The most runs without a name; the oldest is deleted first.
+/// The maximum number of runs without a name; the oldest is deleted first.
 pub(crate) const MAX_UNNAMED: usize = 8;
 
-/// The most bytes of one session: as many as a file may have, so that each can be exported.
+/// The maximum size of a session: that of a file, so that each can be exported.
 pub(crate) const MAX_BYTES: usize = scenario::MAX_FILE_BYTES;
 
-/// The most characters of a session's name.
+/// The maximum length of a session's name.
 pub(crate) const MAX_SESSION_NAME_CHARS: usize = 40;
 
 /// When a session was saved, in ms since the Unix epoch.

@@ -13,7 +13,7 @@ use super::narration::{self, narrate};
 use super::state::Session;
 use super::view::{CauseChain, EventDetail, EventListing, EventRow};
 
-/// The most effects that are listed for an event.
+/// The maximum number of effects that are listed for an event.
 const MAX_EFFECTS: usize = 24;
 
 /// The maximum number of events in a chain of causes that the narrator describes in context. The

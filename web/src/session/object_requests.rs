@@ -10,7 +10,7 @@ use glassraft_core::narration::Subject;
 use glassraft_core::trace::{BranchId, Frame, Trace};
 use glassraft_core::world::{Event, EventId, EventKind};
 
-/// The most requests that are remembered, the newest ones.
+/// The maximum number of requests that are remembered. The oldest are dropped.
 const MAX_REQUESTS: usize = 64;
 
 /// How many events before the shown moment are searched after a step back.

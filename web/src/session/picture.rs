@@ -18,7 +18,7 @@ use super::view::{ClientReply, ReadReply};
 /// How long a reply is shown at its node, in virtual µs.
 const REPLY_SHOWN_US: Micros = 900_000;
 
-/// The most replies that are shown at once.
+/// The maximum number of replies that are shown at once.
 const MAX_REPLIES: usize = 64;
 
 /// The content of the stage: the state of the cluster, the time, the caption and recent replies.

@@ -10,7 +10,7 @@ use glassraft_core::world::{Action, EventId, EventKind, NodeEvent};
 
 use super::state::Session;
 
-/// The most lines that are shown, and the most events that are searched for them.
+/// The maximum number of lines that are shown, and of events that are searched for them.
 const MAX_LINES: usize = 40;
 const MAX_SEARCHED: u64 = 20_000;
 

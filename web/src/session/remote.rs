@@ -13,7 +13,7 @@ use serde::Deserialize;
 
 use crate::browser;
 
-/// The most lines of the process that are shown. The oldest are dropped.
+/// The maximum number of lines of the process that are shown. The oldest are dropped.
 const MAX_ENTRIES: usize = 200;
 
 /// A page that is further behind, in µs, first catches up.

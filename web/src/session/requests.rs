@@ -8,10 +8,10 @@ use glassraft_core::systems::maelstrom::is_worker;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{EventId, EventKind, Output, ProgramEvent, SystemId};
 
-/// The most rows. Clients without one are left out.
+/// The maximum number of rows. Clients without one are left out.
 const MAX_ROWS: usize = 3;
 
-/// The most requests in a row. The oldest are left out.
+/// The maximum number of requests in a row. The oldest are left out.
 const MAX_REQUESTS: usize = 200;
 
 /// The requests of a client, newest first.

@@ -14,7 +14,7 @@ const AROUND_US: Micros = 300_000;
 /// A longer time without a moment is cut out.
 const LONGEST_GAP_US: Micros = 1_500_000;
 
-/// The most messages, and the most operations of clients.
+/// The maximum number of messages, and of client operations.
 const MAX_MESSAGES: usize = 400;
 const MAX_OPERATIONS: usize = 3;
 

@@ -18,7 +18,7 @@ const YOUNG_LENGTHS_S: [Micros; 10] = [2, 3, 4, 5, 6, 8, 10, 12, 14, 17];
 /// same, and is only shifted.
 const ANCHOR_STEP_US: Micros = 10_000_000;
 
-/// The most marks that are shown; the oldest are left out.
+/// The maximum number of marks that are shown; the oldest are left out.
 const MAX_MARKS: usize = 400;
 
 /// The maximum length of a value beside a mark. The timeline shows only some letters of it.

@@ -14,7 +14,7 @@ use crate::words;
 /// The name of the input for tests.
 pub(crate) const INPUT: &str = "console-input";
 
-/// The most lines that the input shows at once.
+/// The maximum number of lines that the input shows at once.
 const MAX_ROWS: usize = 6;
 
 /// The menu of nodes, and the input, where a pasted text keeps its lines. The value of the input is read when the user

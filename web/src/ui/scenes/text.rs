@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::texts;
 use crate::words::clipped;
 
-/// The most lines of output that are shown for a command. The console shows all.
+/// The maximum number of lines of output that are shown for a command. The console shows all.
 const MAX_LINES: usize = 8;
 
 /// The longest output that stands beside its command.

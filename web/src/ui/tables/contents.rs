@@ -11,7 +11,7 @@ use crate::words::shortened;
 
 use super::node_header::head;
 
-/// The most rows in a group.
+/// The maximum number of rows in a group.
 const MAX_ROWS: usize = 200;
 
 /// The longest text in a cell.

@@ -7,7 +7,7 @@ use super::input::Stop;
 use super::parse;
 use super::task::{CallResult, Purpose, Steps, Task};
 
-/// The most text that a program reads.
+/// The maximum size of the text that a program reads.
 const MAX_INPUT_BYTES: usize = 1 << 20;
 
 /// A program that reads its input, and then does what its command line says.

@@ -12,10 +12,10 @@ use crate::systems::consul::state::{
 use super::request::{Method, Request};
 use super::response::Response;
 
-/// The most bytes of a value.
+/// The maximum size of a value.
 const MAX_VALUE_BYTES: usize = 512 * 1024;
 
-/// The most operations of a transaction.
+/// The maximum number of operations in a transaction.
 const MAX_OPERATIONS: usize = 64;
 
 /// How long a blocking query waits, and how long it can, in ms.

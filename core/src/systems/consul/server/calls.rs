@@ -18,7 +18,7 @@ const CALL_MS: u64 = 60_000;
 /// How long a server waits for the refusal of a call that has met a closed connection.
 const REFUSAL_MS: u64 = 1_000;
 
-/// The most open calls of a server.
+/// The maximum number of open calls at a server.
 const MAX_CALLS: usize = 10_000;
 
 /// How long the Raft loop of a resumed process sleeps on, at most. Its other threads may run before it.

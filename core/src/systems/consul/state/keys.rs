@@ -8,7 +8,7 @@ use imbl::ordmap::DiffItem;
 
 use super::operation::{KeyOperation, Verb};
 
-/// The most deleted keys that are remembered. Without them, the index of a prefix could go back.
+/// The maximum number of deleted keys that are remembered. Without them, the index of a prefix could go back.
 const MAX_TOMBSTONES: usize = 1_000;
 
 /// A key's entry.

@@ -15,7 +15,7 @@ use super::help;
 use super::options::{Options, Task, refused};
 use super::state::{Cli, ClientTimer, Heard, ToNode};
 
-/// The most lines that wait until a command has ended.
+/// The maximum number of lines that wait until a command has ended.
 const MAX_TYPED: usize = 1_000;
 
 /// The replies that take longer are printed with their time.

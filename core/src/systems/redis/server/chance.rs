@@ -5,7 +5,7 @@ use rand_pcg::Pcg32;
 
 use super::state::Server;
 
-/// The most elements that a command can ask for repeatedly.
+/// The maximum number of elements that a command can ask for repeatedly.
 const MAX_REPEATED: usize = 10_000;
 
 impl Server {

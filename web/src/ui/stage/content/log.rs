@@ -12,7 +12,7 @@ use super::super::text_width::text_em;
 /// How many values are spelled out. All other entries are narrow bars.
 const MAX_SPELLED: usize = 2;
 
-/// The most bars.
+/// The maximum number of bars.
 const MAX_BARS: usize = 4;
 
 /// The longest value.

@@ -14,7 +14,7 @@ const MAX_EMBEDDED_BYTES: usize = 44;
 const MAX_COMPACT: usize = 128;
 const MAX_COMPACT_BYTES: usize = 64;
 
-/// The most members of a set of numbers that is a sorted array.
+/// The maximum size of a set of numbers that is stored as a sorted array.
 const MAX_NUMBERS: usize = 512;
 
 /// All small numbers share one object each, whose references are not counted.

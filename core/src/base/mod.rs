@@ -26,4 +26,4 @@ pub use options::{NodeOptions, ReadMode};
 pub use request::RequestId;
 pub use roles::{Configuration, Role, TimerKind};
 pub use rules::{BrokenRule, BrokenRules};
-pub use text::shorten;
+pub use text::{cut, shorten};

@@ -3,10 +3,14 @@
 /// Shortens a text to `max_chars` characters, and marks the cut with `…`.
 #[must_use]
 pub fn shorten(text: &str, max_chars: usize) -> String {
-    match text.char_indices().nth(max_chars) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
+    cut(text, max_chars).map_or_else(|| text.to_owned(), |start| format!("{start}…"))
+}
+
+/// The first `max_chars` characters of a text; `None` if it has no more than these.
+#[must_use]
+pub fn cut(text: &str, max_chars: usize) -> Option<&str> {
+    let (end, _) = text.char_indices().nth(max_chars)?;
+    Some(&text[..end])
 }
 
 /// Microseconds as seconds with all digits: `1.500000`.

@@ -2,6 +2,8 @@
 
 use serde_json::Value;
 
+use crate::base::cut;
+
 use super::json::object;
 
 /// The longest value of a ConfigMap that is shown whole.
@@ -40,10 +42,10 @@ pub fn fact(value: &[u8]) -> Option<String> {
 /// The beginning of the first line. The value can be a whole file.
 fn beginning(value: &str) -> String {
     let line = value.lines().next().unwrap_or_default();
-    let start: String = line.chars().take(MAX_CHARS).collect();
+    let start = cut(line, MAX_CHARS).unwrap_or(line);
     if start.len() < value.trim_end().len() {
         format!("{start}…")
     } else {
-        start
+        start.to_owned()
     }
 }

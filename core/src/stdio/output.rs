@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::cut;
+
 /// The longest typed line, with its here-document, in bytes.
 pub const MAX_LINE_BYTES: usize = 16 * 1024 * 1024;
 
@@ -81,8 +83,8 @@ pub(crate) fn displayed(text: &str) -> String {
 
 /// Shortens a text to `max_chars` and appends its full size.
 pub(crate) fn truncate(text: &str, max_chars: usize) -> String {
-    match text.char_indices().nth(max_chars) {
-        Some((end, _)) => format!("{}… ({} bytes)", &text[..end], text.len()),
+    match cut(text, max_chars) {
+        Some(start) => format!("{start}… ({} bytes)", text.len()),
         None => text.to_owned(),
     }
 }

@@ -1,13 +1,15 @@
 //! Shortening and escaping of texts that users have typed.
 
+use glassraft_core::base::{cut, shorten};
+
 /// Bytes as text. Invalid UTF-8, control characters and characters that change the direction of
 /// the text are escaped.
 pub(crate) fn readable(bytes: &[u8], max_chars: usize) -> String {
     // Decode only as many bytes as can be shown, so that long values cost nothing.
-    let cut = bytes.len().min(max_chars.saturating_mul(4));
+    let end = bytes.len().min(max_chars.saturating_mul(4));
     let mut text = String::new();
     let mut chars = 0;
-    for chunk in bytes[..cut].utf8_chunks() {
+    for chunk in bytes[..end].utf8_chunks() {
         for character in chunk.valid().chars() {
             if chars == max_chars {
                 return with_length(&text, bytes.len());
@@ -23,7 +25,7 @@ pub(crate) fn readable(bytes: &[u8], max_chars: usize) -> String {
             chars += 1;
         }
     }
-    if cut < bytes.len() {
+    if end < bytes.len() {
         return with_length(&text, bytes.len());
     }
     text
@@ -33,10 +35,7 @@ pub(crate) fn readable(bytes: &[u8], max_chars: usize) -> String {
 pub(crate) fn beginning(value: &[u8], max_chars: usize) -> String {
     let max_bytes = 4 * max_chars;
     let text = readable(&value[..value.len().min(max_bytes)], max_bytes);
-    match text.char_indices().nth(max_chars) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text,
-    }
+    shorten(&text, max_chars)
 }
 
 /// The end of a key, where keys usually differ. In a key that is not UTF-8 each byte counts as a
@@ -70,10 +69,7 @@ pub(crate) fn shortened(bytes: &[u8], max_chars: usize) -> String {
 
 /// A line, cut if it is very long.
 pub(crate) fn clipped(text: &str, max_chars: usize) -> String {
-    match text.char_indices().nth(max_chars) {
-        Some((end, _)) => with_length(&text[..end], text.len()),
-        None => text.to_owned(),
-    }
+    cut(text, max_chars).map_or_else(|| text.to_owned(), |start| with_length(start, text.len()))
 }
 
 fn with_length(text: &str, bytes: usize) -> String {

@@ -1,6 +1,6 @@
 //! The condition or command that the run waits for.
 
-use glassraft_core::base::NodeId;
+use glassraft_core::base::{NodeId, shorten};
 use glassraft_core::trace::{SEARCH_LIMIT_US, StepKind};
 use yew::prelude::*;
 
@@ -12,6 +12,9 @@ use crate::texts::{self, Phrase};
 use crate::ui::widgets::Button;
 
 use super::prompt::INPUT;
+
+/// The maximum length of the command that is shown.
+const MAX_LINE_CHARS: usize = 48;
 
 /// The condition or command that the run waits for, with buttons. If there is none, how to use
 /// the console.
@@ -56,7 +59,7 @@ pub(crate) fn Status() -> Html {
             advances_time: true,
         } if !playing => (
             "running",
-            texts::waiting::command_running(cut(line), *node).text(),
+            texts::waiting::command_running(shorten(line, MAX_LINE_CHARS), *node).text(),
             stop,
         ),
         WaitStatus::Command {
@@ -68,7 +71,7 @@ pub(crate) fn Status() -> Html {
             let button = html! { <Button test_id="serve" title={texts::waiting::run_until_done_hint()} label={texts::waiting::run_until_done()} onclick={finish} /> };
             (
                 "paused",
-                texts::waiting::command_paused(cut(line), *node).text(),
+                texts::waiting::command_paused(shorten(line, MAX_LINE_CHARS), *node).text(),
                 button,
             )
         }
@@ -104,15 +107,6 @@ fn nothing_follows(kind: StepKind) -> Phrase {
         StepKind::Role => texts::waiting::no_role(limit),
         StepKind::Commit => texts::waiting::no_commit(limit),
         StepKind::Request => texts::waiting::no_request(limit),
-    }
-}
-
-/// Cuts a long line.
-fn cut(line: &str) -> String {
-    const MAX_CHARS: usize = 48;
-    match line.char_indices().nth(MAX_CHARS) {
-        Some((end, _)) => format!("{}…", &line[..end]),
-        None => line.to_owned(),
     }
 }
 

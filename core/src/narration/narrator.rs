@@ -153,20 +153,7 @@ impl Narrator {
         let was = before.node(node)?;
         let is = after.node(node)?;
         match node_event {
-            NodeEvent::Started { .. } if is_first_start(before) => {
-                let have_started = after.nodes.iter().all(|other| other.role().is_some());
-                have_started.then_some(Sentence::ClusterStarted {
-                    nodes: after.nodes.len(),
-                })
-            }
-            NodeEvent::Started { .. } => {
-                self.behind[node.index()] |= is.commit < self.commit;
-                Some(Sentence::Restarted {
-                    node,
-                    last: is.last_index(),
-                    has_catalog: is.has_database,
-                })
-            }
+            NodeEvent::Started { .. } => self.narrate_start(is, before, after),
             // A node that has stopped by itself has a sentence already.
             NodeEvent::Crashed(_) => was.role().map(|_| Sentence::Crashed {
                 node,
@@ -199,15 +186,7 @@ impl Narrator {
                 narrate_sync(is, *through, after)
             }
             NodeEvent::Committed { index } if *index > self.commit => {
-                self.commit = *index;
-                let named = last_written(is, was.commit + 1, *index)?;
-                let newest = is.entry(*index)?.term();
-                Some(Sentence::Committed {
-                    node,
-                    subject: Subject::of_entry(named),
-                    with: (named.term() < newest).then_some(newest),
-                    by: Vec::new(),
-                })
+                self.narrate_commit(was, is, *index)
             }
             NodeEvent::Applied { index, .. } if self.behind[node.index()] => {
                 self.narrate_catch_up(node, *index, before)
@@ -249,6 +228,35 @@ impl Narrator {
             | NodeEvent::Heard(_)
             | NodeEvent::Updated(_) => None,
         }
+    }
+
+    /// Narrates a restart. Of the first start, only that of the last node is narrated.
+    fn narrate_start(&mut self, is: &NodeFrame, before: &Frame, after: &Frame) -> Option<Sentence> {
+        if is_first_start(before) {
+            let have_started = after.nodes.iter().all(|other| other.role().is_some());
+            return have_started.then_some(Sentence::ClusterStarted {
+                nodes: after.nodes.len(),
+            });
+        }
+        self.behind[is.node.index()] |= is.commit < self.commit;
+        Some(Sentence::Restarted {
+            node: is.node,
+            last: is.last_index(),
+            has_catalog: is.has_database,
+        })
+    }
+
+    /// Narrates that the commit index of the cluster has risen to `index`.
+    fn narrate_commit(&mut self, was: &NodeFrame, is: &NodeFrame, index: u64) -> Option<Sentence> {
+        self.commit = index;
+        let named = last_written(is, was.commit + 1, index)?;
+        let newest = is.entry(index)?.term();
+        Some(Sentence::Committed {
+            node: is.node,
+            subject: Subject::of_entry(named),
+            with: (named.term() < newest).then_some(newest),
+            by: Vec::new(),
+        })
     }
 
     /// Narrates that a node that was behind has all that others have applied.

@@ -1,9 +1,10 @@
 //! Encoding and decoding actions.
 
-use crate::base::RequestId;
+use crate::base::{NodeId, RequestId};
 use crate::etcd_api::{RestoreConfig, StreamRequest};
 use crate::world::{
-    Action, ClockChange, DiskChange, EventId, LinkChange, MAX_WORDS, ProgramAction, Workload,
+    Action, ClockChange, DiskChange, EventId, Exercise, LinkChange, MAX_WORDS, ProgramAction,
+    Workload,
 };
 
 use super::bytes::{put, take};
@@ -239,18 +240,8 @@ impl<'a> ActionReader<'a> {
                 learners,
             },
             WireAction::Workload(workload) => Action::Workload { workload },
-            WireAction::LinKv(workload) => Action::Workload {
-                workload: Workload {
-                    lin_kv: true,
-                    ..workload
-                },
-            },
-            WireAction::Exercise(exercise, workload) => Action::Workload {
-                workload: Workload {
-                    exercise: Some(exercise),
-                    ..workload
-                },
-            },
+            WireAction::LinKv(workload) => lin_kv(workload),
+            WireAction::Exercise(exercise, workload) => with_exercise(workload, exercise),
             WireAction::OpenStream(node, kind, message) => Action::OpenStream {
                 node,
                 request: StreamRequest::decode(kind, &self.texts.get(message)?)?,
@@ -275,15 +266,25 @@ impl<'a> ActionReader<'a> {
                 line: self.texts.string(line)?,
                 is_error,
             },
-            WireAction::Restore(node, members, token, snapshot) => Action::Restore {
-                node,
-                config: Box::new(RestoreConfig {
-                    members,
-                    token: self.texts.string(token)?,
-                    snapshot: self.texts.get(snapshot)?,
-                }),
-            },
+            WireAction::Restore(node, members, token, snapshot) => {
+                self.restore(node, members, token, snapshot)?
+            }
         })
+    }
+
+    fn restore(
+        &mut self,
+        node: NodeId,
+        members: Vec<NodeId>,
+        token: TextRef,
+        snapshot: TextRef,
+    ) -> Option<Action> {
+        let config = Box::new(RestoreConfig {
+            members,
+            token: self.texts.string(token)?,
+            snapshot: self.texts.get(snapshot)?,
+        });
+        Some(Action::Restore { node, config })
     }
 
     fn input(&mut self, input: WireInput) -> Option<ProgramAction> {
@@ -311,4 +312,14 @@ impl<'a> ActionReader<'a> {
         });
         words.collect()
     }
+}
+
+fn lin_kv(mut workload: Workload) -> Action {
+    workload.lin_kv = true;
+    Action::Workload { workload }
+}
+
+fn with_exercise(mut workload: Workload, exercise: Exercise) -> Action {
+    workload.exercise = Some(exercise);
+    Action::Workload { workload }
 }

@@ -4,7 +4,9 @@ use std::fmt::{self, Write as _};
 
 use crate::base::{Micros, NodeId};
 use crate::raft_log::LogEntry;
-use crate::world::{EventId, EventKind, NodeEvent, Packet, ProgramEvent, StreamEvent};
+use crate::world::{
+    DurableState, EventId, EventKind, NodeEvent, Packet, ProgramEvent, RestoredState, StreamEvent,
+};
 
 use super::action::{action_text, words_text};
 use super::escape::escape_bytes;
@@ -232,18 +234,7 @@ fn write_node_event(out: &mut impl EventWriter, event: &NodeEvent) {
             out.kind("started");
             write_hard_state(out, *term, *vote, *commit);
         }
-        NodeEvent::Crashed(durable) => {
-            out.kind("crashed");
-            write_hard_state(out, durable.term, durable.vote, durable.commit);
-            out.field("from", durable.from);
-            out.named_list("restored", entries(&durable.restored));
-            out.field("first", durable.first);
-            out.field("snapshot", durable.snapshot);
-            if let Some(database) = &durable.database {
-                out.field("applied", database.index);
-                out.field("revision", database.revision);
-            }
-        }
+        NodeEvent::Crashed(durable) => write_crash(out, durable),
         NodeEvent::TimedOut(timer) => {
             out.kind("timed-out");
             out.value("timer", timer.name());
@@ -296,13 +287,7 @@ fn write_node_event(out: &mut impl EventWriter, event: &NodeEvent) {
             out.field("snapshot", snapshot);
             out.field("first", first);
         }
-        NodeEvent::Restored(restored) => {
-            out.kind("restored");
-            out.field("index", restored.index);
-            out.field("term", restored.term);
-            out.field("revision", restored.revision);
-            out.value("members", configuration_text(&restored.configuration));
-        }
+        NodeEvent::Restored(restored) => write_restoration(out, restored),
         NodeEvent::LogReset { before } => {
             out.kind("log-reset");
             out.field("before", before);
@@ -327,6 +312,27 @@ fn write_node_event(out: &mut impl EventWriter, event: &NodeEvent) {
             out.value("why", reason.name());
         }
     }
+}
+
+fn write_crash(out: &mut impl EventWriter, durable: &DurableState) {
+    out.kind("crashed");
+    write_hard_state(out, durable.term, durable.vote, durable.commit);
+    out.field("from", durable.from);
+    out.named_list("restored", entries(&durable.restored));
+    out.field("first", durable.first);
+    out.field("snapshot", durable.snapshot);
+    if let Some(database) = &durable.database {
+        out.field("applied", database.index);
+        out.field("revision", database.revision);
+    }
+}
+
+fn write_restoration(out: &mut impl EventWriter, restored: &RestoredState) {
+    out.kind("restored");
+    out.field("index", restored.index);
+    out.field("term", restored.term);
+    out.field("revision", restored.revision);
+    out.value("members", configuration_text(&restored.configuration));
 }
 
 fn write_hard_state(out: &mut impl EventWriter, term: u64, vote: Option<NodeId>, commit: u64) {

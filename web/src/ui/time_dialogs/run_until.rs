@@ -1,5 +1,7 @@
 //! The dialog for running until a condition holds.
 
+use std::rc::Rc;
+
 use glassraft_core::base::NodeId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -11,7 +13,7 @@ use crate::ui::widgets::{DialogContentProps, Select};
 
 /// The content of the dialog. The line follows from the other fields until the user edits it.
 #[derive(Clone, PartialEq)]
-struct Input {
+struct ConditionForm {
     preset: ConditionPreset,
     node: Option<NodeId>,
     number: String,
@@ -19,20 +21,48 @@ struct Input {
     error: Option<String>,
 }
 
-impl Input {
-    fn new(preset: ConditionPreset, node: Option<NodeId>, view: &View) -> Self {
-        let number = default_number(preset, view).to_string();
+/// A change of the form.
+enum Edit {
+    /// Another preset, with its default number.
+    Preset(ConditionPreset, u64),
+    Node(Option<NodeId>),
+    Number(String),
+    Line(String),
+    /// The line is no condition. The error is shown until the next change.
+    Error(String),
+}
+
+impl ConditionForm {
+    fn new(preset: ConditionPreset, node: Option<NodeId>, number: String) -> Self {
         Self {
             preset,
             node,
-            line: preset.line(node, &number),
+            line: preset.line(node, number.trim()),
             number,
             error: None,
         }
     }
+}
 
-    fn update_line(&mut self) {
-        self.line = self.preset.line(self.node, self.number.trim());
+impl Reducible for ConditionForm {
+    type Action = Edit;
+
+    fn reduce(self: Rc<Self>, edit: Edit) -> Rc<Self> {
+        let old = Rc::unwrap_or_clone(self);
+        Rc::new(match edit {
+            Edit::Preset(preset, number) => Self::new(preset, old.node, number.to_string()),
+            Edit::Node(node) => Self::new(old.preset, node, old.number),
+            Edit::Number(number) => Self::new(old.preset, old.node, number),
+            Edit::Line(line) => Self {
+                line,
+                error: None,
+                ..old
+            },
+            Edit::Error(error) => Self {
+                error: Some(error),
+                ..old
+            },
+        })
     }
 }
 
@@ -54,58 +84,17 @@ fn default_number(preset: ConditionPreset, view: &View) -> u64 {
 pub(crate) fn RunUntil(props: &DialogContentProps) -> Html {
     let store = use_store();
     let nodes = use_view(|view| u8::try_from(view.frame.nodes.len()).unwrap_or(u8::MAX));
-    let input = {
-        let view = store.view();
-        use_state_eq(move || Input::new(ConditionPreset::LeaderChanges, None, &view))
-    };
-    let update = {
-        let input = input.clone();
-        move |change: &dyn Fn(&mut Input)| {
-            let mut new = (*input).clone();
-            new.error = None;
-            change(&mut new);
-            input.set(new);
-        }
-    };
-    let on_preset = {
-        let (update, store) = (update.clone(), store.clone());
-        Callback::from(move |index: usize| {
-            if let Some(preset) = ConditionPreset::ALL.get(index) {
-                update(&|new| *new = Input::new(*preset, new.node, &store.view()));
-            }
-        })
-    };
-    let on_node = {
-        let update = update.clone();
-        Callback::from(move |index: usize| {
-            // The first option is any node.
-            let node = u8::try_from(index).ok().and_then(NodeId::new);
-            update(&|new| {
-                new.node = node;
-                new.update_line();
-            });
-        })
-    };
-    let on_number = {
-        let update = update.clone();
-        Callback::from(move |event: InputEvent| {
-            update(&|new| {
-                new.number = typed(&event);
-                new.update_line();
-            });
-        })
-    };
-    let on_line = {
-        let update = update.clone();
-        Callback::from(move |event: InputEvent| update(&|new| new.line = typed(&event)))
-    };
+    let form = use_reducer_eq(|| {
+        let preset = ConditionPreset::LeaderChanges;
+        let number = default_number(preset, &store.view());
+        ConditionForm::new(preset, None, number.to_string())
+    });
     let run = {
-        let (input, update, store) = (input.clone(), update.clone(), store.clone());
-        let on_done = props.on_done.clone();
+        let (form, store, on_done) = (form.clone(), store.clone(), props.on_done.clone());
         Callback::from(move |()| {
-            let line = input.line.clone();
+            let line = form.line.clone();
             match store.query(|session| session.condition_error(&line)) {
-                Some(error) => update(&|new| new.error = Some(error.clone())),
+                Some(error) => form.dispatch(Edit::Error(error)),
                 None => {
                     store.send(SessionCommand::RunUntil(line));
                     on_done.emit(());
@@ -113,23 +102,37 @@ pub(crate) fn RunUntil(props: &DialogContentProps) -> Html {
             }
         })
     };
-    let on_line_key = {
-        let (input, run) = (input.clone(), run.clone());
-        Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-            "Enter" if !event.is_composing() => {
-                event.prevent_default();
-                run.emit(());
+    html! {
+        <>
+            { preset_row(&store, &form, nodes, &run) }
+            { line_row(&store, &form, &run) }
+            <p class="problem" id="until-problem" role="alert" data-testid="until-problem">{ form.error.clone() }</p>
+            <p class="note">{ texts::time_dialogs::condition_note() }</p>
+        </>
+    }
+}
+
+/// The fields from which the line follows.
+fn preset_row(
+    store: &Store,
+    form: &UseReducerHandle<ConditionForm>,
+    nodes: u8,
+    run: &Callback<()>,
+) -> Html {
+    let edit = edits(form);
+    let on_preset = {
+        let (store, edit) = (store.clone(), edit.clone());
+        Callback::from(move |index: usize| {
+            if let Some(&preset) = ConditionPreset::ALL.get(index) {
+                edit.emit(Edit::Preset(preset, default_number(preset, &store.view())));
             }
-            "Tab" if !event.shift_key() => {
-                if let Some(line) = complete(&store, &input.line) {
-                    event.prevent_default();
-                    update(&|new| new.line.clone_from(&line));
-                }
-            }
-            _ => {}
         })
     };
-    let on_number_key = {
+    // The first option is any node.
+    let on_node =
+        edit.reform(|index: usize| Edit::Node(u8::try_from(index).ok().and_then(NodeId::new)));
+    let oninput = edit.reform(|event: InputEvent| Edit::Number(typed(&event)));
+    let onkeydown = {
         let run = run.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Enter" {
@@ -141,38 +144,61 @@ pub(crate) fn RunUntil(props: &DialogContentProps) -> Html {
     let presets = ConditionPreset::ALL.map(|preset| option(preset_name(preset)));
     let preset = ConditionPreset::ALL
         .iter()
-        .position(|preset| *preset == input.preset);
-    let names = NodeId::first(nodes).map(|node| option(&node.to_string()));
+        .position(|preset| *preset == form.preset);
     let names: Vec<_> = std::iter::once(option(texts::time_dialogs::any_node()))
-        .chain(names)
+        .chain(NodeId::first(nodes).map(|node| option(&node.to_string())))
         .collect();
-    let node = input.node.map_or(0, |node| usize::from(node.number()));
+    let node = form.node.map_or(0, |node| usize::from(node.number()));
     html! {
-        <>
-            <div class="ask-row">
-                <label><span>{ texts::time_dialogs::preset() }</span>
-                    <Select test_id="until-preset" options={presets.to_vec()} selected={preset} on_select={on_preset} />
-                </label>
-                <label hidden={!input.preset.has_node()}><span>{ texts::time_dialogs::preset_node() }</span>
-                    <Select test_id="until-node" options={names} selected={node} on_select={on_node} />
-                </label>
-                <label hidden={!input.preset.has_number()}><span>{ texts::time_dialogs::preset_number() }</span>
-                    <input type="text" inputmode="decimal" size="6" data-testid="until-number" value={input.number.clone()}
-                        oninput={on_number} onkeydown={on_number_key} />
-                </label>
-            </div>
-            <div class="ask-row">
-                <label class="wide"><span>{ texts::time_dialogs::condition() }</span>
-                    <input type="text" data-testid="until-line" value={input.line.clone()} oninput={on_line} onkeydown={on_line_key}
-                        autocomplete="off" autocapitalize="off" spellcheck="false" autofocus=true
-                        aria-invalid={input.error.is_some().to_string()} aria-describedby="until-problem" />
-                </label>
-                <button type="button" class="primary" data-testid="until-run" onclick={run.reform(|_: MouseEvent| ())}>{ texts::time_dialogs::run() }</button>
-            </div>
-            <p class="problem" id="until-problem" role="alert" data-testid="until-problem">{ input.error.clone() }</p>
-            <p class="note">{ texts::time_dialogs::condition_note() }</p>
-        </>
+        <div class="ask-row">
+            <label><span>{ texts::time_dialogs::preset() }</span>
+                <Select test_id="until-preset" options={presets.to_vec()} selected={preset} on_select={on_preset} />
+            </label>
+            <label hidden={!form.preset.has_node()}><span>{ texts::time_dialogs::preset_node() }</span>
+                <Select test_id="until-node" options={names} selected={node} on_select={on_node} />
+            </label>
+            <label hidden={!form.preset.has_number()}><span>{ texts::time_dialogs::preset_number() }</span>
+                <input type="text" inputmode="decimal" size="6" data-testid="until-number" value={form.number.clone()}
+                    {oninput} {onkeydown} />
+            </label>
+        </div>
     }
+}
+
+/// The condition as text, and the button that runs.
+fn line_row(store: &Store, form: &UseReducerHandle<ConditionForm>, run: &Callback<()>) -> Html {
+    let oninput = edits(form).reform(|event: InputEvent| Edit::Line(typed(&event)));
+    let onkeydown = {
+        let (store, form, run) = (store.clone(), form.clone(), run.clone());
+        Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
+            "Enter" if !event.is_composing() => {
+                event.prevent_default();
+                run.emit(());
+            }
+            "Tab" if !event.shift_key() => {
+                if let Some(line) = complete(&store, &form.line) {
+                    event.prevent_default();
+                    form.dispatch(Edit::Line(line));
+                }
+            }
+            _ => {}
+        })
+    };
+    html! {
+        <div class="ask-row">
+            <label class="wide"><span>{ texts::time_dialogs::condition() }</span>
+                <input type="text" data-testid="until-line" value={form.line.clone()} {oninput} {onkeydown}
+                    autocomplete="off" autocapitalize="off" spellcheck="false" autofocus=true
+                    aria-invalid={form.error.is_some().to_string()} aria-describedby="until-problem" />
+            </label>
+            <button type="button" class="primary" data-testid="until-run" onclick={run.reform(|_: MouseEvent| ())}>{ texts::time_dialogs::run() }</button>
+        </div>
+    }
+}
+
+fn edits(form: &UseReducerHandle<ConditionForm>) -> Callback<Edit> {
+    let dispatcher = form.dispatcher();
+    Callback::from(move |edit| dispatcher.dispatch(edit))
 }
 
 fn preset_name(preset: ConditionPreset) -> &'static str {

@@ -44,6 +44,7 @@ fn scene_of(rule: BrokenRule) -> &'static BuiltInScene {
 #[test]
 fn every_rule_is_documented_and_can_be_set() {
     let page = include_str!("../docs/rules.md");
+    let texts = include_str!("../web/texts/en/rules.ftl");
     let mut lab = Lab::with_leader(3, 7);
     let help = printed(&lab.type_line(n(1), "help set"));
     for rule in BrokenRule::ALL {
@@ -52,10 +53,12 @@ fn every_rule_is_documented_and_can_be_set() {
             .lines()
             .find(|line| line.starts_with(&format!("| `{name}` |")))
             .unwrap_or_else(|| panic!("{name} has no row"));
-        assert!(
-            row.contains(rule.protects()) && row.contains(rule.source()),
-            "{row}"
-        );
+        let (protects, source) = texts
+            .lines()
+            .find_map(|line| line.strip_prefix(&format!("{name} = ")))
+            .and_then(|text| text.strip_suffix(')')?.split_once(" ("))
+            .unwrap_or_else(|| panic!("{name} has no text with a source"));
+        assert!(row.contains(protects) && row.contains(source), "{row}");
         assert!(help.contains(name), "{name}: {help}");
         let set = lab.type_line(n(1), &format!("set n1 break {name}"));
         assert_eq!(set.exit, Some(0), "{}", printed(&set));

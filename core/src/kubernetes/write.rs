@@ -24,7 +24,8 @@ pub struct ObjectWrite {
 /// `create Deployment web`, or `update Deployment web, if it is still at revision 210`.
 impl fmt::Display for ObjectWrite {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.purpose())?;
+        let Head { kind, name, .. } = &self.head;
+        write!(f, "{} {kind} {name}", self.verb())?;
         match self.revision {
             0 => Ok(()),
             revision => write!(f, ", if it is still at revision {revision}"),
@@ -49,17 +50,15 @@ pub fn deleted_key(txn: &TxnRequest) -> Option<&Bytes> {
 }
 
 impl ObjectWrite {
-    /// What it is for: `update Deployment web`.
+    /// What it does to the object: `create`, `renew` or `update`.
     #[must_use]
-    pub fn purpose(&self) -> String {
-        let Head { kind, name, .. } = &self.head;
-        let verb = match (self.revision, &**kind) {
+    pub fn verb(&self) -> &'static str {
+        match (self.revision, &*self.head.kind) {
             (0, _) => "create",
             // Its holder does so every few seconds.
             (_, "Lease") => "renew",
             _ => "update",
-        };
-        format!("{verb} {kind} {name}")
+        }
     }
 
     /// Reads a transaction. `None` if it is another one.

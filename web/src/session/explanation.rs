@@ -6,6 +6,8 @@ use glassraft_core::check::{Explanation, explain, to_explain};
 use glassraft_core::scene::recorded_faults;
 use glassraft_core::world::Action;
 
+use crate::{texts, words};
+
 use super::state::Session;
 
 impl Session {
@@ -13,10 +15,12 @@ impl Session {
     pub(crate) fn recorded_test(&self) -> String {
         let run = self.run();
         let Some((promise, at)) = to_explain(self.console.observer()) else {
-            return recorded_faults(run, "A run".to_owned(), run.now()).to_string();
+            let title = texts::explanation::test_of_run().to_owned();
+            return recorded_faults(run, title, run.now()).to_string();
         };
         let end = run.trace().get(at).map_or(run.now(), |event| event.at);
-        recorded_faults(run, format!("{} is broken", promise.name()), end).to_string()
+        let title = texts::explanation::test_of_promise(words::promises::name(promise));
+        recorded_faults(run, title.text(), end).to_string()
     }
 
     /// Whether a user has delayed, dropped or duplicated a message. Such a fault cannot be repeated.

@@ -9,6 +9,7 @@
 
 mod argument;
 mod bundle;
+mod duration;
 mod list;
 mod markup;
 pub(crate) mod numbers;
@@ -17,6 +18,7 @@ pub(crate) mod phrase;
 use crate::model::Voice;
 
 pub(crate) use argument::Argument;
+pub(crate) use duration::duration;
 pub(crate) use list::list;
 pub(crate) use phrase::{Phrase, Piece};
 

@@ -9,20 +9,6 @@ pub(crate) fn seconds(at: Micros, digits: usize) -> String {
     format!("{whole}.{}", &rest[..digits.min(6)])
 }
 
-/// A duration as one reads it aloud: `1.9 s`, `45 ms`.
-pub(crate) fn duration(us: Micros) -> String {
-    let (unit, name) = match us {
-        0..1_000 => return format!("{us} µs"),
-        1_000..1_000_000 => (1_000, "ms"),
-        _ => (1_000_000, "s"),
-    };
-    let tenths = (10 * us + unit / 2) / unit;
-    match (tenths / 10, tenths % 10) {
-        (whole @ 0..10, rest @ 1..) => format!("{whole}.{rest} {name}"),
-        (whole, rest) => format!("{} {name}", whole + rest / 5),
-    }
-}
-
 /// A number with a thin space between groups of three digits.
 pub(crate) fn grouped(number: u64) -> String {
     let digits = number.to_string();
@@ -47,11 +33,5 @@ mod tests {
         assert_eq!(grouped(1_204), "1\u{202f}204");
         assert_eq!(grouped(123_456_789), "123\u{202f}456\u{202f}789");
         assert_eq!(seconds(8_412_345, 3), "8.412");
-    }
-
-    #[test]
-    fn durations_are_rounded() {
-        let read = [1_888_755, 45_300, 1_500, 40, 2_000_000, 59_960_000].map(duration);
-        assert_eq!(read, ["1.9 s", "45 ms", "1.5 ms", "40 µs", "2 s", "60 s"]);
     }
 }

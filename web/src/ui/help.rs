@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::model::{DisplayState, MessageFlag, Voice};
 use crate::session::use_view;
-use crate::texts;
+use crate::texts::{self, keys};
 use crate::ui::stage::{flag_shape, message_shape, node_shape};
 use crate::ui::widgets::Dialog;
 use crate::words;
@@ -60,26 +60,29 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&'static [&'static str], &'static str); 17] = [
-        (&["Space"], texts::help::play_or_press()),
-        (&["→", "PgDn"], texts::help::step_forward()),
-        (&["←", "PgUp"], texts::help::step_back()),
-        (&["Home", "End"], texts::help::go_to_ends()),
+    let all: [(&[&'static str], &'static str); 17] = [
+        (&[keys::space()], texts::help::play_or_press()),
+        (&["→", keys::page_down()], texts::help::step_forward()),
+        (&["←", keys::page_up()], texts::help::step_back()),
+        (&[keys::home(), keys::end()], texts::help::go_to_ends()),
         (&["."], texts::help::play_or_darken()),
         (&["A", "…", "D"], texts::help::answer()),
         (&["W", "C"], texts::help::write_or_cut()),
         (&["L", "R", "B"], texts::help::crash_or_restart_presenting()),
         (&["+", "−"], texts::help::change_speed()),
         (&["1", "…", "9"], texts::help::crash_or_restart()),
-        (&["Shift-Enter"], texts::help::open_menu()),
+        (&[keys::shift_enter()], texts::help::open_menu()),
         (&["a", "…", "z"], texts::help::type_command()),
         (&["/", "`"], texts::help::focus_console()),
-        (&["Tab", "↑"], texts::help::complete()),
-        (&["Ctrl-C", "Ctrl-D"], texts::help::stop_command()),
-        (&["Esc"], texts::help::close()),
+        (&[keys::tab(), "↑"], texts::help::complete()),
+        (
+            &[keys::control_c(), keys::control_d()],
+            texts::help::stop_command(),
+        ),
+        (&[keys::escape()], texts::help::close()),
         (&["?"], texts::help::show_help()),
     ];
-    let row = |(keys, what): (&'static [&'static str], &'static str)| {
+    let row = |(keys, what): (&[&'static str], &'static str)| {
         let keys = keys.iter().map(|&key| html! { <kbd {key}>{ key }</kbd> });
         html! { <div key={what}><dt>{ for keys }</dt><dd>{ what }</dd></div> }
     };

@@ -7,8 +7,7 @@ use glassraft_core::world::{
 };
 
 use crate::model::Voice;
-use crate::texts::numbers::duration;
-use crate::texts::{Argument, Phrase, actions, list};
+use crate::texts::{Argument, Phrase, actions, duration, list};
 
 pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {
     match action {

@@ -8,6 +8,7 @@ use glassraft_core::etcd_api::{Request, RequestUnion, TargetUnion};
 use glassraft_core::promises::Promise;
 
 use crate::texts::{Phrase, Piece, explanation, list};
+use crate::words::promises;
 use crate::words::shared::value;
 use crate::words::text::{beginning, readable};
 
@@ -51,7 +52,7 @@ pub(crate) fn title(of: &Explanation) -> Phrase {
         }
         Some(lost) => explanation::how_lost(value(&lost.written)),
         None if of.promise == Promise::Linearizability => explanation::no_order().into(),
-        None => explanation::broken(of.promise.statement()),
+        None => explanation::broken(promises::statement(of.promise)),
     }
 }
 
@@ -150,7 +151,7 @@ pub(super) fn request(operation: &ClientOperation) -> String {
             let found = operation
                 .kvs()
                 .and_then(|kvs| kvs.first())
-                .map_or("none".to_owned(), |kv| text(&kv.value));
+                .map_or(explanation::no_value().to_owned(), |kv| text(&kv.value));
             format!("read {} → {found}", text(&range.key))
         }
         Request::Txn(txn) => {

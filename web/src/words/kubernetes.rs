@@ -4,7 +4,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::kubernetes::{self, Head, ObjectWrite};
 
 use crate::texts::kubernetes as texts;
-use crate::texts::{Phrase, Piece};
+use crate::texts::{Argument, Phrase, Piece};
 
 /// What people ask about an object: `5 replicas`. Of other kinds it is the name, or else the kind. `None` if the value
 /// is no object.
@@ -26,6 +26,12 @@ pub(crate) fn name(head: &Head) -> String {
         "" => format!("{kind} {name}"),
         namespace => format!("{kind} {namespace}/{name}"),
     }
+}
+
+/// What a write is for: `update Deployment web`.
+pub(super) fn purpose(write: &ObjectWrite) -> String {
+    let Head { kind, name, .. } = &write.head;
+    texts::purpose(kind, name, Argument::Choice(write.verb())).text()
 }
 
 pub(super) fn requested(node: NodeId, write: &ObjectWrite, is_down: bool) -> Phrase {

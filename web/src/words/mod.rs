@@ -14,6 +14,7 @@ mod notice;
 pub(crate) mod panel;
 pub(crate) mod playback;
 mod program;
+pub(crate) mod promises;
 mod sentences;
 mod servers;
 pub(crate) mod sessions;

@@ -2,6 +2,7 @@
 
 use crate::model::{CommandError, FileError, Notice};
 use crate::texts::{self, Phrase};
+use crate::words::promises;
 use crate::words::sessions::{error as storage_error, when};
 
 pub(crate) fn notice(notice: &Notice) -> Phrase {
@@ -31,7 +32,7 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
         }
         Notice::PromiseBroken {
             promise, evidence, ..
-        } => texts::notice::promise_broken(evidence, promise.name()),
+        } => texts::notice::promise_broken(evidence, promises::name(*promise)),
         Notice::Disconnected => texts::notice::disconnected().into(),
         Notice::ClassDisconnected => texts::notice::phones_disconnected().into(),
         Notice::Refused(reason) if reason.is_empty() => texts::notice::no_answer().into(),

@@ -8,8 +8,8 @@ use glassraft_core::world::SystemId;
 
 use crate::model::Tab;
 use crate::texts;
-use crate::words::systems;
 use crate::words::text::{ending, readable};
+use crate::words::{kubernetes, systems};
 
 /// The maximum length of a key in a table.
 const MAX_KEY_CHARS: usize = 32;
@@ -71,7 +71,7 @@ pub(crate) fn subject(subject: &Subject) -> String {
                 readable(lock_name(key).unwrap_or(key), MAX_KEY_CHARS)
             )
         }
-        Subject::Object(object) => object.purpose(),
+        Subject::Object(object) => kubernetes::purpose(object),
         Subject::Compaction(revision) => format!("compact {revision}"),
         Subject::Grant(ttl) => texts::panel::lease_grant(*ttl).text(),
         Subject::Revoke(lease) => format!("revoke {lease:016x}"),

@@ -94,7 +94,7 @@ pub(super) fn typed(subject: &Subject) -> Piece {
         Subject::Empty(_) => return entries::empty(Voice::Technical).into(),
         Subject::Members => return entries::membership(Voice::Technical).into(),
         Subject::Address => return entries::address(Voice::Technical).into(),
-        Subject::Object(object) => return object.purpose().into(),
+        Subject::Object(object) => return kubernetes::purpose(object).into(),
         Subject::Put { key, .. } => format!("put {}", readable(key, MAX_KEY_CHARS)),
         Subject::Delete(key) => match name_of(key) {
             Some(name) => format!("delete {name}"),

@@ -2,6 +2,8 @@
 
 use glassraft_core::base::{cut, shorten};
 
+use crate::texts::common;
+
 /// Bytes as text. Invalid UTF-8, control characters and characters that change the direction of
 /// the text are escaped.
 pub(crate) fn readable(bytes: &[u8], max_chars: usize) -> String {
@@ -73,7 +75,7 @@ pub(crate) fn clipped(text: &str, max_chars: usize) -> String {
 }
 
 fn with_length(text: &str, bytes: usize) -> String {
-    format!("{text}… ({bytes} B)")
+    format!("{text}… ({})", common::bytes(bytes).text())
 }
 
 fn push(text: &mut String, character: char) {

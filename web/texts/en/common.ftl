@@ -14,3 +14,9 @@ list-last = { $items } and { $item }
 
 # In place of a value without a letter.
 empty-value = an empty value
+
+# Amounts with their units.
+microseconds = { $count } µs
+milliseconds = { $count } ms
+seconds = { $count } s
+bytes = { $count } B

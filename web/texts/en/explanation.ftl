@@ -22,6 +22,8 @@ started-without = { $node } starts anew, without { $entry }.
 reads = { $client } reads { $value } at { $node }.
 finds-nothing = { $client } finds nothing at { $node }.
 asks = { $client }: { $request }
+# In place of the value that a read has not found.
+no-value = none
 commits = { $node } says that { $entries ->
     [one] 1 entry is committed
    *[other] { $entries } entries are committed
@@ -59,3 +61,7 @@ shortest = The shortest: { $steps }.
 left-out = What happened to single messages was left out.
 no-answer = Glassraft does not answer.
 not-possible = Not possible: { $reason }
+
+# The title of the saved test.
+test-of-run = A run
+test-of-promise = { $promise } is broken

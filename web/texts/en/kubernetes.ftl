@@ -15,6 +15,13 @@ see-catalog = See the catalog
 show-them = Show them
 hide-them = Hide them
 
+# What an entry is for.
+purpose = { $verb ->
+    [create] create { $kind } { $object }
+    [renew] renew { $kind } { $object }
+   *[update] update { $kind } { $object }
+}
+
 # A write and what comes of it.
 asks-to-create = { $is-down ->
     [yes] Kubernetes asks { $node } to create the { $kind } { $object }, but { $node } is down.

@@ -17,8 +17,6 @@ ok = ✓ OK
 failed = ✕ error
 
 # How long a step takes
-milliseconds = { $count } ms
-seconds = { $count } s
 
 # Nodes
 node = { $node } { $role }

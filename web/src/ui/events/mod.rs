@@ -99,7 +99,7 @@ fn body(store: &crate::session::Store, rows: &VisibleRows, context: &EventContex
         let (sign, name) = sign_and_name(row.class);
         let fault = row.class == EventClass::Fault || row.violated.is_some();
         let violation = row.violated.map(|property| {
-            html! { <b class="breach">{ texts::event_list::broken_promise(property.name()).text() }{ " " }</b> }
+            html! { <b class="breach">{ texts::event_list::broken_promise(words::promises::name(property)).text() }{ " " }</b> }
         });
         html! {
             <tr key={row.id.0} class={classes!(is_shown.then_some("shown"), fault.then_some("fault"), (events > shown).then_some("future"))}

@@ -55,7 +55,7 @@ fn Broken() -> Html {
     let onclick = store.on_click(SessionCommand::GoTo(violation.at.0 + 1));
     html! {
         <button type="button" class="broken" data-testid="broken" title={violation.evidence} {onclick}>
-            { texts::stage::broken(promise.name()).text() }
+            { texts::stage::broken(words::promises::name(promise)).text() }
         </button>
     }
 }

@@ -51,6 +51,7 @@ use crate::ui::entries::{EntryId, EntryStatus};
 use crate::ui::menu::{Menu, OpenMenu};
 use crate::ui::tables::history;
 use crate::ui::widgets::px;
+use crate::words;
 
 use caption::CaptionBar;
 use causes::Causes;
@@ -267,9 +268,7 @@ fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
         return html! {};
     };
     let names: Vec<_> = rules.iter().map(BrokenRule::name).collect();
-    let protects = rules
-        .iter()
-        .map(|rule| format!("{} ({})", rule.protects(), rule.source()));
+    let protects = rules.iter().map(words::promises::rule);
     let title = protects.collect::<Vec<_>>().join("\n");
     let modified = texts::stage::modified();
     let x = if props.layout.kind == StageKind::Page {

@@ -60,9 +60,9 @@ pub(super) fn cell(
 fn gap(duration: Micros, longest: Micros) -> Html {
     let width = 100.0 * seconds(duration) / seconds(longest).max(0.001);
     let text = match duration {
-        0..1_000_000 => texts::side_by_side::milliseconds(duration / 1_000),
-        1_000_000..10_000_000 => texts::side_by_side::seconds(numbers::seconds(duration, 1)),
-        _ => texts::side_by_side::seconds(duration / 1_000_000),
+        0..1_000_000 => texts::common::milliseconds(duration / 1_000),
+        1_000_000..10_000_000 => texts::common::seconds(numbers::seconds(duration, 1)),
+        _ => texts::common::seconds(duration / 1_000_000),
     };
     html! {
         <>

@@ -23,7 +23,7 @@ pub(crate) fn Promises() -> Html {
         let name = words::panel::promise(promise);
         let Some(violation) = violation else {
             return html! {
-                <li key={promise.name()} class="pill" title={promise.statement()} data-testid="promise" data-broken="false">
+                <li key={promise.name()} class="pill" title={words::promises::statement(promise)} data-testid="promise" data-broken="false">
                     { format!("✓ {name}") }
                 </li>
             };
@@ -54,5 +54,5 @@ pub(crate) fn Promises() -> Html {
 
 /// A promise in one sentence.
 fn explain(promise: Promise) -> Html {
-    html! { <><dt>{ promise.name() }</dt><dd>{ promise.statement() }</dd></> }
+    html! { <><dt>{ words::promises::name(promise) }</dt><dd>{ words::promises::statement(promise) }</dd></> }
 }

@@ -1,0 +1,23 @@
+# The names of the promises. Those of Raft have the names of its paper.
+
+election-safety = Election Safety
+leader-append-only = Leader Append-Only
+log-matching = Log Matching
+leader-completeness = Leader Completeness
+state-machine-safety = State Machine Safety
+persistent-vote = Persistent Vote
+same-revisions = Same Revisions
+durability = Durability
+reliable-watch = Reliable Watch
+lease-lifetime = Lease Lifetime
+linearizability = Linearizability
+one-primary = One Primary
+same-history = Same History
+total-order = Total Order
+prefix-property = Prefix Property
+ephemeral-lifetime = Ephemeral Lifetime
+lock-delay = Lock Delay
+unique-identifiers = Unique Identifiers
+same-echo = Same Echo
+complete-broadcast = Complete Broadcast
+exact-counter = Exact Counter

@@ -162,7 +162,7 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
         )?;
         let status = shown.as_str().context("a text")?;
         ensure!(
-            status.contains("of 5 disks, needs 3; links to n1, n2, n3 are cut"),
+            status.contains("of 5 disks, needs 3. The links to n1, n2 and n3 are cut."),
             "{status}"
         );
 

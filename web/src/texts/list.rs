@@ -16,3 +16,12 @@ pub(crate) fn list<T: Into<Phrase>>(items: impl IntoIterator<Item = T>) -> Phras
     }
     all
 }
+
+/// Labels one after the other, each of which stands for itself: “leader; 2 entries, all committed”.
+pub(crate) fn series<T: Into<Phrase>>(labels: impl IntoIterator<Item = T>) -> Phrase {
+    labels
+        .into_iter()
+        .map(Into::into)
+        .reduce(common::series_next)
+        .unwrap_or_default()
+}

@@ -19,7 +19,7 @@ use crate::model::Voice;
 
 pub(crate) use argument::Argument;
 pub(crate) use duration::duration;
-pub(crate) use list::list;
+pub(crate) use list::{list, series};
 pub(crate) use phrase::{Phrase, Piece};
 
 use bundle::{File, fixed, phrase};

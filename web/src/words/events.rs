@@ -9,7 +9,6 @@ use crate::model::Voice;
 use crate::texts::numbers::seconds;
 use crate::texts::{Phrase, events, list, messages};
 use crate::words::shared::{card, typed};
-use crate::words::stage::message;
 
 /// A message that was sent, to one node or to several.
 pub(super) fn sent(voice: Voice, packet: &Packet, to: &[NodeId]) -> Phrase {
@@ -67,14 +66,20 @@ fn with_article(voice: Voice, packet: &Packet) -> Phrase {
         MessageKind::VoteResponse | MessageKind::PreVoteResponse if reject => {
             messages::with_refusal(voice).into()
         }
-        MessageKind::VoteRequest | MessageKind::PreVoteRequest => {
-            messages::with_candidacy(voice, message(voice, kind), term)
-        }
+        MessageKind::VoteResponse => messages::with_vote(voice).into(),
+        MessageKind::PreVoteResponse => messages::with_pre_vote(voice).into(),
+        MessageKind::VoteRequest => messages::asking_for_vote(voice, term),
+        MessageKind::PreVoteRequest => messages::asking_for_pre_vote(voice, term),
         MessageKind::TimeoutNow => messages::asking_for_election(voice).into(),
         MessageKind::TransferLeader => messages::asking_for_transfer(voice).into(),
         MessageKind::ReadIndex => messages::asking_for_read_index(voice).into(),
         MessageKind::ReadIndexResponse => messages::with_read_index(voice, index),
-        _ => messages::with_name(voice, message(voice, kind)),
+        MessageKind::Proposal => messages::with_proposal(voice).into(),
+        MessageKind::Heartbeat => messages::with_heartbeat(voice).into(),
+        MessageKind::HeartbeatResponse => messages::with_heartbeat_response(voice).into(),
+        MessageKind::Snapshot => messages::with_snapshot(voice).into(),
+        MessageKind::LeaseRequest => messages::asking_for_lease(voice).into(),
+        MessageKind::LeaseResponse => messages::with_lease(voice).into(),
     }
 }
 

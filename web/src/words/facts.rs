@@ -4,8 +4,6 @@ use glassraft_core::base::NodeId;
 use glassraft_core::narration::Tally;
 use glassraft_core::trace::StreamUse;
 
-use crate::model::DisplayState;
-
 /// A step of the way of a value to all catalogs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum WriteStep {
@@ -69,10 +67,9 @@ pub(crate) enum ClientStatus {
     Failed,
 }
 
-/// A node for screen readers.
+/// The log of a node for screen readers.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct NodeFacts {
-    pub(crate) state: DisplayState,
     /// How many entries its log has, and how many of them are committed.
     pub(crate) entries: u64,
     pub(crate) committed: u64,

@@ -90,8 +90,8 @@ pub(crate) fn operation(operation: &ClientOperation) -> String {
         (_, None) => texts::playback::unanswered_operation(node, request),
         (Request::Range(_), Some([])) => texts::playback::operation_without_result(node, request),
         (Request::Range(_), Some(kvs)) => {
-            let values: Vec<_> = kvs.iter().map(|kv| value(&kv.value)).collect();
-            texts::playback::operation_with_result(node, request, values.join(", "))
+            let values = texts::list(kvs.iter().map(|kv| value(&kv.value)));
+            texts::playback::operation_with_result(node, request, values)
         }
         _ => texts::playback::operation(node, request),
     };

@@ -60,7 +60,7 @@ pub(crate) fn spoken_catalog(values: &[String], is_lost: bool) -> String {
     if values.is_empty() {
         return String::new();
     }
-    let values = values.join(", ");
+    let values = list(values.iter().cloned());
     if is_lost {
         stage::lost_catalog_said(values).text()
     } else {
@@ -96,7 +96,10 @@ pub(crate) fn shown_keys(keys: &[String]) -> String {
 
 /// After the name of an entry, if others in sight are of another term.
 pub(crate) fn of_term(voice: Voice, system: SystemId, of: u64) -> String {
-    format!(" ({})", term(voice, system, of))
+    format!(
+        " {}",
+        nodes::of_term(told(voice, system), system, of).text()
+    )
 }
 
 /// How many voters are in the term of one of two leaders.
@@ -250,8 +253,7 @@ pub(crate) fn role(voice: Voice, system: SystemId, state: DisplayState) -> &'sta
 
 /// A leader that has not heard yet that another one has a newer term.
 pub(crate) fn outdated(voice: Voice, system: SystemId) -> String {
-    let leader = role(voice, system, DisplayState::Up(Role::Leader));
-    nodes::outdated(voice, leader).text()
+    nodes::outdated(told(voice, system), system).text()
 }
 
 /// The effect of a click on a node.
@@ -263,12 +265,9 @@ pub(crate) fn click_action(state: DisplayState) -> Option<&'static str> {
     }
 }
 
-pub(crate) fn node(system: SystemId, facts: NodeFacts) -> String {
-    let NodeFacts {
-        state,
-        entries,
-        committed,
-    } = facts;
+/// What a screen reader says of the log of a node.
+pub(crate) fn spoken_log(system: SystemId, facts: NodeFacts) -> String {
+    let NodeFacts { entries, committed } = facts;
     let text = match (entries, committed.min(entries)) {
         (0, _) => stage::no_entries().into(),
         // A primary of Redis waits for no majority.
@@ -277,77 +276,71 @@ pub(crate) fn node(system: SystemId, facts: NodeFacts) -> String {
         (_, committed) if committed == entries => stage::all_committed(entries),
         (_, committed) => stage::some_committed(committed, entries),
     };
-    text.text() + &click_hint(state)
+    text.text()
 }
 
 /// What the keys do at a node.
-pub(crate) fn click_hint(state: DisplayState) -> String {
-    let hint = match state {
-        DisplayState::Removed => return String::new(),
-        DisplayState::Crashed => stage::restart_hint(),
-        _ => stage::crash_hint(),
-    };
-    format!("; {hint}")
+pub(crate) fn click_hint(state: DisplayState) -> Option<&'static str> {
+    match state {
+        DisplayState::Removed => None,
+        DisplayState::Crashed => Some(stage::restart_hint()),
+        _ => Some(stage::crash_hint()),
+    }
 }
 
-/// Why an entry is committed or not: “on 1 of 5 disks, needs 3; links to n3, n4, n5 are cut”.
+/// Why an entry is committed or not: “Entry 5: on 1 of 5 disks, needs 3. The links to n3, n4 and n5 are cut.”
 pub(crate) fn copies(voice: Voice, entry: &EntryCopies) -> String {
-    let names = |nodes: &[NodeId]| {
-        let names: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
-        names.join(", ")
-    };
-    let mut parts = vec![status(voice, entry)];
+    let names = |nodes: &[NodeId]| list(nodes.iter().copied());
+    let mut sentences = vec![status(voice, entry)];
     if let Some(leader) = entry.overwritten_by {
-        parts.push(texts::copies::overwritten(voice, entry.index, leader));
+        sentences.push(texts::copies::overwritten(voice, entry.index, leader));
     }
     if !entry.cut.is_empty() {
-        parts.push(texts::copies::links_cut(
+        sentences.push(texts::copies::links_cut(
             voice,
             entry.cut.len(),
             names(&entry.cut),
         ));
     }
     if !entry.down.is_empty() {
-        parts.push(texts::copies::nodes_down(
+        sentences.push(texts::copies::nodes_down(
             voice,
             entry.down.len(),
             names(&entry.down),
         ));
     }
     if !entry.forgotten_by.is_empty() {
-        parts.push(texts::copies::forgotten(voice, names(&entry.forgotten_by)));
+        sentences.push(texts::copies::forgotten(
+            voice,
+            entry.forgotten_by.len(),
+            names(&entry.forgotten_by),
+        ));
     }
-    let said: Vec<String> = parts.iter().map(Phrase::text).collect();
-    said.join("; ") + "."
+    let said: Vec<String> = sentences.iter().map(Phrase::text).collect();
+    said.join(" ")
 }
 
 /// Where an entry is, and whether that is enough.
 fn status(voice: Voice, entry: &EntryCopies) -> Phrase {
-    let EntryCopies {
-        index,
-        copies,
-        outgoing,
-        ..
-    } = *entry;
-    let disks = match outgoing {
-        None if copies.of == 1 => texts::copies::its_disk(voice).into(),
-        None => texts::copies::disks(voice, copies.count, copies.of),
-        Some(old) => {
-            texts::copies::disks_of_both(voice, copies.count, copies.of, old.count, old.of)
+    let (index, Tally { count, of }) = (entry.index, entry.copies);
+    let needed = entry.copies.majority();
+    match entry.outgoing {
+        _ if entry.lacks_commit => texts::copies::in_logs(voice, count, index, of),
+        None if entry.is_committed => texts::copies::committed(voice, count, index, of),
+        None if count >= needed => texts::copies::on_majority(voice, count, index, of),
+        None => texts::copies::needs(voice, count, index, needed, of),
+        Some(old) if entry.is_committed => {
+            texts::copies::committed_by_both(voice, count, index, of, old.count, old.of)
         }
-    };
-    let has_majority = |tally: Tally| tally.count >= tally.majority();
-    let is_on_majority = has_majority(copies) && outgoing.is_none_or(has_majority);
-    if entry.lacks_commit {
-        texts::copies::in_logs(voice, copies.count, index, copies.of)
-    } else if entry.is_committed {
-        texts::copies::committed(voice, disks, index)
-    } else if is_on_majority {
-        texts::copies::on_majority(voice, disks, index)
-    } else if let Some(old) = outgoing {
-        texts::copies::needs_both(voice, disks, index, copies.majority(), old.majority())
-    } else {
-        texts::copies::needs(voice, disks, index, copies.majority())
+        Some(old) if count >= needed && old.count >= old.majority() => {
+            texts::copies::on_both_majorities(voice, count, index, of, old.count, old.of)
+        }
+        Some(old) => {
+            let of_old = texts::copies::needs_old(voice, old.count, old.majority(), old.of);
+            texts::copies::needs_new(voice, count, index, needed, of)
+                .and(" ")
+                .and(of_old)
+        }
     }
 }
 

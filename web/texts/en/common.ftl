@@ -12,6 +12,9 @@ panicked = Glassraft stopped because of a bug ({ $place }). Reload the page to r
 list-next = { $items }, { $item }
 list-last = { $items } and { $item }
 
+# Labels that a screen reader says one after the other.
+series-next = { $before }; { $label }
+
 # In place of a value without a letter.
 empty-value = an empty value
 

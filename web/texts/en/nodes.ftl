@@ -18,13 +18,23 @@ crashed = crashed
 removed = removed
 
 # A leader that has not heard yet that another one has a newer term.
-outdated = old { $leader }
+outdated = { $system ->
+    [redis] old primary
+   *[other] old leader
+}
 
 # The term of a node.
 term = { $system ->
     [zookeeper] epoch { $term }
     [redis] epoch { $term }
    *[other] term { $term }
+}
+
+# After the name of an entry, if others in sight are of another term.
+of-term = { $system ->
+    [zookeeper] (epoch { $term })
+    [redis] (epoch { $term })
+   *[other] (term { $term })
 }
 
 # How many voters are in the term of one of two leaders.

@@ -24,14 +24,16 @@ index = #
 entry = entry
 compacted = ▨
 compacted-hint = compacted into a snapshot
-entry-hint = entry { $index }, term { $term }: { $text } ({ $state ->
-    [committed] committed
-    [synced] not committed yet
-   *[unsynced] not on disk yet
-}{ $is-doomed ->
-    [yes] , about to be overwritten
-   *[no] {""}
-})
+entry-hint = { $state ->
+    [committed] entry { $index }, term { $term }: { $text } (committed)
+    [synced] entry { $index }, term { $term }: { $text } (not committed yet)
+   *[unsynced] entry { $index }, term { $term }: { $text } (not on disk yet)
+}
+doomed-entry-hint = { $state ->
+    [committed] entry { $index }, term { $term }: { $text } (committed, about to be overwritten)
+    [synced] entry { $index }, term { $term }: { $text } (not committed yet, about to be overwritten)
+   *[unsynced] entry { $index }, term { $term }: { $text } (not on disk yet, about to be overwritten)
+}
 
 # What entries do that are no commands
 first-of-term = (first of its term)

@@ -16,8 +16,6 @@ other-questions = Another question:
 ok = ✓ OK
 failed = ✕ error
 
-# How long a step takes
-
 # Nodes
 node = { $node } { $role }
 has-value = has { $value }

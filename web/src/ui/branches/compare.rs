@@ -148,7 +148,7 @@ fn differences(nodes: &[NodeComparison], names: [&str; 2]) -> Html {
                 <thead><tr><td />{ for names.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for differing }</tbody>
             </table>
-            if !same.is_empty() { <p class="note">{ texts::branches::same_nodes(same.join(", ")).text() }</p> }
+            if !same.is_empty() { <p class="note">{ texts::branches::same_nodes(texts::list(same)).text() }</p> }
         </>
     }
 }

@@ -48,7 +48,6 @@ impl NodeAppearance {
     /// The facts for its label for screen readers.
     pub(super) fn facts(&self) -> NodeFacts {
         NodeFacts {
-            state: self.state,
             entries: self.last - self.compacted,
             committed: self.known_commit.saturating_sub(self.compacted),
         }

@@ -187,25 +187,21 @@ fn spoken(
     lines: &[String],
     (side, catalog): (Option<String>, &str),
 ) -> String {
-    if system == SystemId::Maelstrom && !look.reports_role {
-        let hint = words::stage::click_hint(look.state);
-        let said: Vec<String> = lines.iter().cloned().chain(side).collect();
-        return said.join(" ") + &hint;
-    }
+    let has_role = system != SystemId::Maelstrom || look.reports_role;
     let mut said = vec![lines.join(" ")];
     let state = words::stage::role(voice, system, look.state);
     for role in [&*role(look, voice, system), state] {
-        if !said.iter().any(|part| part.contains(role)) {
+        if has_role && !said.iter().any(|part| part.contains(role)) {
             said.push(role.to_owned());
         }
     }
     said.extend(side);
-    let facts = words::stage::node(system, look.facts());
-    let catalog = match catalog {
-        "" => String::new(),
-        catalog => format!(" {catalog};"),
-    };
-    format!("{},{catalog} {facts}", said.join(", "))
+    if has_role {
+        said.extend((!catalog.is_empty()).then(|| catalog.to_owned()));
+        said.push(words::stage::spoken_log(system, look.facts()));
+    }
+    said.extend(words::stage::click_hint(look.state).map(str::to_owned));
+    texts::series(said).text()
 }
 
 /// The texts inside a node. While the user points at it, it says what a click does.

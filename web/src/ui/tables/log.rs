@@ -340,7 +340,11 @@ fn cell(logs: &Logs, node: &NodeFrame, index: u64, shown: Option<&LogEntry>) -> 
     } else {
         "unsynced"
     });
-    let hint = texts::panel::entry_hint(index, is_doomed, state, term, command(entry));
+    let hint = if is_doomed {
+        texts::panel::doomed_entry_hint(index, state, term, command(entry))
+    } else {
+        texts::panel::entry_hint(index, state, term, command(entry))
+    };
     let down = node.role().is_none().then_some("down");
     html! {
         <td {key} class={classes!("at", down)} data-node={key.to_string()}>

@@ -17,7 +17,13 @@ lease-response = lent until then
 timeout-now = stand at once
 transfer-leader = hand over
 
-with-name = a note ({ $name })
+with-proposal = a note (reader’s wish)
+with-vote = a note (hand)
+with-pre-vote = a note (I would)
+with-heartbeat = a note (“I am here”)
+with-heartbeat-response = a note (“so am I”)
+with-snapshot = a note (whole catalog)
+with-lease = a note (lent until then)
 with-entries = { $entries ->
     [one] card { $last }
    *[other] cards { $first } to { $last }
@@ -26,8 +32,10 @@ with-commit = word that all cards up to { $index } are valid
 with-acknowledgement = a receipt up to card { $index }
 with-rejection = a rejection of card { $index }
 with-refusal = a shake of the head
-with-candidacy = a note ({ $name })
 with-read-index = a note (read up to here)
 asking-for-read-index = a note (may I read?)
 asking-for-election = a note (stand at once)
 asking-for-transfer = a note (hand over)
+asking-for-vote = a note (asks for a hand)
+asking-for-pre-vote = a note (would you?)
+asking-for-lease = a note (how long is this lent?)

@@ -4,8 +4,10 @@ leader = head
 follower = assistant
 candidate = applicant
 pre-candidate = asks around
+outdated = old head
 
 term = tenure { $term }
+of-term = (tenure { $term })
 in-term = { $voters } of { $of } in tenure { $term }
 
 client = reader

@@ -4,8 +4,13 @@
 //! and `all = All { $count } scenes` in `scenes.ftl` is `texts::scenes::all(count)`. A message without arguments is a
 //! string, and any other one a [`Phrase`], in which names of nodes and values stay marked.
 //!
+//! The parameters of a function are the arguments of its message in alphabetical order, not in that of the sentence:
+//! `{ $voters } of { $of }` takes `(of, voters)`. So a translation can reorder them. But a new name can change the order,
+//! and the compiler does not notice, because each parameter takes any [`Argument`].
+//!
 //! A file in `web/texts/en/library/` tells the same as the file with its name, as the story of a library. What it lacks is
-//! told in the terms of Raft. The functions of such a pair ask for the [`Voice`] first.
+//! told in the terms of Raft. The functions of such a pair ask for the [`Voice`] first, and then for the arguments
+//! of both files.
 
 mod argument;
 mod bundle;

@@ -1,4 +1,4 @@
-# All texts of the page.
+# Texts that several parts of the page use.
 
 dismiss = Dismiss
 

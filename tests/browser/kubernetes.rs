@@ -17,10 +17,15 @@ const KEYS: [&str; 4] = [
     DEPLOYMENT,
 ];
 
-/// How many elements have this text.
-fn count(selector: &str, text: &str) -> String {
+/// How many elements match.
+fn count(selector: &str) -> String {
+    format!("document.querySelectorAll('{selector}').length")
+}
+
+/// How many elements show this data of the run, such as a value or an error of etcd. It is no wording of the page.
+fn showing(selector: &str, data: &str) -> String {
     format!(
-        "[...document.querySelectorAll('{selector}')].filter(found => found.textContent.includes('{text}')).length"
+        "[...document.querySelectorAll('{selector}')].filter(found => found.textContent.includes('{data}')).length"
     )
 }
 
@@ -34,21 +39,21 @@ fn the_page_reads_what_kubernetes_writes() -> Result<()> {
     lab.run_for(1_000_000);
     let link = link::encode(lab.run.recording()).expect("the run fits a link");
     with_page("kubernetes", &format!("#{link}"), |page| {
-        let cards = count(".column .value", "5 replicas");
+        let cards = showing(".column .value", "5 replicas");
         page.wait_for("the deployment in all catalogs", &format!("{cards} === 5"))?;
-        let label = count(".names .kind-name", "Deployment");
+        let label = showing(".names .kind-name", "Deployment");
         page.wait_for("its kind beside them", &format!("{label} === 1"))?;
-        let note = count(".keys-note", "2 objects of Kubernetes itself");
+        let note = count(".keys-note[data-background=\"2\"]");
         page.wait_for("the others in a number", &format!("{note} === 1"))?;
 
         page.show_tab("tab-write")?;
-        let command = count(".story .kubectl", "kubectl create deployment web …");
+        let command = showing(".story .kubectl", "kubectl create deployment web …");
         page.wait_for("what was typed", &format!("{command} === 1"))?;
 
         // A click on a card opens the fields of its object.
         let card = "document.querySelector('.card-row').dispatchEvent(new MouseEvent('click', { bubbles: true }))";
         page.session().run(card, &[])?;
-        let fields = count(
+        let fields = showing(
             "[data-testid=history-dialog] .object-fields[open]",
             "replicas: 5",
         );
@@ -59,7 +64,7 @@ fn the_page_reads_what_kubernetes_writes() -> Result<()> {
         )?;
 
         page.show_tab("tab-tables")?;
-        let entries = count("[data-testid=log] tbody tr", "create");
+        let entries = count("[data-testid=log] tr[data-object=true]");
         page.wait_for("the entries of the user", &format!("{entries} === 2"))?;
         page.click("background-entries")?;
         page.wait_for("all entries", &format!("{entries} === 4"))?;
@@ -89,14 +94,15 @@ fn the_page_tells_of_a_conflict() -> Result<()> {
     lab.run_for(1_000_000);
     let link = link::encode(lab.run.recording()).expect("the run fits a link");
     with_page("kubernetes-conflict", &format!("#{link}"), |page| {
-        let cards = count(".column .value", "6 replicas");
+        let cards = showing(".column .value", "6 replicas");
         page.wait_for(
             "the first change in all catalogs",
             &format!("{cards} === 3"),
         )?;
         page.show_tab("tab-write")?;
-        let refused = count(".story li", "find another one: conflict");
-        page.wait_for("the end of the second", &format!("{refused} === 1"))?;
+        let refused = count(".story [data-step=refused]");
+        // One step for the leader, and one for the others.
+        page.wait_for("the end of the second", &format!("{refused} === 2"))?;
         Ok(())
     })
 }
@@ -130,9 +136,9 @@ fn the_page_tells_what_kubectl_says() -> Result<()> {
     ask(&mut lab, follower, scale(7, read + 1));
     lab.crash(leader);
     let timed_out = "etcdserver: request timed out, possibly due to previous leader failure";
-    for (after_us, told) in [
-        (3_000_000, "kubectl waits".to_owned()),
-        (6_000_000, format!("kubectl prints {timed_out}")),
+    for (after_us, end) in [
+        (3_000_000, count(".story [data-step=unanswered]")),
+        (6_000_000, showing(".story [data-step=printed]", timed_out)),
     ] {
         lab.run_for(after_us);
         let link = link::encode(lab.run.recording()).expect("the run fits a link");
@@ -143,10 +149,9 @@ fn the_page_tells_what_kubectl_says() -> Result<()> {
         let link = link::with_moment(&link, shown);
         with_page("kubernetes-answer", &format!("#{link}"), |page| {
             page.show_tab("tab-write")?;
-            for text in ["hands it to the leader", &told] {
-                let step = count(".story li", text);
-                page.wait_for(text, &format!("{step} === 1"))?;
-            }
+            let forwarded = count(".story [data-step=forwarded]");
+            page.wait_for("the way to the leader", &format!("{forwarded} === 1"))?;
+            page.wait_for("what kubectl says", &format!("{end} === 1"))?;
             Ok(())
         })?;
     }

@@ -329,7 +329,7 @@ pub(crate) fn WriteStory(props: &WriteStoryProps) -> Html {
         } else {
             "done"
         };
-        html! { <li key={place} {class}>{ phrase_html(&words::write_step(&value, step)) }</li> }
+        html! { <li key={place} {class} data-step={step.name()}>{ phrase_html(&words::write_step(&value, step)) }</li> }
     };
     html! {
         <div class="story" data-testid="write-story">

@@ -29,6 +29,24 @@ pub(crate) enum WriteStep {
     Waiting(Vec<NodeId>),
 }
 
+impl WriteStep {
+    /// The name for tests.
+    pub(crate) fn name(&self) -> &'static str {
+        match self {
+            Self::Forwarded(_) => "forwarded",
+            Self::Added(_) => "added",
+            Self::Sent(_) => "sent",
+            Self::Stored(_) => "stored",
+            Self::Committed(_) => "committed",
+            Self::Applied(_) => "applied",
+            Self::Refused(_) => "refused",
+            Self::Printed(_) => "printed",
+            Self::Unanswered => "unanswered",
+            Self::Waiting(_) => "waiting",
+        }
+    }
+}
+
 /// Where an entry is stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct EntryCopies {

@@ -68,7 +68,7 @@ pub(super) fn Note(props: &NoteProps) -> Html {
     let onclick = store.on_click(SessionCommand::ShowTab(Tab::Tables));
     if background > 0 {
         return html! {
-            <p class="keys-note">
+            <p class="keys-note" data-background={background.to_string()}>
                 { texts::kubernetes::background(background).text() }{ " " }
                 <button type="button" class="plain" data-testid="more-keys" {onclick}>{ texts::kubernetes::see_catalog() }</button>
             </p>

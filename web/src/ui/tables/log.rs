@@ -286,9 +286,11 @@ fn row(
         0 | 1 => text,
         _ => texts.join(" ≠ "),
     };
+    let is_object =
+        entry.is_some_and(|entry| matches!(Subject::of_entry(entry), Subject::Object(_)));
     let what = entry.map(|entry| what(logs, EntryId::of(entry), &text, on_ask));
     html! {
-        <tr key={format!("{index} {}", term.unwrap_or(0))} aria-rowindex={(place + 2).to_string()}>
+        <tr key={format!("{index} {}", term.unwrap_or(0))} aria-rowindex={(place + 2).to_string()} data-object={is_object.to_string()}>
             <th class="index" scope="row">{ index }</th>
             <td class="what" title={text.clone()}>{ what }</td>
             { for cells }

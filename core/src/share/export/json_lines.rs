@@ -5,6 +5,10 @@
 //! [`crate::world::EventKind`] and [`crate::world::NodeEvent`]. Numbers are below 2^53 in any run
 //! shorter than years, because the larger identifiers of clusters and members are left out. Keys,
 //! values and actions have the form of [`crate::share::scenario`] files.
+//!
+//! The text of the trace lists the events, too, but cannot serve here: it has other names (`timed-out`, `for`, `why`),
+//! other fields, and a text wherever this format has a number, `null` or an object. Neither can change: programs read
+//! this one, and recorded traces have the other.
 
 use std::fmt::{self, Write};
 

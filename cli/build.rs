@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 
@@ -88,10 +88,18 @@ fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
     // Not that of the program, which is locked now.
     let target = output.join("target");
     let page = output.join("page");
-    cargo(root, &target)
+    // Cargo cannot use all processors for the last part of the page. What fails here is reported by `run` below.
+    let mut bundler = cargo(root, &target)
+        .args(["build", "--package", "glassraft-bundler"])
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .spawn()?;
+    let built = cargo(root, &target)
         .args(["build", "--package", "glassraft-web", "--target", TARGET])
         .args(["--profile", PROFILE])
-        .run()?;
+        .run();
+    bundler.wait()?;
+    built?;
     let module = target.join(TARGET).join(PROFILE).join("glassraft-web.wasm");
     cargo(root, &target)
         .args(["run", "--package", "glassraft-bundler", "--"])

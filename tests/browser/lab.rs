@@ -190,6 +190,7 @@ fn a_scene_shows_what_a_broken_rule_does() -> Result<()> {
             page.text("broken")?.is_none(),
             "a promise is broken too early"
         );
+        page.click("answer-1")?;
         page.click("scene-next")?;
         page.wait_for("a broken promise and the second pause", &format!(
             "{ARRIVED} && document.querySelector('[data-testid=\"broken\"]')?.textContent.includes('Linearizability')"

@@ -192,6 +192,22 @@ fn a_question_is_answered_before_the_run_shows_the_answer() -> Result<()> {
 }
 
 #[test]
+fn the_large_button_shows_no_answer_without_a_guess() -> Result<()> {
+    with_page(
+        "impatient",
+        "#scene=minority-cannot-write&pause=3",
+        |page| {
+            wait_for_pause(page, 3)?;
+            page.click("scene-next")?;
+            page.two_frames()?;
+            ensure!(scene(page, "pause")? == "3", "the answer is shown");
+            page.click("scene-reveal")?;
+            wait_for_pause(page, 4)
+        },
+    )
+}
+
+#[test]
 fn an_action_leaves_the_script_and_a_button_returns() -> Result<()> {
     with_page("left-scene", "#scene=the-leader-dies&pause=4", |page| {
         wait_for_pause(page, 4)?;

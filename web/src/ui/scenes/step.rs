@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use crate::session::{SceneView, SessionCommand, Store, use_store, use_view};
 use crate::texts;
+use crate::ui::widgets::Button;
 use crate::words::clipped;
 
 use super::question::question_html;
@@ -160,12 +161,23 @@ fn buttons(
         (_, true, _) => (texts::scenes::next().to_owned(), SessionCommand::NextPause),
     };
     let is_skipping = !scene.arrived && playing;
-    let has_key = !(scene.left || is_last && scene.arrived);
+    // One more click on the large button must not give the answer away.
+    let needs_guess = scene.waits_for_answer() && !scene.guesses.contains_key(&pause.step);
+    let label = if needs_guess {
+        texts::scenes::choose_answer().to_owned()
+    } else {
+        label
+    };
+    let has_key = !(scene.left || needs_guess || is_last && scene.arrived);
     html! {
         <div class="scene-buttons">
             <button type="button" data-testid="scene-back" onclick={store.on_click(SessionCommand::PreviousPause)}
                 disabled={scene.current == 0 && scene.arrived && !scene.left}>{ texts::scenes::back() }</button>
-            <button type="button" class="primary" data-testid="scene-next" onclick={store.on_click(command)}>
+            if needs_guess {
+                <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()} onclick={store.on_click(SessionCommand::NextPause)} />
+            }
+            <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()}
+                onclick={(!needs_guess).then(|| store.on_click(command))}>
                 { label }
                 if has_key { <kbd>{ if is_skipping { "→" } else { texts::scenes::space_key() } }</kbd> }
             </button>

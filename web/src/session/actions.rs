@@ -9,7 +9,7 @@ use crate::model::CommandError;
 
 use super::remote::RemoteRequest;
 use super::state::Session;
-use super::tasks::Deferred;
+use super::work::Deferred;
 
 impl Session {
     /// Crashes a running node, restarts a crashed one.

@@ -1,4 +1,4 @@
-//! Running background tasks.
+//! Running work in the background.
 
 use glassraft_core::trace::{Branches, ReplayProgress, SearchProgress};
 
@@ -7,48 +7,45 @@ use crate::model::CommandError;
 
 use super::glide::GlideTarget;
 use super::state::{FIRST_BRANCH, Session};
-use super::tasks::{BackgroundTask, Deferred};
+use super::work::{Deferred, Work};
 
-/// How long a new task may block the page, in ms. Most tasks are done by then, so that the
-/// page does not show them as running.
+/// How long new work may block the page, in ms. Most of it is done by then, so that the
+/// page does not show it as running.
 const FIRST_BUDGET_MS: f64 = 120.0;
 
 impl Session {
-    /// Starts a task in place of the current one.
-    pub(super) fn start_task(&mut self, task: BackgroundTask) -> Result<(), CommandError> {
-        self.task = Some(task);
+    /// Starts work in place of the current work.
+    pub(super) fn start_work(&mut self, work: Work) -> Result<(), CommandError> {
+        self.work = Some(work);
         let deadline_ms = browser::now_ms() + FIRST_BUDGET_MS;
-        self.continue_task(|| browser::now_ms() >= deadline_ms)
+        self.continue_work(|| browser::now_ms() >= deadline_ms)
     }
 
     /// Ends the work that opens a run or a branch, if there is any. A command for the run would replace it.
     pub(super) fn finish_opening(&mut self) -> Result<(), CommandError> {
         // Some of it has several steps.
         while let Some(
-            BackgroundTask::ActivateBranch(_)
-            | BackgroundTask::Replay(..)
-            | BackgroundTask::Restore(_)
-            | BackgroundTask::Scene(_),
-        ) = self.task
+            Work::ActivateBranch(_) | Work::Replay(..) | Work::Restore(_) | Work::Scene(_),
+        ) = self.work
         {
-            self.continue_task(|| false)?;
+            self.continue_work(|| false)?;
         }
         Ok(())
     }
 
-    /// Continues the task until it is done or `over_budget`.
-    pub(super) fn continue_task(
+    /// Continues the work until it is done or `over_budget`.
+    pub(super) fn continue_work(
         &mut self,
         mut over_budget: impl FnMut() -> bool,
     ) -> Result<(), CommandError> {
-        let Some(task) = self.task.take() else {
+        let Some(work) = self.work.take() else {
             return Ok(());
         };
-        match task {
-            BackgroundTask::LookAhead(mut copy, kind) => {
+        match work {
+            Work::LookAhead(mut copy, kind) => {
                 let progress = copy.advance(over_budget).map_err(CommandError::Run)?;
                 if !progress.done {
-                    self.task = Some(BackgroundTask::LookAhead(copy, kind));
+                    self.work = Some(Work::LookAhead(copy, kind));
                     return Ok(());
                 }
                 let next = copy.run().next_event_of(kind, self.picture.frame.events);
@@ -58,45 +55,45 @@ impl Session {
                 }
                 self.wait.nothing_follows = Some(kind);
             }
-            BackgroundTask::Search(mut search, kind) => {
+            Work::Search(mut search, kind) => {
                 match search.advance(self.branches.run_mut(), &mut over_budget) {
                     SearchProgress::Found(id) => {
                         return self.start_glide(GlideTarget::Forward(kind, id));
                     }
                     SearchProgress::NotFound => self.catch_up(),
                     SearchProgress::Searching => {
-                        self.task = Some(BackgroundTask::Search(search, kind));
+                        self.work = Some(Work::Search(search, kind));
                     }
                 }
             }
-            BackgroundTask::ActivateBranch(deferred) => {
+            Work::ActivateBranch(deferred) => {
                 let ReplayProgress { done, .. } = self.branches.advance(over_budget)?;
                 if done {
                     return self.finish_activation(deferred);
                 }
-                self.task = Some(BackgroundTask::ActivateBranch(deferred));
+                self.work = Some(Work::ActivateBranch(deferred));
             }
-            BackgroundTask::Seek(mut replay) => {
+            Work::Seek(mut replay) => {
                 let progress = replay.advance(over_budget).map_err(CommandError::Run)?;
                 if progress.done {
                     self.show_frame(replay.run().frame().clone(), None);
                 } else {
-                    self.task = Some(BackgroundTask::Seek(replay));
+                    self.work = Some(Work::Seek(replay));
                 }
             }
-            BackgroundTask::Replay(mut replay, shown) => {
+            Work::Replay(mut replay, shown) => {
                 let progress = replay.advance(over_budget).map_err(CommandError::Run)?;
                 if !progress.done {
-                    self.task = Some(BackgroundTask::Replay(replay, shown));
+                    self.work = Some(Work::Replay(replay, shown));
                 } else if let Some(run) = replay.into_run() {
                     self.set_branches(Branches::new(run, FIRST_BRANCH)?);
                     return self.show_opened(shown);
                 }
             }
-            BackgroundTask::Scene(task) => return self.continue_scene(task, over_budget),
-            BackgroundTask::Restore(task) => return self.continue_restoring(task, over_budget),
-            BackgroundTask::Compare(task) => return self.continue_comparing(task, over_budget),
-            BackgroundTask::Hash(task) => return self.continue_hashing(task, over_budget),
+            Work::Scene(work) => return self.continue_scene(work, over_budget),
+            Work::Restore(work) => return self.continue_restoring(work, over_budget),
+            Work::Compare(work) => return self.continue_comparing(work, over_budget),
+            Work::Hash(work) => return self.continue_hashing(work, over_budget),
         }
         Ok(())
     }
@@ -123,9 +120,9 @@ impl Session {
         }
     }
 
-    /// Cancels the background task, and stops waiting for a condition or for commands.
+    /// Cancels the work in the background, and stops waiting for a condition or for commands.
     pub(super) fn cancel(&mut self) {
-        self.task = None;
+        self.work = None;
         self.branches.cancel();
         self.wait.cancel();
         self.console.interrupt(self.branches.run_mut());

@@ -9,15 +9,15 @@ use crate::model::{CommandError, Notice};
 
 use super::playback::replay_target;
 use super::state::Session;
-use super::tasks::{BackgroundTask, ComparisonTask, Deferred, HashTask};
 use super::view::{BranchComparison, BranchDivergence, BranchFindings, BranchTimelines};
+use super::work::{ComparisonWork, Deferred, HashWork, Work};
 
 impl Session {
     /// Starts a branch at the shown moment, and does `deferred` there.
     pub(super) fn fork(&mut self, deferred: Deferred) -> Result<(), CommandError> {
         let target = replay_target(self.picture.frame.events);
         self.branches.fork(target, None)?;
-        self.start_task(BackgroundTask::ActivateBranch(deferred))
+        self.start_work(Work::ActivateBranch(deferred))
     }
 
     /// Tells the user that the last action has started a branch.
@@ -46,7 +46,7 @@ impl Session {
             return self.show_pause();
         }
         self.branches.switch(branch)?;
-        self.start_task(BackgroundTask::ActivateBranch(Deferred::Nothing))
+        self.start_work(Work::ActivateBranch(Deferred::Nothing))
     }
 
     /// Shows a branch after this many events.
@@ -59,7 +59,7 @@ impl Session {
             return self.go_to(events);
         }
         self.branches.switch(branch)?;
-        self.start_task(BackgroundTask::ActivateBranch(Deferred::GoTo(events)))
+        self.start_work(Work::ActivateBranch(Deferred::GoTo(events)))
     }
 
     pub(super) fn rename_branch(
@@ -125,64 +125,64 @@ impl Session {
             if events.is_some_and(|events| self.findings.hash(branch, events).is_some()) {
                 continue;
             }
-            let task = HashTask {
+            let work = HashWork {
                 branch,
                 replay: self.branches.replay(branch)?.with_hash(),
                 remaining,
             };
-            return self.start_task(BackgroundTask::Hash(Box::new(task)));
+            return self.start_work(Work::Hash(Box::new(work)));
         }
         Ok(())
     }
 
     pub(super) fn continue_hashing(
         &mut self,
-        mut task: Box<HashTask>,
+        mut work: Box<HashWork>,
         over_budget: impl FnMut() -> bool,
     ) -> Result<(), CommandError> {
-        let progress = task.replay.advance(over_budget);
+        let progress = work.replay.advance(over_budget);
         if !progress.map_err(CommandError::Run)?.done {
-            self.task = Some(BackgroundTask::Hash(task));
+            self.work = Some(Work::Hash(work));
             return Ok(());
         }
-        if let Some(hash) = task.replay.hash() {
+        if let Some(hash) = work.replay.hash() {
             let hashes = &mut self.findings_mut().hashes;
-            hashes.retain(|(branch, ..)| *branch != task.branch);
-            hashes.push((task.branch, hash.events(), hash.to_string()));
+            hashes.retain(|(branch, ..)| *branch != work.branch);
+            hashes.push((work.branch, hash.events(), hash.to_string()));
         }
-        self.hash_next(task.remaining)
+        self.hash_next(work.remaining)
     }
 
     /// Finds the first event that differs in two branches.
     pub(super) fn compare_branches(&mut self, pair: [BranchId; 2]) -> Result<(), CommandError> {
-        let task = ComparisonTask {
+        let work = ComparisonWork {
             pair,
             comparison: self.branches.compare(pair[0], pair[1])?,
             difference: None,
         };
-        self.start_task(BackgroundTask::Compare(Box::new(task)))
+        self.start_work(Work::Compare(Box::new(work)))
     }
 
     pub(super) fn continue_comparing(
         &mut self,
-        mut task: Box<ComparisonTask>,
+        mut work: Box<ComparisonWork>,
         mut over_budget: impl FnMut() -> bool,
     ) -> Result<(), CommandError> {
-        if task.difference.is_none() {
-            let progress = task.comparison.advance(&mut over_budget);
+        if work.difference.is_none() {
+            let progress = work.comparison.advance(&mut over_budget);
             match progress.map_err(CommandError::Run)? {
                 ComparisonProgress::Comparing { .. } => {}
-                ComparisonProgress::Differs(difference) => task.difference = Some(difference),
+                ComparisonProgress::Differs(difference) => work.difference = Some(difference),
                 ComparisonProgress::Same { events } => {
-                    self.set_comparison(task.pair, events, None);
+                    self.set_comparison(work.pair, events, None);
                     return Ok(());
                 }
             }
         }
-        if let Some(difference) = &task.difference {
-            let finished = task.comparison.finish(over_budget);
+        if let Some(difference) = &work.difference {
+            let finished = work.comparison.finish(over_budget);
             if finished.map_err(CommandError::Run)? {
-                let [first, second] = task.comparison.runs();
+                let [first, second] = work.comparison.runs();
                 let [one, other] = &difference.sides;
                 let before = &difference.before;
                 let narrate = |side: &DivergedRun| {
@@ -196,11 +196,11 @@ impl Session {
                     at_end: compare_nodes(first.frame(), second.frame()),
                     timelines: BranchTimelines::of(one.event.at, [first, second]),
                 };
-                self.set_comparison(task.pair, difference.event.0, Some(divergence));
+                self.set_comparison(work.pair, difference.event.0, Some(divergence));
                 return Ok(());
             }
         }
-        self.task = Some(BackgroundTask::Compare(task));
+        self.work = Some(Work::Compare(work));
         Ok(())
     }
 

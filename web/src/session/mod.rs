@@ -6,7 +6,7 @@
 //! run ("live") or a past one. An action in the past starts a branch.
 //!
 //! Work that takes longer than an animation frame, for example a replay, continues in the
-//! next frames as a [`tasks::BackgroundTask`].
+//! next frames as a [`work::Work`].
 //!
 //! A page of `glassraft live` follows the cluster of that process ([`following`]).
 //!
@@ -42,10 +42,10 @@ mod state;
 mod stepping;
 mod store;
 mod story;
-mod tasks;
 mod timeline;
 mod view;
 mod wait;
+mod work;
 
 pub(crate) use command::SessionCommand;
 pub(crate) use conflict::Conflict;

@@ -14,7 +14,7 @@ use crate::model::{CommandError, Notice, Speed};
 use super::narration::caption_at;
 use super::pace;
 use super::state::Session;
-use super::tasks::BackgroundTask;
+use super::work::Work;
 
 /// At the highest speed: the virtual time between two checks of the time budget, and the maximum
 /// virtual time per animation frame, in µs. Without that maximum, an idle cluster (all nodes are
@@ -26,7 +26,7 @@ const MAX_SPEED_FRAME_US: Micros = 20_000_000;
 const FUTURE_LIMIT: &str = "within 24h";
 
 impl Session {
-    /// Continues the background task, or else plays for `passed_ms` of real time. Stops at
+    /// Continues the work in the background, or else plays for `passed_ms` of real time. Stops at
     /// `deadline_ms` of the browser's clock. Later frames do not make up for the lost time.
     pub(super) fn advance(
         &mut self,
@@ -36,7 +36,7 @@ impl Session {
     ) -> Result<(), CommandError> {
         let over_budget = || browser::now_ms() >= deadline_ms;
         if self.is_busy() {
-            return self.continue_task(over_budget);
+            return self.continue_work(over_budget);
         }
         if self.glide.is_some() {
             return self.continue_glide(passed_ms);
@@ -304,7 +304,7 @@ impl Session {
             Err(SeekError::Future) => {}
             Err(SeekError::Dropped) => {
                 let replay = self.repeat(target)?;
-                self.start_task(BackgroundTask::Seek(Box::new(replay)))?;
+                self.start_work(Work::Seek(Box::new(replay)))?;
             }
         }
         Ok(())

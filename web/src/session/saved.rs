@@ -10,7 +10,7 @@ use glassraft_core::trace::{BranchUpdate, Branches, Recording, Replay, ReplayTar
 use crate::model::CommandError;
 
 use super::state::Session;
-use super::tasks::{BackgroundTask, RestoreStep, RestoreTask};
+use super::work::{RestoreStep, RestoreWork, Work};
 
 impl Session {
     /// Opens a recorded run at a moment, or else at its start. It is replayed first, which may take
@@ -37,7 +37,7 @@ impl Session {
             let replay = Replay::new(Rc::new(recording), target)
                 .map_err(CommandError::Run)?
                 .of_older_version(is_older);
-            session.start_task(BackgroundTask::Replay(Box::new(replay), shown))?;
+            session.start_work(Work::Replay(Box::new(replay), shown))?;
         }
         Ok(session)
     }
@@ -125,23 +125,23 @@ impl Session {
             session.console.add_to_history(line);
         }
         session.is_complete = false;
-        let task = RestoreTask { replay, saved };
-        session.start_task(BackgroundTask::Restore(Box::new(task)))?;
+        let work = RestoreWork { replay, saved };
+        session.start_work(Work::Restore(Box::new(work)))?;
         Ok(session)
     }
 
     pub(super) fn continue_restoring(
         &mut self,
-        mut task: Box<RestoreTask>,
+        mut work: Box<RestoreWork>,
         over_budget: impl FnMut() -> bool,
     ) -> Result<(), CommandError> {
-        let is_done = match &mut task.replay {
+        let is_done = match &mut work.replay {
             RestoreStep::Update(update) => {
                 let updated = update.advance(over_budget);
                 if let Some(branches) = updated.map_err(CommandError::SavedSession)? {
                     let replay = branches.replay().map_err(CommandError::SavedSession)?;
-                    task.replay = RestoreStep::Replay(Box::new(replay));
-                    task.saved.branches = branches;
+                    work.replay = RestoreStep::Replay(Box::new(replay));
+                    work.saved.branches = branches;
                 }
                 false
             }
@@ -153,13 +153,13 @@ impl Session {
             }
         };
         if !is_done {
-            self.task = Some(BackgroundTask::Restore(task));
+            self.work = Some(Work::Restore(work));
             return Ok(());
         }
-        let RestoreTask {
+        let RestoreWork {
             replay: RestoreStep::Replay(replay),
             saved,
-        } = *task
+        } = *work
         else {
             return Ok(());
         };

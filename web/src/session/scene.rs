@@ -19,8 +19,8 @@ use crate::model::CommandError;
 use super::pace::Pace;
 use super::scene_progress::SceneProgress;
 use super::state::{FIRST_BRANCH, Session};
-use super::tasks::{BackgroundTask, Deferred, SceneTask};
 use super::view::SceneView;
+use super::work::{Deferred, SceneWork, Work};
 
 impl Session {
     /// Opens a scene. It is played first, which may take some animation frames. Then it waits at
@@ -35,7 +35,7 @@ impl Session {
         let recording = player.run().recording();
         let start = Start::new(&recording.setup, recording.seed);
         let mut session = Self::new(start, recording.setup.clone())?;
-        session.start_task(BackgroundTask::Scene(Box::new(SceneTask {
+        session.start_work(Work::Scene(Box::new(SceneWork {
             source,
             player,
             pause,
@@ -46,15 +46,15 @@ impl Session {
 
     pub(super) fn continue_scene(
         &mut self,
-        mut task: Box<SceneTask>,
+        mut work: Box<SceneWork>,
         over_budget: impl FnMut() -> bool,
     ) -> Result<(), CommandError> {
-        let progress = task.player.advance(over_budget);
+        let progress = work.player.advance(over_budget);
         if progress == Ok(false) {
-            self.task = Some(BackgroundTask::Scene(task));
+            self.work = Some(Work::Scene(work));
             return Ok(());
         }
-        let (mut runs, played) = task.player.into_runs();
+        let (mut runs, played) = work.player.into_runs();
         if let Err(error) = progress {
             // Show the author the moment at which the scene fails.
             let failed = runs.swap_remove(runs.len() - 1);
@@ -78,18 +78,18 @@ impl Session {
             run: 0,
             other_runs: branches,
             branch: self.branch(),
-            current: task.pause.unwrap_or(0).min(last),
+            current: work.pause.unwrap_or(0).min(last),
             arrived: false,
             furthest: None,
-            fragment: task.source.to_fragment(),
+            fragment: work.source.to_fragment(),
             guesses: Rc::default(),
             pace: Pace::of(self.run().trace(), self.setup()),
         });
-        match task.pause {
+        match work.pause {
             Some(_) => {
                 self.show_pause()?;
-                match task.shown {
-                    Some(_) => self.show_opened(task.shown),
+                match work.shown {
+                    Some(_) => self.show_opened(work.shown),
                     None => Ok(()),
                 }
             }
@@ -106,7 +106,7 @@ impl Session {
         let next = scene.other_runs.remove(&run);
         let is_other = next.is_some();
         if let Some(next) = next {
-            self.task = None;
+            self.work = None;
             self.branches.cancel();
             let former = self.set_branches(next);
             scene.other_runs.insert(scene.run, former);
@@ -173,7 +173,7 @@ impl Session {
         let branch = scene.branch;
         if branch != self.branch() {
             self.branches.switch(branch)?;
-            return self.start_task(BackgroundTask::ActivateBranch(Deferred::GoTo(events)));
+            return self.start_work(Work::ActivateBranch(Deferred::GoTo(events)));
         }
         match self.run().frame_after(events) {
             Ok(frame) => {

@@ -21,12 +21,12 @@ use super::object_requests::ObjectRequests;
 use super::picture::Picture;
 use super::remote::Remote;
 use super::scene_progress::SceneProgress;
-use super::tasks::BackgroundTask;
 use super::timeline::TimelineWindow;
 use super::view::{
     BranchFindings, FollowedCluster, JudgedOperations, ThrottledView, Violation, WaitStatus,
 };
 use super::wait::Wait;
+use super::work::Work;
 
 /// The name of the first branch of a run.
 pub(super) const FIRST_BRANCH: &str = "main";
@@ -41,7 +41,7 @@ pub(crate) struct Session {
     pub(super) picture: Picture,
     /// Whether the newest moment is shown. Events of the last step may still follow.
     pub(super) live: bool,
-    pub(super) task: Option<BackgroundTask>,
+    pub(super) work: Option<Work>,
     pub(super) wait: Wait,
     /// The step that is under way.
     pub(super) glide: Option<Glide>,
@@ -77,7 +77,7 @@ impl Session {
             branches: Branches::new(run, FIRST_BRANCH).expect("the name is valid"),
             picture: Picture::new(start.nodes),
             live: true,
-            task: None,
+            work: None,
             wait: Wait::default(),
             glide: None,
             copy: None,
@@ -143,9 +143,9 @@ impl Session {
         self.run().now()
     }
 
-    /// Whether a background task is running.
+    /// Whether work goes on in the background.
     pub(crate) fn is_busy(&self) -> bool {
-        self.task.is_some()
+        self.work.is_some()
     }
 
     /// The actions of a console line; `None` if the line is not a command that takes actions.

@@ -11,7 +11,7 @@ use crate::model::CommandError;
 use super::captions::Caption;
 use super::glide::{GLIDE_MS, Glide, GlideTarget};
 use super::state::Session;
-use super::tasks::BackgroundTask;
+use super::work::Work;
 
 impl Session {
     /// Shows the next event of a kind. If it has not happened yet, the run continues up to it,
@@ -26,7 +26,7 @@ impl Session {
             Ok(None) if kind == StepKind::Event => self.search(kind),
             Ok(None) => {
                 let copy = self.copy_up_to(self.end() + SEARCH_LIMIT_US)?;
-                self.start_task(BackgroundTask::LookAhead(copy, kind))
+                self.start_work(Work::LookAhead(copy, kind))
             }
             // The next events are no longer recorded, so their kinds are unknown.
             Err(_) => self.go_to(shown + 1),
@@ -37,7 +37,7 @@ impl Session {
     pub(super) fn search(&mut self, kind: StepKind) -> Result<(), CommandError> {
         let shown = self.picture.frame.events;
         match Search::new(self.run(), kind, shown) {
-            Ok(search) => self.start_task(BackgroundTask::Search(search, kind)),
+            Ok(search) => self.start_work(Work::Search(search, kind)),
             Err(_) => self.go_to(shown + 1),
         }
     }

@@ -48,7 +48,7 @@ pub(crate) struct View {
     pub(crate) step_kind: StepKind,
     /// Whether the newest moment is shown.
     pub(crate) live: bool,
-    /// Whether a background task is running.
+    /// Whether work goes on in the background.
     pub(crate) busy: bool,
     /// The shown time.
     pub(crate) now: Micros,

@@ -141,7 +141,7 @@ impl Store {
         });
     }
 
-    /// `None` during a background task, when the session cannot be saved, and for a scene or the cluster of
+    /// `None` during work in the background, when the session cannot be saved, and for a scene or the cluster of
     /// a process, which their addresses open again.
     fn fingerprint(&self) -> Option<Fingerprint> {
         let view = self.view();

@@ -9,7 +9,7 @@ use glassraft_core::trace::{
 use glassraft_core::world::Action;
 
 /// Work that continues in the next animation frames. The run is paused until it is done.
-pub(super) enum BackgroundTask {
+pub(super) enum Work {
     /// A search for the next event of a kind. It uses a copy of the run, so that the run itself stays where it is if
     /// no such event follows soon.
     LookAhead(Box<Replay>, StepKind),
@@ -22,11 +22,11 @@ pub(super) enum BackgroundTask {
     /// A replay of an opened recording, which is then shown at this moment, or from its start.
     Replay(Box<Replay>, Option<Shown>),
     /// A replay of a saved session.
-    Restore(Box<RestoreTask>),
+    Restore(Box<RestoreWork>),
     /// Playing a scene before it is shown.
-    Scene(Box<SceneTask>),
-    Compare(Box<ComparisonTask>),
-    Hash(Box<HashTask>),
+    Scene(Box<SceneWork>),
+    Compare(Box<ComparisonWork>),
+    Hash(Box<HashWork>),
 }
 
 /// The rest of a command that waits until a branch is active.
@@ -46,12 +46,12 @@ pub(super) enum RestoreStep {
     Replay(Box<Replay>),
 }
 
-pub(super) struct RestoreTask {
+pub(super) struct RestoreWork {
     pub(super) replay: RestoreStep,
     pub(super) saved: share::Session,
 }
 
-pub(super) struct SceneTask {
+pub(super) struct SceneWork {
     pub(super) source: SceneSource,
     pub(super) player: ScenePlayer,
     /// The pause to show; `None` to play from the start.
@@ -61,7 +61,7 @@ pub(super) struct SceneTask {
 }
 
 /// A comparison of two branches.
-pub(super) struct ComparisonTask {
+pub(super) struct ComparisonWork {
     pub(super) pair: [BranchId; 2],
     pub(super) comparison: RunComparison,
     /// The first difference, once it is found. What remains is to run both to their ends.
@@ -69,7 +69,7 @@ pub(super) struct ComparisonTask {
 }
 
 /// The hash of one branch, and the branches that follow.
-pub(super) struct HashTask {
+pub(super) struct HashWork {
     pub(super) branch: BranchId,
     pub(super) replay: Replay,
     pub(super) remaining: Vec<BranchId>,

@@ -13,11 +13,13 @@
 //! - `marks`: the claims of the picture, by what they are about;
 //! - `played`: the runs and the moments in them;
 //! - `lectures`: runs with few faults, and time to look;
+//! - `kubernetes`: runs in which kube-apiserver writes objects;
 //! - `programs`: runs with programs of students.
 //!
 //! `cargo xtask claims --seeds A..B` plays more runs.
 
 mod claim;
+mod kubernetes;
 mod lectures;
 mod marks;
 mod moment;
@@ -100,6 +102,23 @@ fn sentences_about_programs_are_true() {
         check_run(run, &[end], Part::Headline, &name, &mut findings);
     }
     conclude("Programs", findings);
+}
+
+#[test]
+fn sentences_about_kubernetes_are_true() {
+    let mut findings = Findings::default();
+    for seed in seeds(20) {
+        let (run, name) = (kubernetes::run(seed), format!("seed {seed}"));
+        let end = run.now();
+        check_run(run, &[end], Part::Headline, &name, &mut findings);
+    }
+    let unsaid: Vec<&str> = sentences::ABOUT_KUBERNETES
+        .iter()
+        .map(|claim| claim.says[0])
+        .filter(|words| !findings.claims.contains(words))
+        .collect();
+    conclude("Kubernetes", findings);
+    assert!(unsaid.is_empty(), "no run says {unsaid:#?}");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use glassraft_core::world::{EventKind, NodeEvent};
 use crate::claims::claim::Claim;
 use crate::claims::moment::Moment;
 
-pub(super) const CLAIMS: &[Claim] = &[
+pub(crate) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["Kubernetes asks {node} to create the {text} {text}."],
         holds: |moment, args| {

@@ -13,6 +13,8 @@ mod restarts;
 mod streams;
 mod systems;
 
+pub(super) use kubernetes::CLAIMS as ABOUT_KUBERNETES;
+
 use std::sync::LazyLock;
 
 use glassraft_core::world::SystemId;

@@ -9,12 +9,14 @@
 //!
 //! [`explain`] finds the moments that show how a student's program has broken a promise.
 
+mod chronicle;
 mod explanation;
 mod history;
 mod linearizability;
 mod observer;
 mod programs;
 
+pub(crate) use chronicle::{Access, Chronicle};
 pub use explanation::{Client, Explanation, Heard, LostWrite, Moment, What, explain, to_explain};
 pub use history::{
     ClientHistory, ClientOperation, Completion, EventTime, MAX_HISTORY_BYTES, OperationOutcome,

@@ -8,6 +8,7 @@ use crate::systems;
 use crate::trace::{Run, Trace};
 use crate::world::{Event, EventId, EventKind, SystemId};
 
+use super::chronicle::Chronicle;
 use super::history::ClientHistory;
 use super::linearizability::{ClientChecker, Linearizability};
 use super::programs::{Observed, ProgramOperations};
@@ -22,6 +23,8 @@ pub struct RunObserver {
     verdicts: Verdicts,
     checker: Box<dyn Checker>,
     programs: ProgramOperations,
+    /// What conditions count.
+    pub(crate) chronicle: Chronicle,
     /// The operations of the clients.
     pub history: ClientHistory,
     /// Whether these are linearizable.
@@ -60,6 +63,7 @@ impl Default for RunObserver {
             verdicts: Verdicts::default(),
             checker: systems::checker(system),
             programs: ProgramOperations::default(),
+            chronicle: Chronicle::default(),
             history: ClientHistory::default(),
             linearizability: ClientChecker::default(),
             seen: 0,
@@ -131,6 +135,7 @@ impl RunObserver {
             return;
         }
         self.seen = id.0 + 1;
+        self.chronicle.observe(self.system, id, event);
         let mut report = Reporter {
             event: id,
             verdicts: &mut self.verdicts,

@@ -51,6 +51,7 @@ pub use client_program::is_misunderstood;
 pub use complete::complete;
 pub use entries::{ConsoleEntry, EntryId, OutputLimits};
 pub use etcdctl::parse_duration_us;
+pub(crate) use lab::condition::{ConditionContext, Course, Past, Progress};
 pub(crate) use lab::parse_settings;
 pub use lab::presets;
 pub use lab::wait::{ConditionWait, EventOrTime, WaitResult};

@@ -129,7 +129,7 @@ impl Player {
         };
         if let Some(condition) = &self.until {
             // Report a condition that is invalid in every cluster before the playback.
-            ConditionWait::parse(condition, &Frame::new(MAX_NODES), 0)
+            ConditionWait::parse_course(condition, &Frame::new(MAX_NODES), 0)
                 .map_err(PlaybackError::Condition)?;
         }
         let recording = Rc::clone(&self.recording);
@@ -143,10 +143,9 @@ impl Player {
             return Err(ReplayError::UnreachableTarget.into());
         };
         // The condition can name the nodes that exist after the last action.
-        let wait = self.start_wait(&run)?;
+        let mut wait = self.start_wait(&run)?;
         let wait = loop {
-            let violation = consumers.observer.first_violation();
-            if let Some(result) = wait.check(run.frame(), run.now(), violation) {
+            if let Some(result) = wait.follow(run.frame(), run.now(), &consumers.observer) {
                 break result;
             }
             run.step_until(wait.next_check_at(run.now()));
@@ -164,13 +163,13 @@ impl Player {
         let (frame, now) = (run.frame(), run.now());
         match &self.until {
             None => Ok(ConditionWait::new(
-                Condition::Quiet,
+                Condition::Quiet.into(),
                 DEFAULT_WAIT_US,
                 frame,
                 now,
             )),
             Some(condition) => {
-                ConditionWait::parse(condition, frame, now).map_err(PlaybackError::Condition)
+                ConditionWait::parse_course(condition, frame, now).map_err(PlaybackError::Condition)
             }
         }
     }

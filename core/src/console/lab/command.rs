@@ -5,7 +5,7 @@ use crate::trace::StepKind;
 use crate::world::Action;
 
 use super::arguments::LabError;
-use super::condition::Condition;
+use super::condition::{Condition, Course};
 
 /// A parsed command, or the error in its arguments.
 pub(crate) type LabResult = Result<LabCommand, LabError>;
@@ -31,7 +31,7 @@ pub(crate) enum LabCommand {
     },
     /// Lets time pass until a condition holds.
     Until {
-        condition: Condition,
+        condition: Course,
         within_us: Micros,
     },
     /// Fails unless a condition holds now.

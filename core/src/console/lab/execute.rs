@@ -98,12 +98,7 @@ fn is_already_so(action: &Action, error: &ActionError) -> bool {
 
 fn expect(context: &CommandContext<'_>, condition: &Condition) -> CommandOutput {
     let run = &*context.run;
-    let state = ConditionContext {
-        before: run.frame(),
-        frame: run.frame(),
-        at: run.now(),
-        first_violation: context.observer.first_violation(),
-    };
+    let state = ConditionContext::of(run.frame(), run.frame(), run.now(), context.observer);
     if condition.holds(state) {
         return CommandOutput::default();
     }

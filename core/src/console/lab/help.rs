@@ -34,10 +34,19 @@ Conditions can be joined with `and' and negated with `not':
   time = != > >= < <= TIME                         since the start of the run
   NODE is up|down|paused|removed|ROLE              role NODE ROLE
   value KEY = VALUE [on NODE|leader|all]           value KEY missing [on …]
+  logged KEY = VALUE [on …]                        the write is in a log on the disk, committed or not
+  majority | no majority | NODE reaches majority   by links that are not cut, to nodes that are not paused
+  running | leaders | candidates | voters | learners = != > >= < <= NUMBER
+  crashes [of NODE] | elections | [ok|failed|lost] writes | [ok|failed|old] reads
+      = != > >= < <= NUMBER                        so far; also `writes of VALUE', `reads at NODE'
   request NUMBER answered
   a promise is broken | no promise is broken       those of Raft and etcd; see `show'
   quiet        no request is open, and all running nodes have applied the same log
-`on all' means all running nodes.";
+`on all' means all running nodes, and `on 3 nodes' exactly three of them.
+`until' can also follow conditions over time:
+  A for TIME   A has held that long without a break
+  A while B    B holds, and A counts only what has begun since B does
+  A then B     A has held, and B counts only what has begun since";
 
 const LINKS: &str = "\
 LINKS are `n1 n2' (both directions, between each two of the nodes), `n1 > n2' (one
@@ -149,15 +158,20 @@ topics! {
     Until: "time", "until", ["until CONDITION [within TIME]"], "let time pass until a condition holds", CONDITIONS,
         ["until leader", "until leader with majority", "until leader changes", "until no leader within 10s", "until commit >= 9 on n2",
         "until value /k = v on all and quiet", "until term > 3", "until request 7 answered", "until role n3 candidate",
-        "until a promise is broken within 5s", "until event >= 900", "until time >= 30s"],
+        "until a promise is broken within 5s", "until event >= 900", "until time >= 30s",
+        "until leaders >= 2", "until no leader for 5s", "until failed writes > 0 while no majority", "until no leader then leader"],
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
-        "request", "quiet", "a", "promise", "broken", "changes", "with", "majority", "on", "and", "within", "all", "is"];
+        "request", "quiet", "a", "promise", "broken", "changes", "with", "majority", "on", "and", "within", "all", "is",
+        "logged", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections", "writes", "reads",
+        "ok", "failed", "lost", "old", "for", "while"];
     Expect: "time", "expect", ["expect CONDITION", "expect output [%JOB] TEXT", "expect exit STATUS"], "fail unless a condition holds now, or a client got this", CONDITIONS,
         ["expect leader n2", "expect not value /k = v on n2", "expect n3 is down", "expect revision >= 5 on all",
         "expect no promise is broken", "expect time < 1m", "expect output OK", "expect output %1 OK",
-        "expect exit 0"],
+        "expect exit 0", "expect crashes <= 2", "expect old reads = 0", "expect logged /k = v on 3 nodes"],
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
-        "request", "quiet", "promise", "broken", "on", "and", "all", "is", "output", "exit"];
+        "request", "quiet", "promise", "broken", "on", "and", "all", "is", "output", "exit",
+        "logged", "majority", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections",
+        "writes", "reads", "ok", "failed", "lost", "old"];
 
     Show: "looking", "show", ["show [KEY]"], "print the state of the nodes, or what they have of a key",
         "Without KEY, it also says which promises are kept. An object of Kubernetes is printed with its fields.", ["show", "show /shelf/4"], [];

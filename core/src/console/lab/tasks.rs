@@ -9,7 +9,7 @@ use crate::trace::{Run, StepKind, StepMatcher, Trace, text};
 use crate::world::EventId;
 
 use super::command::STEP_KINDS;
-use super::condition::Condition;
+use super::condition::Course;
 use super::wait::{ConditionWait, WaitResult};
 
 /// `until`: waits for a condition.
@@ -20,7 +20,7 @@ pub(crate) struct UntilTask {
 }
 
 impl UntilTask {
-    pub(crate) fn new(run: &Run, condition: Condition, within_us: Micros) -> Self {
+    pub(crate) fn new(run: &Run, condition: Course, within_us: Micros) -> Self {
         let wait = ConditionWait::new(condition, within_us, run.frame(), run.now());
         Self {
             next_check_at: wait.deadline(),
@@ -36,9 +36,9 @@ impl Task for UntilTask {
         _: &mut Vec<OutputLine>,
     ) -> Option<CommandOutput> {
         let (run, now) = (&*context.run, context.run.now());
-        let violation = context.observer.first_violation();
+        let result = self.wait.follow(run.frame(), now, context.observer);
         self.next_check_at = self.wait.next_check_at(now);
-        Some(match self.wait.check(run.frame(), now, violation)? {
+        Some(match result? {
             WaitResult::Met => {
                 let event = run.trace().len().saturating_sub(1);
                 CommandOutput::success(&format!("at {}, event {event}", seconds(now)))

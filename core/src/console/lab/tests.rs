@@ -320,9 +320,9 @@ fn conditions_are_printed_as_they_are_typed() {
     assert!(matches!(
         line(&run, "until leader changes"),
         Ok(LabCommand::Until {
-            condition: Condition::LeaderChanged,
+            condition,
             ..
-        })
+        }) if condition == Condition::LeaderChanged.into()
     ));
 }
 

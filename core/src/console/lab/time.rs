@@ -4,7 +4,7 @@ use crate::trace::StepKind;
 
 use super::arguments::{Arguments, LabError};
 use super::command::{LabCommand, LabResult, STEP_KINDS};
-use super::condition::Condition;
+use super::condition::Course;
 use super::wait::{parse_until, parse_within};
 
 const MAX_STEPS: u32 = 10_000;
@@ -80,8 +80,13 @@ pub(crate) fn expect(args: &mut Arguments<'_>) -> LabResult {
         args.end()?;
         return Ok(LabCommand::ExpectExit(exit));
     }
-    let condition = Condition::parse(args)?;
+    let course = Course::parse(args)?;
     args.end()?;
+    let Some(condition) = course.as_plain().cloned() else {
+        return Err(LabError::usage(format!(
+            "`{course}' is about a span of time, and `expect' checks one moment; use `until'"
+        )));
+    };
     if condition.needs_earlier_frame() {
         return Err(LabError::usage(format!(
             "`{condition}' compares two points in time, and `expect' checks one; use `until'"

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::base::Micros;
+use crate::check::{Chronicle, RunObserver};
 use crate::console::notation::{self, short_seconds};
 use crate::console::shell::lexer;
 use crate::console::shell::words;
@@ -12,7 +13,7 @@ use crate::trace::Frame;
 use crate::world::EventId;
 
 use super::arguments::{Arguments, LabError};
-use super::condition::{Condition, ConditionContext};
+use super::condition::{Condition, ConditionContext, Course, Past, Progress};
 
 /// How long `until` and `step` wait without `within`, in µs.
 pub(crate) const DEFAULT_WAIT_US: Micros = 60_000_000;
@@ -20,7 +21,8 @@ pub(crate) const DEFAULT_WAIT_US: Micros = 60_000_000;
 /// A wait for a condition, with a deadline.
 #[derive(Clone, Debug)]
 pub struct ConditionWait {
-    condition: Condition,
+    course: Course,
+    progress: Progress,
     /// The frame at the start of the wait.
     before: Frame,
     started_at: Micros,
@@ -37,9 +39,10 @@ pub enum WaitResult {
 }
 
 impl ConditionWait {
-    pub(crate) fn new(condition: Condition, within_us: Micros, frame: &Frame, now: Micros) -> Self {
+    pub(crate) fn new(course: Course, within_us: Micros, frame: &Frame, now: Micros) -> Self {
         Self {
-            condition,
+            course,
+            progress: Progress::default(),
             before: frame.clone(),
             started_at: now,
             within_us,
@@ -50,14 +53,25 @@ impl ConditionWait {
     /// `leader` means the leader of `frame`.
     ///
     /// # Errors
-    /// The condition is invalid. The text says why.
+    /// The condition is invalid, or one frame does not tell whether it holds. The text says why.
     pub fn parse(line: &str, frame: &Frame, now: Micros) -> Result<Self, String> {
+        let wait = Self::parse_course(line, frame, now)?;
+        if wait.course.as_plain().is_none_or(Condition::needs_past) {
+            return Err(format!(
+                "`{wait}' is about more than one moment; type it in the console, after `until'"
+            ));
+        }
+        Ok(wait)
+    }
+
+    /// Like [`Self::parse`], for a caller that passes every step of the run to [`Self::follow`].
+    pub(crate) fn parse_course(line: &str, frame: &Frame, now: Micros) -> Result<Self, String> {
         let words = lexer::split(line)
             .and_then(|split| words::words_and_symbols(&split.tokens))
             .map_err(|error| error.to_string())?;
         let parsed = parse_until(&mut Arguments::new(&words, frame));
-        let (condition, within_us) = parsed.map_err(|error| error.message)?;
-        Ok(Self::new(condition, within_us, frame, now))
+        let (course, within_us) = parsed.map_err(|error| error.message)?;
+        Ok(Self::new(course, within_us, frame, now))
     }
 
     /// Returns how the wait has ended, if it has. `now` is in µs.
@@ -73,24 +87,45 @@ impl ConditionWait {
             frame,
             at: now,
             first_violation,
+            past: Past {
+                chronicle: &Chronicle::default(),
+                since: EventId(0),
+            },
         };
-        if self.condition.holds(context) {
+        let is_met = self.course.advance(&mut Progress::default(), context);
+        self.result(is_met, context)
+    }
+
+    /// Looks at the next step of a run. Returns how the wait has ended, if it has.
+    pub(crate) fn follow(
+        &mut self,
+        frame: &Frame,
+        now: Micros,
+        observer: &RunObserver,
+    ) -> Option<WaitResult> {
+        let context = ConditionContext::of(&self.before, frame, now, observer);
+        let is_met = self.course.advance(&mut self.progress, context);
+        self.result(is_met, context)
+    }
+
+    fn result(&self, is_met: bool, context: ConditionContext<'_>) -> Option<WaitResult> {
+        if is_met {
             return Some(WaitResult::Met);
         }
-        (now >= self.deadline()).then(|| {
-            WaitResult::TimedOut(format!(
-                "not within {}: {}; {}",
-                short_seconds(self.within_us),
-                self.condition,
-                self.condition.describe_actual(context)
-            ))
+        (context.at >= self.deadline()).then(|| {
+            let actual = match self.course.as_plain() {
+                Some(condition) => condition.describe_actual(context),
+                None => self.course.seen(&self.progress, context),
+            };
+            let within = short_seconds(self.within_us);
+            WaitResult::TimedOut(format!("not within {within}: {self}; {actual}"))
         })
     }
 
     /// The time of the next check if no event happens before, in µs.
     #[must_use]
     pub fn next_check_at(&self, now: Micros) -> Micros {
-        let next = self.condition.next_check_at(now);
+        let next = self.course.next_check_at(&self.progress, now);
         next.map_or(self.deadline(), |next| next.min(self.deadline()))
     }
 
@@ -110,16 +145,20 @@ impl ConditionWait {
 /// The condition as it is typed.
 impl fmt::Display for ConditionWait {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.condition.fmt(f)
+        self.course.fmt(f)
     }
 }
 
 /// Parses `CONDITION [within TIME]`.
-pub(crate) fn parse_until(args: &mut Arguments<'_>) -> Result<(Condition, Micros), LabError> {
-    let condition = Condition::parse(args)?;
+pub(crate) fn parse_until(args: &mut Arguments<'_>) -> Result<(Course, Micros), LabError> {
+    let course = Course::parse(args)?;
+    if course.has_prohibition() {
+        let message = "`never' and `always' hold from the start, so only tasks can use them";
+        return Err(LabError::usage(message));
+    }
     let within_us = parse_within(args)?;
     args.end()?;
-    Ok((condition, within_us))
+    Ok((course, within_us))
 }
 
 /// Parses `[within TIME]`.

@@ -63,6 +63,7 @@ impl Condition {
                 None => "no promise is broken".to_owned(),
                 Some((property, at)) => format!("event {} broke {}", at.0, property.name()),
             },
+            Self::Logged { .. } | Self::Majority(_) | Self::Count(..) => self.seen(context, "yet"),
             Self::Not(condition) => condition.describe_actual(context),
             Self::All(all) => {
                 let all = all.iter().map(|one| one.describe_actual(context));
@@ -122,11 +123,23 @@ impl fmt::Display for Condition {
                 }
                 write_selector(f, *on)
             }
+            Self::Logged { key, value, on } => {
+                write!(f, "logged {key} = {value}")?;
+                write_selector(f, *on)
+            }
+            Self::Majority(None) => f.write_str("majority"),
+            Self::Majority(Some(node)) => write!(f, "{node} reaches majority"),
+            Self::Count(counted, comparison, number) => {
+                write!(f, "{counted} {} {number}", comparison.symbol())
+            }
             Self::RequestEnded(id) => write!(f, "request {} answered", id.0),
             Self::Quiet => f.write_str("quiet"),
             Self::PropertyViolated => f.write_str("a promise is broken"),
             Self::Not(condition) if **condition == Self::PropertyViolated => {
                 f.write_str("no promise is broken")
+            }
+            Self::Not(condition) if **condition == Self::Majority(None) => {
+                f.write_str("no majority")
             }
             Self::Not(condition) => write!(f, "not {condition}"),
             Self::All(all) => {
@@ -146,5 +159,7 @@ fn write_selector(f: &mut fmt::Formatter<'_>, on: Option<NodeSelector>) -> fmt::
         Some(NodeSelector::Node(node)) => write!(f, " on {node}"),
         Some(NodeSelector::Leader) => f.write_str(" on leader"),
         Some(NodeSelector::All) => f.write_str(" on all"),
+        Some(NodeSelector::Exactly(1)) => f.write_str(" on 1 node"),
+        Some(NodeSelector::Exactly(count)) => write!(f, " on {count} nodes"),
     }
 }

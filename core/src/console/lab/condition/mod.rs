@@ -1,18 +1,28 @@
-//! Conditions: `until` waits for them, `expect` checks them.
+//! Conditions: `until` waits for them, `expect` checks them, and the goals of tasks consist of them.
 //!
-//! A condition is evaluated on frames alone ([`ConditionContext`]). A new kind needs a variant
-//! of [`Condition`], a case in `parse.rs` and in `display.rs`, and a line in the help.
+//! A [`Condition`] is about one moment: a frame, and what has happened before it ([`ConditionContext`]). A
+//! [`Course`] follows conditions over time. A new kind needs a variant of [`Condition`], a case in `parse.rs`,
+//! `display.rs` and `seen.rs`, and a line in the help.
 
+mod cluster;
+mod count;
+mod course;
 mod display;
 mod metric;
 mod parse;
+mod seen;
 
-use crate::base::{Contents, Micros, NodeId, RequestId, Role};
+pub(crate) use count::Past;
+pub(crate) use course::{Course, Progress};
+
+use crate::base::{Micros, NodeId, RequestId, Role};
+use crate::check::RunObserver;
 use crate::promises::Promise;
-use crate::raft_log::LogEntry;
 use crate::trace::{Frame, NodeFrame, NodeState};
 use crate::world::EventId;
 
+use cluster::{has_logged, is_quiet, reach};
+use count::Counted;
 use metric::{Comparison, NodeMetric};
 
 /// The state of a run that a condition is evaluated on.
@@ -24,6 +34,34 @@ pub(crate) struct ConditionContext<'a> {
     /// The time since the start of the run. It can be later than the last event of `frame`.
     pub(crate) at: Micros,
     pub(crate) first_violation: Option<(Promise, EventId)>,
+    pub(crate) past: Past<'a>,
+}
+
+impl<'a> ConditionContext<'a> {
+    /// The present moment of a run, with all of its past.
+    pub(crate) fn of(
+        before: &'a Frame,
+        frame: &'a Frame,
+        at: Micros,
+        observer: &'a RunObserver,
+    ) -> Self {
+        Self {
+            before,
+            frame,
+            at,
+            first_violation: observer.first_violation(),
+            past: Past {
+                chronicle: &observer.chronicle,
+                since: EventId(0),
+            },
+        }
+    }
+
+    /// The same moment, with a past that begins at a later event.
+    fn since(mut self, event: Option<EventId>) -> Self {
+        self.past.since = event.unwrap_or(self.past.since);
+        self
+    }
 }
 
 /// A statement about a run.
@@ -55,6 +93,15 @@ pub(crate) enum Condition {
         value: Option<String>,
         on: Option<NodeSelector>,
     },
+    /// The log on the disk has a write of this value, on the selected nodes, or else on any node, running or not.
+    Logged {
+        key: String,
+        value: String,
+        on: Option<NodeSelector>,
+    },
+    /// This node, or any, exchanges messages with a majority of the voters, counting itself.
+    Majority(Option<NodeId>),
+    Count(Counted, Comparison, u64),
     RequestEnded(RequestId),
     /// No request is open, and all running nodes have applied the same log.
     Quiet,
@@ -72,6 +119,8 @@ pub(crate) enum NodeSelector {
     Leader,
     /// All running nodes, and at least one.
     All,
+    /// Exactly this number of the running nodes.
+    Exactly(usize),
 }
 
 /// A state of a node, as it is typed.
@@ -143,10 +192,16 @@ impl Condition {
                     node.role().is_some()
                         && found.as_deref() == value.as_ref().map(String::as_bytes)
                 };
-                match on {
-                    None => frame.nodes.iter().any(|node| has_value(node)),
-                    Some(nodes) => nodes.all(frame, has_value),
-                }
+                holds_on(*on, frame, has_value)
+            }
+            Self::Logged { key, value, on } => {
+                holds_on(*on, frame, |node| has_logged(node, key, value))
+            }
+            Self::Majority(id) => holds_on(id.map(NodeSelector::Node), frame, |node| {
+                reach(frame, node).1
+            }),
+            Self::Count(counted, comparison, number) => {
+                comparison.holds(counted.count(frame, context.past) as u64, *number)
             }
             Self::RequestEnded(id) => {
                 (1..=frame.requests_started).contains(&id.0)
@@ -181,12 +236,28 @@ impl Condition {
 
     /// Whether the condition compares with the start of a wait.
     pub(crate) fn needs_earlier_frame(&self) -> bool {
+        self.contains(&|one| *one == Self::LeaderChanged)
+    }
+
+    /// Whether the condition counts what has happened, which no frame tells.
+    pub(crate) fn needs_past(&self) -> bool {
+        self.contains(&|one| matches!(one, Self::Count(counted, ..) if counted.is_about_past()))
+    }
+
+    fn contains(&self, is_wanted: &dyn Fn(&Self) -> bool) -> bool {
         match self {
-            Self::LeaderChanged => true,
-            Self::Not(condition) => condition.needs_earlier_frame(),
-            Self::All(all) => all.iter().any(Self::needs_earlier_frame),
-            _ => false,
+            Self::Not(condition) => condition.contains(is_wanted),
+            Self::All(all) => all.iter().any(|one| one.contains(is_wanted)),
+            _ => is_wanted(self),
         }
+    }
+}
+
+/// Whether something is true of the selected nodes, or else of any node.
+fn holds_on(on: Option<NodeSelector>, frame: &Frame, is_met: impl Fn(&NodeFrame) -> bool) -> bool {
+    match on {
+        None => frame.nodes.iter().any(|node| is_met(node)),
+        Some(nodes) => nodes.all(frame, is_met),
     }
 }
 
@@ -199,27 +270,10 @@ impl NodeSelector {
                 let mut running = frame.nodes.iter().filter(|node| node.role().is_some());
                 running.clone().next().is_some() && running.all(|node| is_met(node))
             }
+            Self::Exactly(count) => {
+                let running = frame.nodes.iter().filter(|node| node.role().is_some());
+                running.filter(|node| is_met(node)).count() == count
+            }
         }
     }
-}
-
-fn is_quiet(frame: &Frame) -> bool {
-    let Some(leader) = frame.leader() else {
-        return false;
-    };
-    let last = leader.last_index();
-    let term = |node: &NodeFrame| node.entry(last).map(LogEntry::term);
-    // A compacted entry is committed, so it is the same on all nodes.
-    let has_same_entry = |node: &NodeFrame| match (term(node), term(leader)) {
-        (Some(term), Some(of_leader)) => term == of_leader,
-        _ => true,
-    };
-    let is_current = |node: &NodeFrame| {
-        // Other systems do not say what they have applied.
-        let applied = node.contents.as_ref().map_or(node.applied, |_| last);
-        [node.last_index(), node.commit, applied, node.synced] == [last; 4] && has_same_entry(node)
-    };
-    let mut running = frame.nodes.iter().filter(|node| node.role().is_some());
-    let is_ready = |node: &NodeFrame| node.contents.as_ref().is_none_or(Contents::is_ready);
-    frame.requests.is_empty() && running.all(|node| is_current(node) && is_ready(node))
 }

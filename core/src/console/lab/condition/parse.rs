@@ -4,6 +4,7 @@ use crate::base::{RequestId, Role};
 use crate::console::lab::arguments::{Arguments, LabError};
 use crate::console::notation;
 
+use super::count::Counted;
 use super::metric::{Comparison, METRICS, NodeMetric};
 use super::{Condition, NodeSelector, STATES};
 
@@ -46,6 +47,14 @@ impl Condition {
         {
             return Self::parse_state(args);
         }
+        if let Some(counted) = Counted::parse(args)? {
+            let comparison = args.parse(COMPARISON, Comparison::parse)?;
+            return Ok(Self::Count(
+                counted,
+                comparison,
+                args.number("a whole number")?,
+            ));
+        }
         args.next();
         if let Some((_, metric)) = METRICS.iter().find(|(name, _)| *name == word) {
             return Self::parse_metric(args, *metric);
@@ -73,15 +82,19 @@ impl Condition {
                 }
             }
             "leader" => match args.peek() {
-                None | Some("and" | "within") => Ok(Self::Leader(None)),
+                None | Some("and" | "within" | "for" | "while" | "then") => Ok(Self::Leader(None)),
                 Some(_) => Ok(Self::Leader(Some(args.node()?))),
             },
             "no" if args.take("leader") => Ok(Self::NoLeader),
+            "majority" => Ok(Self::Majority(None)),
+            "no" if args.take("majority") => Ok(Self::Not(Box::new(Self::Majority(None)))),
             "no" if args.peek() == Some("promise") => {
                 parse_violated(args)?;
                 Ok(Self::Not(Box::new(Self::PropertyViolated)))
             }
-            "no" => Err(args.expected("`leader' or `promise is broken', as in `no leader'")),
+            "no" => {
+                Err(args.expected("`leader', `majority' or `promise is broken', as in `no leader'"))
+            }
             "a" => {
                 parse_violated(args)?;
                 Ok(Self::PropertyViolated)
@@ -98,6 +111,7 @@ impl Condition {
             }
             "role" => Ok(Self::Role(args.node()?, args.parse(ROLE, parse_role)?)),
             "value" => Self::parse_value(args),
+            "logged" => Self::parse_logged(args),
             "request" => {
                 let id = args.number("the number of a request")?;
                 if args.take("answered") {
@@ -126,6 +140,11 @@ impl Condition {
 
     fn parse_state(args: &mut Arguments<'_>) -> Result<Self, LabError> {
         let node = args.node()?;
+        if args.take("reaches") {
+            let what = "`majority', as in `n3 reaches majority'";
+            args.parse(what, |word| (word == "majority").then_some(()))?;
+            return Ok(Self::Majority(Some(node)));
+        }
         if !args.take("is") {
             return Err(args.expected("`is', as in `n3 is down'"));
         }
@@ -151,6 +170,16 @@ impl Condition {
         let on = parse_selector(args)?;
         Ok(Self::Value { key, value, on })
     }
+
+    fn parse_logged(args: &mut Arguments<'_>) -> Result<Self, LabError> {
+        let key = args.word("a key")?.to_owned();
+        if !args.take("=") && !args.take("==") {
+            return Err(args.expected("`= VALUE'"));
+        }
+        let value = args.word("a value")?.to_owned();
+        let on = parse_selector(args)?;
+        Ok(Self::Logged { key, value, on })
+    }
 }
 
 /// The rest of `a promise is broken` and `no promise is broken`.
@@ -168,7 +197,7 @@ fn parse_role(word: &str) -> Option<Role> {
     ROLES.into_iter().find(|role| role.name() == word)
 }
 
-/// `on NODE`, `on leader` or `on all`.
+/// `on NODE`, `on leader`, `on all` or `on NUMBER nodes`.
 fn parse_selector(args: &mut Arguments<'_>) -> Result<Option<NodeSelector>, LabError> {
     Ok(if !args.take("on") {
         None
@@ -176,6 +205,11 @@ fn parse_selector(args: &mut Arguments<'_>) -> Result<Option<NodeSelector>, LabE
         Some(NodeSelector::All)
     } else if args.take("leader") {
         Some(NodeSelector::Leader)
+    } else if let Ok(count) = args.number("a number of nodes") {
+        if !args.take("nodes") && !args.take("node") {
+            return Err(args.expected("`nodes', as in `on 3 nodes'"));
+        }
+        Some(NodeSelector::Exactly(count))
     } else {
         Some(NodeSelector::Node(args.node()?))
     })

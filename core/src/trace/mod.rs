@@ -90,4 +90,4 @@ pub use run::{
 };
 pub use text::{EventField, TraceHash, event_fields};
 
-pub(crate) use run::{MAX_ACTIONS, StepMatcher};
+pub(crate) use run::{MAX_ACTIONS, Receipt, StepMatcher};

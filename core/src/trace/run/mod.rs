@@ -11,6 +11,7 @@ mod steps;
 
 pub use inbox::ProgramUpdate;
 pub use key_history::{KeyHistory, KeyVersion, MAX_KEY_VERSIONS};
+pub(crate) use recording::Receipt;
 pub use recording::{RecordedAction, Recording};
 pub use search::{SEARCH_LIMIT_US, Search, SearchProgress};
 pub use seek::SeekError;
@@ -47,6 +48,8 @@ pub(super) const STEPS_PER_CHECK: u32 = 64;
 pub struct Run {
     pub(super) world: Box<dyn Simulation>,
     recording: Recording,
+    /// One for each action of `recording`.
+    receipts: Vec<Receipt>,
     /// The number of actions, with those that [`Self::take_actions`] has moved out of `recording`.
     action_count: usize,
     trace: Trace,
@@ -91,6 +94,7 @@ impl Run {
             key_frames: KeyFrames::new(&frame),
             frame,
             inbox: Inbox::default(),
+            receipts: Vec::new(),
             action_count: 0,
             recording: Recording {
                 setup,
@@ -116,7 +120,16 @@ impl Run {
     /// Moves the recorded actions out of the run, for a long run whose caller keeps them in less memory.
     /// From then on, [`Self::recording`] has only later actions, and does not reproduce the run.
     pub fn take_actions(&mut self) -> Vec<RecordedAction> {
+        self.receipts = Vec::new();
         std::mem::take(&mut self.recording.actions)
+    }
+
+    /// The recorded action with this index, and what it has set off.
+    pub(crate) fn action(&self, index: usize) -> Option<(&RecordedAction, &Receipt)> {
+        self.recording
+            .actions
+            .get(index)
+            .zip(self.receipts.get(index))
     }
 
     /// Stops keeping frames of the past, which only stepping back needs. Each of them holds log entries that the
@@ -220,11 +233,16 @@ impl Run {
             at: self.world.now(),
             action: action.clone(),
         };
+        let first_event = self.trace.len();
         let id = self.world.act(action, self.trace.tail_mut())?;
         if let Some(id) = id {
             self.inbox.open(id, &recorded.action);
         }
         self.recording.actions.push(recorded);
+        self.receipts.push(Receipt {
+            events: first_event..self.trace.len(),
+            started: id,
+        });
         self.action_count += 1;
         self.process_new_events();
         Ok(id)

@@ -1,6 +1,8 @@
 //! The inputs that reproduce a run.
 
-use crate::base::Micros;
+use std::ops::Range;
+
+use crate::base::{Micros, RequestId};
 use crate::world::{Action, Setup};
 
 /// An action and when it was taken.
@@ -12,6 +14,15 @@ pub struct RecordedAction {
     /// The time, in µs since the start of the run.
     pub at: Micros,
     pub action: Action,
+}
+
+/// What an action has set off at once.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Receipt {
+    /// The numbers of its events. Not every action has one.
+    pub(crate) events: Range<u64>,
+    /// The request, stream or client program that it has started.
+    pub(crate) started: Option<RequestId>,
 }
 
 /// Everything that determines a run.

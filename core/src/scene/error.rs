@@ -12,7 +12,7 @@ pub struct SceneError {
 }
 
 impl SceneError {
-    pub(super) fn new(line: usize, reason: impl Into<String>) -> Self {
+    pub(crate) fn new(line: usize, reason: impl Into<String>) -> Self {
         Self {
             line,
             reason: reason.into(),

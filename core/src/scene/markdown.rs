@@ -54,21 +54,21 @@ impl fmt::Display for Text {
 }
 
 /// A text of the file, with its line.
-#[derive(Clone, Debug)]
-pub(super) struct LocatedText {
-    pub(super) line: usize,
-    pub(super) text: Text,
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LocatedText {
+    pub(crate) line: usize,
+    pub(crate) text: Text,
 }
 
 /// A block of a scene, with its first line.
 #[derive(Debug)]
-pub(super) struct Block {
-    pub(super) line: usize,
-    pub(super) kind: BlockKind,
+pub(crate) struct Block {
+    pub(crate) line: usize,
+    pub(crate) kind: BlockKind,
 }
 
 #[derive(Debug)]
-pub(super) enum BlockKind {
+pub(crate) enum BlockKind {
     /// The lines between the `---` at the start of the file.
     Settings(String),
     Heading(HeadingLevel, LocatedText),
@@ -81,7 +81,7 @@ pub(super) enum BlockKind {
 
 /// An answer to a question.
 #[derive(Debug)]
-pub(super) struct Answer {
+pub(crate) struct Answer {
     pub(super) text: LocatedText,
     /// Whether it is marked as right.
     pub(super) is_right: bool,
@@ -90,7 +90,7 @@ pub(super) struct Answer {
 }
 
 /// Reads a file block by block.
-pub(super) fn blocks(source: &str) -> Result<Vec<Block>, SceneError> {
+pub(crate) fn blocks(source: &str) -> Result<Vec<Block>, SceneError> {
     let options = Options::ENABLE_TASKLISTS
         | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS
         | Options::ENABLE_TABLES;

@@ -28,4 +28,9 @@ pub use parse::{MAX_SCENE_BYTES, Scene};
 pub use player::{Pause, PlayedPart, PlayedQuestion, PlayedScene, PlayedStep, ScenePlayer};
 pub use recorded::{FaultRecorder, recorded_faults};
 
-use names::Names;
+// Tasks are read and prepared as scenes are.
+pub(crate) use markdown::{Block, BlockKind, LocatedText, blocks};
+pub(crate) use names::Names;
+pub(crate) use parse::{
+    Command, NUMBER_OF_NODES, commands, number_of_nodes, read_systems, with_plain_blanks,
+};

@@ -9,6 +9,9 @@ use std::collections::BTreeMap;
 use crate::console::notation;
 use crate::trace::{Frame, NodeFrame};
 
+use super::SceneError;
+use super::markdown::{LocatedText, Span, Text};
+
 /// The maximum number of names that a scene can define.
 const MAX_NAMES: usize = 64;
 
@@ -44,8 +47,8 @@ fn nodes(frame: &Frame, is_wanted: impl Fn(&NodeFrame) -> bool) -> Option<String
 }
 
 /// The names that a scene has defined so far.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Names(BTreeMap<String, String>);
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Names(BTreeMap<String, String>);
 
 impl Names {
     /// The words of a name that the scene has defined.
@@ -54,12 +57,30 @@ impl Names {
     }
 
     /// Replaces every `{name}` of a console line.
-    pub(super) fn fill(&self, line: &str, frame: &Frame) -> Result<String, String> {
+    pub(crate) fn fill(&self, line: &str, frame: &Frame) -> Result<String, String> {
         self.fill_as(line, frame, |words| words)
     }
 
+    /// A text of the file with the facts of a frame.
+    pub(crate) fn fill_located(
+        &self,
+        text: &LocatedText,
+        frame: &Frame,
+    ) -> Result<Text, SceneError> {
+        let spans = text.text.0.iter().map(|span| {
+            let filled = self
+                .fill_text(&span.text, frame)
+                .map_err(|reason| SceneError::new(text.line, reason))?;
+            Ok(Span {
+                text: filled,
+                ..span.clone()
+            })
+        });
+        Ok(Text(spans.collect::<Result<_, _>>()?))
+    }
+
     /// Replaces every `{name}` of a sentence. `n1 n2 n3` becomes `n1, n2 and n3`.
-    pub(super) fn fill_text(&self, text: &str, frame: &Frame) -> Result<String, String> {
+    fn fill_text(&self, text: &str, frame: &Frame) -> Result<String, String> {
         self.fill_as(text, frame, |words| match words.rsplit_once(' ') {
             Some((first, last)) => format!("{} and {last}", first.replace(' ', ", ")),
             None => words,

@@ -72,8 +72,8 @@ pub(super) struct Question {
 }
 
 /// A console line with its here-document.
-#[derive(Debug)]
-pub(super) struct Command {
+#[derive(Clone, Debug)]
+pub(crate) struct Command {
     pub(super) line: usize,
     /// The node before `$`, which may be a `{name}`; `None` without a prompt.
     pub(super) prompt: Option<String>,
@@ -100,18 +100,7 @@ impl Scene {
         }
         let source = clean_text(source);
         let source = &*with_plain_blanks(&source);
-        let mut scene = Self {
-            title: String::new(),
-            minutes: 0,
-            systems: vec![SystemId::Etcd],
-            only: None,
-            setup: Setup::default(),
-            seed: 1,
-            intro: Vec::new(),
-            preparation: Vec::new(),
-            steps: Vec::new(),
-            remember: None,
-        };
+        let mut scene = Self::of_lines(Vec::new());
         let is_settings = |block: &Block| matches!(block.kind, BlockKind::Settings(_));
         let blocks = markdown::blocks(source);
         let has_settings = match &blocks {
@@ -144,6 +133,22 @@ impl Scene {
             }
             (None, SystemId::Maelstrom) => Err(SceneError::new(1, NEEDS_PROGRAM)),
             _ => Ok(scene),
+        }
+    }
+
+    /// A scene that has nothing but a preparation.
+    pub(super) fn of_lines(preparation: Vec<Command>) -> Self {
+        Self {
+            title: String::new(),
+            minutes: 0,
+            systems: vec![SystemId::Etcd],
+            only: None,
+            setup: Setup::default(),
+            seed: 1,
+            intro: Vec::new(),
+            preparation,
+            steps: Vec::new(),
+            remember: None,
         }
     }
 
@@ -324,9 +329,9 @@ impl Scene {
     }
 }
 
-const NUMBER_OF_NODES: &str = "a number from 1 to 15";
+pub(crate) const NUMBER_OF_NODES: &str = "a number from 1 to 15";
 
-fn number_of_nodes(text: &str) -> Option<u8> {
+pub(crate) fn number_of_nodes(text: &str) -> Option<u8> {
     let nodes = text.parse().ok();
     nodes.filter(|nodes| (1..=MAX_NODES).contains(nodes))
 }
@@ -348,7 +353,7 @@ fn change_setup(setup: &mut Setup, settings: &str) -> Result<(), String> {
 
 /// The source with a blank for each no-break space in the marks at the start of a line. Some keyboards type one
 /// after `##`, and Markdown would take the heading for a paragraph.
-fn with_plain_blanks(source: &str) -> Cow<'_, str> {
+pub(crate) fn with_plain_blanks(source: &str) -> Cow<'_, str> {
     const NO_BREAK_SPACE: char = '\u{a0}';
     if !source.contains(NO_BREAK_SPACE) {
         return source.into();
@@ -367,7 +372,11 @@ fn with_plain_blanks(source: &str) -> Cow<'_, str> {
 }
 
 /// Reads names of systems, with commas between them.
-fn read_systems(line: usize, names: &str, known: &[SystemId]) -> Result<Vec<SystemId>, SceneError> {
+pub(crate) fn read_systems(
+    line: usize,
+    names: &str,
+    known: &[SystemId],
+) -> Result<Vec<SystemId>, SceneError> {
     let system = |name: &str| {
         let is_named = |system: &&SystemId| system.name() == name;
         known.iter().find(is_named).copied().ok_or_else(|| {
@@ -490,7 +499,7 @@ impl Command {
 }
 
 /// The commands of a console block whose first line is `line`.
-fn commands(system: SystemId, line: usize, lines: &str) -> Vec<Command> {
+pub(crate) fn commands(system: SystemId, line: usize, lines: &str) -> Vec<Command> {
     let commands = console::text_commands(system, lines)
         .into_iter()
         .filter(|found| !found.text.is_empty() && !found.text.starts_with('#'));

@@ -8,7 +8,7 @@ use crate::console::{self, Console, ConsoleEntry, EntryId, notation};
 use crate::trace::{Run, RunPosition};
 use crate::world::{Action, ActionError, Setup};
 
-use super::markdown::{LocatedText, Span, Text};
+use super::markdown::{LocatedText, Text};
 use super::parse::{Command, Part, Scene, Step};
 use super::{Names, SceneError};
 
@@ -180,7 +180,25 @@ impl ScenePlayer {
     pub fn new(scene: Scene) -> Result<Self, SceneError> {
         let run = Run::new(scene.setup.clone(), scene.seed)
             .map_err(|error| SceneError::new(1, error.to_string()))?;
-        let mut player = Self {
+        let mut player = Self::on(run, Names::default(), scene);
+        if player.scene.preparation.is_empty() {
+            player.end_preparation()?;
+        }
+        Ok(player)
+    }
+
+    /// Plays nothing but console lines, on a run that has begun and with a new console.
+    pub(crate) fn of_lines(run: Run, names: Names, lines: Vec<Command>) -> Self {
+        Self::on(run, names, Scene::of_lines(lines))
+    }
+
+    /// The run, and the names that were defined.
+    pub(crate) fn into_parts(self) -> (Run, Names) {
+        (self.run, self.names)
+    }
+
+    fn on(run: Run, names: Names, scene: Scene) -> Self {
+        Self {
             scene: Rc::new(scene),
             start: RunPosition::of(&run),
             run,
@@ -188,7 +206,7 @@ impl ScenePlayer {
             again: None,
             limit: MAX_TIME_US,
             console: Console::new(),
-            names: Names::default(),
+            names,
             intro: Vec::new(),
             steps: Vec::new(),
             remember: None,
@@ -197,11 +215,7 @@ impl ScenePlayer {
             waiting: None,
             shown: Vec::new(),
             mistake: None,
-        };
-        if player.scene.preparation.is_empty() {
-            player.end_preparation()?;
         }
-        Ok(player)
     }
 
     /// The run so far.
@@ -526,18 +540,7 @@ impl ScenePlayer {
 
     /// A text with the facts of the present moment.
     fn fill(&self, text: &LocatedText) -> Result<Text, SceneError> {
-        let frame = self.run.frame();
-        let spans = text.text.0.iter().map(|span| {
-            let filled = self
-                .names
-                .fill_text(&span.text, frame)
-                .map_err(|reason| SceneError::new(text.line, reason))?;
-            Ok(Span {
-                text: filled,
-                ..span.clone()
-            })
-        });
-        Ok(Text(spans.collect::<Result<_, _>>()?))
+        self.names.fill_located(text, self.run.frame())
     }
 }
 

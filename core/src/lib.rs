@@ -20,7 +20,8 @@
 //! - [`share`]: a run as a link, a file or another tool's format;
 //! - [`console`]: typed commands: a small shell, and the lab's own;
 //! - [`narration`]: which events are worth a sentence;
-//! - [`scene`]: lessons that play on a run.
+//! - [`scene`]: lessons that play on a run;
+//! - [`task`]: goals that a student reaches on a run, and the check of homework.
 //!
 //! The core reads no clock and no system randomness, starts no threads, and does no input or
 //! output. So a run gives the same trace natively and in wasm.
@@ -38,5 +39,6 @@ pub mod share;
 pub mod soak;
 pub mod stdio;
 pub mod systems;
+pub mod task;
 pub mod trace;
 pub mod world;

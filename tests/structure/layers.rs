@@ -28,6 +28,7 @@ pub(crate) const CORE: &[&str] = &[
     "console",
     "narration",
     "scene",
+    "task",
 ];
 
 /// The layers of `web/`, lowest first.

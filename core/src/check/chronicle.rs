@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::base::{HaltReason, NodeId, RequestId, Role};
+use crate::base::{HaltReason, Micros, NodeId, RequestId, Role};
 use crate::etcd_api::{RangeRequest, Request, RequestUnion, Response, TxnRequest};
 use crate::systems;
 use crate::world::{
@@ -32,6 +32,8 @@ pub(crate) struct Access {
     pub(crate) started: EventId,
     /// `None` while it is open.
     pub(crate) end: Option<(EventId, Outcome)>,
+    /// The time of its end.
+    pub(crate) ended_at: Option<Micros>,
     /// Whether a read has returned what a write had replaced that was confirmed before the read began.
     pub(crate) is_old: bool,
 }
@@ -63,11 +65,14 @@ pub(crate) struct Chronicle {
     pub(crate) accesses: VecDeque<Access>,
     /// The node that is about to stop because it was removed, which is no crash.
     leaving: Option<NodeId>,
+    /// The time of the last event.
+    now: Micros,
 }
 
 impl Chronicle {
     /// Reads the next event of a run.
     pub(crate) fn observe(&mut self, system: SystemId, id: EventId, event: &Event) {
+        self.now = event.at;
         match &event.kind {
             EventKind::Node { node, event: inner } => self.observe_node(id, *node, inner),
             EventKind::Requested {
@@ -161,6 +166,7 @@ impl Chronicle {
             value: value.filter(|text| text.len() <= MAX_TEXT_BYTES),
             started,
             end: None,
+            ended_at: None,
             is_old: false,
         };
         record(&mut self.accesses, access);
@@ -178,6 +184,7 @@ impl Chronicle {
             return;
         };
         self.accesses[index].end = Some((event, outcome));
+        self.accesses[index].ended_at = Some(self.now);
         if outcome == Outcome::Done && !self.accesses[index].is_write {
             let value = returned();
             self.accesses[index].is_old = self.is_old(&self.accesses[index], value.as_deref());

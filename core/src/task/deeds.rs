@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::{NodeId, RequestId, shorten};
+use crate::base::{MAX_NODES, NodeId, RequestId, shorten};
 use crate::console::notation;
 use crate::etcd_api::{Error, Request, Response, StreamRequest};
 use crate::share::Shown;
@@ -17,6 +17,9 @@ use super::prepare::PreparedTask;
 
 /// The longest key, value or command in the text of a deed.
 const MAX_QUOTED_CHARS: usize = 32;
+
+/// The maximum number of actions in one deed: one for each direction of each link.
+const MAX_GROUP: usize = MAX_NODES as usize * (MAX_NODES as usize - 1);
 
 /// Something that a student has done: a click or a command. `cut n3` is one deed, though it changes eight links.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,7 +81,7 @@ impl Wording {
 
     /// `None` for what a client does by itself, such as closing a stream.
     pub(super) fn tell(&mut self, recorded: &RecordedAction) -> Option<Told> {
-        let last = self.group.last();
+        let last = self.group.last().filter(|_| self.group.len() < MAX_GROUP);
         let extends_last = last.is_some_and(|before| belong_together(before, recorded));
         if !extends_last {
             self.group.clear();
@@ -100,6 +103,11 @@ impl Wording {
             Action::WithToken { action: inner, .. } | Action::External { action: inner, .. } => {
                 return self.client(inner);
             }
+            // Commands look up the number of a member first.
+            Action::Request {
+                request: Request::MemberList(_),
+                ..
+            } => return None,
             Action::Request { node, request, .. } => format!("{} at {node}", asked(request)),
             Action::OpenStream { node, request } => match request {
                 StreamRequest::Watch(_) => format!("watch at {node}"),

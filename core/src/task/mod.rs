@@ -14,8 +14,8 @@
 //! let (mut run, prepared) = Task::parse(source.text())?.prepare()?;
 //! let mut judge = Judge::new(prepared.into());
 //!
-//! let node = NodeId::new(5).expect("nodes are numbered from 1");
-//! run.act(Action::Campaign { node })?;
+//! let [node, to] = [1, 5].map(|number| NodeId::new(number).expect("it is not 0"));
+//! run.act(Action::TransferLeader { node, to })?;
 //! run.advance(run.now() + 1_000_000);
 //! judge.observe(&run);
 //! assert_eq!(judge.solved().map(|solved| solved.actions), Some(1));

@@ -22,7 +22,11 @@ pub(super) fn is_same(one: &TaskSource, other: &TaskSource) -> bool {
 /// so such a text is taken only if several links have it, and more than half of all.
 pub(super) fn most_named(hand_ins: &[HandIn]) -> Result<(TaskSource, String), String> {
     let mut counts = BTreeMap::<&str, usize>::new();
-    let links = hand_ins.iter().filter(|hand_in| !hand_in.link.is_empty());
+    // A student has one vote, however many links the row has.
+    let rows = hand_ins.chunk_by(|one, next| one.line == next.line);
+    let links = rows
+        .map(|row| &row[0])
+        .filter(|hand_in| !hand_in.link.is_empty());
     let total = links.clone().count();
     for hand_in in links {
         let task = hand_in.link.split('&').next().unwrap_or_default();

@@ -18,6 +18,9 @@ const LATER: [&str; 6] = [
 /// How often a link can have been percent-encoded: by a platform, and again by a mail filter.
 const MAX_ENCODINGS: usize = 2;
 
+/// The maximum number of links in one row. Later ones are left out.
+const MAX_LINKS: usize = 200;
+
 /// The fragments of the links in a text. One that is only the beginning of another is left out: platforms show a long
 /// address shortened.
 pub(super) fn find(text: &str) -> Vec<String> {
@@ -32,6 +35,9 @@ pub(super) fn find(text: &str) -> Vec<String> {
         if !links.iter().any(|known| known.starts_with(link)) {
             links.retain(|known| !link.starts_with(known));
             links.push(link);
+        }
+        if links.len() == MAX_LINKS {
+            break;
         }
     }
     links.into_iter().map(str::to_owned).collect()

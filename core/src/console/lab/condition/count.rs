@@ -6,6 +6,7 @@ use std::fmt;
 use crate::base::{NodeId, Role};
 use crate::check::{Access, Chronicle};
 use crate::console::lab::arguments::{Arguments, LabError};
+use crate::systems::redis::RedisContents;
 use crate::trace::{Frame, NodeFrame, NodeState};
 use crate::world::EventId;
 
@@ -80,7 +81,7 @@ pub(super) enum Fate {
     Ok,
     /// The client got an error or no answer. A write may have happened all the same.
     Failed,
-    /// A write was confirmed, nothing has replaced it, and the whole cluster agrees on another value.
+    /// A write was confirmed, nothing has replaced it, and no node has it or can still apply it.
     Lost,
     /// A read has returned a value that a confirmed write had replaced before.
     Old,
@@ -199,10 +200,17 @@ fn is_lost(write: &Access, frame: &Frame, chronicle: &Chronicle) -> bool {
         NodeState::Down => false,
         _ => node.value(key).as_deref() != Some(value.as_bytes()),
     };
+    // Redis has no log from which the write could still be applied.
+    let is_redis = |node: &NodeFrame| {
+        let contents = node.contents.as_ref();
+        contents.is_some_and(|held| held.get::<RedisContents>().is_some())
+    };
+    // A node can report its new contents after its response, within the same step.
     write.is_ok()
+        && write.ended_at.is_some_and(|end| end < frame.at)
         && chronicle.rivals(write).next().is_none()
         && frame.nodes.iter().all(|node| lacks_it(node))
-        && is_quiet(frame)
+        && (frame.nodes.iter().all(|node| is_redis(node)) || is_quiet(frame))
 }
 
 /// As it is typed.

@@ -43,9 +43,9 @@ pub(super) fn find(text: &str) -> Vec<String> {
     links.into_iter().map(str::to_owned).collect()
 }
 
-/// Whether a word is an address, a link, or a part of the HTML around them.
+/// Whether a word is an address or a link.
 pub(super) fn is_address(word: &str) -> bool {
-    word.contains("://") || word.contains('=') || word.starts_with('<')
+    word.contains("://") || word.contains('=')
 }
 
 fn decoded(text: &str) -> String {

@@ -98,11 +98,11 @@ pub(super) fn read(text: &str) -> Result<Vec<HandIn>, String> {
     let columns = header.map_or_else(Vec::new, |index| name_columns(&records[index]));
     let mut hand_ins = Vec::new();
     for record in &records[header.map_or(0, |index| index + 1)..] {
+        let (line, name) = (record.line, name(record, &columns));
         let mut found = links_of(record);
-        if found.is_empty() && is_student(record) {
+        if found.is_empty() && is_student(record, &name) {
             found.push(String::new());
         }
-        let (line, name) = (record.line, name(record, &columns));
         hand_ins.extend(found.into_iter().map(|link| HandIn {
             line,
             name: name.clone(),
@@ -198,12 +198,11 @@ fn name_columns(header: &Record) -> Vec<Vec<usize>> {
     WHO.iter().map(columns).collect()
 }
 
-/// Whether a row without a link stands for a student. Canvas has a row for the points, and Excel one for its delimiter.
-fn is_student(record: &Record) -> bool {
+/// Whether a row without a link stands for a student, and is no comment, no sum, and no row that Canvas or Excel adds.
+fn is_student(record: &Record, name: &str) -> bool {
     let first = record.cells.first().map_or("", |cell| cell.trim());
-    !["#", "sep=", "Points Possible"]
-        .iter()
-        .any(|start| first.starts_with(start))
+    let is_remark = first.starts_with('#') || first.starts_with("sep=");
+    !is_remark && !["", "Points Possible", "Total"].contains(&name)
 }
 
 /// The name in the best columns that have one. Without those, it is all that the row has beside its link.
@@ -216,14 +215,28 @@ fn name(record: &Record, columns: &[Vec<usize>]) -> String {
     named.unwrap_or_else(|| words_of(record.cells.iter()))
 }
 
-/// The words of some cells without addresses, as one short line.
+/// The words of some cells without addresses and HTML, as one short line.
 fn words_of<'a>(cells: impl Iterator<Item = &'a String>) -> String {
+    let texts: Vec<String> = cells.map(|cell| without_html(cell)).collect();
     let is_gap = |sign: char| sign.is_whitespace() || sign.is_control();
-    let words = cells.flat_map(|cell| cell.split(is_gap));
+    let words = texts.iter().flat_map(|text| text.split(is_gap));
     let kept: Vec<&str> = words
         .filter(|word| !word.is_empty() && !links::is_address(word))
         .collect();
     let joined = kept.join(" ");
-    let name = joined.trim_end_matches([' ', ',', ';', ':', '-', '"']);
+    let name = joined.trim_end_matches([' ', ',', ';', ':', '.', '-', '"']);
     shorten(name.trim_start_matches('"'), MAX_NAME_CHARS)
+}
+
+fn without_html(cell: &str) -> String {
+    let mut text = String::new();
+    let mut rest = cell;
+    while let Some((before, tag)) = rest.split_once('<')
+        && let Some((_, after)) = tag.split_once('>')
+    {
+        text.push_str(before);
+        text.push(' ');
+        rest = after;
+    }
+    (text + rest).replace("&nbsp;", " ")
 }

@@ -15,6 +15,8 @@ usage: glassraft SUBCOMMAND
   exec [--nodes N] [--seed S] [FILE]   run console lines on a new cluster
   run SCENARIO|LINK                    play a recording and print its events
   scene [--seed S] FILE…               play scenes and check what they claim
+  task [NAME|FILE]                     list the tasks, or try the solution of one
+  task check FILE                      check the links that a class has handed in
   check FILE…                          judge whether recorded histories are linearizable
   soak --seeds A..B                    search for broken promises in random runs
   class [SCENE]                        let a class vote with its phones while a scene plays
@@ -102,6 +104,30 @@ at which the step ends, and its heading.
 
 Exit status: 0; 1 if a step failed or a program ended by itself; 2 for invalid input; 130 after Ctrl-C with
 --program.
+";
+
+pub(crate) const TASK: &str = "\
+usage: glassraft task
+       glassraft task NAME|FILE…
+       glassraft task check FILE [--task NAME|FILE] [--csv]
+
+A task is a goal that a student reaches on the page, written in Markdown; docs/tasks/README.md
+describes the format. Without arguments, this lists the built-in tasks. With a name or a file, it
+checks that the solution of the task solves it, and that doing nothing does not. It prints the link of
+that solution: the part of the page's address after `#'.
+
+`task check' replays the links that a class has handed in. FILE has a link a line, with or without a
+name, or is a table as learning platforms export it. `-' is standard input. Each line gets a verdict:
+  solved  the run reaches all goals
+  open    it does not, or there is no link; the note says what is missing
+  copy    an earlier line has the same run
+  error   the link is damaged, is for another task, or does not begin as the task does
+
+  --task NAME|FILE  the task of the class; the default is the one that most links name
+  --csv             print a table for a spreadsheet
+  -h, --help        print this text
+
+Exit status: 0; 1 if a task failed its check, or a line is not solved; 2 for invalid input.
 ";
 
 pub(crate) const CHECK: &str = "\

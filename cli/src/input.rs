@@ -243,18 +243,27 @@ fn open(path: &Path) -> anyhow::Result<(Box<dyn BufRead>, String)> {
 /// # Errors
 /// The file cannot be read, is too large, or is not a text.
 pub(crate) fn read_file(path: &OsStr) -> anyhow::Result<(String, String)> {
-    read_bytes(path, MAX_FILE_BYTES)
+    read_text(path, MAX_FILE_BYTES)
 }
 
-fn read_bytes(path: &OsStr, most: usize) -> anyhow::Result<(String, String)> {
+fn read_text(path: &OsStr, most: usize) -> anyhow::Result<(String, String)> {
+    let (name, bytes) = read_bytes(path, most)?;
+    let text = decode_text(bytes).with_context(|| name.clone())?;
+    Ok((name, text))
+}
+
+/// Like [`read_file`], for a caller that decodes the bytes.
+///
+/// # Errors
+/// The file cannot be read, or has more than `most` bytes.
+pub(crate) fn read_bytes(path: &OsStr, most: usize) -> anyhow::Result<(String, Vec<u8>)> {
     let (reader, name) = open(Path::new(path))?;
     let mut bytes = Vec::new();
     let read = reader.take(most as u64 + 1).read_to_end(&mut bytes);
     if read.with_context(|| name.clone())? > most {
         bail!("{name}: it has more than {most} bytes");
     }
-    let text = decode_text(bytes).with_context(|| name.clone())?;
-    Ok((name, text))
+    Ok((name, bytes))
 }
 
 /// Reads the file of a run, or returns a link as it is. An argument is a link if it looks like one and no
@@ -267,6 +276,6 @@ pub(crate) fn read_file_or_link(argument: &OsStr) -> anyhow::Result<(String, Str
         Some(link) if link.contains(['=', '#']) && !Path::new(argument).exists() => {
             Ok(("LINK".to_owned(), link.to_owned()))
         }
-        _ => read_bytes(argument, MAX_RUN_BYTES),
+        _ => read_text(argument, MAX_RUN_BYTES),
     }
 }

@@ -1,7 +1,7 @@
 //! `glassraft`: the page, and clusters without a browser.
 //!
 //! Each subcommand has a module and a line in [`COMMANDS`]. Without one, the program serves its page. The exit
-//! status is 0, 1 if a promise was broken or a scene failed, or 2 for invalid input.
+//! status is 0, 1 if a promise was broken or a scene or task failed, or 2 for invalid input.
 
 mod check;
 mod class;
@@ -20,6 +20,7 @@ mod promises;
 mod run;
 mod scene;
 mod soak;
+mod task;
 
 use std::io::Write as _;
 use std::process::ExitCode;
@@ -38,10 +39,11 @@ type Command = (
     &'static str,
 );
 
-const COMMANDS: [Command; 10] = [
+const COMMANDS: [Command; 11] = [
     ("exec", exec::exec, help::EXEC),
     ("run", run::run, help::RUN),
     ("scene", scene::scene, help::SCENE),
+    ("task", task::task, help::TASK),
     ("check", check::check, help::CHECK),
     ("soak", soak::soak, help::SOAK),
     ("class", class::class, help::CLASS),

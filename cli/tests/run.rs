@@ -1,6 +1,7 @@
-//! `glassraft run`, `link` and `unlink` as child processes.
+//! `glassraft run`, `link`, `unlink` and `task` as child processes.
 
 mod process;
+mod task;
 
 use glassraft_core::share::{Scenario, link, scenario};
 use glassraft_core::trace::{RecordedAction, Recording, Run, TraceHash};

@@ -1,0 +1,108 @@
+//! `glassraft task`.
+
+use glassraft_core::share::link;
+use glassraft_core::task::{Task, TaskSource, built_in_tasks};
+
+use crate::process::{output, text};
+
+/// The exit status, standard output and standard error.
+fn task(arguments: &[&str], input: &str) -> (Option<i32>, String, String) {
+    let ended = output(&[&["task"], arguments].concat(), input.as_bytes());
+    (
+        ended.status.code(),
+        text(&ended.stdout),
+        text(&ended.stderr),
+    )
+}
+
+fn crown() -> TaskSource {
+    TaskSource::built_in("a-crown-for-n5").expect("the task is built in")
+}
+
+fn handed_in(line: &str) -> String {
+    let played = Task::parse(crown().text()).and_then(|read| read.attempt(line));
+    let run = played.expect("the line is valid").run;
+    println!("seed {}: {line}", run.recording().seed);
+    let fragment = link::encode(run.recording()).expect("the run is short");
+    format!("https://example.org/#task=a-crown-for-n5&{fragment}")
+}
+
+#[test]
+fn task_lists_the_built_in_tasks() {
+    let (status, list, _) = task(&[], "");
+    assert_eq!(
+        (status, list.lines().count()),
+        (Some(0), built_in_tasks().count())
+    );
+    assert!(list.starts_with("a-crown-for-n5 "), "{list}");
+}
+
+#[test]
+fn task_tries_a_solution() {
+    let (status, report, _) = task(&["a-crown-for-n5"], "");
+    assert_eq!(status, Some(0), "{report}");
+    assert!(
+        report.contains("   1  transfer leadership to n5\n  ok  n5 leads"),
+        "{report}"
+    );
+
+    let (_, link) = report.split_once("Its link: ").expect("there is a link");
+    assert_eq!(task(&["check", "-"], link).0, Some(0), "{link}");
+
+    let wrong = crown().text().replace("\ntransfer n5\n", "\ntransfer n4\n");
+    let (failure, reason, _) = task(&["-"], &wrong);
+    assert_eq!(failure, Some(1), "{reason}");
+    assert!(
+        reason.contains("does not solve the task; missing: n5 leads (n4 leads)"),
+        "{reason}"
+    );
+}
+
+#[test]
+fn task_check_reports_on_a_class() {
+    let (solved, open) = (handed_in("transfer n5"), handed_in("transfer n4"));
+    let class = format!("student 1 {solved}\nstudent 2 {open}\nstudent 3 {solved}\n");
+    let report = "\
+Task: A crown for n5 (a-crown-for-n5, named by 3 of 3 links)
+
+  1  student 1  solved  1 action    transfer leadership to n5
+  2  student 2  open    1 action    missing: n5 leads (n4 leads)
+  3  student 3  copy                the same run as line 1, to the microsecond
+
+3 lines: 1 solved, 1 open, 1 copy, 0 errors
+Actions of those that solved it:
+  1  █ 1
+";
+    assert_eq!(
+        task(&["check", "-"], &class),
+        (Some(1), report.to_owned(), String::new())
+    );
+
+    let (status, table, heading) = task(
+        &["check", "-", "--csv", "--task", "a-crown-for-n5"],
+        &solved,
+    );
+    assert_eq!(
+        (status, &*heading),
+        (Some(0), "Task: A crown for n5 (as given)\n")
+    );
+    assert!(
+        table.starts_with("line,name,verdict,actions,note,link\n1,,solved,1,"),
+        "{table}"
+    );
+}
+
+#[test]
+fn task_refuses_invalid_input_with_the_reason() {
+    for (arguments, complaint) in [
+        (&["check"][..], "needs one FILE"),
+        (&["check", "-"], "standard input: it has no link"),
+        (&["--csv"], "belong to `task check FILE'"),
+        (&["two-crashs"], "did you mean `two-crashes'?"),
+        (&["-"], "line 1: the settings are missing"),
+    ] {
+        let (status, _, error) = task(arguments, "hello\n");
+        assert_eq!(status, Some(2), "{arguments:?}");
+        assert!(error.contains(complaint), "{arguments:?}: {error}");
+    }
+}

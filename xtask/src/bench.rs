@@ -13,8 +13,8 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 7] = [
-    "world", "catalog", "memory", "live", "class", "wasm", "frames",
+const PARTS: [&str; 8] = [
+    "world", "catalog", "memory", "tasks", "live", "class", "wasm", "frames",
 ];
 
 const TESTS: &str = "glassraft-tests";
@@ -47,6 +47,12 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
             TESTS,
             "memory_of_a_run",
             "the memory of a run and of a catalog, native",
+        ),
+        (
+            "tasks",
+            TESTS,
+            "tasks",
+            "tasks solved by accident, and the check of 60 links",
         ),
         ("live", "glassraft", "live", "live clusters and a real etcd"),
         ("class", "glassraft", "class", "a class with 300 phones"),

@@ -1,0 +1,193 @@
+//! The tasks of `docs/tasks/`.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use glassraft_core::scene::{SpanStyle, Text, built_in_scenes};
+use glassraft_core::task::homework::{Marking, Verdict};
+use glassraft_core::task::{built_in_tasks, deeds_of, is_task};
+
+use crate::{address, attempt, source, task};
+
+/// The check also shows that doing nothing does not solve it.
+#[test]
+fn each_task_is_solved_by_its_solution_and_by_its_link() {
+    for name in built_in_tasks().map(|task| task.name) {
+        let checked = task(name).check();
+        let played = checked.unwrap_or_else(|error| panic!("{name}: {error}"));
+        let (recording, judge) = (played.run.recording(), &played.judge);
+        println!("{name}, seed {}", recording.seed);
+        let solved = judge.solved().expect("the check has passed");
+        let texts: Vec<&str> = judge.deeds().iter().map(|deed| &*deed.text).collect();
+        assert_eq!(deeds_of(recording, judge.task()), texts, "{name}");
+        let why: usize = solved.why.iter().map(chars).sum();
+        assert!(why <= 200, "{name}: the reason has {why} characters");
+
+        let link = address(&source(name), &played.run);
+        let mut marking = Marking::new(&link, None).expect("the link is valid");
+        assert!(marking.advance(|| false));
+        let row = &marking.rows()[0];
+        let found = (row.verdict, row.actions);
+        assert_eq!(
+            found,
+            (Verdict::Solved, Some(solved.actions)),
+            "{name}: {}",
+            row.note
+        );
+    }
+}
+
+fn chars(text: &Text) -> usize {
+    text.to_string().chars().count()
+}
+
+#[test]
+fn the_texts_fit_beside_the_stage() {
+    for name in built_in_tasks().map(|task| task.name) {
+        let (_, prepared) = task(name).prepare().expect("the task is valid");
+        assert!(
+            prepared.intro.iter().map(chars).sum::<usize>() <= 130,
+            "{name}"
+        );
+        assert!(prepared.goals.len() <= 4, "{name}");
+        for label in &prepared.goals {
+            assert!(chars(label) <= 34, "{name}: {label}");
+        }
+        let [_, second] = &prepared.hints[..] else {
+            panic!("{name} needs two hints");
+        };
+        let has_command = second.0.iter().any(|span| span.style == SpanStyle::Code);
+        assert!(has_command, "{name}: {second}");
+    }
+}
+
+#[test]
+fn every_file_is_a_built_in_task_and_is_listed() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/tasks");
+    let entries = fs::read_dir(&folder).expect("the folder exists").flatten();
+    let files: BTreeSet<String> = entries
+        .map(|entry| entry.file_name().to_string_lossy().into_owned())
+        .filter(|file| file != "README.md")
+        .collect();
+    let built_in = built_in_tasks().map(|task| format!("{}.md", task.name));
+    assert_eq!(files, built_in.collect());
+    let list = fs::read_to_string(folder.join("README.md")).expect("the file exists");
+    for file in files {
+        assert!(list.contains(&format!("]({file})")), "{file}");
+    }
+}
+
+#[test]
+fn tasks_and_scenes_are_told_apart() {
+    assert!(built_in_tasks().all(|task| is_task(task.source)));
+    assert!(!built_in_scenes().any(|scene| is_task(scene.source)));
+}
+
+/// The task, lines that nearly solve it or miss its point, and a part of what the judge says.
+#[rustfmt::skip]
+const NEAR_MISSES: &[(&str, &str, &str)] = &[
+    ("a-crown-for-n5", "kill n4; transfer n5", "n4 has crashed"),
+    ("a-crown-for-n5", "campaign n5", "n1 leads"),
+    ("two-nodes-are-left", "etcdctl --endpoints n4 snapshot save a; kill all; restore a n4 n5; restart n4 n5", "n4 and n5 have emma"),
+    ("two-miss-a-write", "kill n4 n5; PUT", "no running node has dune"),
+    ("two-miss-a-write", "partition n1 n2 n3 | n4 n5; PUT; heal", "all 5 nodes have emma"),
+    ("an-old-answer", "PUT; etcdctl get /shelf/4 --rev 2", "no read yet"),
+    ("an-old-answer", "cut n5; PUT; etcdctl get /shelf/4 --endpoints n5", "read at n5 failed"),
+    ("an-old-answer", "cut n5; PUT; etcdctl put /shelf/4 dune; n5$ etcdctl get /shelf/4 --consistency=s", "gave dune"),
+    ("an-old-answer", "set n5 break read-locally", "not allowed here"),
+    ("two-crashes", "kill n3 n4 n5; PUT", "n3, n4 and n5 have crashed"),
+    ("two-crashes", "partition minority; PUT", "n3, n4 and n5 reach each other"),
+    ("two-crashes", "etcdctl put '' emma; partition n1 n2 | n3 n4 | n5", "no write since then"),
+    ("two-crashes", "partition n1 n2 | n1 n3 | n4 | n5; PUT", "n1 reaches n2 and n3"),
+    ("an-error-yet-written", "PUT", "the last write of emma was OK"),
+    ("an-error-yet-written", "cut n5; n5$ PUT; PUT; heal", "2 writes"),
+    ("two-leaders", "pause n1; until leader changes; resume n1", "Two nodes lead"),
+    ("each-crashes-once", "kill all; restart all; until quiet; PUT", "n1 runs as a"),
+    ("gone-from-the-log", "PUT; etcdctl del /shelf/4", "has emma"),
+    ("gone-from-the-log", "cut n1; PUT; kill n1; wipe n1", "not allowed here: erase the disk of n1"),
+    ("only-n5-can-win", "PUT; until quiet; kill n1 n2; campaign n5", "Of three nodes"),
+    ("two-nodes-are-left", "kill n4 n5; wipe n4 n5; restart all; run 10s; PUT", "no running node has emma"),
+    ("a-new-leader", "kill n2", "n1 leads"),
+    ("three-are-enough", "PUT; kill n4 n5", "no write since then"),
+    ("n5-catches-up", "kill n5; PUT; PUT; restart n5; PUT", "n5 runs as a follower"),
+    ("lights-out", "PUT; kill n1 n2 n3 n4; restart all", "all 5 nodes run"),
+    ("a-follower-topples-n1", "cut n1; run 3s; heal", "n1 reaches n5"),
+    ("a-follower-topples-n1", "campaign n2", "not allowed here"),
+    ("a-term-without-a-leader", "campaign n2; campaign n2", "Four candidates"),
+    ("three-leaders", "clock n1 slow; cut n1", "Three lead"),
+    ("three-copies-and-lost", "partition minority; PUT; until leader with majority; heal", "Three logs"),
+    ("one-read-fails", "cut n5; n5$ etcdctl get a; n5$ etcdctl get a --consistency=s", "reach each other"),
+    ("written-twice", "cut n5; n5$ PUT; PUT", "the highest revision is 3"),
+    ("a-lease-that-lasts", "etcdctl put /door mine", "one write"),
+    ("a-lease-that-lasts", "pause all; run 31s; resume all", "no running node has mine"),
+    ("a-sixth-node", "member add n6; join n6", "no node is a learner"),
+    ("a-disk-is-lost", "member remove n3", "are voters"),
+    ("two-are-a-majority", "kill n3 n4 n5; PUT", "failed"),
+    ("redis-loses-a-write", "SET shelf:4 emma; DEL shelf:4", "Then no node has it"),
+    ("redis-loses-a-write", "SET shelf:4 emma; SET shelf:4 ubik", "Then no node has it"),
+    ("redis-loses-a-write", "MULTI; SET shelf:4 emma; DISCARD", "Then no node has it"),
+    ("redis-has-two-primaries", "n2$ REPLICAOF NO ONE", "not allowed here"),
+    ("redis-forgets-everything", "FLUSHALL", "one write"),
+    ("redis-forgets-everything", "kill n1; run 60s; restart n1", "all 3 nodes have shelf:4"),
+    ("zookeeper-reads-the-past", "set /shelf-4 emma; run 1s; {far}$ get /shelf-4", "gave emma"),
+    ("zookeeper-takes-a-lock-away", "delete /door", "one write"),
+    ("consul-trusts-an-old-leader", "kv put shelf/4 emma; kv get shelf/4", "gave emma"),
+];
+
+#[test]
+fn a_near_miss_solves_no_task() {
+    let mut surprises = Vec::new();
+    for (name, lines, expected) in NEAR_MISSES {
+        let typed = lines.replace("PUT", "etcdctl put /shelf/4 emma");
+        let judge = attempt(&task(name), &typed).judge;
+        if judge.solved().is_some() || !judge.missing().contains(expected) {
+            let is_solved = judge.solved().is_some();
+            surprises.push(format!("{name}: {lines}: {is_solved}, {}", judge.missing()));
+        }
+    }
+    assert!(surprises.is_empty(), "{surprises:#?}");
+}
+
+/// What the buttons, the nodes and their menus send. People hesitate, so time passes before each click. ` + ` joins
+/// clicks while the run is paused.
+#[rustfmt::skip]
+const CLICKS: &[(&str, &str)] = &[
+    ("a-crown-for-n5", "transfer n5"),
+    ("two-miss-a-write", "partition minority; until leader with majority; PUT"),
+    ("two-crashes", "kill n4; kill n5; partition minority; etcdctl put /shelf/4 emma"),
+    ("an-error-yet-written", "cut n2 > n1 + cut n3 > n1 + cut n4 > n1 + PUT; heal"),
+    ("two-leaders", "pause n1 + cut n1; until leader with majority; resume n1"),
+    ("gone-from-the-log", "partition minority + PUT; until leader with majority; heal"),
+    ("only-n5-can-win", "cut n3; cut n4; PUT; kill n2; kill n1; heal"),
+    ("each-crashes-once", "kill n4; kill n5; PUT; restart n4; restart n5; kill n2; kill n3; PUT; restart n2; restart n3; kill n1; until leader; PUT; restart n1"),
+    ("a-new-leader", "kill n1"),
+    ("three-are-enough", "kill n1; kill n2; until leader with majority; PUT"),
+    ("n5-catches-up", "kill n5; PUT; PUT; PUT; restart n5"),
+    ("lights-out", "PUT; kill n1; kill n2; kill n3; kill n4; kill n5; restart n1; restart all"),
+    ("a-follower-topples-n1", "cut n3; run 2s; heal"),
+    ("a-term-without-a-leader", "campaign n2 + campaign n3 + campaign n4 + campaign n5"),
+    ("three-leaders", "pause n1 + cut n1; until leader with majority; let second = {leader}; pause {second} + cut {second}; until leader with majority; resume n1 + resume {second}"),
+    ("a-lease-that-lasts", "run 4s; transfer n2; run 4s; transfer n3; run 4s; transfer n4; run 4s; transfer n5; run 4s; transfer n1"),
+    ("redis-loses-a-write", "partition leader-alone; {leader}$ SET shelf:4 emma; run 50s; heal"),
+    ("redis-forgets-everything", "kill n1; run 5s; restart n1"),
+    ("zookeeper-takes-a-lock-away", "pause clients {holder}"),
+];
+
+#[test]
+fn clicks_at_a_human_pace_solve_the_easy_tasks() {
+    let mut unsolved = Vec::new();
+    for (name, clicks) in CLICKS {
+        for pause in ["run 370ms", "run 2100ms"] {
+            let slow = format!("{pause}; {}", clicks.replace("; ", &format!("; {pause}; ")));
+            let lines = slow
+                .replace(" + ", "; ")
+                .replace("PUT", "{leader}$ etcdctl put /shelf/4 emma");
+            let judge = attempt(&task(name), &lines).judge;
+            if judge.solved().is_none() {
+                unsolved.push(format!("{name}, {pause}: {}", judge.missing()));
+            }
+        }
+    }
+    assert!(unsolved.is_empty(), "{unsolved:#?}");
+}

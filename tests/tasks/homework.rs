@@ -1,0 +1,252 @@
+//! The check of the links that a class hands in.
+
+use glassraft_core::share::link;
+use glassraft_core::task::homework::{self, Marking, Row, Verdict};
+use glassraft_core::task::{Task, TaskSource};
+use glassraft_core::trace::RecordedAction;
+use glassraft_core::world::Action;
+
+use crate::{address, attempt, source, task};
+
+const TASK: &str = "a-crown-for-n5";
+
+fn handed_in(lines: &str) -> String {
+    address(&source(TASK), &attempt(&task(TASK), lines).run)
+}
+
+fn mark(text: &str, task: Option<TaskSource>) -> Marking {
+    let mut marking = Marking::new(text, task).unwrap_or_else(|error| panic!("{error}: {text}"));
+    // In the smallest slices.
+    while !marking.advance(|| true) {}
+    assert_eq!(marking.rows().len(), marking.total());
+    marking
+}
+
+fn verdicts(marking: &Marking) -> Vec<Verdict> {
+    marking.rows().iter().map(|row| row.verdict).collect()
+}
+
+#[test]
+fn each_link_gets_its_verdict() {
+    let solved = handed_in("transfer n5");
+    let other = address(
+        &source("a-new-leader"),
+        &attempt(&task(TASK), "run 1s; transfer n5").run,
+    );
+    let (_, bare_run) = other.split_once('&').expect("the link has a run");
+    let hand_ins = [
+        (
+            solved.clone(),
+            Verdict::Solved,
+            Some(1),
+            "transfer leadership to n5",
+        ),
+        (
+            handed_in("kill n1"),
+            Verdict::Open,
+            Some(1),
+            "No node crashes (n1 has crashed)",
+        ),
+        (
+            format!("{solved}&at=900.5000000"),
+            Verdict::Copy,
+            None,
+            "the same run as line 1",
+        ),
+        (
+            handed_in("transfer n5; run 1s; kill n2"),
+            Verdict::Copy,
+            None,
+            "line 1",
+        ),
+        (
+            handed_in("run 1us; transfer n5"),
+            Verdict::Solved,
+            Some(1),
+            "transfer",
+        ),
+        (
+            solved[..solved.len() - 9].to_owned(),
+            Verdict::Error,
+            None,
+            "copy it again",
+        ),
+        (
+            other.clone(),
+            Verdict::Error,
+            None,
+            "another task: a-new-leader",
+        ),
+        (bare_run.to_owned(), Verdict::Solved, Some(1), "to n5"),
+        (format!("#task={TASK}"), Verdict::Open, None, "no run"),
+        (
+            format!("task={TASK}&nodes=5&seed=3"),
+            Verdict::Error,
+            None,
+            "does not begin as",
+        ),
+        ("sorry".to_owned(), Verdict::Open, None, "no link"),
+    ];
+    let lines = (1..)
+        .zip(&hand_ins)
+        .map(|(number, (link, ..))| format!("student {number} {link}\n"));
+    let marking = mark(&lines.collect::<String>(), None);
+    assert_eq!(marking.title(), Some("A crown for n5"));
+    assert_eq!(marking.origin(), "a-crown-for-n5, named by 8 of 10 links");
+    assert_eq!(marking.total(), hand_ins.len());
+    for (row, (_, verdict, actions, note)) in marking.rows().iter().zip(hand_ins) {
+        assert_eq!((row.verdict, row.actions), (verdict, actions), "{row:?}");
+        assert!(row.note.contains(note), "{row:?}");
+        assert!(
+            row.name.starts_with(&format!("student {}", row.line)),
+            "{row:?}"
+        );
+    }
+}
+
+#[test]
+fn a_link_with_an_easier_task_is_not_solved() {
+    let easier = TaskSource::Text(source(TASK).text().replace("crashes = 0", "crashes >= 0"));
+    let read = Task::parse(easier.text()).expect("the task is valid");
+    let [first, second] = ["kill n2; transfer n5", "kill n3; transfer n5"]
+        .map(|lines| address(&easier, &attempt(&read, lines).run));
+    let class = format!("{first}\n{}\n", handed_in("transfer n5"));
+    assert_eq!(
+        verdicts(&mark(&class, None)),
+        [Verdict::Error, Verdict::Solved]
+    );
+    let alone = Marking::new(&first, None).expect_err("one text proves nothing");
+    assert!(alone.contains("give its name or its file"), "{alone}");
+
+    let stuffed = mark(
+        &format!("{first} {second}\n{}\n", handed_in("transfer n5")),
+        None,
+    );
+    assert_eq!(stuffed.origin(), "a-crown-for-n5, named by 1 of 2 links");
+
+    let both = format!("{first}\n{second}\n");
+    assert_eq!(
+        verdicts(&mark(&both, Some(source(TASK)))),
+        [Verdict::Error; 2]
+    );
+    let saved = TaskSource::Text(easier.text().replace('\n', "\r\n"));
+    assert_eq!(verdicts(&mark(&both, Some(saved))), [Verdict::Solved; 2]);
+    assert!(
+        mark(&both, None)
+            .origin()
+            .starts_with("the text in 2 of 2 links")
+    );
+}
+
+/// Each has the line of student 1, who hands in `LINK`. Student 2 follows, and hands in nothing.
+const EXPORTS: &[(usize, &str)] = &[
+    (1, "student 1 LINK\nstudent 2\n"),
+    (3, "# Week 3\n\nstudent 1: <LINK>.\nstudent 2:\n"),
+    (1, "student 1,LINK\r\nstudent 2,\r\n"),
+    (
+        2,
+        "Name\tLink\n<b>student&nbsp;1</b>\tLINK\nstudent 2\t\n\t\nTotal\t1\n",
+    ),
+    (
+        5,
+        "\u{feff}sep=;\r\nHomework of the students\r\n\r\nNachname;Vorname;Abgabe\r\nstudent;1;LINK\r\nstudent;2;\r\n",
+    ),
+    (
+        2,
+        "Identifier,\"Full name\",\"Email address\",Status,\"Online text\"\n\
+         \"Participant 7\",\"student 1\",s1@example.org,Submitted,\"<p>Here,&nbsp;it is: <a href=\"\"HTML\"\">SHORT...</a></p>\"\n\
+         \"Participant 8\",\"student 2\",s2@example.org,\"No submission\",\n",
+    ),
+    (
+        3,
+        "Student,ID,Section,Task (12)\n    Points Possible,,,1\nstudent 1,7,A,HTML\nstudent 2,8,A,\n",
+    ),
+    (
+        2,
+        "Timestamp,Your name,File name,Your link\n2026/01/05 9:00,student 1,a.txt,\
+         https://filter.example.org/?url=ENCODED&data=05\n2026/01/05 9:01,student 2,,\"I could\nnot do it\"\n",
+    ),
+];
+
+#[test]
+fn tables_are_read_as_platforms_export_them() {
+    let link = handed_in("transfer n5");
+    let encoded = link
+        .replace('#', "%23")
+        .replace('=', "%3D")
+        .replace('&', "%26");
+    for (line, export) in EXPORTS {
+        let text = export
+            .replace("HTML", &link.replace('&', "&amp;"))
+            .replace("SHORT", &link[..45])
+            .replace("ENCODED", &encoded)
+            .replace("LINK", &link);
+        let marking = mark(&text, None);
+        let summary = |row: &Row| (row.line, row.name.clone(), row.verdict);
+        let found: Vec<_> = marking.rows().iter().map(summary).collect();
+        let expected = [
+            (*line, "student 1".to_owned(), Verdict::Solved),
+            (line + 1, "student 2".to_owned(), Verdict::Open),
+        ];
+        assert_eq!(found, expected, "{export}");
+        assert!(link.ends_with(&marking.rows()[0].link), "{export}");
+    }
+}
+
+#[test]
+fn a_file_that_is_no_list_of_links_is_refused_with_the_reason() {
+    assert_eq!(
+        homework::decode(b"\xe9tudiant 1").as_deref(),
+        Ok("étudiant 1")
+    );
+    assert!(homework::decode(b"PK\x03\x04").is_err_and(|error| error.contains("as CSV")));
+    for (text, complaint) in [
+        (String::new(), "no link"),
+        ("task=nothing".to_owned(), "give its name"),
+        (format!("task={TASK}\n").repeat(2_001), "more than 2000"),
+    ] {
+        let error = Marking::new(&text, None).expect_err(complaint);
+        assert!(error.contains(complaint), "{error}");
+    }
+}
+
+#[test]
+fn no_cell_of_the_result_is_a_formula() {
+    let text = format!("name,link\n@SUM(A1),task={TASK}\n\"+1;-2, \"\"3\"\" 4\",\n");
+    assert_eq!(
+        mark(&text, None).to_csv(),
+        "line,name,verdict,actions,note,link\n\
+         2,'@SUM(A1),open,,\"the link has the task, but no run; use `Hand in'\",task=a-crown-for-n5\n\
+         3,\"'+1;'-2, \"\"3\"\" 4\",open,,no link was handed in,\n"
+    );
+}
+
+#[test]
+fn a_huge_or_impossible_run_ends_with_a_verdict() {
+    let played = attempt(&task(TASK), "kill all");
+    let last = played
+        .run
+        .recording()
+        .actions
+        .last()
+        .expect("there are actions");
+    let heal = RecordedAction {
+        action: Action::Heal,
+        ..last.clone()
+    };
+    let lines = [vec![heal; 50_000], vec![last.clone()], Vec::new()].map(|more| {
+        let mut recording = played.run.recording().clone();
+        recording.actions.extend(more);
+        let run = link::encode(&recording).expect("the run fits a link");
+        format!("task={TASK}&{run}&at=1.{}\n", u64::MAX)
+    });
+    let marking = mark(&lines.concat(), None);
+    assert_eq!(
+        verdicts(&marking),
+        [Verdict::Error, Verdict::Error, Verdict::Open]
+    );
+    assert_eq!(
+        marking.rows()[0].note,
+        "the run is longer than a task allows"
+    );
+}

@@ -150,8 +150,8 @@ impl Chronicle {
         });
     }
 
-    fn begin(&mut self, started: EventId, id: RequestId, node: NodeId, access: Option<KeyAccess>) {
-        let (is_write, key, value) = match access {
+    fn begin(&mut self, started: EventId, id: RequestId, node: NodeId, asked: Option<KeyAccess>) {
+        let (is_write, key, value) = match asked {
             None => return,
             Some(KeyAccess::Read(key)) => (false, Some(key), None),
             Some(KeyAccess::Write(key, value)) => (true, Some(key), Some(value)),

@@ -90,10 +90,10 @@ pub(super) fn read(text: &str) -> Result<Vec<HandIn>, String> {
     let plain = clean_text(text).replace("&amp;", "&");
     let records = records(&plain);
     let links_of = |record: &Record| links::find(&record.cells.join(" "));
-    let first_link = records
+    let with_link = records
         .iter()
         .position(|record| !links_of(record).is_empty());
-    let first_link = first_link.ok_or("it has no link; students copy theirs with `Hand in'")?;
+    let first_link = with_link.ok_or("it has no link; students copy theirs with `Hand in'")?;
     let header = header(&records[..first_link]);
     let columns = header.map_or_else(Vec::new, |index| name_columns(&records[index]));
     let mut hand_ins = Vec::new();

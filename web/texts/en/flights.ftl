@@ -40,6 +40,7 @@ with-entries = { $entries ->
    *[other] { $message }, { $entries } entries from index { $index }
 }
 rejected = { $message }, rejected
+with-label = { $label }: { $message }
 with-state = { $message }, { $state }
 
 # The fields of the message under the pointer.

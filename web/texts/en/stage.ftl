@@ -20,6 +20,10 @@ kept = kept on disk
 # Below the log of a crashed node that will rebuild its catalog.
 log-kept = log kept on disk
 
+# The same two, in a narrow column.
+kept-short = on disk
+log-kept-short = log on disk
+
 # The name of the empty entry with which a leader begins.
 first-entry = first entry
 

@@ -159,8 +159,8 @@ fn check_disk(labels: &[String], node: &NodeFrame) -> Result<(), String> {
         let has_log = node.last_index() > 0;
         let is_so = match label.as_str() {
             "disk erased" | "nothing on disk" => !has_log && node.term == 0,
-            "log kept on disk" => has_log && !node.has_database,
-            "kept on disk" => has_log && node.has_database,
+            "log kept on disk" | "log on disk" => has_log && !node.has_database,
+            "kept on disk" | "on disk" => has_log && node.has_database,
             _ => false,
         };
         ensure(is_so && node.role().is_none(), || format!("“{label}”"))?;

@@ -5,7 +5,7 @@ use glassraft_core::trace::NodeState;
 use glassraft_core::world::{EventId, EventKind, MessageKind, Packet};
 use scraper::ElementRef;
 
-use super::element::{attribute, ensure, has_class, inside, node_in, text, texts};
+use super::element::{attribute, ensure, has, has_class, inside, node_in, text, texts};
 use super::logs::names;
 use super::stage::Stage;
 
@@ -78,8 +78,11 @@ fn check_message(
             || format!("it does not bring “{shown}”"),
         )?;
     }
+    let tells = u64::from(packet.commit) > receiver.commit;
+    ensure(tells || !has(message, ".tick"), || {
+        "it tells of no commit".to_owned()
+    })?;
     for pill in texts(message, ".pill") {
-        let tells = u64::from(packet.commit) > receiver.commit;
         ensure(pill == "committed" && tells, || {
             format!("it does not say “{pill}”")
         })?;

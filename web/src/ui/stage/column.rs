@@ -17,6 +17,7 @@ use crate::words;
 use super::card::card;
 use super::content::{Cell, Content, NodeContent, Slot};
 use super::layout::Layout;
+use super::text_width::text_em;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ColumnsProps {
@@ -69,9 +70,16 @@ fn column(props: &ColumnsProps, node: &NodeContent, system: SystemId) -> Html {
     let is_down = matches!(node.state, NodeState::Down | NodeState::Removed);
     let kept = match (node.has_empty_disk, node.has_log, node.keeps_catalog) {
         (true, ..) => words::stage::empty_disk(system),
+        (_, true, true) if layout.is_narrow() => texts::stage::kept_short(),
+        (_, true, false) if layout.is_narrow() => texts::stage::log_kept_short(),
         (_, true, true) => texts::stage::kept(),
         (_, true, false) => texts::stage::log_kept(),
         (_, false, _) => "",
+    };
+    let kept_em = if layout.is_narrow() {
+        text_em(kept) + 0.5
+    } else {
+        10.0
     };
     let has_room = !content.slots.is_empty() && layout.has_catalogs;
     let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
@@ -84,7 +92,7 @@ fn column(props: &ColumnsProps, node: &NodeContent, system: SystemId) -> Html {
                 { log }
                 if let Some(kept) = kept {
                     <text class="kept" x={px(column.width / 2.0)} y={px(layout.measures.chip + layout.measures.arrow * 0.52)} dy="0.36em"
-                        font-size={px(layout.measures.small.min(column.width * 0.1).max(9.0))}>{ kept }</text>
+                        font-size={px(layout.measures.small.min(column.width / kept_em).max(9.0))}>{ kept }</text>
                 }
             </g>
             if layout.has_catalogs {
@@ -158,7 +166,7 @@ fn draw_cell(
             );
             let sheet = |place: f64| {
                 let x = px(x - 3.0 * place);
-                html! { <rect class="box sheet" {x} y={px(3.0 * place)} width={px(width)} height={px(height - 6.0 * place)} rx="5" /> }
+                html! { <rect class="box sheet" {x} y={px(3.0 * place)} width={px(width)} height={px((height - 6.0 * place).max(0.0))} rx="5" /> }
             };
             return html! {
                 <g {key} {class} data-index={key.to_string()}>
@@ -191,13 +199,14 @@ fn draw_cell(
     } else {
         ""
     };
+    let font = format!("{:.2}em", slot.letters(text, has_terms));
     html! {
         <g {key} {class} data-index={id.index.to_string()} data-value={text.clone()} {onclick}>
             if !committed { { rect("paper") } }
             { rect("box") }
             if !synced { { rect("unsynced") } }
             if has_terms || !text.is_empty() {
-                <text x={px(x + width / 2.0)} y={px(height / 2.0)} dy="0.36em">{ term }{ space }{ text }</text>
+                <text x={px(x + width / 2.0)} y={px(height / 2.0)} dy="0.36em" font-size={font}>{ term }{ space }{ text }</text>
             }
         </g>
     }

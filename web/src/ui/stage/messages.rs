@@ -152,7 +152,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
                 <>{ way }</>
                 <g transform={format!("translate({x:.1} {y:.1})")}>
                     <Mark sent={message.sent} packet={message.packet} news={message.news} flag={message.flag} lost={message.lost} {paused} {voice}
-                        {own_type} {label} {scale} font={layout.measures.log} on_point={on_point.clone()}
+                        {own_type} {label} {scale} font={layout.measures.log} is_narrow={layout.is_narrow()} on_point={on_point.clone()}
                         open_menu={open_menu.reform(move |target| OpenMenu::new(target, (x + 10.0, y + 10.0)))} />
                 </g>
             </g>
@@ -258,6 +258,7 @@ fn beside_leader(layout: &Layout, message: &MovingMessage, lifts: &[f64], part: 
     /// The part of the way on which it comes back to it.
     const BACK: f64 = 0.3;
     let half_em = match message.news {
+        Some(News::Commit) if layout.is_narrow() => 1.0,
         Some(News::Commit) => 3.1,
         Some(News::Entries) => 2.0,
         _ => 0.6,
@@ -380,6 +381,8 @@ struct MarkProps {
     scale: f64,
     /// The size of the letters of a value.
     font: f64,
+    /// Whether a word would be wider than a column.
+    is_narrow: bool,
     on_point: Callback<Option<EventId>>,
     open_menu: Callback<MenuTarget>,
 }
@@ -402,21 +405,30 @@ fn Mark(props: &MarkProps) -> Html {
     let sent = *sent;
     let look = move |at: Option<EventId>| on_point.reform(move |()| at);
     let (show, hide) = (look(Some(sent)), look(None));
-    let content = match (lost, news) {
-        (Some(_), _) => cross(*scale),
+    let (content, written) = match (lost, news) {
+        (Some(_), _) => (cross(*scale), None),
         (None, Some(News::Entries)) if packet.kind != MessageKind::Snapshot => {
             entries(&store.view().frame, packet, *font)
         }
-        (None, Some(News::Commit)) => pill(texts::flights::committed(), *font),
+        (None, Some(News::Commit)) => {
+            let word = texts::flights::committed();
+            let shape = if props.is_narrow {
+                tick(*font)
+            } else {
+                pill(word, *font)
+            };
+            (shape, Some(word.to_owned()))
+        }
         (None, _) => {
-            html! {
+            let shape = html! {
                 <>
                     { message_shape(packet, *scale) }
                     { for props.label.as_ref().map(|(label, edge)| html! {
                         <text class="label" x={px(edge.x)} y={px(edge.y)} font-size={px(font * LABEL)}>{ label }</text>
                     }) }
                 </>
-            }
+            };
+            (shape, props.label.as_ref().map(|(label, _)| label.clone()))
         }
     };
     let state = match (lost, flag) {
@@ -429,6 +441,11 @@ fn Mark(props: &MarkProps) -> Html {
     };
     let name = match state {
         Some(state) => texts::flights::with_state(name, state),
+        None => name,
+    };
+    // Who controls the page by voice says what is written.
+    let name = match written {
+        Some(written) => texts::flights::with_label(written, name),
         None => name,
     };
     let is_under_way = lost.is_none();
@@ -464,8 +481,8 @@ fn Mark(props: &MarkProps) -> Html {
     }
 }
 
-/// New entries look as they will in the log of the receiver. The last one is named.
-fn entries(frame: &Frame, packet: &Packet, font: f64) -> Html {
+/// New entries look as they will in the log of the receiver. The last one is named; that text is returned, too.
+fn entries(frame: &Frame, packet: &Packet, font: f64) -> (Html, Option<String>) {
     let last = u64::from(packet.index) + u64::from(packet.entries);
     let is_named = |entry: &&LogEntry| {
         let subject = Subject::of_entry(entry);
@@ -490,13 +507,14 @@ fn entries(frame: &Frame, packet: &Packet, font: f64) -> Html {
         html! { <rect {class} x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx="5" /> }
     };
     let term = entry.map_or(0, LogEntry::term) % 8;
-    html! {
+    let chip = html! {
         <g class={classes!("chip", "uncommitted", format!("term-{term}"))}>
             { rect("paper") }
             { rect("box") }
-            <text dy="0.36em" font-size={px(font)}>{ text }</text>
+            <text dy="0.36em" font-size={px(font)}>{ &text }</text>
         </g>
-    }
+    };
+    (chip, Some(text).filter(|text| !text.is_empty()))
 }
 
 /// A message that only says something.
@@ -507,6 +525,16 @@ fn pill(text: &str, font: f64) -> Html {
         <g class="pill">
             <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(height / 2.0)} />
             <text dy="0.36em" font-size={px(font)}>{ text }</text>
+        </g>
+    }
+}
+
+/// The news of a commit, where its word has no room.
+fn tick(font: f64) -> Html {
+    html! {
+        <g class="tick" transform={format!("scale({:.2})", font / 12.0)}>
+            <circle r="8.5" />
+            <path d="M-4 .2-1.2 3.2 4-3" />
         </g>
     }
 }

@@ -15,8 +15,10 @@ const MAX_SPELLED: usize = 2;
 /// The most bars.
 const MAX_BARS: usize = 4;
 
-/// The longest value.
+/// The longest value, and the shortest cut of one that still says something.
 const MAX_CHARS: usize = 14;
+
+const MIN_CHARS: usize = 4;
 
 /// The width of a bar, the space beside a text, and the space between two entries, in em.
 const BAR_EM: f64 = 0.75;
@@ -24,6 +26,11 @@ const BAR_EM: f64 = 0.75;
 const PADDING_EM: f64 = 0.72;
 
 pub(in crate::ui::stage) const GAP_EM: f64 = 0.18;
+
+/// A value that is a little too long gets smaller letters, down to this part, and less space beside it, in em.
+const SMALLEST: f64 = 0.75;
+
+const TIGHT_PADDING_EM: f64 = 0.45;
 
 /// The space for the number of a term, in em.
 const TERM_EM: f64 = 0.75;
@@ -38,6 +45,18 @@ pub(in crate::ui::stage) struct Slot {
     pub(in crate::ui::stage) is_spelled: bool,
     /// Whether it stands for this entry and all before it.
     pub(in crate::ui::stage) is_stack: bool,
+}
+
+impl Slot {
+    /// The size of the letters with which a text has room here, as a part of the usual one.
+    pub(in crate::ui::stage) fn letters(&self, text: &str, has_terms: bool) -> f64 {
+        if text.is_empty() {
+            return 1.0;
+        }
+        let term_em = if has_terms { TERM_EM } else { 0.0 };
+        let fitting = (self.width_em - TIGHT_PADDING_EM) / (text_em(text) + term_em);
+        fitting.clamp(SMALLEST, 1.0)
+    }
 }
 
 /// What a node has at a place.
@@ -228,7 +247,13 @@ fn name(entry: &LogEntry, chars: usize) -> String {
 
 /// As much of a value as has room.
 fn fitting_value(entry: &LogEntry, width_em: f64) -> String {
-    let mut lengths = (1..=MAX_CHARS).rev().map(|chars| name(entry, chars));
+    let whole = name(entry, MAX_CHARS);
+    if text_em(&whole) * SMALLEST + TIGHT_PADDING_EM <= width_em {
+        return whole;
+    }
+    let mut lengths = (MIN_CHARS..=MAX_CHARS)
+        .rev()
+        .map(|chars| name(entry, chars));
     let fitting = lengths.find(|text| text_em(text) + PADDING_EM <= width_em + 0.01);
     fitting.unwrap_or_default()
 }

@@ -1,7 +1,7 @@
 //! Keyboard shortcuts.
 //!
 //! Letters belong to the console: typing one anywhere begins a line there. The presenter mode has no console, so
-//! there letters act.
+//! there letters act. In a step with a question, they are answers.
 
 use glassraft_core::base::NodeId;
 use wasm_bindgen::JsCast;
@@ -137,6 +137,16 @@ fn answer(key: &str, scene: &SceneView) -> Option<SessionCommand> {
     (index < question.answers.len()).then_some(SessionCommand::Guess(index))
 }
 
+/// Whether a letter begins a line in the console. In a step with a question it does not: an answer that comes late would
+/// land there, and so would the keys that go on with the scene.
+pub(super) fn letters_type(view: &View) -> bool {
+    let asks = |scene: &SceneView| {
+        let step = &scene.played.steps[scene.pauses[scene.current].step];
+        step.question.is_some() && !scene.left
+    };
+    view.page == PageView::Full && !view.throttled.scene.as_ref().is_some_and(asks)
+}
+
 /// In a scene, arrows and a slide remote move between its pauses.
 fn scene_key(key: &str, view: &View) -> Option<SessionCommand> {
     let scene = view.throttled.scene.as_ref()?;
@@ -198,7 +208,7 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         key => {
             let Ok(number) = key.parse() else {
                 // Keys without a character have names of several letters.
-                let is_character = has_console && key.chars().count() == 1;
+                let is_character = letters_type(&view) && key.chars().count() == 1;
                 return is_character.then_some(KeyAction::TypeInConsole);
             };
             let node = NodeId::new(number)?;

@@ -9,6 +9,7 @@ use crate::model::UntilResult;
 use crate::session::{SessionCommand, Store, WaitStatus, use_store, use_view};
 use crate::texts::numbers::seconds;
 use crate::texts::{self, Phrase};
+use crate::ui::keys::letters_type;
 use crate::ui::widgets::Button;
 
 use super::prompt::INPUT;
@@ -18,6 +19,7 @@ use super::prompt::INPUT;
 #[component]
 pub(crate) fn Status() -> Html {
     let (waiting, playing) = use_view(|view| (view.throttled.wait_status.clone(), view.playing));
+    let is_typing = use_view(|view| letters_type(view) || view.report().is_some());
     let store = use_store();
     let stop = html! {
         <button type="button" data-testid="stop" onclick={store.on_click(SessionCommand::Cancel)}>{ texts::waiting::stop() }<kbd>{ "Esc" }</kbd></button>
@@ -75,7 +77,7 @@ pub(crate) fn Status() -> Html {
         WaitStatus::Idle
         | WaitStatus::Ended(_)
         | WaitStatus::NothingFollows(_)
-        | WaitStatus::Command { .. } => return hint(&store),
+        | WaitStatus::Command { .. } => return hint(&store, is_typing),
     };
     html! {
         <div class={classes!("wait-status", state)} data-testid="wait-status" data-state={state}>
@@ -117,7 +119,8 @@ fn cut(line: &str) -> String {
 }
 
 /// How to begin: the key that focuses the console, and the command that lists the others.
-fn hint(store: &Store) -> Html {
+/// `is_typing` is whether letters reach the console from anywhere.
+fn hint(store: &Store, is_typing: bool) -> Html {
     let store = store.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(node) = NodeId::new(1) {
@@ -127,7 +130,7 @@ fn hint(store: &Store) -> Html {
     });
     html! {
         <div class="console-hint">
-            <kbd>{ "/" }</kbd>{ texts::console::or_type() }
+            <kbd>{ "/" }</kbd>{ if is_typing { texts::console::or_type() } else { texts::console::then_type() } }
             <button type="button" data-testid="console-help" title={texts::console::help_hint()} {onclick}><kbd>{ "help" }</kbd></button>
         </div>
     }

@@ -6,6 +6,7 @@
 mod dom;
 mod environment;
 mod file;
+mod focus;
 mod live;
 mod modal;
 mod panics;
@@ -22,6 +23,7 @@ pub(crate) use environment::{
     set_fragment, store, stored,
 };
 pub(crate) use file::{download, read_chosen_bytes, read_chosen_text, read_dropped_text};
+pub(crate) use focus::{follow_focus, take_lost_focus};
 pub(crate) use live::{
     Connection, connect, from_json, get_live, is_saved_run, is_served_for_class, is_served_live,
     live_program, live_token, post_live,

@@ -65,7 +65,11 @@ fn Page() -> Html {
         let (store, on_dialog) = (store.clone(), on_dialog.clone());
         use_effect_with((), move |()| {
             browser::remove_start_screen();
-            let listeners = [listen_to_keys(store, on_dialog), listen_to_clicks()];
+            let listeners = [
+                listen_to_keys(store, on_dialog),
+                listen_to_clicks(),
+                browser::follow_focus(),
+            ];
             move || drop(listeners)
         });
     }
@@ -114,9 +118,10 @@ fn Page() -> Html {
         },
         PageView::Full => html! {
             <>
+                { skip_link() }
                 <Header {on_dialog} />
                 <NoticeBar />
-                <main>
+                <main class="whole">
                     <StageWithActions />
                     <Playback />
                     <Console />
@@ -137,6 +142,15 @@ fn Page() -> Html {
             { content }
             if sends_to_phones { <ForPhones /> }
         </div>
+    }
+}
+
+/// The first stop of the Tab key leads past stage, playback and console. It is a button, because the fragment of the
+/// address holds the run.
+fn skip_link() -> Html {
+    let onclick = Callback::from(|_: MouseEvent| browser::focus_named("panel"));
+    html! {
+        <nav class="skip"><Button test_id="to-panel" label={texts::header::to_panel()} {onclick} /></nav>
     }
 }
 

@@ -12,6 +12,7 @@ use crate::ui::class::{Vote, is_voting};
 use crate::ui::playback::ThinTimeline;
 use crate::ui::scenes::SceneQuestion;
 use crate::ui::stage::{Stage, StageKind};
+use crate::ui::widgets::use_lost_focus;
 
 /// How long the keys stay after the pointer has moved while the run plays, in ms.
 const KEYS_SHOWN_MS: u32 = 3_000;
@@ -32,6 +33,7 @@ pub(crate) fn Presenting(props: &PresentingProps) -> Html {
         .zip(class)
         .filter(|(scene, class)| is_voting(scene, class))
         .map(|(scene, class)| html! { <Vote {scene} {class} /> });
+    let main = use_lost_focus();
     let is_voting_now = vote.is_some();
     let content = vote.unwrap_or_else(|| {
         html! {
@@ -44,7 +46,7 @@ pub(crate) fn Presenting(props: &PresentingProps) -> Html {
         }
     });
     html! {
-        <main class={classes!("presenting", is_voting_now.then_some("voting"))}>
+        <main class={classes!("presenting", is_voting_now.then_some("voting"))} ref={main}>
             <h1 class="unseen">{ texts::header::name() }</h1>
             { content }
             <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}

@@ -11,6 +11,7 @@ use crate::ui::events::Events;
 use crate::ui::lab::Lab;
 use crate::ui::scenes::{SceneList, ScenePanel};
 use crate::ui::tables::{CatalogTable, ContentsTable, LogTable, ProgramOutput, Promises};
+use crate::ui::widgets::use_lost_focus;
 use crate::words;
 
 use super::explanation::Explanation;
@@ -38,8 +39,9 @@ pub(crate) fn Panel() -> Html {
     });
     let written = use_written_entry();
     let has_story = written.is_some();
+    let panel = use_lost_focus();
     if let Some(scene) = scene {
-        return html! { <section class="card panel"><ScenePanel {scene} /></section> };
+        return html! { <section class="card panel" data-testid="panel" tabindex="-1" ref={panel}><ScenePanel {scene} /></section> };
     }
     let is_etcd = system == SystemId::Etcd;
     let has_tab = |tab: Tab| match tab {
@@ -93,7 +95,7 @@ pub(crate) fn Panel() -> Html {
         Tab::Lab => html! { <Lab /> },
     };
     html! {
-        <section class="card panel">
+        <section class="card panel" data-testid="panel" tabindex="-1" ref={panel}>
             <Explanation />
             { tab_list(&store, "tabs", &all) }
             if is_detail { { tab_list(&store, "tabs inner", &inner.collect::<Vec<_>>()) } }

@@ -2,7 +2,10 @@
 
 name = Glassraft
 
-# Before the title of a scene.
+# The first stop of the Tab key.
+to-panel = Skip to lessons and details
+
+# Before the title of a scene, and behind it in a low window.
 scenes = Scenes
 
 # What the page follows, if a process runs the cluster.

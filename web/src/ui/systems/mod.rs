@@ -20,7 +20,7 @@ use crate::session::{Lane, LanePlayer, LaneStep, SessionCommand, use_store, use_
 use crate::texts;
 use crate::ui::class::{SystemsVote, systems_question, votes_on_systems};
 use crate::ui::scenes::text_html;
-use crate::ui::widgets::{Button, PtrEq};
+use crate::ui::widgets::{Button, PtrEq, use_lost_focus};
 use crate::words;
 
 use cells::cell;
@@ -61,6 +61,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
         use_callback((), move |covers, ()| set.set(covers))
     };
     let uncover = use_uncovering(&is_covered);
+    let main = use_lost_focus();
     let columns = columns(&played.lanes);
     let title = use_memo(source.clone(), |source| {
         let scene = Scene::parse(source.text());
@@ -87,7 +88,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     html! {
         <>
             if is_full { <Head title={title.to_string()} /> }
-            <main class={classes!("side-by-side", is_presenting.then_some("projected"))} data-testid="side-by-side" data-done={played.is_done.to_string()} data-covered={is_covered.to_string()}>
+            <main ref={main} class={classes!("side-by-side", is_presenting.then_some("projected"))} data-testid="side-by-side" data-done={played.is_done.to_string()} data-covered={is_covered.to_string()}>
                 <h2>{ question.map(text_html) }</h2>
                 if let Some(class) = class.as_ref().filter(|_| is_voting) {
                     <p class="asked">{ systems_question(class, &systems) }</p>

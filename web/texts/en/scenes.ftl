@@ -25,7 +25,7 @@ commands = { $count ->
 right = ✓
 guess = your guess
 no-answer = no answer yet
-remember = To remember:
+remember = To remember
 
 # Its buttons
 back = Back
@@ -34,7 +34,7 @@ show-answer = Show what happens
 skip = Skip to the pause
 play = Play on
 return-to-step = Back to step { $step }
-next-scene = Next: { $title }
+next-lesson = Next lesson
 all-scenes = All scenes
 leave = Leave the scene
 leave-hint = Go on with this cluster, without the scene

@@ -64,7 +64,7 @@ pub(super) fn question_html(
             <li key={index}>
                 <button type="button" data-testid={format!("answer-{}", index + 1)} {onclick} disabled={answered}
                     class={classes!("answer", is_right.then_some("right"), is_guess.then_some("guess"))}
-                    aria-pressed={is_guess.to_string()}>
+                    aria-pressed={is_guess.to_string()} data-right={is_right.to_string()}>
                     <span class="letter">{ letter(index) }</span>
                     <span class="text">{ text_html(text) }</span>
                     <span class="mark">{ mark }</span>

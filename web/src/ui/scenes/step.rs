@@ -1,6 +1,6 @@
 //! The panel of the scene that plays: the present step with its text, commands and question.
 //!
-//! Question and buttons stand at the bottom and are always in sight. The text above them gives way.
+//! Question, reply, sentence to remember and buttons are always in sight. The text between them gives way.
 
 use std::rc::Rc;
 
@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use crate::session::{SceneView, SessionCommand, Store, use_store, use_view};
 use crate::texts;
+use crate::ui::widgets::use_lost_focus;
 use crate::words::clipped;
 
 use super::question::question_html;
@@ -61,26 +62,36 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
     // With a question, there is no room for the heading beside the topic of the scene.
     let has_topic = is_first && !scene.played.intro.is_empty();
     let has_heading = !(has_topic && shown_question.is_some());
+    let asked = shown_question.map(|shown| question_html(&store, shown, guess, answered));
+    // The reply stands in place of the heading, and the text below explains it.
+    let (reply, open) = if answered {
+        (asked, None)
+    } else {
+        (None, asked)
+    };
+    let remember = scene.played.remember.as_ref().filter(|_| is_at_end);
+    let panel = use_lost_focus();
     html! {
-        <section class="scene" data-testid="scene" data-step={(pause.step + 1).to_string()}
+        <section class="scene" ref={panel} aria-label={scene.played.title.clone()} data-testid="scene" data-step={(pause.step + 1).to_string()}
             data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()} data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
-            <header>
+            <header class="steps">
                 <p>{ texts::scenes::step(pause.step + 1, scene.played.steps.len()).text() }</p>
                 { progress(scene) }
             </header>
             // One region for screen readers, which always exists.
             <div class="scene-body" aria-live="polite">
+                if let Some(reply) = reply { <h2 class="unseen">{ text_html(&step.heading) }</h2>{ reply } }
                 // Another step begins at its top.
                 <div key={scene.current} class="scene-text scroller" tabindex="0">
-                    <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2>
+                    if !answered { <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2> }
                     if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
-                    <div class="explanation">{ paragraphs(explanation) }</div>
-                    if is_at_end {
-                        { for scene.played.remember.as_ref().map(|text| html! { <p class="remember"><strong>{ texts::scenes::remember() }{ " " }</strong>{ text_html(text) }</p> }) }
-                    }
+                    <div class="explanation" data-testid="explanation">{ paragraphs(explanation) }</div>
                     { commands(part, &step.part, answered || !pause.answered && scene.arrived) }
                 </div>
-                if let Some(shown) = shown_question { { question_html(&store, shown, guess, answered) } }
+                if let Some(open) = open { { open } }
+                if let Some(text) = remember {
+                    <p class="remember" data-testid="remember"><strong>{ texts::scenes::remember() }{ " " }</strong>{ text_html(text) }</p>
+                }
             </div>
             if !props.embedded { { buttons(&store, scene, playing, next.as_ref().as_ref().map(|next| (SceneSource::BuiltIn(next.scene), next.title.as_str()))) } }
         </section>
@@ -136,6 +147,10 @@ fn buttons(
         .pauses
         .get(scene.current + 1)
         .is_some_and(|following| following.answered);
+    let title = next
+        .as_ref()
+        .map(|(_, title)| *title)
+        .filter(|_| !scene.left);
     let (label, command) = match (scene.left, scene.arrived, playing) {
         (true, ..) => (
             texts::scenes::return_to_step(pause.step + 1).text(),
@@ -144,8 +159,8 @@ fn buttons(
         (_, false, true) => (texts::scenes::skip().to_owned(), SessionCommand::NextPause),
         (_, false, false) => (texts::scenes::play().to_owned(), SessionCommand::TogglePlay),
         (_, true, _) if is_last => match next {
-            Some((next, title)) => (
-                texts::scenes::next_scene(title).text(),
+            Some((next, _)) => (
+                texts::scenes::next_lesson().to_owned(),
                 SessionCommand::OpenScene(Rc::new(next)),
             ),
             None => (
@@ -167,6 +182,7 @@ fn buttons(
                 disabled={scene.current == 0 && scene.arrived && !scene.left}>{ texts::scenes::back() }</button>
             <button type="button" class="primary" data-testid="scene-next" onclick={store.on_click(command)}>
                 { label }
+                if let Some(title) = title { { " " }<small>{ title }</small> }
                 if has_key { <kbd>{ if is_skipping { "→" } else { texts::scenes::space_key() } }</kbd> }
             </button>
         </div>

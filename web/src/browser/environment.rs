@@ -183,6 +183,11 @@ pub(crate) fn prefers_dark() -> bool {
     matches_media("(prefers-color-scheme: dark)")
 }
 
+/// Whether the window is so low that the rules of `low.css` hold.
+pub(crate) fn is_low_window() -> bool {
+    matches_media("(max-height: 519px) and (min-width: 640px)")
+}
+
 fn matches_media(query: &str) -> bool {
     let list = window().match_media(query).ok().flatten();
     list.is_some_and(|list| list.matches())

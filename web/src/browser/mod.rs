@@ -18,9 +18,9 @@ pub(crate) use dom::{
     set_style, value_of_named,
 };
 pub(crate) use environment::{
-    address_with, copy, epoch_ms, format_date, fragment, is_file, is_hidden, keep_storage,
-    ms_until, now_ms, prefers_dark, prefers_reduced_motion, random, random_seed, reload,
-    set_fragment, store, stored,
+    address_with, copy, epoch_ms, format_date, fragment, is_file, is_hidden, is_low_window,
+    keep_storage, ms_until, now_ms, prefers_dark, prefers_reduced_motion, random, random_seed,
+    reload, set_fragment, store, stored,
 };
 pub(crate) use file::{download, read_chosen_bytes, read_chosen_text, read_dropped_text};
 pub(crate) use focus::{follow_focus, take_lost_focus};

@@ -31,7 +31,10 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
     let scene = use_view(|view| {
         let scene = view.throttled.scene.as_ref();
-        scene.map(|scene| scene.played.title.clone())
+        scene.map(|scene| {
+            let step = scene.pauses[scene.current].step + 1;
+            (scene.played.title.clone(), step, scene.played.steps.len())
+        })
     });
     let cluster = use_view(|view| view.throttled.cluster.clone());
     let is_real = cluster
@@ -49,8 +52,9 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         <header class="head">
             <h1>{ home(&store, cluster.is_some() || has_left_cluster) }</h1>
             <p class="subtitle">
-                if let Some(title) = scene {
+                if let Some((title, step, steps)) = scene {
                     <span class="where">{ texts::header::scenes() }{ " › " }</span><strong>{ title }</strong>
+                    <span class="step">{ " · " }{ texts::header::step(step, steps).text() }</span>
                 } else if let Some(cluster) = &cluster {
                     <span data-testid="cluster" data-confirmed={cluster.confirmed.to_string()}>{ subtitle(cluster, nodes, has_kubernetes) }</span>
                 } else {

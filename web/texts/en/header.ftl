@@ -7,6 +7,7 @@ to-panel = Skip to lessons and details
 
 # Before the title of a scene, and behind it in a low window.
 scenes = Scenes
+step = step { $step } of { $steps }
 
 # What the page follows, if a process runs the cluster.
 real-cluster = A real etcd cluster, asked once a second

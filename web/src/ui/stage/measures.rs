@@ -85,6 +85,14 @@ const PROJECTED: Measures = Measures {
 
 const PROJECTED_UNIT: f64 = 16.0;
 
+/// On a stage that is smaller in both directions, nodes have at most this radius, so that a leader has room to count.
+const SMALL: Size = Size {
+    width: 700.0,
+    height: 400.0,
+};
+
+const SMALL_RADIUS_PX: f64 = 30.0;
+
 impl Measures {
     /// The sizes for a part of a stage with all its columns. `column` is the width of one, and `shrunk` a
     /// factor for stages that are too low.
@@ -107,6 +115,9 @@ impl Measures {
         };
         let (shapes, letters) = (shapes * shrunk, letters * shrunk.max(0.8));
         let (value, radius) = if is_narrow { (0.3, 0.44) } else { (0.25, 0.39) };
+        let is_small =
+            kind == StageKind::Page && part.width < SMALL.width && part.height < SMALL.height;
+        let largest = if is_small { SMALL_RADIUS_PX } else { f64::MAX };
         // A column of many is narrow.
         let log = base.log * letters;
         Self {
@@ -116,7 +127,7 @@ impl Measures {
             title: base.title * letters,
             key: base.key * letters,
             small: base.small * letters,
-            radius: (base.radius * shapes).min(column * radius),
+            radius: (base.radius * shapes).min(column * radius).min(largest),
             chip: base.chip * shapes,
             arrow: base.arrow * shapes,
             card: base.card * shapes,

@@ -44,7 +44,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::{Size, use_size};
-use crate::model::MenuTarget;
+use crate::model::{MenuTarget, PageView};
 use crate::session::{use_store, use_view};
 use crate::texts;
 use crate::ui::entries::{EntryId, EntryStatus};
@@ -119,6 +119,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     };
     let kind = props.kind;
     let has_catalogs = use_view(|view| view.setup.system != SystemId::Maelstrom);
+    // A window that becomes low changes the size of the picture, so this is asked again.
+    let names_only = use_view(|view| view.page == PageView::Full) && browser::is_low_window();
     let layout = use_memo(
         (nodes, sides, size, has_catalogs),
         move |(nodes, sides, size, has_catalogs)| {
@@ -156,9 +158,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         <section class="card stage" aria-label={texts::stage::label()}>
             <CaptionBar />
             <Causes />
-            <div class="picture" ref={picture} {inert}>
+            <div class="picture" data-testid="picture" ref={picture} {inert}>
                 if is_drawn {
-                    <Picture {layout} {glides} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
+                    <Picture {layout} {glides} {names_only} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
                 }
                 if let Some(open) = *menu {
                     <Menu {open} room={(size.width, size.height)} on_change={change_menu} />
@@ -179,6 +181,9 @@ struct PictureProps {
     layout: Rc<Layout>,
     /// Whether nodes move to their new places slowly.
     glides: bool,
+    /// Whether nodes leave out their roles and terms.
+    #[prop_or_default]
+    names_only: bool,
     shows_all: bool,
     /// Called with the log entry that the user clicks.
     on_entry: Callback<EntryId>,
@@ -230,7 +235,7 @@ fn Picture(props: &PictureProps) -> Html {
             <Fronts layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)} />
             <g>{ each(&|node, lift| html! { <Timer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g>
             <g>{ each(&|node, lift| html! {
-                <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} catalog={content.spoken(node)} open_menu={open_menu.clone()} />
+                <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only} catalog={content.spoken(node)} open_menu={open_menu.clone()} />
             }) }</g>
             // Messages follow after the nodes in the order of the Tab key.
             <Flights layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}

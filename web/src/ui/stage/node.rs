@@ -25,6 +25,8 @@ pub(super) struct NodeProps {
     pub(super) layout: Rc<Layout>,
     /// How high it stands: 0 for a follower, 1 for a leader.
     pub(super) lift: f64,
+    /// Whether it leaves out its role and its term.
+    pub(super) names_only: bool,
     /// What its catalog says, for screen readers.
     pub(super) catalog: String,
     pub(super) open_menu: Callback<OpenMenu>,
@@ -36,6 +38,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         node: id,
         layout,
         lift,
+        names_only,
         catalog,
         open_menu,
     } = props;
@@ -61,6 +64,9 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     };
     let radius = layout.measures.radius;
     let mut lines = lines(&look, voice, system, layout);
+    if *names_only || layout.is_narrow() && radius < LEGIBLE_RADIUS_PX {
+        lines.truncate(1);
+    }
     if is_silent {
         lines.truncate(1);
         lines.push(texts::real_cluster::silent().to_owned());
@@ -131,6 +137,9 @@ const ROOMY_PX: f64 = 118.0;
 
 /// A node of this radius has room for a line below its name.
 const ROOMY_RADIUS_PX: f64 = 36.0;
+
+/// In a smaller node, a line below the name cannot be read.
+const LEGIBLE_RADIUS_PX: f64 = 17.0;
 
 /// From this number of nodes on, they have only names.
 const MANY: usize = 10;

@@ -3,6 +3,7 @@
 //! Every other chore begins with a set-up. It takes no time when all tools are there. Tools
 //! that cannot be installed on this system are listed with the commands that install them.
 
+mod axe;
 mod cache;
 mod chromium;
 pub(crate) mod clients;
@@ -10,6 +11,7 @@ mod debian;
 mod etcd;
 mod firefox;
 pub(crate) mod kubernetes;
+mod npm;
 mod protoc;
 pub(crate) mod python;
 mod wasm_bindgen;
@@ -49,11 +51,14 @@ pub(crate) struct Tools {
     /// The folder of the real etcd.
     etcd: Option<PathBuf>,
     programs: Option<Programs>,
+    /// The script of axe-core.
+    axe: Option<PathBuf>,
 }
 
 impl Tools {
-    /// Puts the tools first on a command's search path.
+    /// Puts the tools first on a command's search path, and names the script of axe-core.
     pub(crate) fn on_path<'a>(&self, command: &'a mut Command) -> &'a mut Command {
+        command.envs(self.axe.iter().map(|script| ("GLASSRAFT_AXE", script)));
         command.env("PATH", self.path())
     }
 
@@ -122,6 +127,10 @@ pub(crate) fn set_up(need: Need) -> Result<Tools> {
         firefox::find_or_install(&cache, &mut missing)?;
         protoc::find_or_install(&cache, &mut missing)?;
     }
+    let axe = match need {
+        Need::Tests { .. } => axe::find_or_install(&cache, &mut missing)?,
+        _ => None,
+    };
     if matches!(need, Need::Package | Need::Tests { .. }) {
         python::find_or_install(&cache, &mut missing)?;
     }
@@ -140,6 +149,7 @@ pub(crate) fn set_up(need: Need) -> Result<Tools> {
         wasm_bindgen,
         etcd,
         programs,
+        axe,
     })
 }
 

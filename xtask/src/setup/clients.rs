@@ -2,7 +2,7 @@
 //! is not installed.
 
 use super::cache::Cache;
-use super::{Missing, etcd};
+use super::{Missing, etcd, npm};
 use crate::run::which;
 use anyhow::Result;
 use std::path::{Path, PathBuf};
@@ -44,28 +44,14 @@ pub(crate) fn jetcd() -> Result<Option<PathBuf>> {
 
 /// The folder with the client for JavaScript and all that it needs, if there are Node.js and npm.
 pub(crate) fn etcd3() -> Result<Option<PathBuf>> {
-    npm(ETCD3, "tests/clients/javascript")
+    npm::install(&Cache::open()?, ETCD3, "tests/clients/javascript")
 }
 
 /// The folder with this client, its tests and what those need, if there are Node.js and npm.
 pub(crate) fn tests_of_etcd3() -> Result<Option<PathBuf>> {
-    npm(TESTS_OF_ETCD3, "tests/clients/javascript/suite")
-}
-
-/// Installs what the `package.json` of a folder names.
-fn npm(tool: &str, project: &str) -> Result<Option<PathBuf>> {
-    if which("node").is_none() || which("npm").is_none() {
-        return Ok(None);
-    }
-    let project = crate::root().join(project).canonicalize()?;
-    let script = crate::root()
-        .join("tests/clients/javascript/install.js")
-        .canonicalize()?;
-    let install = |_: &Path| {
-        let mut install = Command::new("node");
-        install.arg(script).arg(project);
-        install
-    };
-    let folder = Cache::open()?.install(tool, "half a minute", install)?;
-    Ok(Some(folder.join("node_modules")))
+    npm::install(
+        &Cache::open()?,
+        TESTS_OF_ETCD3,
+        "tests/clients/javascript/suite",
+    )
 }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use glassraft_core::console::{ConsoleEntry, EntryId};
 use glassraft_core::stdio::{OutputLine, StdStream};
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::browser;
@@ -68,13 +68,20 @@ pub(crate) fn Console() -> Html {
             browser::focus_named(prompt::INPUT);
         }
     });
+    // In a small window the console moves when it gets the focus, and a pressed button would miss its click.
+    let onmousedown = Callback::from(|event: MouseEvent| {
+        let target = event.target_dyn_into::<Element>();
+        if target.is_some_and(|target| matches!(target.closest("button"), Ok(Some(_)))) {
+            event.prevent_default();
+        }
+    });
     html! {
         <section class={classes!("console", (newest.lines > FEW_LINES).then_some("tall"))}
             aria-label={texts::console::label()}>
             <div class="output" data-testid="console-output" ref={output} {onclick} tabindex="0" role="log">
                 <Entries />
             </div>
-            <div class="prompt-line"><Prompt /><Status /></div>
+            <div class="prompt-line" {onmousedown}><Prompt /><Status /></div>
         </section>
     }
 }

@@ -25,6 +25,7 @@ pub(crate) fn press(page: &Page, key: &str) -> Result<()> {
         " " => (32, Some(" ")),
         "Escape" => (27, None),
         "ArrowDown" => (40, None),
+        "PageUp" => (33, None),
         letter => (0, Some(letter)),
     };
     for kind in ["keyDown", "keyUp"] {
@@ -88,14 +89,14 @@ const RING: &str = r"(() => {
     return 'whole';
 })()";
 
-fn check_focus_ring(page: &Page, of: &str) -> Result<()> {
+pub(crate) fn check_focus_ring(page: &Page, of: &str) -> Result<()> {
     page.two_frames()?;
     let ring = page.session().eval(RING)?;
     ensure!(ring == "whole", "the ring of {of}: {ring}");
     Ok(())
 }
 
-fn wait_for_focus(page: &Page, name: &str) -> Result<()> {
+pub(crate) fn wait_for_focus(page: &Page, name: &str) -> Result<()> {
     page.wait_for(
         &format!("the focus on {name}"),
         &format!("{FOCUSED} === '{name}'"),

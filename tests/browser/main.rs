@@ -5,10 +5,12 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod accessibility;
 mod class;
 mod console;
 mod dialogs;
 mod etcd;
+mod focus;
 mod keyboard;
 mod kubernetes;
 mod lab;
@@ -16,6 +18,7 @@ mod live;
 mod one_file;
 mod page;
 mod program;
+mod rooms;
 mod scenes;
 mod sessions;
 mod settings;

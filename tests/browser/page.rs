@@ -15,7 +15,7 @@ const ENTER: &str = "\u{E007}";
 
 /// The default window, as large as a projector. In a smaller one, the console covers other elements
 /// until the page is scrolled.
-const WINDOW: View = VIEWS[2];
+pub(crate) const WINDOW: View = VIEWS[2];
 
 /// A test needs no 60 pictures a second, and drawing them is most of what the browser does. Each frame is still one of
 /// the browser's own, which comes later.

@@ -1,23 +1,20 @@
 //! Scenes on the page: playing, answering, leaving and returning.
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::scene::{Scene, built_in_scenes};
-use glassraft_webdriver::View;
-use serde_json::{Value, json};
-use std::time::Duration;
+use serde_json::Value;
 
 use crate::keyboard::press;
 use crate::page::{EVENT, Page, with_page};
 
 /// A value of the scene's panel, for example `pause`.
-fn scene(page: &Page, name: &str) -> Result<String> {
+pub(crate) fn scene(page: &Page, name: &str) -> Result<String> {
     let expression = format!("document.querySelector('[data-testid=\"scene\"]')?.dataset.{name}");
     let value = page.session().eval(&expression)?;
     value.as_str().map(str::to_owned).context("no scene")
 }
 
 /// Waits until the scene waits at a pause, counted from 1.
-fn wait_for_pause(page: &Page, pause: usize) -> Result<()> {
+pub(crate) fn wait_for_pause(page: &Page, pause: usize) -> Result<()> {
     let data = "document.querySelector('[data-testid=\"scene\"]')?.dataset";
     page.wait_for(
         &format!("the scene at pause {pause}"),
@@ -26,6 +23,14 @@ fn wait_for_pause(page: &Page, pause: usize) -> Result<()> {
         ),
     )?;
     Ok(())
+}
+
+/// Goes on to the next pause without playing. Both keys arrive before the next frame, so the run cannot get there
+/// between them.
+pub(crate) fn skip_to(page: &Page, pause: usize) -> Result<()> {
+    let key = "dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }));";
+    page.session().run(&key.repeat(2), &[])?;
+    wait_for_pause(page, pause)
 }
 
 fn count(page: &Page, selector: &str) -> Result<Value> {
@@ -82,89 +87,6 @@ fn the_address_holds_a_scene_from_a_file() -> Result<()> {
     });
     std::fs::remove_file(&file)?;
     result
-}
-
-/// A small projector, a laptop with a browser's bars, and a phone.
-const ROOMS: [View; 3] = [
-    View {
-        name: "1280x720",
-        width: 1280,
-        height: 720,
-        dark: false,
-    },
-    View {
-        name: "1366x630",
-        width: 1366,
-        height: 630,
-        dark: false,
-    },
-    View {
-        name: "390x844",
-        width: 390,
-        height: 844,
-        dark: false,
-    },
-];
-
-/// How long the page takes for a new layout, at most.
-const SETTLED: Duration = Duration::from_secs(3);
-
-/// What is outside of the window, or cut by an element around it.
-const OUT_OF_SIGHT: &str = r#"(() => {
-    const box = it => it.getBoundingClientRect();
-    const isInSight = it => {
-        const { top, bottom } = box(it);
-        for (let outer = it.parentElement; outer !== document.body; outer = outer.parentElement) {
-            if (getComputedStyle(outer).overflowY === 'visible') continue;
-            if (top < box(outer).top - 1 || bottom > box(outer).bottom + 1) return false;
-        }
-        return top >= -1 && bottom <= innerHeight + 1;
-    };
-    const parts = ['.explanation', '.question h3', '.question li', '[data-testid="scene-next"]', '.sentence'];
-    const hidden = part => [...document.querySelectorAll(part)].filter(it => !isInSight(it)).map(() => part);
-    return parts.flatMap(hidden).join(' ');
-})()"#;
-
-/// A class reads the question, all answers, the explanation and what comes next without scrolling.
-#[test]
-fn every_pause_of_every_scene_fits_the_room() -> Result<()> {
-    with_page("room", "#scene=an-election", |page| {
-        let mut hidden = Vec::new();
-        for built_in in built_in_scenes() {
-            let parsed = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
-            if parsed.systems().len() > 1 {
-                continue;
-            }
-            for pause in 1.. {
-                let open = format!("location.hash = 'scene={}&pause={pause}'", built_in.name);
-                page.session().run(&open, &[])?;
-                let title = format!(
-                    "document.querySelector('.subtitle strong')?.textContent === {}",
-                    json!(parsed.title())
-                );
-                page.wait_for(built_in.name, &title)?;
-                wait_for_pause(page, pause)?;
-                for room in ROOMS {
-                    page.session().set_view(room)?;
-                    // A new window size takes some frames.
-                    let fits = format!("{OUT_OF_SIGHT} === ''");
-                    if page
-                        .session()
-                        .wait_for("the layout", SETTLED, &fits)
-                        .is_err()
-                    {
-                        let found = page.session().eval(OUT_OF_SIGHT)?;
-                        hidden.push(format!("{} {pause}, {}: {found}", built_in.name, room.name));
-                    }
-                }
-                if scene(page, "pauses")? == pause.to_string() {
-                    break;
-                }
-            }
-        }
-        ensure!(hidden.is_empty(), "out of sight: {hidden:#?}");
-        Ok(())
-    })
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::keyboard::press;
 use crate::page::{Page, with_page};
 
 /// Waits until all systems have played the scene that is shown side by side.
-fn wait_for_lanes(page: &Page) -> Result<()> {
+pub(crate) fn wait_for_lanes(page: &Page) -> Result<()> {
     let table = "document.querySelector('[data-testid=\"side-by-side\"]')";
     page.wait_for(
         "all systems side by side",

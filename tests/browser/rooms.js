@@ -1,0 +1,117 @@
+// Measures of the page for rooms.rs. The functions that it calls return a list of what is wrong.
+
+const all = selector => [...document.querySelectorAll(selector)];
+const id = name => `[data-testid="${name}"]`;
+const one = name => document.querySelector(id(name));
+const NAMES = '[data-testid^="node-"] g > g:first-child > text';
+const box = it => it.getBoundingClientRect();
+const unless = (isRight, fault) => (isRight ? [] : [fault]);
+const overlap = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
+
+// How much of an element's height is in the window, and not cut by an element around it.
+function heightInSight(it) {
+  let { top, bottom } = box(it);
+  for (let outer = it.parentElement; outer !== document.body; outer = outer.parentElement) {
+    if (getComputedStyle(outer).overflowY === 'visible') continue;
+    top = Math.max(top, box(outer).top);
+    bottom = Math.min(bottom, box(outer).bottom);
+  }
+  return Math.min(bottom, innerHeight) - Math.max(top, 0);
+}
+
+const isInSight = it =>
+  box(it).height > 0 && heightInSight(it) >= box(it).height - 1 && box(it).left >= -1 && box(it).right <= innerWidth + 1;
+
+const outOfSight = selectors => selectors.flatMap(part => unless(all(part).every(isInSight), `${part} is out of sight`));
+
+function isUncovered(it) {
+  const { x, y, width, height } = box(it);
+  return it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}
+
+function unsettled(height) {
+  const picture = one('picture');
+  const drawn = picture?.querySelector('svg');
+  const hasSize = !picture || (drawn?.clientWidth === picture.clientWidth && drawn.clientHeight === picture.clientHeight);
+  return unless(innerHeight === height && hasSize, 'the page has not taken the size of the window');
+}
+
+function headline() {
+  const sentence = one('sentence');
+  const isAbove = box(sentence).bottom <= box(one('picture')).top + 1;
+  return unless(!sentence.textContent || (isAbove && isInSight(sentence)), 'the sentence is cut');
+}
+
+// If the text may scroll, two of its lines are in sight.
+function pause(mayScroll) {
+  const explanation = one('explanation');
+  const text = explanation.parentElement;
+  const isRead = mayScroll
+    ? heightInSight(text) >= Math.min(text.scrollHeight, 35)
+    : !explanation.textContent || isInSight(explanation);
+  const question = id('question');
+  const parts = [`${question} h3`, `${question} li`, id('remember'), id('scene-back'), id('scene-next')];
+  const isFree = all(`${question} li, ${id('remember')}`).every(it => !overlap(box(it), box(one('scene-next'))));
+  return [
+    ...outOfSight(parts),
+    ...unless(isFree, 'a button covers a text'),
+    ...unless(isRead, 'the explanation is cut'),
+    ...headline(),
+  ];
+}
+
+// A picture of at least this height stands beside the panel, and a finger hits every button.
+function low(height) {
+  const picture = box(one('picture'));
+  const buttons = all(`${id('scene')} button:enabled, [data-testid^="try-"], ${id('leave-scene')}`);
+  const isLarge = it => box(it).height === 0 || box(it).height >= 44;
+  return [
+    ...outOfSight([id('picture'), NAMES, id('leave-scene')]),
+    ...unless(picture.height >= height && picture.width >= 350, `the picture has ${picture.width}×${picture.height}`),
+    ...unless(picture.right <= box(one('panel')).left, 'the picture is not beside the panel'),
+    ...unless(buttons.every(isLarge), 'a button is too low'),
+    ...unless(document.documentElement.scrollWidth <= innerWidth, 'the page scrolls sideways'),
+  ];
+}
+
+function firstView() {
+  const begin = one('scene-one-value-then-five-copies');
+  return [
+    ...unless(isInSight(begin) && isUncovered(begin), 'the first lesson is out of sight'),
+    ...outOfSight([id('try-put'), id('try-cut')]),
+    ...headline(),
+  ];
+}
+
+function systems(isCovered) {
+  const table = one('side-by-side');
+  const isWithin = it => box(it).width > 0 && box(it).right <= innerWidth;
+  const button = one('show-verdicts');
+  return [
+    ...unless(table.dataset.covered === String(isCovered), 'the verdicts have not changed'),
+    ...unless(all(id('verdict')).every(isWithin), 'a verdict is beside the window'),
+    ...unless(document.documentElement.scrollWidth <= innerWidth, 'the page scrolls sideways'),
+    ...unless(!isCovered || (isInSight(button) && isUncovered(button)), 'the button is out of sight'),
+  ];
+}
+
+function typing() {
+  const parts = [id('picture'), id('console-input'), id('console-output')];
+  const nodes = all(NAMES);
+  return [
+    ...outOfSight(parts),
+    ...unless(nodes.every(node => isInSight(node) && !overlap(box(node), box(one('console-output')))), 'a node is hidden'),
+    ...unless(isUncovered(one('picture')) && isUncovered(one('console-input')), 'picture or prompt is covered'),
+    ...unless(box(one('picture')).height >= 240, 'the picture is too low'),
+  ];
+}
+
+// Values of four letters are whole, and no word in flight covers the name of a node or what a leader counts.
+function crowded() {
+  const words = all('[data-testid^="message-"] text').filter(it => it.textContent.length > 4);
+  const below = all('[data-testid^="node-"] text, [data-testid^="front-"] text');
+  return [
+    ...unless(all('[data-value]').every(it => !/^.….$/.test(it.dataset.value)), 'a value is cut'),
+    ...unless(words.every(word => below.every(it => !overlap(box(word), box(it)))), 'a message covers a text'),
+  ];
+}

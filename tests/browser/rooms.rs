@@ -1,0 +1,244 @@
+//! What has to be in sight is in sight, in windows of every size.
+
+use anyhow::{Result, ensure};
+use glassraft_core::scene::{Scene, built_in_scenes};
+use glassraft_webdriver::View;
+use serde_json::json;
+use std::time::Duration;
+
+use crate::keyboard::{press, wait_for_focus};
+use crate::page::{Page, with_page};
+use crate::scenes::{scene, skip_to, wait_for_pause};
+use crate::systems::wait_for_lanes;
+
+const fn room(name: &'static str, width: u32, height: u32) -> View {
+    View {
+        name,
+        width,
+        height,
+        dark: false,
+    }
+}
+
+pub(crate) const PHONE: View = room("390x844", 390, 844);
+
+/// A small projector, a laptop with a browser's bars, and a phone.
+const ROOMS: [View; 3] = [
+    room("1280x720", 1280, 720),
+    room("1366x630", 1366, 630),
+    PHONE,
+];
+
+/// A phone sideways, and laptops with a zoom of 150 %, 200 % and 125 %.
+pub(crate) const LOW: [View; 4] = [
+    room("844x390", 844, 390),
+    room("911x420", 911, 420),
+    room("720x450", 720, 450),
+    room("1093x504", 1093, 504),
+];
+
+/// How long the page takes for a new layout, at most.
+const SETTLED: Duration = Duration::from_secs(3);
+
+/// The functions with which a page is measured. Each returns what is wrong.
+const MEASURES: &str = include_str!("rooms.js");
+
+/// Changes the window, and waits until the picture has its new size.
+pub(crate) fn resize(page: &Page, view: View) -> Result<()> {
+    let found = faults(page, view, "[]")?;
+    ensure!(found.is_none(), "{found:?}");
+    Ok(())
+}
+
+/// Changes the window, and returns what an expression with the functions of `rooms.js` finds wrong there.
+fn faults(page: &Page, view: View, measure: &str) -> Result<Option<String>> {
+    page.session().set_view(view)?;
+    let View { name, height, .. } = view;
+    let found = format!(
+        "(() => {{ {MEASURES}; return [...unsettled({height}), ...{measure}].join(', ') }})()"
+    );
+    // A new window size takes some frames.
+    let fits = format!("{found} === ''");
+    if page
+        .session()
+        .wait_for("the layout", SETTLED, &fits)
+        .is_ok()
+    {
+        return Ok(None);
+    }
+    Ok(Some(format!("{name}: {}", page.session().eval(&found)?)))
+}
+
+/// What is wrong with the present pause in any room. The explanation may scroll only in a low window, and to make room
+/// for the reason of a wrong answer.
+fn faults_of_pause(page: &Page, is_wrong: bool) -> Result<Vec<String>> {
+    let mut found = Vec::new();
+    for view in ROOMS {
+        found.extend(faults(page, view, &format!("pause({is_wrong})"))?);
+    }
+    for view in LOW {
+        found.extend(faults(page, view, "[...pause(true), ...low(260)]")?);
+    }
+    Ok(found)
+}
+
+/// The letters of the wrong answers to the question that has just been answered. The one before had `answers`.
+fn wrong_letters(page: &Page, answers: usize) -> Result<Vec<&'static str>> {
+    let right = page.session().eval(
+        "document.querySelector('[data-answered=\"true\"] [data-right=\"true\"]')?.dataset.testid",
+    )?;
+    let letters = (1..=answers).zip(["a", "b", "c", "d"]);
+    let wrong = letters.filter(|(number, _)| right != format!("answer-{number}"));
+    Ok(wrong.map(|(_, letter)| letter).collect())
+}
+
+/// The number of answers to choose from.
+fn open_answers(page: &Page) -> Result<usize> {
+    let count = "document.querySelectorAll('[data-answered=\"false\"] button').length";
+    Ok(serde_json::from_value(page.session().eval(count)?)?)
+}
+
+/// Goes through the scene that waits at its first pause, and gives every wrong answer.
+fn faults_of_scene(page: &Page, name: &str) -> Result<Vec<String>> {
+    let mut found = Vec::new();
+    let mut answers = 0;
+    for pause in 1..=scene(page, "pauses")?.parse()? {
+        if pause > 1 {
+            skip_to(page, pause)?;
+        }
+        let plain = faults_of_pause(page, false)?;
+        found.extend(plain.iter().map(|fault| format!("{name} {pause}, {fault}")));
+        for letter in wrong_letters(page, answers)? {
+            press(page, "PageUp")?;
+            wait_for_pause(page, pause - 1)?;
+            press(page, letter)?;
+            skip_to(page, pause)?;
+            let guess =
+                "document.querySelector('[data-right=\"false\"][aria-pressed=\"true\"]') !== null";
+            page.wait_for("the wrong guess", guess)?;
+            let wrong = faults_of_pause(page, true)?;
+            found.extend(
+                wrong
+                    .iter()
+                    .map(|fault| format!("{name} {pause} after {letter}, {fault}")),
+            );
+        }
+        answers = open_answers(page)?;
+    }
+    Ok(found)
+}
+
+/// Opens a scene at its first pause, without loading the page again.
+fn open_at_first_pause(page: &Page, name: &str, title: &str) -> Result<()> {
+    let open = format!("location.hash = 'scene={name}&pause=1'");
+    page.session().run(&open, &[])?;
+    let is_shown = format!(
+        "document.querySelector('[data-testid=\"scene\"]')?.ariaLabel === {}",
+        json!(title)
+    );
+    page.wait_for(name, &is_shown)?;
+    wait_for_pause(page, 1)
+}
+
+/// A class reads the question, all answers, the explanation and what comes next without scrolling. Who has answered
+/// wrongly sees why, and the sentence to remember.
+#[test]
+fn every_pause_of_every_scene_fits_the_room() -> Result<()> {
+    with_page("room", "#scene=an-election", |page| {
+        let mut found = Vec::new();
+        for built_in in built_in_scenes() {
+            let parsed = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
+            if parsed.systems().len() == 1 {
+                open_at_first_pause(page, built_in.name, parsed.title())?;
+                found.extend(faults_of_scene(page, built_in.name)?);
+            }
+        }
+        ensure!(found.is_empty(), "{found:#?}");
+        Ok(())
+    })
+}
+
+/// The page may scroll down, but never sideways, and the verdicts can be asked for without a keyboard.
+#[test]
+fn systems_side_by_side_fit_a_low_window_and_a_phone() -> Result<()> {
+    with_page("room-systems", "", |page| {
+        let mut found = Vec::new();
+        for built_in in built_in_scenes() {
+            let parsed = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
+            if parsed.systems().len() == 1 {
+                continue;
+            }
+            page.open(&format!("#scene={}", built_in.name))?;
+            wait_for_lanes(page)?;
+            for is_covered in [true, false] {
+                for view in LOW.into_iter().chain([PHONE]) {
+                    let fault = faults(page, view, &format!("systems({is_covered})"))?;
+                    found.extend(fault.map(|fault| format!("{}, {fault}", built_in.name)));
+                }
+                press(page, "ArrowRight")?;
+            }
+        }
+        ensure!(found.is_empty(), "{found:#?}");
+        Ok(())
+    })
+}
+
+#[test]
+fn the_first_view_fits_a_low_window() -> Result<()> {
+    with_page("room-first", "#nodes=5&seed=7", |page| {
+        page.leader_after(0)?;
+        page.show_tab("tab-scenes")?;
+        for view in LOW {
+            let found = faults(page, view, "[...firstView(), ...low(210)]")?;
+            ensure!(found.is_none(), "{found:?}");
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn who_types_sees_the_stage() -> Result<()> {
+    with_page("room-typing", "#nodes=5&seed=7", |page| {
+        page.leader_after(0)?;
+        resize(page, LOW[0])?;
+        page.click("console-help")?;
+        wait_for_focus(page, "console-input")?;
+        let with_keyboard = room("390x500", 390, 500);
+        for view in [PHONE, with_keyboard].into_iter().chain(LOW) {
+            let found = faults(page, view, "typing()")?;
+            ensure!(found.is_none(), "{found:?}");
+        }
+        Ok(())
+    })
+}
+
+/// Six columns are the narrowest of all lessons.
+#[test]
+fn a_phone_shows_whole_values_and_nodes() -> Result<()> {
+    with_page("room-joins", "#scene=a-node-joins&pause=3", |page| {
+        for pause in 3..=6 {
+            if pause > 3 {
+                skip_to(page, pause)?;
+            }
+            wait_for_pause(page, pause)?;
+            let found = faults(page, PHONE, "crowded()")?;
+            ensure!(found.is_none(), "pause {pause}: {found:?}");
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn a_phone_presents_a_long_sentence_whole() -> Result<()> {
+    with_page(
+        "room-presenting",
+        "#scene=a-lock-outlives-its-holder&pause=5&view=present",
+        |page| {
+            let sentence = "document.querySelector('[data-testid=\"sentence\"]')?.textContent";
+            page.wait_for("a long sentence", &format!("{sentence}?.length > 90"))?;
+            let found = faults(page, PHONE, "headline()")?;
+            ensure!(found.is_none(), "{found:?}");
+            Ok(())
+        },
+    )
+}

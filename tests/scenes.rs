@@ -8,13 +8,10 @@ use std::path::Path;
 use std::slice;
 
 use glassraft_core::scene::{
-    BuiltInScene, PlayedScene, Scene, SceneError, ScenePlayer, Text, built_in_scenes,
+    BuiltInScene, CHECKED_SEEDS, PlayedScene, Scene, SceneError, ScenePlayer, Text, built_in_scenes,
 };
 use glassraft_core::trace::Run;
 use glassraft_core::world::{Setup, SystemId};
-
-/// Besides the scene's own.
-const OTHER_SEEDS: u64 = 20;
 
 fn play(source: &str, seed: Option<u64>) -> Result<PlayedScene, SceneError> {
     play_on(None, source, seed)
@@ -49,7 +46,7 @@ fn every_step_of_every_scene_holds_for_any_seed() {
         for scene in built_in_scenes() {
             threads.spawn(|| {
                 let parsed = Scene::parse(scene.source).expect("the scene is valid");
-                let seeds = || [None].into_iter().chain((1..=OTHER_SEEDS).map(Some));
+                let seeds = || [None].into_iter().chain(CHECKED_SEEDS.map(Some));
                 let systems = parsed.systems().iter();
                 for (system, seed) in systems.flat_map(|system| seeds().map(|seed| (*system, seed)))
                 {

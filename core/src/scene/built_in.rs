@@ -1,5 +1,10 @@
 //! The scenes that come with the program: the files of `docs/scenes/`.
 
+use std::ops::RangeInclusive;
+
+/// The seeds with which each built-in scene is known to hold, besides its own.
+pub const CHECKED_SEEDS: RangeInclusive<u64> = 1..=20;
+
 /// A scene that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BuiltInScene {

@@ -20,7 +20,7 @@ mod parse;
 mod player;
 mod recorded;
 
-pub use built_in::{BuiltInScene, built_in_scenes, exercises};
+pub use built_in::{BuiltInScene, CHECKED_SEEDS, built_in_scenes, exercises};
 pub use error::SceneError;
 pub use link::SceneSource;
 pub use markdown::{Span, SpanStyle, Text};

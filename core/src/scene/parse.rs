@@ -170,6 +170,24 @@ impl Scene {
         self.minutes
     }
 
+    /// The number of its steps.
+    #[must_use]
+    pub fn step_count(&self) -> usize {
+        self.steps.len()
+    }
+
+    /// The indices of the steps that ask a question.
+    pub fn steps_with_question(&self) -> impl Iterator<Item = usize> {
+        let steps = self.steps.iter().enumerate();
+        steps.filter_map(|(index, step)| step.question.is_some().then_some(index))
+    }
+
+    /// The seed of its random numbers.
+    #[must_use]
+    pub fn seed(&self) -> u64 {
+        self.seed
+    }
+
     /// The same scene with other random numbers.
     #[must_use]
     pub fn with_seed(self, seed: u64) -> Self {

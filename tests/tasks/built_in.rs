@@ -92,7 +92,7 @@ const NEAR_MISSES: &[(&str, &str, &str)] = &[
     ("two-nodes-are-left", "etcdctl --endpoints n4 snapshot save a; kill all; restore a n4 n5; restart n4 n5", "n4 and n5 have emma"),
     ("two-miss-a-write", "kill n4 n5; PUT", "no running node has dune"),
     ("two-miss-a-write", "partition n1 n2 n3 | n4 n5; PUT; heal", "all 5 nodes have emma"),
-    ("an-old-answer", "PUT; etcdctl get /shelf/4 --rev 2", "no read yet"),
+    ("an-old-answer", "PUT; etcdctl get /shelf/4 --rev 2", "no plain read yet"),
     ("an-old-answer", "cut n5; PUT; etcdctl get /shelf/4 --endpoints n5", "read at n5 failed"),
     ("an-old-answer", "cut n5; PUT; etcdctl put /shelf/4 dune; n5$ etcdctl get /shelf/4 --consistency=s", "gave dune"),
     ("an-old-answer", "set n5 break read-locally", "not allowed here"),

@@ -228,7 +228,9 @@ fn accesses(filter: &AccessFilter, context: ConditionContext<'_>, period: &str) 
         .node
         .map_or_else(String::new, |id| format!(" at {id}"));
     let Some(last) = filter.attempts(context.past).last() else {
-        return format!("no {noun}{of_value}{at_node} {period}");
+        // Reads of many keys or of an earlier revision are not counted.
+        let kind = if filter.is_write { "" } else { "plain " };
+        return format!("no {kind}{noun}{of_value}{at_node} {period}");
     };
     let matching = filter.matching(context.frame, context.past);
     let several = format!("{} {noun}s{of_value}{at_node}", matching.len());

@@ -81,7 +81,14 @@ fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
         );
         std::process::exit(1);
     }
-    for source in ["core", "web", "docs/scenes", "index.html", "Trunk.toml"] {
+    for source in [
+        "core",
+        "web",
+        "docs/scenes",
+        "docs/tasks",
+        "index.html",
+        "Trunk.toml",
+    ] {
         println!("cargo::rerun-if-changed={}", root.join(source).display());
     }
     tell("building its page, which takes some minutes");

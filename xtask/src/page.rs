@@ -12,10 +12,11 @@ use std::thread;
 use std::time::SystemTime;
 
 /// The files and folders that the page is built from.
-const SOURCES: [&str; 8] = [
+const SOURCES: [&str; 9] = [
     "core",
     "web",
     "docs/scenes",
+    "docs/tasks",
     "index.html",
     "Trunk.toml",
     "Cargo.toml",

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 /// The largest download of a visitor: all files of the page, compressed with gzip. It is a guard against
 /// accidents, such as a module with debugging data.
-const MAX_GZIP_BYTES: usize = 3_200_000;
+const MAX_GZIP_BYTES: usize = 4_000_000;
 
 /// The page in one file, which a visitor does not load.
 const ONE_FILE: &str = "glassraft.html";

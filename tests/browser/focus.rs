@@ -8,7 +8,7 @@ use crate::scenes::{skip_to, wait_for_pause};
 use crate::systems::wait_for_lanes;
 
 /// The button of the first lesson.
-const BEGIN: &str = "scene-one-value-then-five-copies";
+const BEGIN: &str = "continue";
 
 /// Waits until the focus is on the panel, or on something in it that can be used.
 fn wait_for_focus_in_panel(page: &Page) -> Result<()> {

@@ -21,6 +21,7 @@ pub(crate) fn press(page: &Page, key: &str) -> Result<()> {
     let (code, text) = match key {
         "Tab" => (9, None),
         "ArrowRight" => (39, None),
+        "Home" => (36, None),
         "Enter" => (13, Some("\r")),
         " " => (32, Some(" ")),
         "Escape" => (27, None),

@@ -184,7 +184,7 @@ fn a_scene_shows_what_a_broken_rule_does() -> Result<()> {
     const ARRIVED: &str =
         "document.querySelector('[data-testid=\"scene\"]')?.dataset.arrived === 'true'";
     with_page("rule", "#nodes=3&seed=8", |page| {
-        page.open_scene("break-read-locally")?;
+        page.open_scene("rules", "break-read-locally")?;
         page.wait_for("the first pause", ARRIVED)?;
         ensure!(
             page.text("broken")?.is_none(),

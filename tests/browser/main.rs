@@ -14,6 +14,7 @@ mod focus;
 mod keyboard;
 mod kubernetes;
 mod lab;
+mod learn;
 mod live;
 mod one_file;
 mod page;
@@ -25,6 +26,7 @@ mod settings;
 mod share;
 mod stage;
 mod systems;
+mod tasks;
 mod time;
 
 use anyhow::{Context as _, Result, ensure};

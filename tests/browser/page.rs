@@ -121,6 +121,10 @@ pub(crate) fn screenshots() -> PathBuf {
     repository().join("target").join("screenshots")
 }
 
+fn attribute_of(name: &str, attribute: &str) -> String {
+    format!("document.querySelector('[data-testid=\"{name}\"]')?.getAttribute('{attribute}')")
+}
+
 fn repository() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..")
 }
@@ -147,18 +151,44 @@ impl Page {
         self.click(name)
     }
 
-    /// Opens a scene from the list of all.
-    pub(crate) fn open_scene(&self, name: &str) -> Result<()> {
-        self.show_tab("tab-scenes")?;
-        let scene = format!("document.querySelector('[data-testid=\"scene-{name}\"]')");
-        if self.session().eval(&format!("{scene} === null"))? == true {
-            self.click("all-scenes")?;
-        }
-        self.wait_for(name, &format!("{scene} !== null"))?;
-        let unfold =
-            format!("{scene}.closest('details:not([open])')?.querySelector('summary').click()");
-        self.session().run(&unfold, &[])?;
+    /// Opens a scene from a topic of the path.
+    pub(crate) fn open_scene(&self, topic: &str, name: &str) -> Result<()> {
+        self.open_topic(topic)?;
         self.click(&format!("scene-{name}"))
+    }
+
+    /// Shows the lessons and tasks of a topic.
+    pub(crate) fn open_topic(&self, topic: &str) -> Result<()> {
+        self.show_tab("tab-scenes")?;
+        let name = format!("topic-{topic}");
+        if self.attribute(&name, "aria-expanded")? == "false" {
+            self.click(&name)?;
+        }
+        self.wait_for_attribute(&name, "aria-expanded", "true")
+    }
+
+    /// Waits for the element with this `data-testid`, and returns an attribute of it.
+    pub(crate) fn attribute(&self, name: &str, attribute: &str) -> Result<String> {
+        let value = self.wait_for(name, &attribute_of(name, attribute))?;
+        Ok(value.as_str().context("an attribute")?.to_owned())
+    }
+
+    /// Waits until an attribute of the element with this `data-testid` has a value.
+    pub(crate) fn wait_for_attribute(
+        &self,
+        name: &str,
+        attribute: &str,
+        value: &str,
+    ) -> Result<()> {
+        let condition = format!("{} === '{value}'", attribute_of(name, attribute));
+        self.wait_for(&format!("{name} with {attribute}={value}"), &condition)
+            .map(drop)
+    }
+
+    /// The number of elements with this `data-testid`.
+    pub(crate) fn count(&self, name: &str) -> Result<u64> {
+        let all = format!("document.querySelectorAll('[data-testid=\"{name}\"]').length");
+        self.session().eval(&all)?.as_u64().context("a number")
     }
 
     /// Loads the page, and waits until it is ready.

@@ -75,7 +75,7 @@ function low(height) {
 }
 
 function firstView() {
-  const begin = one('scene-one-value-then-five-copies');
+  const begin = one('continue');
   return [
     ...unless(isInSight(begin) && isUncovered(begin), 'the first lesson is out of sight'),
     ...outOfSight([id('try-put'), id('try-cut')]),

@@ -39,9 +39,9 @@ fn count(page: &Page, selector: &str) -> Result<Value> {
 }
 
 /// Plays a scene to its last pause by the space bar.
-fn play(name: &str) -> Result<()> {
+fn play(topic: &str, name: &str) -> Result<()> {
     with_page(name, "", |page| {
-        page.open_scene(name)?;
+        page.open_scene(topic, name)?;
         wait_for_pause(page, 1)?;
         let pauses = scene(page, "pauses")?.parse()?;
         for pause in 1..=pauses {
@@ -56,17 +56,17 @@ fn play(name: &str) -> Result<()> {
 
 #[test]
 fn an_election_plays_to_its_end() -> Result<()> {
-    play("an-election")
+    play("elections", "an-election")
 }
 
 #[test]
 fn a_stale_read_plays_to_its_end() -> Result<()> {
-    play("a-stale-read")
+    play("clients", "a-stale-read")
 }
 
 #[test]
 fn the_leader_dies_plays_to_its_end() -> Result<()> {
-    play("the-leader-dies")
+    play("failures", "the-leader-dies")
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn the_address_holds_a_scene_from_a_file() -> Result<()> {
     let file = std::env::temp_dir().join(format!("glassraft-scene-{}.md", std::process::id()));
     std::fs::write(&file, text)?;
     let result = with_page("own-scene", "", |page| {
-        page.click("tab-scenes")?;
+        page.open_topic("own")?;
         let input = "[data-testid=\"scene-file\"]";
         page.session()
             .type_into(input, &file.display().to_string())?;

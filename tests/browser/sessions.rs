@@ -29,7 +29,7 @@ fn in_database(page: &Page, body: &str) -> Result<serde_json::Value> {
 }
 
 /// Waits until the paused session is saved with the current event.
-fn wait_until_saved(page: &Page) -> Result<()> {
+pub(crate) fn wait_until_saved(page: &Page) -> Result<()> {
     let event = page.event()?;
     let condition = format!(
         "await (async () => {{ {IN_DATABASE}

@@ -6,6 +6,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlDocument, HtmlElement, HtmlTextAreaElement};
 
+use crate::model::Day;
+
 /// Whether there is a browser. Native tests have none.
 const IN_BROWSER: bool = cfg!(target_family = "wasm");
 
@@ -36,6 +38,18 @@ pub(crate) fn ms_until(moment_ms: f64) -> u32 {
 )]
 pub(crate) fn epoch_ms() -> u64 {
     Date::now() as u64
+}
+
+/// The present day, in the user's time zone.
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "the cast drops the time of day, and the present is after 1970"
+)]
+pub(crate) fn today() -> Day {
+    let now = Date::new_0();
+    let minutes = now.get_time() / 60_000.0 - now.get_timezone_offset();
+    Day((minutes / (24.0 * 60.0)) as u64)
 }
 
 /// A time since the Unix epoch, in the format of a language.
@@ -181,6 +195,11 @@ pub(crate) fn prefers_reduced_motion() -> bool {
 
 pub(crate) fn prefers_dark() -> bool {
     matches_media("(prefers-color-scheme: dark)")
+}
+
+/// Whether the window is as narrow as a phone that is held upright.
+pub(crate) fn is_phone() -> bool {
+    matches_media("(max-width: 639px)")
 }
 
 /// Whether the window is so low that the rules of `low.css` hold.

@@ -19,8 +19,8 @@ pub(crate) use dom::{
 };
 pub(crate) use environment::{
     address_with, copy, epoch_ms, format_date, fragment, is_file, is_hidden, is_low_window,
-    keep_storage, ms_until, now_ms, prefers_dark, prefers_reduced_motion, random, random_seed,
-    reload, set_fragment, store, stored,
+    is_phone, keep_storage, ms_until, now_ms, prefers_dark, prefers_reduced_motion, random,
+    random_seed, reload, set_fragment, store, stored, today,
 };
 pub(crate) use file::{download, read_chosen_bytes, read_chosen_text, read_dropped_text};
 pub(crate) use focus::{follow_focus, take_lost_focus};

@@ -12,8 +12,12 @@ mod menu;
 mod node;
 mod notice;
 mod page;
+mod path;
+mod progress;
+mod quiz;
 mod saved_session;
 mod settings;
+mod task;
 
 pub(crate) use class::{
     ClassOrder, ClassReport, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces, VotePhase,
@@ -26,8 +30,12 @@ pub(crate) use menu::{MembershipChange, MenuAction, MenuTarget};
 pub(crate) use node::{DisplayState, MessageFlag};
 pub(crate) use notice::{CommandError, Notice};
 pub(crate) use page::{ExportFormat, PageDialog, PageView, Tab};
+pub(crate) use path::{Item, Topic, parsed};
+pub(crate) use progress::{Advance, Day, Place, Progress};
+pub(crate) use quiz::{Question, Quiz, QuizAnswer, QuizKind};
 pub(crate) use saved_session::{
     MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SavedAt, SessionList,
     SessionMessage, SessionSummary, SessionToOpen, StorageError,
 };
 pub(crate) use settings::{Speed, Theme, Voice};
+pub(crate) use task::{TaskOwner, TaskToOpen};

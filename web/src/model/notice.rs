@@ -8,6 +8,7 @@ use glassraft_core::world::{ActionError, EventId, SetupError};
 
 use super::file_error::FileError;
 use super::saved_session::{SavedAt, StorageError};
+use super::task::TaskToOpen;
 
 /// A message to the user above the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,6 +36,8 @@ pub(crate) enum Notice {
         at: EventId,
         evidence: String,
     },
+    /// The user has left this task after trying something.
+    TaskLeft(TaskToOpen),
     /// The connection to the process that runs the cluster was lost.
     Disconnected,
     /// The connection to the process that counts the votes of a class was lost.
@@ -60,6 +63,7 @@ impl Notice {
             self,
             Self::Restored(_)
                 | Self::OlderRun
+                | Self::TaskLeft(_)
                 | Self::BranchStarted { .. }
                 | Self::PromiseBroken { .. }
         )
@@ -87,6 +91,8 @@ pub(crate) enum CommandError {
     NoPrograms,
     /// A scene cannot be read or played.
     Scene(SceneError),
+    /// A task cannot be read or prepared, or a run does not begin as it does.
+    Task(SceneError),
     /// The page does not have the same run as the process that it follows.
     Diverged(FollowError),
 }

@@ -59,9 +59,9 @@ pub(crate) enum PageDialog {
 /// A tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Tab {
-    /// Scenes, and experiments for a first visit.
+    /// The path through lessons and tasks.
     #[default]
-    Scenes,
+    Learn,
     /// How the newest value spreads.
     Write,
     /// The logs and catalogs of all nodes.
@@ -77,7 +77,7 @@ pub(crate) enum Tab {
 impl Tab {
     /// In the order of the page.
     pub(crate) const ALL: [Self; 6] = [
-        Self::Scenes,
+        Self::Learn,
         Self::Write,
         Self::Tables,
         Self::Streams,
@@ -91,7 +91,7 @@ impl Tab {
     /// The name for tests and in local storage.
     pub(crate) fn test_id(self) -> &'static str {
         match self {
-            Self::Scenes => "tab-scenes",
+            Self::Learn => "tab-scenes",
             Self::Write => "tab-write",
             Self::Tables => "tab-tables",
             Self::Streams => "tab-streams",

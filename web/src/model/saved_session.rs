@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Speed;
 use super::file_error::FileError;
+use super::task::{TaskOwner, TaskToOpen};
 
 /// The maximum number of sessions with a name.
 pub(crate) const MAX_NAMED: usize = 50;
@@ -47,6 +48,9 @@ pub(crate) struct SessionSummary {
     pub(crate) prepared: u64,
     /// The fragment of the page's address.
     pub(crate) fragment: String,
+    /// Whose run it is, if the fragment names a task.
+    #[serde(default)]
+    pub(crate) task_owner: TaskOwner,
     /// Whether it was playing.
     pub(crate) playing: bool,
     /// The playback speed, by its name.
@@ -70,6 +74,11 @@ impl SessionSummary {
     /// Whether the user did anything in it. If not, it may be overwritten.
     pub(crate) fn has_changes(&self) -> bool {
         self.actions > self.prepared || self.branches > 1
+    }
+
+    /// The task that was open.
+    pub(crate) fn task(&self) -> Option<TaskToOpen> {
+        TaskToOpen::of(&self.fragment, self.task_owner)
     }
 
     /// The playback speed; `None` if this version does not know it.
@@ -101,6 +110,7 @@ pub(crate) struct SessionToOpen {
     pub(crate) speed: Option<Speed>,
     /// How many of its first actions are the page's own.
     pub(crate) prepared: u64,
+    pub(crate) task: Option<TaskToOpen>,
 }
 
 impl From<share::Session> for SessionToOpen {
@@ -112,6 +122,7 @@ impl From<share::Session> for SessionToOpen {
             id: None,
             speed: None,
             prepared: 0,
+            task: None,
         }
     }
 }

@@ -101,6 +101,7 @@ impl Session {
     fn finish_activation(&mut self, deferred: Deferred) -> Result<(), CommandError> {
         self.console.abort_all();
         self.copy = None;
+        self.finish_preparation();
         self.show_newest();
         self.run_checks();
         // What follows is the user's, also if the branch began among the page's own actions.

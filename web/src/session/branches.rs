@@ -7,7 +7,6 @@ use glassraft_core::trace::{BranchId, ComparisonProgress, DivergedRun, compare_n
 
 use crate::model::{CommandError, Notice};
 
-use super::playback::replay_target;
 use super::state::Session;
 use super::view::{BranchComparison, BranchDivergence, BranchFindings, BranchTimelines};
 use super::work::{ComparisonWork, Deferred, HashWork, Work};
@@ -15,15 +14,13 @@ use super::work::{ComparisonWork, Deferred, HashWork, Work};
 impl Session {
     /// Starts a branch at the shown moment, and does `deferred` there.
     pub(super) fn fork(&mut self, deferred: Deferred) -> Result<(), CommandError> {
-        let target = replay_target(self.picture.frame.events);
-        self.branches.fork(target, None)?;
-        self.start_work(Work::ActivateBranch(deferred))
+        self.fork_at(self.picture.frame.events, deferred)
     }
 
     /// Tells the user that the last action has started a branch.
     pub(super) fn announce_branch(&mut self) {
-        // The panel of a scene has its own way back.
-        if self.scene.is_some() {
+        // The panels of scenes and tasks have their own way back.
+        if self.scene.is_some() || self.task.is_some() {
             return;
         }
         let branch = self.branches.get(self.branch());

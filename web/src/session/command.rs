@@ -6,10 +6,13 @@ use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::EntryId;
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{Shown, Start};
+use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
 
-use crate::model::{Notice, PageView, SessionToOpen, Speed, Tab, Theme, Voice};
+use crate::model::{
+    Item, Notice, PageView, QuizKind, SessionToOpen, Speed, Tab, TaskToOpen, Theme, Voice,
+};
 
 /// A command of the user.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,6 +29,8 @@ pub(crate) enum SessionCommand {
     Seek(Micros),
     /// Pause, and show the moment after this many events.
     GoTo(u64),
+    /// Pause, and show this moment.
+    ShowMoment(Shown),
     /// Show the event or time that this text names, and run to it if it is in the future.
     GoToMoment(String),
     /// Show the newest moment.
@@ -69,6 +74,9 @@ pub(crate) enum SessionCommand {
     CloseSideBySide,
     /// Show a moment of a recorded run, and go on from there.
     GoOnFrom(Rc<Recording>, Shown),
+
+    /// A command about the path, a quiz or a task.
+    Learn(LearnCommand),
 
     // The class.
     /// Let phones connect, and show the code for them.
@@ -124,6 +132,26 @@ pub(crate) enum SessionCommand {
     SetTheme(Theme),
 }
 
+/// A command of a student.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum LearnCommand {
+    /// Open a task, or a lesson where the student has left it.
+    Open(Item),
+    /// The verdicts of the systems side by side are shown, which finishes their lesson.
+    FinishSideBySide,
+    StartQuiz(QuizKind),
+    /// Remove the result of the last quiz.
+    DismissQuiz,
+    OpenTask(Rc<TaskSource>),
+    /// Begin another attempt at the task.
+    RestartTask,
+    /// Show the next hint of the task.
+    ShowHint,
+    LeaveTask,
+    /// Judge the run by the task that was left.
+    ReturnToTask(TaskToOpen),
+}
+
 impl SessionCommand {
     /// Whether it is about the run that the user sees, and not about the page or another run.
     pub(super) fn needs_run(&self) -> bool {
@@ -132,6 +160,7 @@ impl SessionCommand {
             Self::Step
                 | Self::StepBack
                 | Self::NextPause
+                | Self::Learn(LearnCommand::RestartTask)
                 | Self::PreviousPause
                 | Self::ToggleNode(_)
                 | Self::Act(_)
@@ -150,7 +179,7 @@ impl SessionCommand {
                 | Self::GoTo(_)
                 | Self::PreviousPause
                 | Self::ReturnToScene
-                | Self::LeaveScene
+                | Self::ShowMoment(_)
                 | Self::ShowBranchAt(..)
                 | Self::HashBranches
                 | Self::CompareBranches(_)

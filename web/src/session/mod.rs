@@ -8,6 +8,8 @@
 //! Work that takes longer than an animation frame, for example a replay, continues in the
 //! next frames as a [`work::Work`].
 //!
+//! A [`scene`] moves along a run that was played before, and a [`task`] judges the run of a student.
+//!
 //! A page of `glassraft live` follows the cluster of that process ([`following`]).
 //!
 //! [`Store`] drives the session: it executes [`SessionCommand`]s, advances the run once per
@@ -42,12 +44,14 @@ mod state;
 mod stepping;
 mod store;
 mod story;
+mod task;
+mod task_progress;
 mod timeline;
 mod view;
 mod wait;
 mod work;
 
-pub(crate) use command::SessionCommand;
+pub(crate) use command::{LearnCommand, SessionCommand};
 pub(crate) use conflict::Conflict;
 pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
@@ -55,8 +59,10 @@ pub(crate) use requests::{ClientRequest, ClientRow};
 pub(crate) use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
 pub(crate) use store::{Store, use_branches, use_store, use_view};
 pub(crate) use story::{Story, StoryMessage};
+pub(crate) use task_progress::{EarlierAttempt, TaskView};
 pub(crate) use timeline::{ShownMark, TimelineWindow};
 pub(crate) use view::{
     BranchComparison, BranchFindings, BranchTimelines, DifferentLane, EventDetail, EventRow,
-    FollowedCluster, ReadReply, SceneView, ThrottledView, View, Violation, WaitStatus,
+    FollowedCluster, QuestionState, ReadReply, SceneView, ThrottledView, View, Violation,
+    WaitStatus,
 };

@@ -58,7 +58,8 @@ impl Session {
         };
         let start = self.picture.now;
         let passed_us = speed.flight_ms().map(|flight_ms| {
-            let is_waited_for = self.console.advances_time() || self.wait.is_waiting();
+            let is_waited_for =
+                self.console.advances_time() || self.wait.is_waiting() || self.task_waits();
             let pace = self.scene_pace(flight_ms).unwrap_or_else(|| {
                 let frame = &self.picture.frame;
                 pace::of_frame(frame, self.setup(), start, flight_ms, is_waited_for)

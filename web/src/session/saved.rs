@@ -7,7 +7,7 @@ use glassraft_core::share::scenario::{self, Scenario};
 use glassraft_core::share::{self, Shown, Start, session};
 use glassraft_core::trace::{BranchUpdate, Branches, Recording, Replay, ReplayTarget};
 
-use crate::model::CommandError;
+use crate::model::{CommandError, Notice, SessionToOpen};
 
 use super::state::Session;
 use super::work::{RestoreStep, RestoreWork, Work};
@@ -102,7 +102,19 @@ impl Session {
     }
 
     /// Restores a saved session. It is replayed first, which may take some animation frames.
-    pub(super) fn restore(saved: share::Session) -> Result<Self, CommandError> {
+    pub(super) fn restore(saved: &SessionToOpen) -> Result<Self, CommandError> {
+        let mut session = Self::restore_branches(saved.session.clone())?;
+        session.prepared = usize::try_from(saved.prepared).unwrap_or(0);
+        if let Some(task) = &saved.task
+            && let Err(error) = session.restore_task(task, &saved.session.branches.recording())
+        {
+            // The task has changed since. The run is still worth having.
+            session.notice = Some(Notice::CommandFailed(error));
+        }
+        Ok(session)
+    }
+
+    fn restore_branches(saved: share::Session) -> Result<Self, CommandError> {
         let active = saved.branches.active_branch();
         let was_replayed = active.is_some_and(|active| active.branch.head.events > 0);
         if saved.shown.is_none() || !was_replayed {

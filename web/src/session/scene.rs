@@ -6,31 +6,49 @@
 //!
 //! A step can begin the run anew. Then the scene has several runs, and the session shows that of the present pause.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::scene::{Pause, Scene, ScenePlayer, SceneSource};
+use glassraft_core::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
 use glassraft_core::share::{Shown, Start, link};
 use glassraft_core::trace::{BranchId, Branches, RunPosition};
 
-use crate::model::CommandError;
+use crate::model::{CommandError, Question, parsed};
 
 use super::pace::Pace;
 use super::scene_progress::SceneProgress;
 use super::state::{FIRST_BRANCH, Session};
 use super::view::SceneView;
-use super::work::{Deferred, SceneWork, Work};
+use super::work::{Deferred, SceneOpening, SceneWork, Work};
 
 impl Session {
-    /// Opens a scene. It is played first, which may take some animation frames. Then it waits at
-    /// `pause`, or at the moment `shown`, or plays to its first pause.
+    /// Opens a scene. It is played first, which may take some animation frames.
     pub(super) fn open_scene(
         source: SceneSource,
-        pause: Option<usize>,
-        shown: Option<Shown>,
+        opening: SceneOpening,
     ) -> Result<Self, CommandError> {
         let scene = Scene::parse(source.text()).map_err(CommandError::Scene)?;
+        Self::play_scene(scene, source, opening)
+    }
+
+    /// Opens a question in another run than that of its lesson. `random` chooses the run.
+    pub(super) fn open_question(question: Question, random: u64) -> Result<Self, CommandError> {
+        let scene = parsed(question.lesson);
+        let seeds: Vec<u64> = CHECKED_SEEDS.filter(|seed| *seed != scene.seed()).collect();
+        let index = usize::try_from(random % seeds.len() as u64).unwrap_or(0);
+        Self::play_scene(
+            scene.with_seed(seeds[index]),
+            SceneSource::BuiltIn(question.lesson),
+            SceneOpening::Question(question.step),
+        )
+    }
+
+    fn play_scene(
+        scene: Scene,
+        source: SceneSource,
+        opening: SceneOpening,
+    ) -> Result<Self, CommandError> {
         let player = ScenePlayer::new(scene).map_err(CommandError::Scene)?;
         let recording = player.run().recording();
         let start = Start::new(&recording.setup, recording.seed);
@@ -38,8 +56,7 @@ impl Session {
         session.start_work(Work::Scene(Box::new(SceneWork {
             source,
             player,
-            pause,
-            shown,
+            opening,
         })))?;
         Ok(session)
     }
@@ -54,7 +71,12 @@ impl Session {
             self.work = Some(Work::Scene(work));
             return Ok(());
         }
-        let (mut runs, played) = work.player.into_runs();
+        let SceneWork {
+            source,
+            player,
+            opening,
+        } = *work;
+        let (mut runs, played) = player.into_runs();
         if let Err(error) = progress {
             // Show the author the moment at which the scene fails.
             let failed = runs.swap_remove(runs.len() - 1);
@@ -72,29 +94,61 @@ impl Session {
         }
         let pauses: Rc<[Pause]> = played.pauses().into();
         let last = pauses.len() - 1;
+        let (current, asked) = match opening {
+            SceneOpening::Start => (0, None),
+            SceneOpening::Pause(pause, _) => (pause.min(last), None),
+            SceneOpening::Question(step) => {
+                let first = pauses.iter().position(|pause| pause.step == step);
+                (first.unwrap_or(0), Some(step))
+            }
+        };
         self.scene = Some(SceneProgress {
+            lesson: match source {
+                SceneSource::BuiltIn(lesson) => Some(lesson),
+                SceneSource::Text(_) => None,
+            },
+            asked,
+            counted: BTreeSet::new(),
             played: Rc::new(played),
             pauses,
             run: 0,
             other_runs: branches,
             branch: self.branch(),
-            current: work.pause.unwrap_or(0).min(last),
+            current,
             arrived: false,
             furthest: None,
-            fragment: work.source.to_fragment(),
+            // The link to a scene would open it with its own seed.
+            fragment: source.to_fragment().filter(|_| asked.is_none()),
             guesses: Rc::default(),
             pace: Pace::of(self.run().trace(), self.setup()),
         });
-        match work.pause {
-            Some(_) => {
+        match opening {
+            SceneOpening::Pause(_, None) => self.show_pause(),
+            SceneOpening::Pause(_, shown) => {
                 self.show_pause()?;
-                match work.shown {
-                    Some(_) => self.show_opened(work.shown),
-                    None => Ok(()),
-                }
+                self.show_opened(shown)
             }
-            None => self.show_run_start(),
+            SceneOpening::Question(_) if current > 0 => {
+                self.show_pause_at(current - 1)?;
+                self.next_pause().map(drop)
+            }
+            SceneOpening::Start | SceneOpening::Question(_) => self.show_run_start(),
         }
+    }
+
+    /// Shows the question of a quiz again, or its answer.
+    pub(super) fn return_to_question(&mut self) -> Result<(), CommandError> {
+        match self.scene.as_ref().and_then(SceneProgress::asked_pause) {
+            Some(pause) => self.show_pause_at(pause),
+            None => Ok(()),
+        }
+    }
+
+    fn show_pause_at(&mut self, pause: usize) -> Result<(), CommandError> {
+        if let Some(scene) = &mut self.scene {
+            scene.current = pause;
+        }
+        self.show_pause()
     }
 
     /// Shows the run of the present pause in place of another one. Returns whether it was another.
@@ -167,8 +221,7 @@ impl Session {
         let Some(scene) = &mut self.scene else {
             return Ok(());
         };
-        scene.arrived = true;
-        scene.furthest = scene.furthest.max(Some(scene.current));
+        self.advances.extend(scene.arrive());
         let RunPosition { events, at, .. } = scene.pause().position;
         let branch = scene.branch;
         if branch != self.branch() {
@@ -277,8 +330,7 @@ impl Session {
     /// Records that playing has come to the pause.
     pub(super) fn arrive(&mut self) {
         if let Some(scene) = &mut self.scene {
-            scene.arrived = true;
-            scene.furthest = scene.furthest.max(Some(scene.current));
+            self.advances.extend(scene.arrive());
             self.wait.pause_requested = true;
         }
     }
@@ -300,6 +352,7 @@ impl Session {
     pub(super) fn scene_view(&self) -> Option<SceneView> {
         let scene = self.scene.as_ref()?;
         Some(SceneView {
+            lesson: scene.lesson,
             played: Rc::clone(&scene.played),
             pauses: Rc::clone(&scene.pauses),
             current: scene.current,

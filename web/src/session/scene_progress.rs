@@ -1,16 +1,24 @@
 //! How far a scene has come.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::scene::{Pause, PlayedScene};
+use glassraft_core::scene::{BuiltInScene, Pause, PlayedScene};
 use glassraft_core::trace::{BranchId, Branches};
+
+use crate::model::{Advance, Place, Question};
 
 use super::pace::Pace;
 
 /// The scene of a session.
 pub(super) struct SceneProgress {
+    /// `None` for a scene of the user.
+    pub(super) lesson: Option<&'static BuiltInScene>,
+    /// The step whose question a quiz asks; `None` for the whole scene.
+    pub(super) asked: Option<usize>,
+    /// The steps whose first answer has counted.
+    pub(super) counted: BTreeSet<usize>,
     pub(super) played: Rc<PlayedScene>,
     pub(super) pauses: Rc<[Pause]>,
     /// The number of the run that the session shows: a step can begin the run anew.
@@ -32,6 +40,44 @@ pub(super) struct SceneProgress {
 impl SceneProgress {
     pub(super) fn pause(&self) -> Pause {
         self.pauses[self.current]
+    }
+
+    /// Records that the present pause is shown. Returns what this means for the student's progress.
+    pub(super) fn arrive(&mut self) -> Vec<Advance> {
+        self.arrived = true;
+        self.furthest = self.furthest.max(Some(self.current));
+        let Some(lesson) = self.lesson else {
+            return Vec::new();
+        };
+        let Pause { step, answered, .. } = self.pause();
+        let mut advances = Vec::new();
+        if let (Some(question), Some(guess)) =
+            (&self.played.steps[step].question, self.guesses.get(&step))
+            && answered
+            && self.counted.insert(step)
+        {
+            advances.push(Advance::Answered {
+                question: Question { lesson, step },
+                is_right: *guess == question.right,
+            });
+        }
+        if self.asked.is_none() {
+            let pause = self.current;
+            advances.push(if pause + 1 == self.pauses.len() {
+                Advance::Finished(lesson)
+            } else {
+                Advance::Reached(lesson, Place { pause, step })
+            });
+        }
+        advances
+    }
+
+    /// The index of the pause at which a quiz asks its question, or shows the answer once it was given.
+    pub(super) fn asked_pause(&self) -> Option<usize> {
+        let step = self.asked?;
+        let wanted = (step, self.counted.contains(&step));
+        let mut pauses = self.pauses.iter();
+        pauses.position(|pause| (pause.step, pause.answered) == wanted)
     }
 
     /// The time of the latest pause of the shown run that was shown; 0 before the first.

@@ -13,7 +13,7 @@ use glassraft_core::stdio::Files;
 use glassraft_core::trace::{BranchId, Branches, DeletedBranch, Recording, Replay, Run};
 use glassraft_core::world::{Action, EventId, Setup, SetupError};
 
-use crate::model::Notice;
+use crate::model::{Advance, Notice};
 
 use super::event_list::EventList;
 use super::glide::Glide;
@@ -21,6 +21,7 @@ use super::object_requests::ObjectRequests;
 use super::picture::Picture;
 use super::remote::Remote;
 use super::scene_progress::SceneProgress;
+use super::task_progress::TaskProgress;
 use super::timeline::TimelineWindow;
 use super::view::{
     BranchFindings, FollowedCluster, JudgedOperations, ThrottledView, Violation, WaitStatus,
@@ -64,6 +65,10 @@ pub(crate) struct Session {
     pub(super) deleted_branch: Option<DeletedBranch>,
     /// The scene that is open.
     pub(super) scene: Option<SceneProgress>,
+    /// The task that is open.
+    pub(super) task: Option<TaskProgress>,
+    /// What the student has done, until the store has recorded it.
+    pub(super) advances: Vec<Advance>,
     /// The cluster of another process that the page follows.
     pub(super) remote: Option<Remote>,
 }
@@ -92,6 +97,8 @@ impl Session {
             object_requests: RefCell::default(),
             deleted_branch: None,
             scene: None,
+            task: None,
+            advances: Vec::new(),
             remote: None,
         };
         session.catch_up();
@@ -227,6 +234,7 @@ impl Session {
             wait_status: self.wait_status(),
             findings: Rc::clone(&self.findings),
             scene: self.scene_view(),
+            task: self.task_view(),
             cluster: self.remote.as_ref().map(|remote| FollowedCluster {
                 may_act: remote.may_act && self.follows(),
                 confirmed: remote.follower.confirmed(),

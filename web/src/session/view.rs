@@ -8,7 +8,7 @@ use glassraft_core::check::Explanation;
 use glassraft_core::console::{ConsoleEntry, EntryId};
 use glassraft_core::narration::{Sentence, Situation};
 use glassraft_core::promises::Promise;
-use glassraft_core::scene::{Pause, PlayedScene, SceneSource};
+use glassraft_core::scene::{BuiltInScene, Pause, PlayedScene, SceneSource};
 use glassraft_core::share::Start;
 use glassraft_core::trace::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeComparison,
@@ -16,10 +16,14 @@ use glassraft_core::trace::{
 };
 use glassraft_core::world::{EventId, Setup};
 
-use crate::model::{ClassReport, Notice, PageView, Speed, Tab, Theme, UntilResult, Voice};
+use crate::model::{
+    ClassReport, Day, Notice, PageView, Progress, Question, Quiz, Speed, Tab, Theme, UntilResult,
+    Voice,
+};
 
 use super::captions::Caption;
 use super::object_requests::ObjectRequest;
+use super::task_progress::TaskView;
 use super::timeline::TimelineWindow;
 
 /// Everything that the page shows.
@@ -71,6 +75,11 @@ pub(crate) struct View {
     pub(crate) theme: Theme,
     /// Whether the user prefers steps to continuous motion.
     pub(crate) reduced_motion: bool,
+    /// What the student has done in this browser.
+    pub(crate) progress: Rc<Progress>,
+    pub(crate) today: Day,
+    /// The quiz that is under way, or the result of the last one.
+    pub(crate) quiz: Option<Rc<Quiz>>,
     pub(crate) throttled: Rc<ThrottledView>,
 }
 
@@ -110,6 +119,8 @@ pub(crate) struct ThrottledView {
     pub(crate) findings: Rc<BranchFindings>,
     /// The scene that is open.
     pub(crate) scene: Option<SceneView>,
+    /// The task that is open.
+    pub(crate) task: Option<Rc<TaskView>>,
     /// The cluster of the process that the page follows.
     pub(crate) cluster: Option<FollowedCluster>,
 }
@@ -148,6 +159,36 @@ impl View {
         }
     }
 
+    /// The question that a quiz asks.
+    pub(crate) fn question(&self) -> Option<Question> {
+        self.quiz.as_ref()?.question()
+    }
+
+    /// How far that question has come.
+    pub(crate) fn question_state(&self) -> Option<QuestionState> {
+        let (question, scene) = (self.question()?, self.throttled.scene.as_ref()?);
+        let pause = scene.pauses[scene.current];
+        Some(if scene.left || pause.step != question.step {
+            QuestionState::Left
+        } else if !scene.arrived {
+            QuestionState::Playing
+        } else if pause.answered {
+            QuestionState::Answered
+        } else if scene.guesses.contains_key(&question.step) {
+            QuestionState::Guessed
+        } else {
+            QuestionState::Open
+        })
+    }
+
+    /// Ends the quiz, and keeps its result if it has one.
+    pub(super) fn end_quiz(&mut self) {
+        self.quiz.take_if(|quiz| quiz.answers.is_empty());
+        if let Some(quiz) = &mut self.quiz {
+            Rc::make_mut(quiz).present = None;
+        }
+    }
+
     /// Whether phones vote on what the projector shows.
     pub(crate) fn has_class(&self) -> bool {
         let is_open = |class: &Rc<ClassReport>| class.address.is_some() && class.phones > 0;
@@ -158,6 +199,19 @@ impl View {
     pub(crate) fn report(&self) -> Option<&Rc<ClusterReport>> {
         self.throttled.cluster.as_ref()?.report.as_ref()
     }
+}
+
+/// How far the question of a quiz has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum QuestionState {
+    /// The run plays to the question, or to its answer.
+    Playing,
+    Open,
+    /// An answer is chosen, and the run has not shown the right one.
+    Guessed,
+    Answered,
+    /// The student has acted, or moved to another moment.
+    Left,
 }
 
 /// A reply to a client.
@@ -383,6 +437,8 @@ pub(crate) struct CauseChain {
 /// The scene as the page shows it.
 #[derive(Clone, Debug)]
 pub(crate) struct SceneView {
+    /// `None` for a scene of the user.
+    pub(crate) lesson: Option<&'static BuiltInScene>,
     pub(crate) played: Rc<PlayedScene>,
     pub(crate) pauses: Rc<[Pause]>,
     /// The pause that is shown, or that the run plays to.

@@ -54,10 +54,18 @@ pub(super) struct RestoreWork {
 pub(super) struct SceneWork {
     pub(super) source: SceneSource,
     pub(super) player: ScenePlayer,
-    /// The pause to show; `None` to play from the start.
-    pub(super) pause: Option<usize>,
-    /// The moment to show in place of the pause.
-    pub(super) shown: Option<Shown>,
+    pub(super) opening: SceneOpening,
+}
+
+/// Where a scene opens.
+#[derive(Clone, Copy)]
+pub(super) enum SceneOpening {
+    /// It plays to its first pause.
+    Start,
+    /// It waits at the pause with this index, or at a moment in its place.
+    Pause(usize, Option<Shown>),
+    /// It plays the step with this index, for a quiz that asks its question.
+    Question(usize),
 }
 
 /// A comparison of two branches.

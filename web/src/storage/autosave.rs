@@ -27,6 +27,7 @@ const MIN_INTERVAL_PER_COST: f64 = 20.0;
 pub(crate) struct Fingerprint {
     /// The number of the run on this page.
     pub(crate) run: u64,
+    pub(crate) has_task: bool,
     pub(crate) branch: BranchId,
     /// The ids and names of all branches.
     pub(crate) branches: Vec<(BranchId, String)>,

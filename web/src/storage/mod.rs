@@ -14,10 +14,12 @@
 
 mod autosave;
 mod database;
+mod progress;
 mod sessions;
 mod startup;
 mod tab;
 
 pub(crate) use autosave::{Autosave, Fingerprint};
+pub(crate) use progress::{store_advance, stored_progress};
 pub(crate) use sessions::SessionStorage;
 pub(crate) use startup::{StartupState, load_startup};

@@ -14,11 +14,12 @@ use std::rc::Rc;
 
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{Start, link};
+use glassraft_core::task::TaskSource;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
-use crate::model::{Notice, PageView, SessionSummary, SessionToOpen, StorageError};
+use crate::model::{Notice, PageView, SessionSummary, SessionToOpen, StorageError, TaskToOpen};
 
 use super::database::Database;
 use super::sessions::SessionStorage;
@@ -101,7 +102,12 @@ async fn find_session(
     if context.has_link && fragment != summary.fragment && !is_beside_scene {
         // The address and the session are not saved at the same time. Either can have more actions, or they are two
         // different runs.
-        let Ok(mut linked) = link::decode(fragment, Start::default()) else {
+        let run = match TaskSource::from_fragment(fragment) {
+            Some(Ok((_, Some(run)))) => run,
+            Some(_) => return Ok(None),
+            None => fragment,
+        };
+        let Ok(mut linked) = link::decode(run, Start::default()) else {
             return Ok(None);
         };
         // Runs of different behaviours cannot be compared step by step. The session is then at least as new.
@@ -122,6 +128,11 @@ async fn find_session(
         id: selected.keep_id.then(|| summary.id.clone()),
         playing: summary.playing,
         speed: summary.speed(),
+        task: if context.has_link && !is_beside_scene {
+            TaskToOpen::of(fragment, summary.task_owner)
+        } else {
+            summary.task()
+        },
         // A copy is worth keeping once the user does anything in it.
         prepared: if selected.keep_id {
             summary.prepared

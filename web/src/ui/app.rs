@@ -4,14 +4,14 @@ use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::file::callbacks::FileReader;
-use gloo::utils::window;
+use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Notice, PageDialog, PageView};
-use crate::session::{SessionCommand, Store, use_store, use_view};
+use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts;
 use crate::ui::class::{ForPhones, Join};
 use crate::ui::console::Console;
@@ -51,6 +51,7 @@ fn Page() -> Html {
     let (start, nodes, page) = use_view(|view| (view.start, view.frame.nodes.len(), view.page));
     let is_real = use_view(|view| view.report().is_some());
     let has_scene = use_view(|view| view.throttled.scene.is_some());
+    let has_task = use_view(|view| view.throttled.task.is_some());
     let dialog = use_state_eq(|| None::<PageDialog>);
     let store = use_store();
     let on_dialog = {
@@ -138,7 +139,7 @@ fn Page() -> Html {
     html! {
         <div class="app" data-testid="app" data-ready="true" data-seed={start.seed.to_string()}
             data-nodes={start.nodes.to_string()} data-density={density_class(nodes)}
-            data-scene={has_scene.to_string()} {ondrop} {ondragover}>
+            data-scene={has_scene.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
             { content }
             if sends_to_phones { <ForPhones /> }
         </div>
@@ -192,7 +193,9 @@ fn listen_to_clicks() -> EventListener {
             .target()
             .and_then(|target| target.dyn_into::<Element>().ok());
         let button = target.and_then(|target| target.closest(WITHOUT_FOCUS).ok().flatten());
-        if is_pointer && button.is_some() {
+        // A dialog that the click has opened keeps the focus.
+        let has_dialog = matches!(document().query_selector("dialog[open]"), Ok(Some(_)));
+        if is_pointer && button.is_some() && !has_dialog {
             browser::blur();
         }
     })
@@ -223,6 +226,10 @@ fn NoticeBar() -> Html {
                 let onclick = store.on_click(SessionCommand::SwitchBranch(*id));
                 let label = texts::branches::back_to(name).text();
                 html! { <button type="button" data-testid="back-to-branch" {onclick}>{ label }</button> }
+            }
+            Notice::TaskLeft(task) => {
+                let onclick = store.on_click(SessionCommand::Learn(LearnCommand::ReturnToTask(task.clone())));
+                html! { <Button test_id="back-to-task" label={texts::tasks::back()} {onclick} /> }
             }
             Notice::PromiseBroken { at, .. } => {
                 let onclick = store.on_click(SessionCommand::GoTo(at.0 + 1));

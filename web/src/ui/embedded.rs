@@ -1,4 +1,4 @@
-//! The page in a frame of another page: the stage, a few buttons, and the text of a scene.
+//! The page in a frame of another page: the stage, a few buttons, and the text of a scene or a task.
 
 use yew::prelude::*;
 
@@ -7,17 +7,22 @@ use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::scenes::ScenePanel;
 use crate::ui::stage::Stage;
+use crate::ui::tasks::TaskPanel;
 use crate::ui::widgets::Button;
 
 #[component]
 pub(crate) fn Embedded() -> Html {
     let scene = use_view(|view| view.throttled.scene.clone());
+    let task = use_view(|view| view.throttled.task.clone());
+    let has_text = scene.is_some() || task.is_some();
     html! {
-        <main class={classes!("embedded", scene.is_some().then_some("has-text"))}>
+        <main class={classes!("embedded", has_text.then_some("has-text"))}>
             <h1 class="unseen">{ texts::header::name() }</h1>
             <Stage />
             if let Some(scene) = scene {
                 <section class="card embedded-text scroller" tabindex="0"><ScenePanel {scene} embedded=true /></section>
+            } else if let Some(task) = task {
+                <section class="card embedded-text scroller" tabindex="0"><TaskPanel {task} /></section>
             }
             <div class="embedded-row"><Buttons /><OpenFull /></div>
         </main>

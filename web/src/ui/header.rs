@@ -11,7 +11,9 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Notice, PageDialog, PageView, Theme, Voice};
-use crate::session::{FollowedCluster, SessionCommand, Store, View, use_store, use_view};
+use crate::session::{
+    FollowedCluster, LearnCommand, SessionCommand, Store, View, use_store, use_view,
+};
 use crate::texts::{self, Piece};
 use crate::ui::widgets::{Button, Dropdown, Select, phrase_html};
 use crate::words;
@@ -29,13 +31,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let store = use_store();
     let (system, nodes) = use_view(|view| (view.start.system, view.nodes()));
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
-    let scene = use_view(|view| {
-        let scene = view.throttled.scene.as_ref();
-        scene.map(|scene| {
-            let step = scene.pauses[scene.current].step + 1;
-            (scene.played.title.clone(), step, scene.played.steps.len())
-        })
-    });
+    let subject = use_view(Subject::of);
     let cluster = use_view(|view| view.throttled.cluster.clone());
     let is_real = cluster
         .as_ref()
@@ -46,15 +42,15 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     } else {
         texts::header::back_to_live_cluster()
     };
-    let has_scene = scene.is_some();
+    let has_scene = use_view(|view| view.throttled.scene.is_some() && view.question().is_none());
     let may_vote = use_view(|view| view.class.is_some());
     html! {
         <header class="head">
             <h1>{ home(&store, cluster.is_some() || has_left_cluster) }</h1>
             <p class="subtitle">
-                if let Some((title, step, steps)) = scene {
-                    <span class="where">{ texts::header::scenes() }{ " › " }</span><strong>{ title }</strong>
-                    <span class="step">{ " · " }{ texts::header::step(step, steps).text() }</span>
+                if let Some(subject) = &subject {
+                    <span class="where">{ subject.kind }{ " › " }</span><strong>{ &subject.title }</strong>
+                    if let Some(place) = &subject.place { <span class="step">{ " · " }{ place }</span> }
                 } else if let Some(cluster) = &cluster {
                     <span data-testid="cluster" data-confirmed={cluster.confirmed.to_string()}>{ subtitle(cluster, nodes, has_kubernetes) }</span>
                 } else {
@@ -64,22 +60,83 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             if has_left_cluster {
                 <Button test_id="to-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
             }
-            if !has_scene {
+            if subject.is_none() {
                 <Dropdown test_id="run-menu" label={texts::header::run(nodes, system.name()).text()}>
                     <RunMenu is_followed={cluster.is_some()} on_dialog={props.on_dialog.clone()} />
                 </Dropdown>
             }
             if !is_real {
-                { buttons(&store, &props.on_dialog, has_scene) }
+                { buttons(&store, &props.on_dialog, subject.is_none()) }
             }
             if has_scene && may_vote {
                 <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()} onclick={store.on_click(SessionCommand::OpenClass)} />
             }
-            if has_scene {
-                <button type="button" data-testid="leave-scene" title={texts::scenes::leave_hint()}
-                    onclick={store.on_click(SessionCommand::LeaveScene)}>{ texts::scenes::leave() }<kbd>{ "Esc" }</kbd></button>
+            if let Some(Subject { leave, .. }) = subject {
+                <button type="button" data-testid={leave.test_id} title={leave.hint}
+                    onclick={store.on_click(leave.command)}>{ leave.label }<kbd>{ "Esc" }</kbd></button>
             }
         </header>
+    }
+}
+
+/// The quiz, scene or task that is open.
+#[derive(Clone, PartialEq)]
+struct Subject {
+    kind: &'static str,
+    title: String,
+    /// How far it has come.
+    place: Option<String>,
+    leave: Leave,
+}
+
+/// The button that ends it.
+#[derive(Clone, PartialEq)]
+struct Leave {
+    test_id: &'static str,
+    label: &'static str,
+    hint: Option<&'static str>,
+    command: SessionCommand,
+}
+
+impl Subject {
+    fn of(view: &View) -> Option<Self> {
+        if let Some(task) = &view.throttled.task {
+            return Some(Self {
+                kind: texts::tasks::tasks(),
+                title: task.prepared.title.clone(),
+                place: None,
+                leave: Leave {
+                    test_id: "leave-task",
+                    label: texts::tasks::leave(),
+                    hint: Some(texts::tasks::leave_hint()),
+                    command: SessionCommand::Learn(LearnCommand::LeaveTask),
+                },
+            });
+        }
+        let scene = view.throttled.scene.as_ref()?;
+        let title = scene.played.title.clone();
+        let leave = |label, hint| Leave {
+            test_id: "leave-scene",
+            label,
+            hint,
+            command: SessionCommand::LeaveScene,
+        };
+        let quiz = view.quiz.as_ref();
+        if let Some((quiz, present)) = quiz.and_then(|quiz| Some((quiz, quiz.present?))) {
+            return Some(Self {
+                kind: words::learn::quiz(quiz.kind),
+                title,
+                place: Some(texts::quiz::number(present + 1, quiz.questions.len()).text()),
+                leave: leave(texts::quiz::leave(), None),
+            });
+        }
+        let step = scene.pauses[scene.current].step + 1;
+        Some(Self {
+            kind: texts::header::scenes(),
+            title,
+            place: Some(texts::header::step(step, scene.played.steps.len()).text()),
+            leave: leave(texts::scenes::leave(), Some(texts::scenes::leave_hint())),
+        })
     }
 }
 
@@ -118,13 +175,13 @@ fn subtitle(cluster: &FollowedCluster, nodes: u8, has_kubernetes: bool) -> Html 
 }
 
 /// The buttons for a simulated run.
-fn buttons(store: &Store, on_dialog: &Callback<PageDialog>, has_scene: bool) -> Html {
+fn buttons(store: &Store, on_dialog: &Callback<PageDialog>, has_help: bool) -> Html {
     let opens = |dialog: PageDialog| on_dialog.reform(move |_: MouseEvent| dialog);
     html! {
         <>
             <Button test_id="share" title={texts::header::share_hint()} label={texts::header::share()} onclick={opens(PageDialog::Share)} />
             <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()} onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
-            if !has_scene {
+            if has_help {
                 <button type="button" class="help-button" data-testid="help" title={texts::header::help()}
                     aria-label={texts::header::help()} onclick={opens(PageDialog::Help)}>{ "?" }</button>
             }

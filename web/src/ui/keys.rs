@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use crate::model::{PageDialog, PageView};
-use crate::session::{SceneView, SessionCommand, Store, View, WaitStatus};
+use crate::session::{LearnCommand, SceneView, SessionCommand, Store, View, WaitStatus};
 
 use super::quick_actions::{cut_or_heal, write_value};
 
@@ -202,6 +202,9 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         "-" | "−" | "_" => SessionCommand::SetSpeed(view.speed.shifted(-1)),
         "/" | "`" if has_console => return Some(KeyAction::FocusConsole),
         "Escape" if is_waiting(&view) => SessionCommand::Cancel,
+        "Escape" if has_console && view.throttled.task.is_some() => {
+            SessionCommand::Learn(LearnCommand::LeaveTask)
+        }
         "?" if view.page != PageView::Embedded => {
             return Some(KeyAction::OpenDialog(PageDialog::Help));
         }

@@ -9,8 +9,10 @@ use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts;
 use crate::ui::events::Events;
 use crate::ui::lab::Lab;
-use crate::ui::scenes::{SceneList, ScenePanel};
+use crate::ui::learn::{Path, PathCover, QuizPanel};
+use crate::ui::scenes::ScenePanel;
 use crate::ui::tables::{CatalogTable, ContentsTable, LogTable, ProgramOutput, Promises};
+use crate::ui::tasks::TaskPanel;
 use crate::ui::widgets::use_lost_focus;
 use crate::words;
 
@@ -27,11 +29,33 @@ struct TabButton {
     is_selected: bool,
 }
 
+/// A quiz, a scene or a task takes the place of the tabs.
 #[component]
 pub(crate) fn Panel() -> Html {
+    let (scene, task, quiz) = use_view(|view| {
+        let quiz = view.quiz.clone().filter(|quiz| quiz.present.is_some());
+        (
+            view.throttled.scene.clone(),
+            view.throttled.task.clone(),
+            quiz,
+        )
+    });
+    let content = match (quiz, scene, task) {
+        (Some(quiz), Some(scene), _) => html! { <QuizPanel {quiz} {scene} /> },
+        (None, Some(scene), _) => html! { <ScenePanel {scene} /> },
+        (_, None, Some(task)) => html! { <TaskPanel {task} /> },
+        (_, None, None) => html! { <Tabs /> },
+    };
+    let panel = use_lost_focus();
+    html! { <section class="card panel" data-testid="panel" tabindex="-1" ref={panel}>{ content }</section> }
+}
+
+#[component]
+fn Tabs() -> Html {
     let store = use_store();
-    let (scene, system, selected) =
-        use_view(|view| (view.throttled.scene.clone(), view.setup.system, view.tab));
+    let (system, selected) = use_view(|view| (view.setup.system, view.tab));
+    let has_result = use_view(|view| view.quiz.is_some());
+    let is_covering = use_state_eq(|| has_result && browser::is_phone());
     // A student's program need not report its log.
     let has_logs = use_view(|view| {
         let mut nodes = view.throttled.frame.nodes.iter();
@@ -39,10 +63,6 @@ pub(crate) fn Panel() -> Html {
     });
     let written = use_written_entry();
     let has_story = written.is_some();
-    let panel = use_lost_focus();
-    if let Some(scene) = scene {
-        return html! { <section class="card panel" data-testid="panel" tabindex="-1" ref={panel}><ScenePanel {scene} /></section> };
-    }
     let is_etcd = system == SystemId::Etcd;
     let has_tab = |tab: Tab| match tab {
         Tab::Streams => is_etcd,
@@ -50,7 +70,7 @@ pub(crate) fn Panel() -> Html {
         _ => true,
     };
     let shown = match selected {
-        Tab::Write if !has_story => Tab::Scenes,
+        Tab::Write if !has_story => Tab::Learn,
         Tab::Streams if !is_etcd => Tab::Tables,
         tab => tab,
     };
@@ -68,7 +88,7 @@ pub(crate) fn Panel() -> Html {
         is_selected: is_detail,
     };
     let all: Vec<_> = [
-        button(Tab::Scenes),
+        button(Tab::Learn),
         button(Tab::Write),
         details,
         button(Tab::Lab),
@@ -87,25 +107,38 @@ pub(crate) fn Panel() -> Html {
         Tab::Tables if !is_etcd => {
             html! { <><ContentsTable /><LogTable /><Promises /></> }
         }
-        Tab::Scenes => html! { <SceneList /> },
+        Tab::Learn if *is_covering => {
+            let set = is_covering.setter();
+            html! { <PathCover on_close={Callback::from(move |()| set.set(false))} /> }
+        }
+        Tab::Learn => html! { <Path /> },
         Tab::Write => html! { <WriteStory {written} /> },
         Tab::Tables => html! { <><LogTable /><CatalogTable /><Promises /></> },
         Tab::Streams => html! { <Streams /> },
         Tab::Events => html! { <Events /> },
         Tab::Lab => html! { <Lab /> },
     };
+    let set = is_covering.setter();
+    let on_click = Callback::from(move |tab: Tab| {
+        set.set(tab == Tab::Learn && browser::is_phone());
+    });
     html! {
-        <section class="card panel" data-testid="panel" tabindex="-1" ref={panel}>
+        <>
             <Explanation />
-            { tab_list(&store, "tabs", &all) }
-            if is_detail { { tab_list(&store, "tabs inner", &inner.collect::<Vec<_>>()) } }
+            { tab_list(&store, "tabs", &all, &on_click) }
+            if is_detail { { tab_list(&store, "tabs inner", &inner.collect::<Vec<_>>(), &on_click) } }
             <div class="tab-content" role="tabpanel" aria-label={words::panel::tab(system, shown)}>{ content }</div>
-        </section>
+        </>
     }
 }
 
 /// The tabs. They are one stop for the Tab key; arrow keys move between them.
-fn tab_list(store: &Store, class: &'static str, tabs: &[TabButton]) -> Html {
+fn tab_list(
+    store: &Store,
+    class: &'static str,
+    tabs: &[TabButton],
+    on_click: &Callback<Tab>,
+) -> Html {
     let shown = tabs.iter().position(|tab| tab.is_selected).unwrap_or(0);
     let onkeydown = {
         let (store, tabs) = (store.clone(), tabs.to_vec());
@@ -123,10 +156,14 @@ fn tab_list(store: &Store, class: &'static str, tabs: &[TabButton]) -> Html {
         })
     };
     let button = |tab: &TabButton| {
-        let is_shown = tab.is_selected;
+        let (is_shown, clicked) = (tab.is_selected, tab.tab);
+        let (store, on_click) = (store.clone(), on_click.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            store.send(SessionCommand::ShowTab(clicked));
+            on_click.emit(clicked);
+        });
         html! {
-            <button key={tab.test_id} type="button" role="tab" data-testid={tab.test_id}
-                onclick={store.on_click(SessionCommand::ShowTab(tab.tab))}
+            <button key={tab.test_id} type="button" role="tab" data-testid={tab.test_id} {onclick}
                 aria-selected={is_shown.to_string()} tabindex={if is_shown { "0" } else { "-1" }}>
                 { tab.label }
             </button>

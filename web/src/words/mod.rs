@@ -8,6 +8,7 @@ pub(crate) mod explanation;
 mod facts;
 pub(crate) mod form;
 pub(crate) mod kubernetes;
+pub(crate) mod learn;
 mod log;
 pub(crate) mod menu;
 mod notice;

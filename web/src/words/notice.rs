@@ -33,6 +33,7 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
         Notice::PromiseBroken {
             promise, evidence, ..
         } => texts::notice::promise_broken(evidence, promises::name(*promise)),
+        Notice::TaskLeft(_) => texts::tasks::left().into(),
         Notice::Disconnected => texts::notice::disconnected().into(),
         Notice::ClassDisconnected => texts::notice::phones_disconnected().into(),
         Notice::Refused(reason) if reason.is_empty() => texts::notice::no_answer().into(),
@@ -46,6 +47,7 @@ fn failure(error: &CommandError) -> Phrase {
         CommandError::OnlyWatches => return texts::notice::may_only_watch().into(),
         CommandError::NoPrograms => return texts::notice::programs_cannot_go_back().into(),
         CommandError::Scene(error) => return texts::notice::bad_scene(error.line, &error.reason),
+        CommandError::Task(error) => return texts::notice::bad_task(error.line, &error.reason),
         CommandError::SavedSession(error) => {
             return texts::notice::damaged_session(error.to_string());
         }

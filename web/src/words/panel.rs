@@ -16,7 +16,7 @@ const MAX_KEY_CHARS: usize = 32;
 
 pub(crate) fn tab(system: SystemId, tab: Tab) -> &'static str {
     match tab {
-        Tab::Scenes => texts::panel::scenes(),
+        Tab::Learn => texts::panel::learn(),
         Tab::Write => texts::panel::write(),
         Tab::Tables => systems::tables(system),
         Tab::Streams => texts::panel::watches(),

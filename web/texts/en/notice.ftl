@@ -10,6 +10,7 @@ not-a-text = The file cannot be opened: { $error }.
 unreadable-file = The file cannot be opened: the browser cannot read it.
 older-run = An earlier version recorded this run. Some of its requests are answered differently now, so its course can differ.
 bad-scene = Line { $line }: { $reason }. The scene cannot be played.
+bad-task = Line { $line }: { $reason }. The task cannot be opened.
 
 # The last session
 restored = Your last session from { $saved } was restored.

@@ -1,7 +1,7 @@
 # The panel beside the stage, with its tables.
 
 # Tabs
-scenes = Scenes
+learn = Learn
 write = This write
 # The tab with the tables, the watches and the events.
 details = Details

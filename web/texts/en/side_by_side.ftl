@@ -1,10 +1,8 @@
 # Systems side by side.
 
-# The menu entry, and the title in the list of scenes
+# The menu entry
 open = Side by side
 open-hint = One fault, four systems
-title = Four systems side by side
-title-note = One question, one fault, and a real run of each system.
 
 systems = Systems
 close = Close

@@ -2,21 +2,17 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{Start, read_session};
-use glassraft_core::world::Setup;
+use glassraft_core::share::Start;
 
 use crate::browser;
-use crate::model::{CommandError, Notice, PageView, SessionToOpen, Tab, Theme, Voice};
+use crate::model::{CommandError, Notice, Tab, Theme, Voice};
 use crate::session::command::SessionCommand;
 use crate::session::state::Session;
-use crate::session::view::View;
+use crate::session::view::{QuestionState, View};
+use crate::session::work::SceneOpening;
 
 use super::Store;
-use super::initial::{
-    TAB_KEY, THEME_KEY, VOICE_KEY, default_start, empty_recording, open_fragment, setup_of,
-    side_by_side, stored_voice,
-};
+use super::initial::{TAB_KEY, THEME_KEY, VOICE_KEY};
 
 impl Store {
     /// Executes a command. If it fails, a notice says why.
@@ -41,6 +37,12 @@ impl Store {
         }
         match command {
             SessionCommand::TogglePlay | SessionCommand::NextPause if self.close_vote(view) => {}
+            SessionCommand::TogglePlay | SessionCommand::NextPause if quiz_waits(view) => {
+                self.continue_quiz(view)?;
+            }
+            SessionCommand::PreviousPause if view.question().is_some() => {
+                session().return_to_question()?;
+            }
             SessionCommand::TogglePlay => toggle_play(&mut session(), view)?,
             SessionCommand::SetSpeed(speed) => view.speed = speed,
             SessionCommand::Step => session().step(view.step_kind)?,
@@ -48,6 +50,7 @@ impl Store {
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
             SessionCommand::Seek(at) => session().seek(at)?,
             SessionCommand::GoTo(events) => session().go_to(events)?,
+            SessionCommand::ShowMoment(moment) => session().show_opened(Some(moment))?,
             SessionCommand::GoToMoment(text) => view.playing = session().go_to_moment(&text)?,
             SessionCommand::ToLive => session().show_latest()?,
             SessionCommand::RunUntil(condition) => {
@@ -66,22 +69,17 @@ impl Store {
             SessionCommand::OpenFile(text) => self.open_text(&text, view)?,
             SessionCommand::OpenSession(saved) => self.open_session(&saved, view)?,
 
-            SessionCommand::OpenScene(source) => self.open_scene((*source).clone(), view)?,
-            SessionCommand::CloseSideBySide => {
-                view.side_by_side = None;
-                view.leave_presentation();
+            SessionCommand::OpenScene(source) => {
+                self.open_scene((*source).clone(), SceneOpening::Start, view)?;
             }
-            SessionCommand::GoOnFrom(recording, shown) => {
-                let opened = Session::open((*recording).clone(), Some(shown))?;
-                self.replace_session(opened, None, view);
-                view.leave_presentation();
-                view.playing = false;
-            }
+            SessionCommand::CloseSideBySide => close_side_by_side(view),
+            SessionCommand::GoOnFrom(recording, at) => self.go_on_from(&recording, at, view)?,
             SessionCommand::NextPause => view.playing = session().next_pause()?,
             SessionCommand::PreviousPause => session().previous_pause()?,
             SessionCommand::ReturnToScene => session().show_pause()?,
             SessionCommand::Guess(answer) => session().guess(answer),
-            SessionCommand::LeaveScene => session().leave_scene()?,
+            SessionCommand::LeaveScene => self.leave_scene(view)?,
+            SessionCommand::Learn(learn) => self.learn(learn, view)?,
 
             SessionCommand::OpenClass => self.open_class(view),
             SessionCommand::StartClass => self.start_class(view),
@@ -133,89 +131,6 @@ impl Store {
         }
         Ok(())
     }
-
-    /// Opens a scene: on its system, or on several side by side.
-    fn open_scene(&self, source: SceneSource, view: &mut View) -> Result<(), CommandError> {
-        if source.is_for_several() {
-            view.side_by_side = Some(Rc::new(source));
-            return Ok(());
-        }
-        self.replace_session(Session::open_scene(source, None, None)?, None, view);
-        Ok(())
-    }
-
-    fn start_run(&self, setup: &Setup, view: &mut View) -> Result<(), CommandError> {
-        let recording = empty_recording(view.start, setup);
-        self.replace_session(Session::open(recording, None)?, None, view);
-        Ok(())
-    }
-
-    fn start_default_run(&self, start: Start, view: &mut View) -> Result<(), CommandError> {
-        self.replace_session(Session::fresh(start, setup_of(start))?, None, view);
-        Ok(())
-    }
-
-    /// Opens the run of the page's address. If that is invalid, the current run continues.
-    fn open_address(&self, view: &mut View) {
-        let address = browser::fragment();
-        let (fragment, page) = PageView::split(&address);
-        view.side_by_side = side_by_side(fragment);
-        if view.side_by_side.is_some() {
-            view.page = page;
-            return;
-        }
-        match open_fragment(fragment, default_start()) {
-            Ok(opened) => {
-                self.replace_session(opened.session, None, view);
-                view.page = page;
-                view.playing = opened.playing;
-                view.notice = opened.notice.map(Rc::new);
-            }
-            Err(error) => {
-                self.0.address_bar.write();
-                view.notice = Some(Rc::new(error.ignored()));
-            }
-        }
-    }
-
-    fn open_text(&self, text: &str, view: &mut View) -> Result<(), CommandError> {
-        if is_scene(text) {
-            return self.open_scene(SceneSource::Text(text.to_owned()), view);
-        }
-        match read_session(text) {
-            Ok(session) => self.open_session(&SessionToOpen::from(session), view)?,
-            Err(error) => view.notice = Some(Rc::new(Notice::BadFile(error))),
-        }
-        Ok(())
-    }
-
-    fn open_session(&self, saved: &SessionToOpen, view: &mut View) -> Result<(), CommandError> {
-        let mut session = Session::restore(saved.session.clone())?;
-        session.prepared = usize::try_from(saved.prepared).unwrap_or(0);
-        self.replace_session(session, saved.id.clone(), view);
-        view.playing = saved.playing;
-        view.speed = saved.speed.unwrap_or(view.speed);
-        if saved.session.may_differ() {
-            view.notice = Some(Rc::new(Notice::OlderRun));
-        }
-        Ok(())
-    }
-
-    /// Saves the current session, and shows another one. That is saved under `id`, or under a
-    /// new id.
-    fn replace_session(&self, session: Session, id: Option<String>, view: &mut View) {
-        self.save_now();
-        self.0.autosave.start_session(id);
-        view.start = session.start;
-        view.setup = Rc::new(session.setup().clone());
-        view.voice = stored_voice(view.setup.system);
-        *self.0.session.borrow_mut() = session;
-        *self.0.linked.borrow_mut() = None;
-        view.runs += 1;
-        view.side_by_side = None;
-        view.playing = true;
-        view.notice = None;
-    }
 }
 
 fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandError> {
@@ -229,6 +144,17 @@ fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandErro
         session.aim_at_next_pause();
     }
     Ok(())
+}
+
+/// Whether a quiz waits for the student.
+fn quiz_waits(view: &View) -> bool {
+    let state = view.question_state();
+    state.is_some_and(|state| state != QuestionState::Playing)
+}
+
+fn close_side_by_side(view: &mut View) {
+    view.side_by_side = None;
+    view.leave_presentation();
 }
 
 /// The default settings with a new seed, and as many nodes as now.
@@ -259,11 +185,4 @@ fn set_theme(theme: Theme, view: &mut View) {
     view.theme = theme;
     browser::store(THEME_KEY, theme.name());
     browser::set_root_attribute("data-theme", theme.name());
-}
-
-/// Whether a file is a scene. One without settings counts, too, so that the error tells its author what is missing.
-fn is_scene(text: &str) -> bool {
-    const MARKDOWN: [&str; 3] = ["# ", "## ", "```"];
-    let is_markdown = |line: &str| MARKDOWN.iter().any(|mark| line.starts_with(mark));
-    text.starts_with("---") || text.lines().any(is_markdown)
 }

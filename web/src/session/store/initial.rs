@@ -5,12 +5,14 @@ use std::rc::Rc;
 use glassraft_core::base::Behaviour;
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{self, LinkError, Start, link};
+use glassraft_core::task::TaskSource;
 use glassraft_core::trace::Recording;
 use glassraft_core::world::{Setup, SystemId};
 
 use crate::browser;
 use crate::model::{CommandError, Notice, PageView, SessionToOpen, Speed, Tab, Theme, Voice};
 use crate::session::state::Session;
+use crate::session::work::SceneOpening;
 
 pub(super) struct InitialSession {
     pub(super) page: PageView,
@@ -37,9 +39,8 @@ pub(super) fn initial_session(
         if saved.session.may_differ() {
             notice = Some(Notice::OlderRun);
         }
-        match Session::restore(saved.session) {
-            Ok(mut session) => {
-                session.prepared = usize::try_from(saved.prepared).unwrap_or(0);
+        match Session::restore(&saved) {
+            Ok(session) => {
                 return InitialSession {
                     page,
                     side_by_side,
@@ -128,27 +129,52 @@ pub(super) fn side_by_side(fragment: &str) -> Option<Rc<SceneSource>> {
     source.is_for_several().then(|| Rc::new(source))
 }
 
-/// Opens the run or the scene that a fragment names. The fragment no longer contains the page's view.
+/// Opens the run, the scene or the task that a fragment names. The fragment no longer contains the page's view.
 pub(super) fn open_fragment(fragment: &str, default: Start) -> Result<Opened, AddressError> {
     let (run, shown) = link::split_moment(fragment);
     if let Some(scene) = SceneSource::from_fragment(run) {
         let opened = scene
             .map_err(CommandError::Line)
             .and_then(|(source, pause)| {
+                let opening =
+                    pause.map_or(SceneOpening::Start, |at| SceneOpening::Pause(at, shown));
                 Ok(Opened {
-                    session: Session::open_scene(source, pause, shown)?,
+                    session: Session::open_scene(source, opening)?,
                     playing: pause.is_none(),
                     notice: None,
                 })
             });
         return opened.map_err(AddressError::Command);
     }
+    let Some(task) = TaskSource::from_fragment(fragment) else {
+        return open_run(fragment, default, None);
+    };
+    match task.map_err(|error| AddressError::Command(CommandError::Line(error)))? {
+        (source, Some(attempt)) => open_run(attempt, default, Some(source)),
+        (source, None) => Ok(Opened {
+            session: Session::open_task(source).map_err(AddressError::Command)?,
+            playing: true,
+            notice: None,
+        }),
+    }
+}
+
+/// Opens the run of a fragment, which may be an attempt at a task.
+fn open_run(
+    fragment: &str,
+    default: Start,
+    task: Option<TaskSource>,
+) -> Result<Opened, AddressError> {
+    let (_, moment) = link::split_moment(fragment);
     let recording = link::decode(fragment, default).map_err(AddressError::Link)?;
     let is_older = share::may_differ(recording.setup.behaviour, &recording.actions);
-    let session = Session::open_recorded(recording, shown, is_older);
+    let session = match task {
+        Some(source) => Session::open_attempt(source, recording, moment, is_older),
+        None => Session::open_recorded(recording, moment, is_older),
+    };
     Ok(Opened {
         session: session.map_err(AddressError::Command)?,
-        playing: shown.is_none(),
+        playing: moment.is_none(),
         notice: is_older.then_some(Notice::OlderRun),
     })
 }
@@ -196,7 +222,7 @@ pub(super) const VOICE_KEY: &str = "glassraft.voice";
 pub(super) const THEME_KEY: &str = "glassraft.theme";
 pub(super) const TAB_KEY: &str = "glassraft.tab";
 
-/// The tab that the user chose last. A first visit begins with the scenes.
+/// The tab that the user chose last. A first visit begins with the path.
 fn stored_tab() -> Tab {
     let stored = browser::stored(TAB_KEY);
     let mut tabs = Tab::ALL.into_iter();

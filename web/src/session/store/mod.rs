@@ -6,7 +6,10 @@ mod commands;
 mod frames;
 mod hooks;
 mod initial;
+mod learning;
 mod live;
+mod opening;
+mod progress;
 mod saving;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod still;
@@ -22,8 +25,8 @@ use gloo::render::AnimationFrame;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
-use crate::model::{PageView, Speed, Tab, Theme, Voice};
-use crate::storage::{Autosave, SessionStorage, StartupState};
+use crate::model::{Day, PageView, Speed, Tab, Theme, Voice};
+use crate::storage::{Autosave, SessionStorage, StartupState, stored_progress};
 
 use super::command::SessionCommand;
 use super::state::Session;
@@ -84,7 +87,8 @@ impl Store {
     }
 
     fn with_session(initial: InitialSession, storage: SessionStorage) -> Self {
-        let session = initial.session;
+        let mut session = initial.session;
+        session.judge_task();
         let autosave = Autosave::new(storage);
         autosave.start_session(initial.id);
         let view = View {
@@ -97,6 +101,8 @@ impl Store {
             voice: initial::stored_voice(session.start.system),
             theme: initial::stored_theme(),
             reduced_motion: browser::prefers_reduced_motion(),
+            progress: Rc::new(stored_progress().unwrap_or_default()),
+            today: browser::today(),
             ..first_view(&session)
         };
         browser::set_root_attribute("data-theme", view.theme.name());
@@ -154,6 +160,9 @@ impl Store {
     fn publish(&self, mut view: View, mut renew_throttled: bool) {
         {
             let mut session = self.0.session.borrow_mut();
+            session.judge_task();
+            renew_throttled |= !session.advances.is_empty();
+            progress::record_advances(&mut session, &mut view);
             if std::mem::take(&mut session.wait.pause_requested) {
                 view.playing = false;
                 renew_throttled = true;
@@ -178,14 +187,27 @@ impl Store {
         }
     }
 
+    /// Shows what another tab has stored, and the questions of a new day.
+    fn reload_progress(&self) {
+        let mut view = (*self.view()).clone();
+        if let Some(progress) = stored_progress() {
+            view.progress = Rc::new(progress);
+        }
+        view.today = browser::today();
+        self.publish(view, false);
+    }
+
     fn listen_to_page(&self) {
         let on_visibility = self.weakly(|store| {
             store.schedule_frame();
             if browser::is_hidden() {
                 store.0.address_bar.write_waiting();
                 store.save_now();
+            } else {
+                store.reload_progress();
             }
         });
+        let on_storage = self.weakly(Self::reload_progress);
         let on_leave = self.weakly(|store| {
             store.0.address_bar.write_waiting();
             store.save_now();
@@ -200,6 +222,7 @@ impl Store {
             EventListener::new(&document(), "visibilitychange", move |_| on_visibility()),
             EventListener::new(&window(), "hashchange", move |_| on_address()),
             EventListener::new(&window(), "pagehide", move |_| on_leave()),
+            EventListener::new(&window(), "storage", move |_| on_storage()),
         ];
     }
 
@@ -244,6 +267,9 @@ fn first_view(session: &Session) -> View {
         voice: Voice::default(),
         theme: Theme::default(),
         reduced_motion: false,
+        progress: Rc::default(),
+        today: Day(0),
+        quiz: None,
         throttled,
     }
 }

@@ -26,7 +26,7 @@ impl Store {
         } else if view.playing {
             session
                 .scene_fragment()
-                .or_else(|| self.run_fragment(session))
+                .or_else(|| session.with_task(self.run_fragment(session)?))
         } else {
             self.moment_fragment(session)
         };
@@ -70,7 +70,7 @@ impl Store {
     fn moment_fragment(&self, session: &Session) -> Option<String> {
         session.scene_fragment().or_else(|| {
             let run = self.run_fragment(session)?;
-            Some(link::with_moment(&run, session.shown()))
+            session.with_task(link::with_moment(&run, session.shown()))
         })
     }
 
@@ -101,6 +101,12 @@ impl Store {
         let fragment = run.unwrap_or_else(|| self.last_fragment());
         let summary = SessionSummary {
             fragment,
+            task_owner: view
+                .throttled
+                .task
+                .as_ref()
+                .map(|task| task.owner)
+                .unwrap_or_default(),
             playing: view.playing,
             speed: view.speed.name().to_owned(),
             prepared: self.0.session.borrow().prepared as u64,
@@ -153,6 +159,7 @@ impl Store {
         let branches = view.throttled.branches.iter();
         Some(Fingerprint {
             run: view.runs,
+            has_task: view.throttled.task.is_some(),
             branch: view.throttled.branch,
             branches: branches
                 .map(|branch| (branch.id, branch.name.clone()))

@@ -1,13 +1,9 @@
-//! Scenes: the list to choose from, and the panel of the one that plays.
+//! The panel of the scene that plays.
 
-mod list;
-mod own;
 mod question;
-mod seen;
 mod step;
 mod text;
 
-pub(crate) use list::SceneList;
-pub(crate) use question::{SceneQuestion, letter};
+pub(crate) use question::{SceneQuestion, letter, question_html};
 pub(crate) use step::ScenePanel;
-pub(crate) use text::{command_html, text_html};
+pub(crate) use text::{command_html, paragraphs, remember_html, text_html};

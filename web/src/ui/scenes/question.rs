@@ -37,7 +37,7 @@ pub(crate) fn SceneQuestion(props: &SceneQuestionProps) -> Html {
 
 /// `guess` is the chosen answer, and `answered` whether the run has shown the right one. Then only these two are
 /// left, with the reason why the guess is wrong.
-pub(super) fn question_html(
+pub(crate) fn question_html(
     store: &Store,
     question: &PlayedQuestion,
     guess: Option<usize>,

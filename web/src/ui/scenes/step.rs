@@ -5,17 +5,17 @@
 use std::rc::Rc;
 
 use glassraft_core::console::ConsoleEntry;
-use glassraft_core::scene::{PlayedPart, SceneSource, Text};
+use glassraft_core::scene::{PlayedPart, Text};
 use yew::prelude::*;
 
-use crate::session::{SceneView, SessionCommand, Store, use_store, use_view};
+use crate::model::{Item, Question};
+use crate::session::{LearnCommand, SceneView, SessionCommand, Store, use_store, use_view};
 use crate::texts;
 use crate::ui::widgets::{Button, use_lost_focus};
-use crate::words::clipped;
+use crate::words::{self, clipped};
 
 use super::question::question_html;
-use super::seen::{mark_seen, next_after};
-use super::text::{command_html, paragraphs, text_html};
+use super::text::{command_html, paragraphs, remember_html, text_html};
 
 /// The longest command in the line that stands for all.
 const MAX_LINE_CHARS: usize = 80;
@@ -36,15 +36,9 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
     let pause = scene.pauses[scene.current];
     let step = &scene.played.steps[pause.step];
     let is_at_end = scene.arrived && scene.current + 1 == scene.pauses.len();
-    let title = scene.played.title.clone();
-    use_effect_with((is_at_end, title.clone()), |(is_at_end, title)| {
-        if *is_at_end {
-            mark_seen(title);
-        }
-    });
-    let next = use_memo((is_at_end, title), |(is_at_end, title)| {
-        is_at_end.then(|| next_after(title)).flatten()
-    });
+    let progress = use_view(|view| Rc::clone(&view.progress));
+    let lesson = scene.lesson.filter(|_| is_at_end).map(Item::Lesson);
+    let next = lesson.and_then(|lesson| lesson.following().next());
     // The answer is known once the run has shown it.
     let answered = pause.answered && scene.arrived;
     let question = step.question.as_ref();
@@ -70,13 +64,21 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
         (None, asked)
     };
     let remember = scene.played.remember.as_ref().filter(|_| is_at_end);
+    let is_wrong = answered && guess.is_some() && guess != question.map(|asked| asked.right);
+    let comes_back = scene.lesson.filter(|_| is_wrong).is_some_and(|lesson| {
+        progress.comes_back(Question {
+            lesson,
+            step: pause.step,
+        })
+    });
     let panel = use_lost_focus();
     html! {
         <section class="scene" ref={panel} aria-label={scene.played.title.clone()} data-testid="scene" data-step={(pause.step + 1).to_string()}
             data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()} data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
             <header class="steps">
                 <p>{ texts::scenes::step(pause.step + 1, scene.played.steps.len()).text() }</p>
-                { progress(scene) }
+                if comes_back { <span data-testid="comes-back">{ texts::quiz::comes_back() }</span> }
+                { step_marks(scene) }
             </header>
             // One region for screen readers, which always exists.
             <div class="scene-body" aria-live="polite">
@@ -89,11 +91,9 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
                     { commands(part, &step.part, answered || !pause.answered && scene.arrived) }
                 </div>
                 if let Some(open) = open { { open } }
-                if let Some(text) = remember {
-                    <p class="remember" data-testid="remember"><strong>{ texts::scenes::remember() }{ " " }</strong>{ text_html(text) }</p>
-                }
+                { remember.map(remember_html) }
             </div>
-            if !props.embedded { { buttons(&store, scene, playing, next.as_ref().as_ref().map(|next| (SceneSource::BuiltIn(next.scene), next.title.as_str()))) } }
+            if !props.embedded { { buttons(&store, scene, playing, next) } }
         </section>
     }
 }
@@ -121,7 +121,7 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
 }
 
 /// A mark for each step: those before, the present one, and those that follow.
-fn progress(scene: &SceneView) -> Html {
+fn step_marks(scene: &SceneView) -> Html {
     let present = scene.pauses[scene.current].step;
     let mark = |step: usize| {
         let class = match step.cmp(&present) {
@@ -134,23 +134,15 @@ fn progress(scene: &SceneView) -> Html {
     html! { <span class="progress" aria-hidden="true">{ for (0..scene.played.steps.len()).map(mark) }</span> }
 }
 
-/// `next` is the scene that follows after this one.
-fn buttons(
-    store: &Store,
-    scene: &SceneView,
-    playing: bool,
-    next: Option<(SceneSource, &str)>,
-) -> Html {
+/// `next` is what follows on the path, once the scene has ended.
+fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) -> Html {
     let pause = scene.pauses[scene.current];
     let is_last = scene.current + 1 == scene.pauses.len();
     let asks = scene
         .pauses
         .get(scene.current + 1)
         .is_some_and(|following| following.answered);
-    let title = next
-        .as_ref()
-        .map(|(_, title)| *title)
-        .filter(|_| !scene.left);
+    let title = next.filter(|_| !scene.left).map(Item::title);
     let (label, command) = match (scene.left, scene.arrived, playing) {
         (true, ..) => (
             texts::scenes::return_to_step(pause.step + 1).text(),
@@ -159,12 +151,12 @@ fn buttons(
         (_, false, true) => (texts::scenes::skip().to_owned(), SessionCommand::NextPause),
         (_, false, false) => (texts::scenes::play().to_owned(), SessionCommand::TogglePlay),
         (_, true, _) if is_last => match next {
-            Some((next, _)) => (
-                texts::scenes::next_lesson().to_owned(),
-                SessionCommand::OpenScene(Rc::new(next)),
+            Some(next) => (
+                words::learn::next(next).to_owned(),
+                SessionCommand::Learn(LearnCommand::Open(next)),
             ),
             None => (
-                texts::scenes::all_scenes().to_owned(),
+                texts::learn::to_path().to_owned(),
                 SessionCommand::LeaveScene,
             ),
         },

@@ -23,7 +23,14 @@ pub(crate) fn text_html(text: &Text) -> Html {
     spans.collect()
 }
 
-pub(super) fn paragraphs(texts: &[Text]) -> Html {
+/// The sentence to remember.
+pub(crate) fn remember_html(text: &Text) -> Html {
+    html! {
+        <p class="remember" data-testid="remember"><strong>{ texts::scenes::remember() }{ " " }</strong>{ text_html(text) }</p>
+    }
+}
+
+pub(crate) fn paragraphs(texts: &[Text]) -> Html {
     let texts = texts
         .iter()
         .map(|text| html! { <p>{ text_html(text) }</p> });

@@ -107,6 +107,7 @@ impl SessionActions {
                 playing: session.shown.is_none(),
                 session,
                 speed: summary.speed(),
+                task: summary.task(),
             };
             this.store
                 .send(SessionCommand::OpenSession(Rc::new(session)));

@@ -28,7 +28,10 @@ pub(super) fn Note(props: &NoteProps) -> Html {
     let store = use_store();
     let is_first_click = use_first_click();
     let system = use_view(|view| view.setup.system);
-    let has_tabs = use_view(|view| view.page == PageView::Full && view.throttled.scene.is_none());
+    let has_tabs = use_view(|view| {
+        let throttled = &view.throttled;
+        view.page == PageView::Full && throttled.scene.is_none() && throttled.task.is_none()
+    });
     let NoteProps { layout, content } = props;
     let counts = has_tabs && !layout.is_narrow() && layout.kind != StageKind::Projected;
     let revision = use_view(|view| {

@@ -16,7 +16,9 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{ClassOrder, PageView};
-use crate::session::{Lane, LanePlayer, LaneStep, SessionCommand, use_store, use_view};
+use crate::session::{
+    Lane, LanePlayer, LaneStep, LearnCommand, SessionCommand, use_store, use_view,
+};
 use crate::texts;
 use crate::ui::class::{SystemsVote, systems_question, votes_on_systems};
 use crate::ui::scenes::text_html;
@@ -61,6 +63,12 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
         use_callback((), move |covers, ()| set.set(covers))
     };
     let uncover = use_uncovering(&is_covered);
+    let finished = store.clone();
+    use_effect_with(played.is_done && !*is_covered, move |is_finished| {
+        if *is_finished {
+            finished.send(SessionCommand::Learn(LearnCommand::FinishSideBySide));
+        }
+    });
     let main = use_lost_focus();
     let columns = columns(&played.lanes);
     let title = use_memo(source.clone(), |source| {

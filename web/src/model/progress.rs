@@ -1,0 +1,289 @@
+//! What a student has done: finished lessons, solved tasks, and the questions that come back.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use glassraft_core::scene::{BuiltInScene, built_in_scenes};
+use glassraft_core::task::BuiltInTask;
+use serde::{Deserialize, Serialize};
+
+use super::path::{Item, lesson_named, parsed};
+use super::quiz::Question;
+
+/// A question no longer comes back after so many right answers, each on another day.
+const RIGHT_ANSWERS: u8 = 2;
+
+/// The maximum number of tasks whose shown hints are kept. The oldest is forgotten first.
+const MAX_HINTED_TASKS: usize = 100;
+
+/// A day of the user's calendar, counted from 1 January 1970.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct Day(pub(crate) u64);
+
+/// The pause at which a student has left a lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Place {
+    /// The index of the pause.
+    pub(crate) pause: usize,
+    /// The index of its step.
+    pub(crate) step: usize,
+}
+
+/// Something that a student has just done.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Advance {
+    /// Has come to a pause of a lesson that is not its last.
+    Reached(&'static BuiltInScene, Place),
+    Finished(&'static BuiltInScene),
+    Answered {
+        question: Question,
+        is_right: bool,
+    },
+    Solved(&'static BuiltInTask),
+    /// Has asked for another hint for the task with this title.
+    Hinted(String),
+}
+
+/// A question that was answered wrongly.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Mistake {
+    lesson: String,
+    step: usize,
+    /// The day of the last answer that counted.
+    day: Day,
+    /// The number of right answers since the last wrong one.
+    right: u8,
+}
+
+/// Lessons and tasks are known by the names of their files. The browser stores this with its field names, so they must
+/// not change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Progress {
+    /// The lessons that were played to their ends. They are stored apart from the rest.
+    #[serde(skip)]
+    pub(crate) finished: BTreeSet<String>,
+    solved: BTreeSet<String>,
+    /// The lessons that were begun and not finished.
+    places: BTreeMap<String, Place>,
+    /// The lesson that was played last.
+    last: Option<String>,
+    /// Oldest first.
+    mistakes: Vec<Mistake>,
+    /// The titles of tasks, oldest first, each with the number of its shown hints.
+    hints: Vec<(String, usize)>,
+}
+
+impl Progress {
+    /// Takes note of what the student has done.
+    pub(crate) fn record(&mut self, advance: &Advance, today: Day) {
+        match advance {
+            Advance::Reached(lesson, place) if !self.finished.contains(lesson.name) => {
+                self.places.insert(lesson.name.to_owned(), *place);
+                self.last = Some(lesson.name.to_owned());
+            }
+            Advance::Reached(..) => {}
+            Advance::Finished(lesson) => {
+                self.finished.insert(lesson.name.to_owned());
+                self.places.remove(lesson.name);
+                self.last = Some(lesson.name.to_owned());
+            }
+            Advance::Answered { question, is_right } => self.answer(*question, *is_right, today),
+            Advance::Solved(task) => {
+                self.solved.insert(task.name.to_owned());
+            }
+            Advance::Hinted(title) => {
+                let shown = self.hints(title) + 1;
+                self.hints.retain(|(other, _)| other != title);
+                if self.hints.len() >= MAX_HINTED_TASKS {
+                    self.hints.remove(0);
+                }
+                self.hints.push((title.clone(), shown));
+            }
+        }
+    }
+
+    fn answer(&mut self, question: Question, is_right: bool, today: Day) {
+        let is_same = |mistake: &Mistake| {
+            mistake.lesson == question.lesson.name && mistake.step == question.step
+        };
+        if !is_right {
+            self.mistakes.retain(|mistake| !is_same(mistake));
+            self.mistakes.push(Mistake {
+                lesson: question.lesson.name.to_owned(),
+                step: question.step,
+                day: today,
+                right: 0,
+            });
+            return;
+        }
+        self.mistakes.retain_mut(|mistake| {
+            if is_same(mistake) && mistake.day < today {
+                mistake.day = today;
+                mistake.right += 1;
+            }
+            mistake.right < RIGHT_ANSWERS
+        });
+    }
+
+    /// Whether the student has done nothing yet.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.finished.is_empty() && self.solved.is_empty() && self.places.is_empty()
+    }
+
+    pub(crate) fn is_done(&self, item: Item) -> bool {
+        match item {
+            Item::Lesson(lesson) => self.finished.contains(lesson.name),
+            Item::Task(task) => self.solved.contains(task.name),
+        }
+    }
+
+    /// Where the student has left a lesson that is not finished.
+    pub(crate) fn place(&self, item: Item) -> Option<Place> {
+        let place = self.places.get(item.name()).copied();
+        place.filter(|_| !item.is_task() && !self.is_done(item))
+    }
+
+    /// What to go on with: the last lesson, or else the next item that is not done. `None` if the path is done.
+    pub(crate) fn next(&self) -> Option<Item> {
+        let last = self.last.as_deref().and_then(Item::lesson);
+        let following = last.into_iter().flat_map(Item::following);
+        let mut candidates = last.into_iter().chain(following).chain(Item::path());
+        candidates.find(|item| !self.is_done(*item))
+    }
+
+    /// The number of hints that were shown for the task with this title.
+    pub(crate) fn hints(&self, title: &str) -> usize {
+        let found = self.hints.iter().find(|(other, _)| other == title);
+        found.map_or(0, |(_, shown)| *shown)
+    }
+
+    /// Whether a question will be asked again.
+    pub(crate) fn comes_back(&self, question: Question) -> bool {
+        let mut mistakes = self.mistakes.iter();
+        mistakes.any(|mistake| mistake.question() == Some(question))
+    }
+
+    /// The questions that come back today, oldest first.
+    pub(crate) fn due(&self, today: Day) -> Vec<Question> {
+        let due = self.mistakes.iter().filter(|mistake| mistake.day < today);
+        due.filter_map(Mistake::question).collect()
+    }
+
+    /// The questions of finished lessons, and those before the place at which a lesson was left.
+    pub(crate) fn seen_questions(&self) -> Vec<Question> {
+        let mut questions = Vec::new();
+        for lesson in built_in_scenes() {
+            let item = Item::Lesson(lesson);
+            let end = match self.place(item) {
+                Some(place) => place.step,
+                None if self.is_done(item) => usize::MAX,
+                None => continue,
+            };
+            let scene = parsed(lesson);
+            let steps = scene.steps_with_question().filter(|step| *step < end);
+            questions.extend(steps.map(|step| Question { lesson, step }));
+        }
+        questions
+    }
+}
+
+impl Mistake {
+    /// `None` if the lesson no longer asks at this step.
+    fn question(&self) -> Option<Question> {
+        let lesson = lesson_named(&self.lesson)?;
+        let step = parsed(lesson)
+            .steps_with_question()
+            .find(|step| *step == self.step)?;
+        Some(Question { lesson, step })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn lesson(name: &str) -> &'static BuiltInScene {
+        lesson_named(name).unwrap()
+    }
+
+    fn question() -> Question {
+        Question {
+            lesson: lesson("the-leader-dies"),
+            step: 1,
+        }
+    }
+
+    /// The days from 0 to 5 on which the question is due, with these answers: a day, and whether it was right.
+    fn due_days(answers: &[(u64, bool)]) -> Vec<u64> {
+        let mut progress = Progress::default();
+        let is_due = |day: &u64| {
+            let is_due = progress.due(Day(*day)) == [question()];
+            for (_, is_right) in answers.iter().filter(|(at, _)| at == day) {
+                let answer = Advance::Answered {
+                    question: question(),
+                    is_right: *is_right,
+                };
+                progress.record(&answer, Day(*day));
+            }
+            is_due
+        };
+        (0..=5).filter(is_due).collect()
+    }
+
+    #[test]
+    fn a_wrong_answer_comes_back_until_it_was_right_on_two_later_days() {
+        assert!(due_days(&[(0, true)]).is_empty());
+        assert_eq!(due_days(&[(2, false)]), [3, 4, 5]);
+        assert_eq!(due_days(&[(0, false), (1, true), (3, true)]), [1, 2, 3]);
+        let same_days = [(0, false), (0, true), (1, true), (1, true)];
+        assert_eq!(due_days(&same_days), [1, 2, 3, 4, 5]);
+        let wrong_again = [(0, false), (1, true), (2, false), (3, true), (4, true)];
+        assert_eq!(due_days(&wrong_again), [1, 2, 3, 4]);
+    }
+
+    #[test]
+    fn the_next_item_is_the_last_lesson_until_it_is_finished() {
+        let mut progress = Progress::default();
+        assert_eq!(progress.next(), Item::path().next());
+        let (election, place) = (lesson("an-election"), Place { pause: 2, step: 1 });
+        progress.record(&Advance::Reached(election, place), Day(0));
+        assert_eq!(progress.next(), Some(Item::Lesson(election)));
+        assert_eq!(progress.place(Item::Lesson(election)), Some(place));
+        progress.record(&Advance::Finished(election), Day(0));
+        // Going back in a finished lesson does not open it again.
+        progress.record(&Advance::Reached(election, place), Day(0));
+        assert_eq!(progress.next(), Item::lesson("a-split-vote"));
+        assert_eq!(progress.place(Item::Lesson(election)), None);
+    }
+
+    #[test]
+    fn only_questions_before_the_place_were_seen() {
+        let mut progress = Progress::default();
+        let reached = |step| Advance::Reached(question().lesson, Place { pause: 0, step });
+        progress.record(&reached(1), Day(0));
+        assert_eq!(progress.seen_questions(), []);
+        progress.record(&reached(2), Day(0));
+        assert_eq!(progress.seen_questions(), [question()]);
+    }
+
+    #[test]
+    fn what_was_stored_opens_also_if_lessons_have_changed() {
+        let stored = r#"{
+            "solved": ["two-crashes"],
+            "places": {"an-election": {"pause": 2, "step": 1}, "removed": {"pause": 0, "step": 0}},
+            "last": "removed",
+            "mistakes": [
+                {"lesson": "the-leader-dies", "step": 1, "day": 3, "right": 1},
+                {"lesson": "the-leader-dies", "step": 39, "day": 3, "right": 0},
+                {"lesson": "removed", "step": 0, "day": 3, "right": 0}
+            ],
+            "hints": [["Mine", 2]]
+        }"#;
+        let progress: Progress = serde_json::from_str(stored).unwrap();
+        assert!(progress.is_done(Item::task("two-crashes").unwrap()));
+        assert_eq!(progress.due(Day(4)), [question()]);
+        assert_eq!(progress.next(), Item::path().next());
+        assert_eq!(progress.hints("Mine"), 2);
+    }
+}

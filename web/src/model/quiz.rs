@@ -1,0 +1,101 @@
+//! Questions of several lessons, asked one after the other.
+
+use glassraft_core::scene::{BuiltInScene, Text};
+use rand::SeedableRng as _;
+use rand::seq::SliceRandom as _;
+use rand_pcg::Pcg32;
+
+/// The maximum number of questions in a quiz.
+const MAX_QUESTIONS: usize = 12;
+
+/// The question at a step of a lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Question {
+    pub(crate) lesson: &'static BuiltInScene,
+    /// The index of the step.
+    pub(crate) step: usize,
+}
+
+/// Which questions a quiz asks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum QuizKind {
+    /// Those that were answered wrongly on an earlier day.
+    Again,
+    /// Some of all that the student has seen.
+    Test,
+}
+
+/// How a question of a quiz was answered.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct QuizAnswer {
+    pub(crate) question: Question,
+    pub(crate) is_right: bool,
+    /// The sentence to remember of its lesson.
+    pub(crate) remember: Option<Text>,
+}
+
+/// A quiz that is under way, or its result.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Quiz {
+    pub(crate) kind: QuizKind,
+    pub(crate) questions: Vec<Question>,
+    /// The index of the question that is shown; `None` once the quiz is over.
+    pub(crate) present: Option<usize>,
+    /// One for each of the first questions.
+    pub(crate) answers: Vec<QuizAnswer>,
+}
+
+impl Quiz {
+    /// Mixes questions. A lesson has a second one only if all lessons have had their turn. `None` without questions.
+    pub(crate) fn new(kind: QuizKind, mut all: Vec<Question>, seed: u64) -> Option<Self> {
+        all.shuffle(&mut Pcg32::seed_from_u64(seed));
+        let turn = |index: usize| {
+            let is_same_lesson = |other: &&Question| other.lesson == all[index].lesson;
+            all[..index].iter().filter(is_same_lesson).count()
+        };
+        let mut order: Vec<usize> = (0..all.len()).collect();
+        order.sort_by_cached_key(|index| turn(*index));
+        order.truncate(MAX_QUESTIONS);
+        (!order.is_empty()).then(|| Self {
+            kind,
+            questions: order.into_iter().map(|index| all[index]).collect(),
+            present: Some(0),
+            answers: Vec::new(),
+        })
+    }
+
+    /// The question that is shown.
+    pub(crate) fn question(&self) -> Option<Question> {
+        self.questions.get(self.present?).copied()
+    }
+
+    /// The answer to the question that is shown.
+    pub(crate) fn answer(&self) -> Option<&QuizAnswer> {
+        self.answers.get(self.present?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use glassraft_core::scene::built_in_scenes;
+
+    use super::*;
+
+    #[test]
+    fn a_dozen_questions_come_from_as_many_lessons_as_possible() {
+        let of_lessons = |count| -> Vec<Question> {
+            let questions = |lesson| (0..3).map(move |step| Question { lesson, step });
+            built_in_scenes().take(count).flat_map(questions).collect()
+        };
+        for seed in 0..20 {
+            for (lessons, questions) in [(1, 3), (5, 12), (12, 12)] {
+                let quiz = Quiz::new(QuizKind::Test, of_lessons(lessons), seed).unwrap();
+                assert_eq!(quiz.questions.len(), questions, "seed {seed}");
+                let first = &quiz.questions[..lessons];
+                let is_asked = |lesson| first.iter().any(|question| question.lesson == lesson);
+                assert!(built_in_scenes().take(lessons).all(is_asked), "seed {seed}");
+            }
+        }
+        assert_eq!(Quiz::new(QuizKind::Test, Vec::new(), 0), None);
+    }
+}

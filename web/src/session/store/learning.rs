@@ -1,0 +1,126 @@
+//! The commands of a student: the path, quizzes and tasks.
+//!
+//! A question of a quiz is its lesson with another seed, played up to that question.
+
+use std::rc::Rc;
+
+use glassraft_core::scene::SceneSource;
+use glassraft_core::task::TaskSource;
+
+use crate::browser;
+use crate::model::{Advance, CommandError, Item, Quiz, QuizKind, Tab};
+use crate::session::command::LearnCommand;
+use crate::session::state::Session;
+use crate::session::view::{QuestionState, View};
+use crate::session::work::SceneOpening;
+
+use super::Store;
+use super::progress::record;
+
+impl Store {
+    pub(super) fn learn(&self, command: LearnCommand, view: &mut View) -> Result<(), CommandError> {
+        match command {
+            LearnCommand::Open(item) => self.open_item(item, view)?,
+            LearnCommand::FinishSideBySide => {
+                if let Some(&SceneSource::BuiltIn(lesson)) = view.side_by_side.as_deref() {
+                    record(&Advance::Finished(lesson), view);
+                }
+            }
+            LearnCommand::StartQuiz(kind) => self.start_quiz(kind, view)?,
+            LearnCommand::DismissQuiz => view.quiz = None,
+            LearnCommand::OpenTask(source) => self.open_task((*source).clone(), view)?,
+            LearnCommand::RestartTask => {
+                view.playing = true;
+                view.notice = None;
+                self.0.session.borrow_mut().restart_task()?;
+            }
+            LearnCommand::ShowHint => {
+                if let Some(task) = &view.throttled.task {
+                    record(&Advance::Hinted(task.prepared.title.clone()), view);
+                }
+            }
+            LearnCommand::LeaveTask => self.0.session.borrow_mut().leave_task(),
+            LearnCommand::ReturnToTask(task) => {
+                let mut session = self.0.session.borrow_mut();
+                let recording = session.recording().clone();
+                view.notice = None;
+                session.restore_task(&task, &recording)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn open_item(&self, item: Item, view: &mut View) -> Result<(), CommandError> {
+        match (item, view.progress.place(item)) {
+            (Item::Task(task), _) => self.open_task(TaskSource::BuiltIn(task), view),
+            (Item::Lesson(lesson), None) => {
+                self.open_scene(SceneSource::BuiltIn(lesson), SceneOpening::Start, view)
+            }
+            (Item::Lesson(lesson), Some(place)) => {
+                let opening = SceneOpening::Pause(place.pause, None);
+                self.open_scene(SceneSource::BuiltIn(lesson), opening, view)?;
+                view.playing = false;
+                Ok(())
+            }
+        }
+    }
+
+    fn start_quiz(&self, kind: QuizKind, view: &mut View) -> Result<(), CommandError> {
+        let questions = match kind {
+            QuizKind::Again => view.progress.due(browser::today()),
+            QuizKind::Test => view.progress.seen_questions(),
+        };
+        match Quiz::new(kind, questions, browser::random()) {
+            Some(quiz) => self.ask(quiz, view),
+            None => Ok(()),
+        }
+    }
+
+    /// Goes on in the quiz: back to its question, to the answer once there is a guess, or to the next question.
+    pub(super) fn continue_quiz(&self, view: &mut View) -> Result<(), CommandError> {
+        let session = || self.0.session.borrow_mut();
+        match view.question_state() {
+            Some(QuestionState::Left) => {
+                view.playing = false;
+                session().return_to_question()
+            }
+            Some(QuestionState::Guessed) => {
+                view.playing = session().next_pause()?;
+                Ok(())
+            }
+            Some(QuestionState::Answered) => match view.quiz.as_deref() {
+                Some(quiz) if quiz.answers.len() < quiz.questions.len() => {
+                    let present = Some(quiz.answers.len());
+                    self.ask(
+                        Quiz {
+                            present,
+                            ..quiz.clone()
+                        },
+                        view,
+                    )
+                }
+                _ => self.leave_scene(view),
+            },
+            Some(QuestionState::Playing | QuestionState::Open) | None => Ok(()),
+        }
+    }
+
+    /// Ends the scene. The result of a quiz is shown in its place.
+    pub(super) fn leave_scene(&self, view: &mut View) -> Result<(), CommandError> {
+        if view.question().is_some() {
+            view.tab = Tab::Learn;
+            view.end_quiz();
+        }
+        view.playing = false;
+        self.0.session.borrow_mut().leave_scene()
+    }
+
+    fn ask(&self, quiz: Quiz, view: &mut View) -> Result<(), CommandError> {
+        if let Some(question) = quiz.question() {
+            let session = Session::open_question(question, browser::random())?;
+            self.replace_session(session, None, view);
+            view.quiz = Some(Rc::new(quiz));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,166 @@
+//! Opening another run in place of the present one.
+
+use std::rc::Rc;
+
+use glassraft_core::scene::SceneSource;
+use glassraft_core::share::{Shown, Start, read_session};
+use glassraft_core::task::{TaskSource, is_task};
+use glassraft_core::trace::Recording;
+use glassraft_core::world::Setup;
+
+use crate::browser;
+use crate::model::{CommandError, Notice, PageView, SessionToOpen};
+use crate::session::state::Session;
+use crate::session::view::View;
+use crate::session::work::SceneOpening;
+
+use super::Store;
+use super::initial::{
+    Opened, default_start, empty_recording, open_fragment, setup_of, side_by_side, stored_voice,
+};
+
+impl Store {
+    /// Opens a scene: on its system, or on several side by side.
+    pub(super) fn open_scene(
+        &self,
+        source: SceneSource,
+        opening: SceneOpening,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        if source.is_for_several() {
+            view.side_by_side = Some(Rc::new(source));
+            return Ok(());
+        }
+        self.replace_session(Session::open_scene(source, opening)?, None, view);
+        Ok(())
+    }
+
+    pub(super) fn open_task(
+        &self,
+        source: TaskSource,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        self.replace_session(Session::open_task(source)?, None, view);
+        Ok(())
+    }
+
+    pub(super) fn go_on_from(
+        &self,
+        recording: &Recording,
+        shown: Shown,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        self.replace_session(Session::open(recording.clone(), Some(shown))?, None, view);
+        view.leave_presentation();
+        view.playing = false;
+        Ok(())
+    }
+
+    pub(super) fn start_run(&self, setup: &Setup, view: &mut View) -> Result<(), CommandError> {
+        let recording = empty_recording(view.start, setup);
+        self.replace_session(Session::open(recording, None)?, None, view);
+        Ok(())
+    }
+
+    pub(super) fn start_default_run(
+        &self,
+        start: Start,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        self.replace_session(Session::fresh(start, setup_of(start))?, None, view);
+        Ok(())
+    }
+
+    /// Opens the run of the page's address. If that is invalid, the current run continues.
+    pub(super) fn open_address(&self, view: &mut View) {
+        let address = browser::fragment();
+        let (fragment, page) = PageView::split(&address);
+        view.side_by_side = side_by_side(fragment);
+        if view.side_by_side.is_some() {
+            view.page = page;
+            return;
+        }
+        match open_fragment(fragment, default_start()) {
+            Ok(opened) => {
+                self.show_opened(opened, view);
+                view.page = page;
+            }
+            Err(error) => {
+                self.0.address_bar.write();
+                view.notice = Some(Rc::new(error.ignored()));
+            }
+        }
+    }
+
+    fn show_opened(&self, opened: Opened, view: &mut View) {
+        self.replace_session(opened.session, None, view);
+        view.playing = opened.playing;
+        view.notice = opened.notice.map(Rc::new);
+    }
+
+    pub(super) fn open_text(&self, text: &str, view: &mut View) -> Result<(), CommandError> {
+        if is_task(text) {
+            return self.open_task(TaskSource::Text(text.to_owned()), view);
+        }
+        if is_scene(text) {
+            let source = SceneSource::Text(text.to_owned());
+            return self.open_scene(source, SceneOpening::Start, view);
+        }
+        if let Some(fragment) = task_link(text) {
+            match open_fragment(fragment, default_start()) {
+                Ok(opened) => self.show_opened(opened, view),
+                Err(error) => view.notice = Some(Rc::new(error.ignored())),
+            }
+            return Ok(());
+        }
+        match read_session(text) {
+            Ok(session) => self.open_session(&SessionToOpen::from(session), view)?,
+            Err(error) => view.notice = Some(Rc::new(Notice::BadFile(error))),
+        }
+        Ok(())
+    }
+
+    pub(super) fn open_session(
+        &self,
+        saved: &SessionToOpen,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        self.replace_session(Session::restore(saved)?, saved.id.clone(), view);
+        view.playing = saved.playing;
+        view.speed = saved.speed.unwrap_or(view.speed);
+        if saved.session.may_differ() {
+            view.notice = Some(Rc::new(Notice::OlderRun));
+        }
+        Ok(())
+    }
+
+    /// Saves the current session, and shows another one. That is saved under `id`, or under a
+    /// new id.
+    pub(super) fn replace_session(&self, session: Session, id: Option<String>, view: &mut View) {
+        self.save_now();
+        self.0.autosave.start_session(id);
+        view.start = session.start;
+        view.setup = Rc::new(session.setup().clone());
+        view.voice = stored_voice(view.setup.system);
+        *self.0.session.borrow_mut() = session;
+        *self.0.linked.borrow_mut() = None;
+        view.end_quiz();
+        view.runs += 1;
+        view.side_by_side = None;
+        view.playing = true;
+        view.notice = None;
+    }
+}
+
+/// Whether a file is a scene. One without settings counts, too, so that the error tells its author what is missing.
+fn is_scene(text: &str) -> bool {
+    const MARKDOWN: [&str; 3] = ["# ", "## ", "```"];
+    let is_markdown = |line: &str| MARKDOWN.iter().any(|mark| line.starts_with(mark));
+    text.starts_with("---") || text.lines().any(is_markdown)
+}
+
+/// The fragment of the link in a file, if it is one to a task.
+fn task_link(text: &str) -> Option<&str> {
+    let (_, fragment) = text.trim().split_once('#')?;
+    TaskSource::from_fragment(fragment).map(|_| fragment)
+}

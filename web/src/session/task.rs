@@ -1,0 +1,216 @@
+//! A task on the page.
+//!
+//! The run of a task is an ordinary run that begins with the task's preparation. A [`Judge`] follows its active branch.
+//! Each attempt is a branch, so attempts are saved and restored as branches are.
+
+use std::rc::Rc;
+
+use glassraft_core::base::Micros;
+use glassraft_core::share::{Shown, Start, link};
+use glassraft_core::task::{Judge, PreparedTask, Task, TaskSource, deeds_of};
+use glassraft_core::trace::{Branches, MAX_BRANCHES, Recording, RunPosition};
+
+use crate::model::{Advance, CommandError, Notice, TaskOwner, TaskToOpen};
+
+use super::playback::replay_target;
+use super::state::{FIRST_BRANCH, Session};
+use super::task_progress::{EarlierAttempt, TaskProgress, TaskView};
+use super::work::{Deferred, Work};
+
+/// For so long after an action, a student waits for what follows, in µs. A failover of Redis takes a minute.
+const WAITED_FOR_US: Micros = 120_000_000;
+
+impl Session {
+    /// Opens a task at the moment at which the student takes over.
+    pub(super) fn open_task(source: TaskSource) -> Result<Self, CommandError> {
+        let task = Task::parse(source.text()).map_err(CommandError::Task)?;
+        let (run, prepared) = task.prepare().map_err(CommandError::Task)?;
+        let start = Start::new(run.setup(), run.recording().seed);
+        let mut session = Self::new(start, run.setup().clone())?;
+        session.prepared = run.recording().actions.len();
+        session.set_branches(Branches::new(run, FIRST_BRANCH)?);
+        session.show_newest();
+        session.task = Some(TaskProgress::new(source, prepared, TaskOwner::User));
+        Ok(session)
+    }
+
+    /// Opens the attempt at a task that a link holds: at a moment, or else where the student takes over.
+    pub(super) fn open_attempt(
+        source: TaskSource,
+        recording: Recording,
+        shown: Option<Shown>,
+        is_older: bool,
+    ) -> Result<Self, CommandError> {
+        let prepared = prepare_for(&source, &recording)?;
+        // A link without actions shows no solution, and only sets the task.
+        let owner = if deeds_of(&recording, &prepared).is_empty() {
+            TaskOwner::User
+        } else {
+            TaskOwner::Other
+        };
+        let RunPosition { events, at, .. } = prepared.start;
+        let moment = shown.unwrap_or(Shown { events, at });
+        let mut session = Self::open_recorded(recording, Some(moment), is_older)?;
+        session.task = Some(TaskProgress::new(source, prepared, owner));
+        Ok(session)
+    }
+
+    /// Judges the session, whose active branch has this recording, by its task again.
+    pub(super) fn restore_task(
+        &mut self,
+        task: &TaskToOpen,
+        recording: &Recording,
+    ) -> Result<(), CommandError> {
+        let prepared = prepare_for(&task.source, recording)?;
+        self.task = Some(TaskProgress::new(task.source.clone(), prepared, task.owner));
+        Ok(())
+    }
+
+    /// Judges what has happened since the last call. The run pauses when the task is solved.
+    pub(super) fn judge_task(&mut self) {
+        let (branch, is_busy) = (self.branch(), self.is_busy());
+        let Some(task) = self.task.as_mut().filter(|_| !is_busy) else {
+            return;
+        };
+        let is_other_branch = task.branch.replace(branch) != Some(branch);
+        if is_other_branch {
+            task.judge = Judge::new(Rc::clone(&task.prepared));
+        }
+        if is_other_branch || task.branches != self.branches.list().count() {
+            task.branches = self.branches.list().count();
+            task.attempts = attempts(&self.branches, &task.prepared);
+        }
+        let was_solved = task.judge.solved().is_some();
+        task.judge.observe(self.branches.run());
+        let Some(solved) = task.judge.solved().filter(|_| !was_solved) else {
+            return;
+        };
+        if let (TaskSource::BuiltIn(built_in), TaskOwner::User) = (&*task.source, task.owner) {
+            self.advances.push(Advance::Solved(built_in));
+        }
+        if is_other_branch {
+            return;
+        }
+        self.wait.pause_requested = true;
+        // The run may be beyond a solution that held only for a moment.
+        let goals = task
+            .judge
+            .goals_at(self.picture.frame.events, self.picture.now);
+        let moment = solved.moment;
+        if !goals.iter().all(|goal| goal.holds) {
+            let _still_recorded = self.show_opened(Some(moment));
+        }
+    }
+
+    /// Whether a student waits for the timeouts that the last action has started. Time passes faster then.
+    pub(super) fn task_waits(&self) -> bool {
+        let judge = self.task.as_ref().map(|task| &task.judge);
+        let last = judge
+            .filter(|judge| judge.solved().is_none())
+            .and_then(|judge| judge.deeds().last());
+        last.is_some_and(|deed| self.picture.now < deed.moment.at + WAITED_FOR_US)
+    }
+
+    /// Ends the task. Its run goes on, and a notice leads back if the student has tried anything.
+    pub(super) fn leave_task(&mut self) {
+        let is_tried =
+            |task: &TaskProgress| !task.judge.deeds().is_empty() || !task.attempts.is_empty();
+        if let Some(task) = self.task.take().filter(is_tried) {
+            self.notice = Some(Notice::TaskLeft(TaskToOpen {
+                source: (*task.source).clone(),
+                owner: task.owner,
+            }));
+        }
+    }
+
+    /// Begins another attempt, and keeps the present one.
+    pub(super) fn restart_task(&mut self) -> Result<(), CommandError> {
+        self.fork_at(0, Deferred::Nothing)
+    }
+
+    /// Starts a branch after this many events. In a task, it starts no earlier than the student takes over, and
+    /// replaces the oldest attempt if there are too many.
+    pub(super) fn fork_at(&mut self, events: u64, deferred: Deferred) -> Result<(), CommandError> {
+        let first = self.task.as_ref().map(|task| task.prepared.start.events);
+        if first.is_some() && self.branches.list().count() == MAX_BRANCHES {
+            let mut ids = self.branches.list().map(|branch| branch.id);
+            let oldest = ids.find(|id| *id != self.branch());
+            drop(ids);
+            if let Some(oldest) = oldest {
+                self.branches.delete(oldest)?;
+            }
+        }
+        let target = replay_target(events.max(first.unwrap_or(0)));
+        self.branches.fork(target, None)?;
+        self.start_work(Work::ActivateBranch(deferred))
+    }
+
+    /// Lets a new branch of a task complete its preparation, in which time may pass after the last event.
+    pub(super) fn finish_preparation(&mut self) {
+        if let Some(task) = &self.task
+            && self.branches.run().now() < task.prepared.start.at
+        {
+            self.branches.run_mut().advance(task.prepared.start.at);
+        }
+    }
+
+    pub(super) fn task_view(&self) -> Option<Rc<TaskView>> {
+        let task = self.task.as_ref()?;
+        let goals_at = |Shown { events, at }| task.judge.goals_at(events, at);
+        let solved = task.judge.solved().cloned();
+        Some(Rc::new(TaskView {
+            source: Rc::clone(&task.source),
+            prepared: Rc::clone(&task.prepared),
+            owner: task.owner,
+            goals: goals_at(self.shown()),
+            goals_when_solved: solved
+                .iter()
+                .flat_map(|solved| goals_at(solved.moment))
+                .collect(),
+            solved,
+            deeds: task.judge.deeds().to_vec(),
+            is_too_long: task.judge.has_given_up(),
+            attempts: Rc::clone(&task.attempts),
+        }))
+    }
+
+    /// The fragment of a URL that opens the run of this fragment with the task, if one is open. `None` if the task
+    /// is too long for a link.
+    pub(super) fn with_task(&self, run: String) -> Option<String> {
+        match &self.task {
+            Some(task) => Some(TaskSource::with_run(task.fragment.as_ref()?, &run)),
+            None => Some(run),
+        }
+    }
+
+    /// The fragment of a URL that opens the solution at its moment; `None` if it is too long for a link.
+    pub(crate) fn solution_fragment(&self) -> Option<String> {
+        let moment = self.task.as_ref()?.judge.solved()?.moment;
+        let run = link::encode(self.recording()).ok()?;
+        self.with_task(link::with_moment(&run, moment))
+    }
+}
+
+fn prepare_for(source: &TaskSource, recording: &Recording) -> Result<PreparedTask, CommandError> {
+    Task::parse(source.text())
+        .and_then(|task| task.prepare_for(recording))
+        .map_err(CommandError::Task)
+}
+
+/// The other branches in which the student has done something, newest first.
+fn attempts(branches: &Branches, task: &PreparedTask) -> Rc<[EarlierAttempt]> {
+    let others = branches
+        .list()
+        .filter(|branch| branch.id != branches.active());
+    let mut attempts: Vec<EarlierAttempt> = others
+        .filter_map(|branch| {
+            let deeds = deeds_of(&branches.recording(branch.id)?, task);
+            (!deeds.is_empty()).then_some(EarlierAttempt {
+                branch: branch.id,
+                deeds,
+            })
+        })
+        .collect();
+    attempts.reverse();
+    attempts.into()
+}

@@ -1,0 +1,76 @@
+//! How far a task has come, for the session and for the page.
+
+use std::rc::Rc;
+
+use glassraft_core::task::{Deed, GoalState, Judge, PreparedTask, Solved, TaskSource};
+use glassraft_core::trace::BranchId;
+
+use crate::model::{Item, TaskOwner};
+
+/// The task of a session.
+pub(super) struct TaskProgress {
+    pub(super) source: Rc<TaskSource>,
+    /// The fragment of a URL that opens the task; `None` if it is too long for a link.
+    pub(super) fragment: Option<String>,
+    pub(super) prepared: Rc<PreparedTask>,
+    pub(super) owner: TaskOwner,
+    pub(super) judge: Judge,
+    /// The branch that the judge follows; `None` until the run is there.
+    pub(super) branch: Option<BranchId>,
+    pub(super) attempts: Rc<[EarlierAttempt]>,
+    /// The number of branches when the attempts were listed.
+    pub(super) branches: usize,
+}
+
+impl TaskProgress {
+    pub(super) fn new(source: TaskSource, task: PreparedTask, owner: TaskOwner) -> Self {
+        let prepared = Rc::new(task);
+        Self {
+            fragment: source.to_fragment(),
+            source: Rc::new(source),
+            judge: Judge::new(Rc::clone(&prepared)),
+            prepared,
+            owner,
+            branch: None,
+            attempts: Rc::default(),
+            branches: 0,
+        }
+    }
+}
+
+/// The task as the page shows it.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct TaskView {
+    pub(crate) source: Rc<TaskSource>,
+    pub(crate) prepared: Rc<PreparedTask>,
+    pub(crate) owner: TaskOwner,
+    /// The goals at the shown moment.
+    pub(crate) goals: Vec<GoalState>,
+    /// The solution in the active branch, before or after the shown moment.
+    pub(crate) solved: Option<Solved>,
+    /// The goals at the moment of the solution; empty without one.
+    pub(crate) goals_when_solved: Vec<GoalState>,
+    /// What the student has done in the active branch.
+    pub(crate) deeds: Vec<Deed>,
+    /// Whether the run is too long to be judged.
+    pub(crate) is_too_long: bool,
+    /// Newest first.
+    pub(crate) attempts: Rc<[EarlierAttempt]>,
+}
+
+impl TaskView {
+    /// The task on the path; `None` for a task of the user.
+    pub(crate) fn item(&self) -> Option<Item> {
+        match *self.source {
+            TaskSource::BuiltIn(task) => Some(Item::Task(task)),
+            TaskSource::Text(_) => None,
+        }
+    }
+}
+
+/// Another branch, in which the student has tried something.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct EarlierAttempt {
+    pub(crate) branch: BranchId,
+    pub(crate) deeds: Vec<String>,
+}

@@ -1,0 +1,45 @@
+//! A student's progress in the browser's local storage.
+//!
+//! All tabs share it. Each change reads it first, so no tab overwrites what another one has done.
+
+use crate::browser;
+use crate::model::{Advance, Progress};
+
+/// Its value has one line for each finished lesson.
+const FINISHED_KEY: &str = "glassraft.seen";
+
+/// Its value is the rest of a [`Progress`], in JSON.
+const PROGRESS_KEY: &str = "glassraft.progress";
+
+/// What is stored; `None` if nothing is, or the browser stores nothing for this page.
+pub(crate) fn stored_progress() -> Option<Progress> {
+    let (finished, rest) = (browser::stored(FINISHED_KEY), browser::stored(PROGRESS_KEY));
+    if finished.is_none() && rest.is_none() {
+        return None;
+    }
+    let mut progress: Progress = rest
+        .and_then(|rest| serde_json::from_str(&rest).ok())
+        .unwrap_or_default();
+    progress.finished = finished
+        .iter()
+        .flat_map(|names| names.lines())
+        .map(str::to_owned)
+        .collect();
+    Some(progress)
+}
+
+/// Stores what a student has done, and returns the whole progress. `known` is used if the browser has none.
+pub(crate) fn store_advance(known: &Progress, advance: &Advance) -> Progress {
+    let mut progress = stored_progress().unwrap_or_else(|| known.clone());
+    progress.record(advance, browser::today());
+    let lines: Vec<String> = progress
+        .finished
+        .iter()
+        .map(|name| format!("{name}\n"))
+        .collect();
+    browser::store(FINISHED_KEY, &lines.concat());
+    if let Ok(json) = serde_json::to_string(&progress) {
+        browser::store(PROGRESS_KEY, &json);
+    }
+    progress
+}

@@ -1,0 +1,13 @@
+//! The tab *Learn*: the path through lessons and tasks, and quizzes.
+
+mod cover;
+mod next;
+mod own;
+mod path;
+mod quiz;
+mod result;
+mod topics;
+
+pub(crate) use cover::PathCover;
+pub(crate) use path::Path;
+pub(crate) use quiz::QuizPanel;

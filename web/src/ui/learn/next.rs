@@ -1,0 +1,70 @@
+//! The top of the path: one dark button, and the questions.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::model::{Item, Progress, QuizKind, parsed};
+use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
+use crate::texts;
+use crate::ui::widgets::{Button, use_lost_focus};
+
+#[component]
+pub(super) fn Next() -> Html {
+    let store = use_store();
+    let (progress, today) = use_view(|view| (Rc::clone(&view.progress), view.today));
+    let place = use_lost_focus();
+    let due = progress.due(today).len();
+    let has_test = !progress.seen_questions().is_empty();
+    let start = |kind| store.on_click(SessionCommand::Learn(LearnCommand::StartQuiz(kind)));
+    html! {
+        <section class="up-next" ref={place} tabindex="-1">
+            if let Some(item) = progress.next() {
+                { next_item(&store, &progress, item) }
+            } else {
+                <h2>{ texts::learn::all_done() }</h2>
+            }
+            <div class="button-pair">
+                if due > 0 {
+                    <button type="button" class="again" data-testid="questions-again" data-count={due.to_string()}
+                        onclick={start(QuizKind::Again)}>{ texts::learn::again(due).text() }</button>
+                }
+                if has_test { <Button test_id="test-yourself" label={texts::learn::test()} onclick={start(QuizKind::Test)} /> }
+            </div>
+        </section>
+    }
+}
+
+fn next_item(store: &Store, progress: &Progress, item: Item) -> Html {
+    let (lead, label) = match progress.place(item) {
+        Some(_) => (texts::learn::go_on(), texts::learn::resume()),
+        None if progress.is_empty() => (texts::learn::new_here(), texts::learn::begin()),
+        None => (texts::learn::up_next(), texts::learn::begin()),
+    };
+    html! {
+        <>
+            <p class="lead">{ lead }</p>
+            <h2>{ item.title() }</h2>
+            if progress.is_empty() { <p>{ texts::learn::new_here_note() }</p> }
+            <button type="button" class="primary" data-testid="continue" data-item={item.name()}
+                onclick={store.on_click(SessionCommand::Learn(LearnCommand::Open(item)))}>
+                { label }{ " " }<small>{ detail(progress, item) }</small>
+            </button>
+        </>
+    }
+}
+
+/// What stands beside an item that is not done: where it was left, or how long it takes.
+pub(super) fn detail(progress: &Progress, item: Item) -> String {
+    let Item::Lesson(lesson) = item else {
+        return texts::learn::task().to_owned();
+    };
+    let scene = parsed(lesson);
+    match progress.place(item) {
+        Some(place) => {
+            let steps = scene.step_count();
+            texts::learn::place(steps.min(place.step + 1), steps).text()
+        }
+        None => texts::learn::minutes(scene.minutes()).text(),
+    }
+}

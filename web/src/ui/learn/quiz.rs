@@ -1,0 +1,88 @@
+//! The panel of a quiz: one step of a lesson, with its question.
+
+use std::rc::Rc;
+
+use glassraft_core::scene::{PlayedScene, PlayedStep};
+use yew::prelude::*;
+
+use crate::model::Quiz;
+use crate::session::{QuestionState, SceneView, SessionCommand, Store, View, use_store, use_view};
+use crate::texts;
+use crate::ui::scenes::{paragraphs, question_html, remember_html};
+use crate::ui::widgets::use_lost_focus;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct QuizPanelProps {
+    pub(crate) quiz: Rc<Quiz>,
+    pub(crate) scene: SceneView,
+}
+
+#[component]
+pub(crate) fn QuizPanel(props: &QuizPanelProps) -> Html {
+    let QuizPanelProps { quiz, scene } = props;
+    let store = use_store();
+    let state = use_view(View::question_state);
+    let place = use_lost_focus();
+    let (Some(state), Some(present), Some(asked)) = (state, quiz.present, quiz.question()) else {
+        return html! {};
+    };
+    let step = &scene.played.steps[asked.step];
+    let Some(question) = &step.question else {
+        return html! {};
+    };
+    let answer = quiz.answer();
+    let is_asked = state != QuestionState::Playing || scene.pauses[scene.current].answered;
+    let part = answer.map_or(&step.part, |_| &question.reveal);
+    let guess = scene.guesses.get(&asked.step).copied();
+    let remember = answer.filter(|answer| !answer.is_right);
+    html! {
+        <section class="scene" data-testid="quiz" data-number={(present + 1).to_string()} data-questions={quiz.questions.len().to_string()}
+            data-lesson={asked.lesson.name} data-step={(asked.step + 1).to_string()} data-state={format!("{state:?}")} ref={place} tabindex="-1">
+            <header class="steps">
+                <p>{ texts::quiz::number(present + 1, quiz.questions.len()).text() }</p>
+                <span>{ &scene.played.title }</span>
+            </header>
+            <div class="scene-body" aria-live="polite">
+                <h2 class="unseen">{ &scene.played.title }</h2>
+                if answer.is_some() { { question_html(&store, question, guess, true) } }
+                <div key={present} class="scene-text scroller" tabindex="0">
+                    if answer.is_none() { { before(&scene.played, asked.step) } }
+                    <div class="explanation">{ paragraphs(&part.text) }</div>
+                </div>
+                if is_asked && answer.is_none() { { question_html(&store, question, guess, false) } }
+                { for remember.and_then(|answer| answer.remember.as_ref()).map(remember_html) }
+            </div>
+            <div class="scene-buttons">{ button(&store, quiz, state) }</div>
+        </section>
+    }
+}
+
+/// The texts of the earlier steps, on request.
+fn before(played: &PlayedScene, step: usize) -> Html {
+    let texts = |earlier: &PlayedStep| {
+        let reveal = earlier.question.as_ref().map(|it| &it.reveal.text);
+        html! { <>{ paragraphs(&earlier.part.text) }{ for reveal.map(|text| paragraphs(text)) }</> }
+    };
+    html! {
+        <details class="earlier-steps">
+            <summary>{ texts::quiz::before() }</summary>
+            { paragraphs(&played.intro) }
+            { for played.steps[..step].iter().map(texts) }
+        </details>
+    }
+}
+
+fn button(store: &Store, quiz: &Quiz, state: QuestionState) -> Html {
+    let label = match state {
+        QuestionState::Playing => texts::scenes::skip(),
+        QuestionState::Open => texts::scenes::choose_answer(),
+        QuestionState::Guessed => texts::scenes::show_answer(),
+        QuestionState::Answered if quiz.answers.len() < quiz.questions.len() => texts::quiz::next(),
+        QuestionState::Answered => texts::quiz::to_result(),
+        QuestionState::Left => texts::quiz::to_question(),
+    };
+    html! {
+        <button type="button" class="primary" data-testid="quiz-next" aria-disabled={(state == QuestionState::Open).to_string()}
+            onclick={store.on_click(SessionCommand::NextPause)}>{ label }</button>
+    }
+}

@@ -1,0 +1,49 @@
+//! What a student hands in: the link to the solution.
+
+use std::rc::Rc;
+
+use glassraft_core::task::Deed;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::session::{TaskView, use_store};
+use crate::texts;
+use crate::ui::widgets::{Button, CopyButton};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct HandInProps {
+    pub(super) task: Rc<TaskView>,
+}
+
+#[component]
+pub(super) fn HandIn(props: &HandInProps) -> Html {
+    let task = &props.task;
+    let Some(fragment) = use_store().query(|session| session.solution_fragment()) else {
+        return html! { <p class="problem">{ texts::tasks::hand_in_too_long() }</p> };
+    };
+    let link = browser::address_with(&fragment);
+    let line = format!("{link}\n");
+    let save = Callback::from(move |_: MouseEvent| {
+        browser::download("glassraft-task.txt", "text/plain", line.as_bytes());
+    });
+    let copied = link.clone();
+    html! {
+        <div class="hand-in">
+            <p class="solved">{ texts::tasks::hand_in_solved(&task.prepared.title).text() }</p>
+            <ol class="deeds" tabindex="0">{ for task.deeds.iter().map(deed) }</ol>
+            <p>{ texts::tasks::hand_in_note() }</p>
+            <code data-testid="hand-in-link" tabindex="0">{ link }</code>
+            <div class="button-pair">
+                <Button test_id="save-link" label={texts::tasks::save()} onclick={save} />
+                <CopyButton test_id="copy-solution" label={texts::tasks::copy()} text={Callback::from(move |()| copied.clone())} />
+            </div>
+        </div>
+    }
+}
+
+fn deed(deed: &Deed) -> Html {
+    let outcome = deed.outcome.as_ref().map(|(is_ok, text)| {
+        html! { <small data-ok={is_ok.to_string()}>{ text }</small> }
+    });
+    html! { <li><span>{ &deed.text }</span>{ outcome }</li> }
+}

@@ -1,0 +1,110 @@
+//! Checking homework: the links of a class, and the task by which they are judged.
+
+use std::rc::Rc;
+
+use glassraft_core::task::homework::decode;
+use glassraft_core::task::{TaskSource, built_in_tasks};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::model::{FileError, Item, Notice};
+use crate::texts;
+use crate::ui::widgets::{FileButton, OnFile, PtrEq, Select};
+use crate::words;
+
+use super::marks::{Class, Marks};
+
+#[component]
+pub(crate) fn Homework() -> Html {
+    let links = use_node_ref();
+    let own_task = use_state_eq(|| None::<(String, TaskSource)>);
+    let task = use_state_eq(|| None::<TaskSource>);
+    let class = use_state(|| None::<Result<Rc<Class>, String>>);
+    let check = {
+        let (links, class) = (links.clone(), class.setter());
+        Callback::from(move |task: Option<TaskSource>| {
+            if let Some(field) = links.cast::<HtmlTextAreaElement>() {
+                let links = field.value();
+                class.set(Some(Ok(Rc::new(Class { links, task }))));
+            }
+        })
+    };
+    let open_links = {
+        let (links, check, class) = (links.clone(), check.clone(), class.setter());
+        let task = (*task).clone();
+        OnFile::Bytes(Callback::from(
+            move |(_, bytes): (String, Option<Vec<u8>>)| {
+                let text = bytes
+                    .ok_or_else(|| problem(FileError::Unreadable))
+                    .and_then(|bytes| {
+                        decode(&bytes).map_err(|why| texts::notice::not_a_text(why).text())
+                    });
+                match (text, links.cast::<HtmlTextAreaElement>()) {
+                    (Ok(text), Some(field)) => {
+                        field.set_value(&text);
+                        check.emit(task.clone());
+                    }
+                    (Ok(_), None) => {}
+                    (Err(why), _) => class.set(Some(Err(why))),
+                }
+            },
+        ))
+    };
+    let open_task = {
+        let (own_task, task, class) = (own_task.setter(), task.setter(), class.setter());
+        OnFile::Text(Callback::from(
+            move |(name, text): (String, Result<String, FileError>)| match text
+                .map(TaskSource::Text)
+            {
+                Ok(source) => {
+                    own_task.set(Some((name, source.clone())));
+                    task.set(Some(source));
+                }
+                Err(error) => class.set(Some(Err(problem(error)))),
+            },
+        ))
+    };
+    let chosen = (*task).clone();
+    html! {
+        <div class="homework">
+            <p>{ texts::homework::note() }</p>
+            <textarea ref={links} data-testid="homework-links" aria-label={texts::homework::links()} rows="5" wrap="off" spellcheck="false" />
+            <div class="lab-buttons">
+                <FileButton test_id="open-links" input_test_id="links-file" label={texts::homework::open_links()} on_file={open_links} />
+                <label>{ texts::homework::task() }{ " " }{ task_menu((*own_task).clone(), &task) }</label>
+                <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()} accept=".md,text/markdown" on_file={open_task} />
+                <button type="button" class="primary" data-testid="homework-check" onclick={check.reform(move |_| chosen.clone())}>{ texts::homework::check() }</button>
+            </div>
+            { for (*class).clone().map(outcome) }
+        </div>
+    }
+}
+
+fn problem(error: FileError) -> String {
+    words::notice(&Notice::UnreadableFile(error)).text()
+}
+
+/// The verdicts, or why a file cannot be opened.
+fn outcome(class: Result<Rc<Class>, String>) -> Html {
+    match class {
+        Ok(class) => html! { <Marks class={PtrEq(class)} /> },
+        Err(why) => html! { <p class="problem" role="alert">{ why }</p> },
+    }
+}
+
+/// The task of the links, the teacher's own if one was opened, and those that come with the page.
+fn task_menu(own: Option<(String, TaskSource)>, task: &UseStateHandle<Option<TaskSource>>) -> Html {
+    let built_in = built_in_tasks().map(|it| (Item::Task(it).title(), TaskSource::BuiltIn(it)));
+    let named = own.into_iter().chain(built_in);
+    let (names, tasks): (Vec<String>, Vec<Option<TaskSource>>) =
+        [(texts::homework::any_task().to_owned(), None)]
+            .into_iter()
+            .chain(named.map(|(name, source)| (name, Some(source))))
+            .unzip();
+    let options: Vec<(String, String)> = (0..).map(|n: u32| n.to_string()).zip(names).collect();
+    let selected = tasks.iter().position(|source| *source == **task);
+    let set = task.setter();
+    let on_select =
+        Callback::from(move |index: usize| set.set(tasks.get(index).cloned().flatten()));
+    html! { <Select test_id="homework-task" {options} {selected} {on_select} /> }
+}

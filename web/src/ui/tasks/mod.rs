@@ -1,0 +1,11 @@
+//! Tasks: the panel of the one that is open, handing it in, and checking what a class has handed in.
+
+mod goals;
+mod hand_in;
+mod homework;
+mod marks;
+mod panel;
+mod solved;
+
+pub(crate) use homework::Homework;
+pub(crate) use panel::TaskPanel;

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use glassraft_core::base::Micros;
 use glassraft_core::share::{Shown, Start, link};
 use glassraft_core::task::{Judge, PreparedTask, Task, TaskSource, deeds_of};
-use glassraft_core::trace::{Branches, MAX_BRANCHES, Recording, RunPosition};
+use glassraft_core::trace::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
 
 use crate::model::{Advance, CommandError, Notice, TaskOwner, TaskToOpen};
 
@@ -97,8 +97,10 @@ impl Session {
             .judge
             .goals_at(self.picture.frame.events, self.picture.now);
         let moment = solved.moment;
-        if !goals.iter().all(|goal| goal.holds) {
-            let _still_recorded = self.show_opened(Some(moment));
+        if !goals.iter().all(|goal| goal.holds)
+            && let Err(error) = self.show_opened(Some(moment))
+        {
+            self.notice = Some(Notice::CommandFailed(error));
         }
     }
 
@@ -132,13 +134,12 @@ impl Session {
     /// replaces the oldest attempt if there are too many.
     pub(super) fn fork_at(&mut self, events: u64, deferred: Deferred) -> Result<(), CommandError> {
         let first = self.task.as_ref().map(|task| task.prepared.start.events);
-        if first.is_some() && self.branches.list().count() == MAX_BRANCHES {
-            let mut ids = self.branches.list().map(|branch| branch.id);
-            let oldest = ids.find(|id| *id != self.branch());
-            drop(ids);
-            if let Some(oldest) = oldest {
-                self.branches.delete(oldest)?;
-            }
+        let ids: Vec<BranchId> = self.branches.list().map(|branch| branch.id).collect();
+        if first.is_some()
+            && ids.len() == MAX_BRANCHES
+            && let Some(oldest) = ids.into_iter().find(|id| *id != self.branch())
+        {
+            self.branches.delete(oldest)?;
         }
         let target = replay_target(events.max(first.unwrap_or(0)));
         self.branches.fork(target, None)?;

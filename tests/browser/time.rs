@@ -220,7 +220,7 @@ fn a_run_can_advance_until_a_condition_is_met() -> Result<()> {
             "document.querySelector('[data-testid=\"until-problem\"]').textContent.includes('banana')",
         )?;
         // Tab completes unambiguous words.
-        fill(page, "until-line", "lea")?;
+        fill(page, "until-line", "lead")?;
         press_in(page, "[data-testid=\"until-line\"]", "Tab")?;
         page.wait_for(
             "a completed word",

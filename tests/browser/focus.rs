@@ -58,7 +58,7 @@ fn the_focus_stays_in_the_panel_after_an_answer() -> Result<()> {
         }
         wait_for_focus(page, "scene")?;
         press(page, "Escape")?;
-        wait_for_focus(page, "panel")
+        wait_for_focus(page, "up-next")
     })
 }
 
@@ -70,7 +70,7 @@ fn the_focus_follows_to_the_systems_and_back() -> Result<()> {
         press(page, "Enter")?;
         wait_for_focus(page, "side-by-side")?;
         press(page, "Escape")?;
-        wait_for_focus(page, "panel")
+        wait_for_focus(page, "up-next")
     })
 }
 

@@ -18,7 +18,7 @@ pub(super) fn Next() -> Html {
     let has_test = !progress.seen_questions().is_empty();
     let start = |kind| store.on_click(SessionCommand::Learn(LearnCommand::StartQuiz(kind)));
     html! {
-        <section class="up-next" ref={place} tabindex="-1">
+        <section class="up-next" data-testid="up-next" ref={place} tabindex="-1">
             if let Some(item) = progress.next() {
                 { next_item(&store, &progress, item) }
             } else {

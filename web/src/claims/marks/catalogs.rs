@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use glassraft_core::base::Role;
 use glassraft_core::trace::{Frame, NodeFrame, Run};
 use glassraft_core::world::{EventId, EventKind, NodeEvent, RestoredState, SystemId};
 use scraper::ElementRef;
@@ -71,9 +72,10 @@ fn check_value(
     let running = frame.nodes.iter().filter(|other| other.role().is_some());
     let newest_node = match stage.run.setup().system {
         // The primary with the highest epoch overwrites all others.
-        SystemId::Redis => running
-            .clone()
-            .max_by_key(|other| (other.term, other.applied_index())),
+        SystemId::Redis => running.clone().max_by_key(|other| {
+            let is_primary = other.role() == Some(Role::Leader);
+            (other.term, is_primary, other.applied_index())
+        }),
         _ => running.clone().max_by_key(|other| other.applied_index()),
     };
     let newest = newest_node.map(|other| held(other, key));

@@ -107,6 +107,12 @@ fn check_copies(
                 // In Redis, the epoch of a copy is that of its replica.
                 let same = |own: &LogEntry| own.data() == entry.data();
                 match view.setup.system {
+                    // The primary has sent it all its data at once.
+                    SystemId::Redis if entry.index() <= node.snapshot_index => {
+                        let subject = Subject::of_entry(entry);
+                        let key = subject.written_key();
+                        key.is_none_or(|key| node.held(key) == leader.held(key))
+                    }
                     SystemId::Redis => {
                         node.synced >= entry.index() && node.entry(entry.index()).is_some_and(same)
                     }

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use glassraft_core::base::{Configuration, NodeId, Role};
 use glassraft_core::narration::{Sentence, Subject, Tally};
-use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState, Votes};
 use glassraft_core::world::SystemId;
 use yew::prelude::*;
@@ -261,10 +260,14 @@ fn copies(
     }
     let has_entry = |node: &NodeFrame| match view.setup.system {
         // Replicas number copied commands with their own epoch.
-        SystemId::Redis => {
-            let own = node.entry(index).map(LogEntry::data);
-            node.synced >= index && own == Some(entry.data())
-        }
+        SystemId::Redis => match node.entry(index) {
+            Some(own) => node.synced >= index && own.data() == entry.data(),
+            // A full resynchronisation brings the data without the commands.
+            None => {
+                let has_value = |key| node.held(key) == leader.held(key);
+                node.snapshot_index >= index && subject.written_key().is_none_or(has_value)
+            }
+        },
         _ => node.has_on_disk(index, entry.term()),
     };
     let is_done = |node: &Rc<NodeFrame>| {

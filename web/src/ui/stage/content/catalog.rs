@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
+use glassraft_core::base::Role;
 use glassraft_core::etcd_api::lock_name;
 use glassraft_core::kubernetes::{self, Head};
 use glassraft_core::narration::{Subject, recent_keys};
@@ -275,12 +276,12 @@ fn texts(held: &[Held<'_>], max_chars: usize) -> Vec<Option<String>> {
 fn freshness(frame: &Frame, system: SystemId, held: &[Held<'_>]) -> Vec<Freshness> {
     let nodes = || frame.nodes.iter().zip(held);
     let running = || nodes().filter(|(node, _)| node.role().is_some());
-    // An old primary of Redis loses its writes, however many it has.
+    // An old primary of Redis loses its writes, however many it has, also once it knows the new epoch.
     let epoch = |node: &NodeFrame| {
         if system == SystemId::Redis {
-            node.term
+            (node.term, node.role() == Some(Role::Leader))
         } else {
-            0
+            (0, false)
         }
     };
     let newest = running()

@@ -2,8 +2,8 @@
 //!
 //! Each sentence has a [`Claim`](claim::Claim): its words, and a condition on what the nodes hold when it appears. The
 //! picture has such conditions, too. They are written apart from the code that chooses the words and draws the marks, as
-//! the checks of the promises are. Random runs with all faults, and all scenes, hold the stage to them. A text without a
-//! condition fails, too.
+//! the checks of the promises are. Random runs with all faults, all scenes and the solutions of all tasks hold the stage
+//! to them. A text without a condition fails, too.
 //!
 //! # Modules
 //! - `claim`: words and conditions, and how a text is read;
@@ -30,6 +30,7 @@ mod sentences;
 
 use std::ops::Range;
 
+use glassraft_core::task::{Task, built_in_tasks};
 use glassraft_core::world::SystemId;
 
 use played::{Findings, Part, check_run, check_runs, check_scenes};
@@ -141,4 +142,21 @@ fn pictures_of_other_systems_are_true() {
 #[test]
 fn pictures_of_scenes_are_true() {
     conclude("Scenes", check_scenes(Part::Picture));
+}
+
+/// A student looks longest at the moment of the solution.
+#[test]
+fn sentences_and_pictures_of_solved_tasks_are_true() {
+    let mut findings = Findings::default();
+    for built_in in built_in_tasks() {
+        for part in [Part::Headline, Part::Picture] {
+            let solution = Task::parse(built_in.source)
+                .and_then(|task| task.check())
+                .expect("the solution solves the task");
+            let solved = solution.judge.solved().map(|solved| solved.moment.at);
+            let looks = [solved.expect("it was checked"), solution.run.now()];
+            check_run(solution.run, &looks, part, built_in.name, &mut findings);
+        }
+    }
+    conclude("Tasks", findings);
 }

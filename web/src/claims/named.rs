@@ -1,6 +1,7 @@
 //! How sentences name an entry of a log or a request.
 
 use glassraft_core::etcd_api::{Operation, Request, RequestUnion, TxnRequest, lock_name};
+use glassraft_core::kubernetes::ObjectWrite;
 use glassraft_core::raft_log::LogEntry;
 
 /// So many characters of a value are shown.
@@ -70,6 +71,11 @@ pub(super) fn is_request(text: &str, request: &Request) -> bool {
         Request::Range(range) => {
             let key = key(&range.key);
             [format!("get {key}"), format!("the card for {key}")]
+        }
+        // Kubernetes writes an object by a transaction.
+        Request::Txn(txn) if let Some(write) = ObjectWrite::of(txn) => {
+            let name = write.head.name;
+            [name.clone(), format!("the card {name}")]
         }
         Request::Txn(txn) => {
             let of = first_key(txn);

@@ -58,6 +58,18 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &[
+            "The disk of {node} is restored from a snapshot, for a new cluster of {nodes}.",
+            "A saved copy becomes the catalog of {node}, and {nodes} open a new library.",
+        ],
+        holds: |moment, args| {
+            let Some(Action::Restore { node, config }) = moment.action() else {
+                return false;
+            };
+            *node == args.node(0) && config.members == args.nodes(1)
+        },
+    },
+    Claim {
         says: &["In this term, {node} waits for a leader as long as {number} heartbeats take."],
         holds: |moment, args| {
             let node = moment.shown.node(args.node(0));

@@ -149,7 +149,7 @@ fn asks(moment: &Moment<'_>, of: NodeId, name: &str) -> bool {
     }
 }
 
-fn is_up(moment: &Moment<'_>) -> bool {
+pub(super) fn is_up(moment: &Moment<'_>) -> bool {
     moment.node(moment.event.node()).role().is_some()
 }
 

@@ -5,30 +5,31 @@ use glassraft_core::kubernetes::{ObjectWrite, fact};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::world::{EventKind, NodeEvent};
 
-use crate::claims::claim::Claim;
+use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;
+
+use super::clients::is_up;
 
 pub(crate) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["Kubernetes asks {node} to create the {text} {text}."],
-        holds: |moment, args| {
-            asked(moment).is_some_and(|write| {
-                (moment.event.node(), write.revision) == (args.node(0), 0)
-                    && [&write.head.kind, &write.head.name] == [args.text(1), args.text(2)]
-            })
-        },
+        holds: |moment, args| asks_to_create(moment, args) && is_up(moment),
+    },
+    Claim {
+        says: &["Kubernetes asks {node} to create the {text} {text}, but {node} is down."],
+        holds: |moment, args| asks_to_create(moment, args) && !is_up(moment),
     },
     Claim {
         says: &[
             "Kubernetes asks {node} to write the {text} {text}, if it is still at revision {number}.",
         ],
-        holds: |moment, args| {
-            asked(moment).is_some_and(|write| {
-                moment.event.node() == args.node(0)
-                    && u64::try_from(write.revision) == Ok(args.number(3))
-                    && [&write.head.kind, &write.head.name] == [args.text(1), args.text(2)]
-            })
-        },
+        holds: |moment, args| asks_to_write(moment, args) && is_up(moment),
+    },
+    Claim {
+        says: &[
+            "Kubernetes asks {node} to write the {text} {text}, if it is still at revision {number}, but {node} is down.",
+        ],
+        holds: |moment, args| asks_to_write(moment, args) && !is_up(moment),
     },
     Claim {
         says: &["{node} applies it: its catalog now has the {text} {text}."],
@@ -74,6 +75,23 @@ pub(crate) const CLAIMS: &[Claim] = &[
         },
     },
 ];
+
+fn asks_to_create(moment: &Moment<'_>, args: &Args<'_>) -> bool {
+    asked_revision(moment, args) == Some(0)
+}
+
+fn asks_to_write(moment: &Moment<'_>, args: &Args<'_>) -> bool {
+    asked_revision(moment, args) == Some(args.number(3))
+}
+
+/// The revision in the condition of the write, if node and object are those of the text.
+fn asked_revision(moment: &Moment<'_>, args: &Args<'_>) -> Option<u64> {
+    let write = asked(moment).filter(|write| {
+        moment.event.node() == args.node(0)
+            && [&write.head.kind, &write.head.name] == [args.text(1), args.text(2)]
+    })?;
+    u64::try_from(write.revision).ok()
+}
 
 /// The object that kube-apiserver has just asked to write.
 fn asked(moment: &Moment<'_>) -> Option<ObjectWrite> {

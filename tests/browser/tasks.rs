@@ -169,10 +169,13 @@ fn verdicts(page: &Page, links: &str) -> Result<Vec<String>> {
     page.open_topic("own")?;
     page.click("check-homework")?;
     page.wait_for_attribute("homework-dialog", "data-open", "true")?;
-    let paste = "document.querySelector('[data-testid=\"homework-links\"]').value = arguments[0]";
-    page.session().run(paste, &[json!(links)])?;
+    let field = "document.querySelector('[data-testid=\"homework-links\"]')";
+    let paste = format!("{field}.focus(); document.execCommand('insertText', false, arguments[0])");
+    page.session().run(&paste, &[json!(links)])?;
     page.click("homework-check")?;
     page.wait_for_attribute("marks", "data-done", "true")?;
+    let kept = page.session().eval(&format!("{field}.value"))?;
+    ensure!(kept == links, "the links are gone: {kept}");
     let all = "[...document.querySelectorAll('[data-verdict]')].map(row => row.dataset.verdict)";
     Ok(serde_json::from_value(page.session().eval(all)?)?)
 }

@@ -10,7 +10,7 @@ open-task = Open your own task
 check = Check
 cancel = Cancel
 progress = { $done } of { $links } checked
-judged-by = Judged by the task *{ $task }* ({ $origin }).
+judged-by = Judged by the task { $task } ({ $origin }).
 summary = { $links ->
     [one] 1 line
    *[other] { $links } lines

@@ -16,39 +16,32 @@ use super::marks::{Class, Marks};
 
 #[component]
 pub(crate) fn Homework() -> Html {
-    let links = use_node_ref();
+    let links = use_state_eq(String::new);
     let own_task = use_state_eq(|| None::<(String, TaskSource)>);
     let task = use_state_eq(|| None::<TaskSource>);
     let class = use_state(|| None::<Result<Rc<Class>, String>>);
     let check = {
-        let (links, class) = (links.clone(), class.setter());
-        Callback::from(move |task: Option<TaskSource>| {
-            if let Some(field) = links.cast::<HtmlTextAreaElement>() {
-                let links = field.value();
-                class.set(Some(Ok(Rc::new(Class { links, task }))));
-            }
+        let (task, class) = ((*task).clone(), class.setter());
+        Callback::from(move |links: String| {
+            let task = task.clone();
+            class.set(Some(Ok(Rc::new(Class { links, task }))));
         })
     };
+    let set_links = links.setter();
+    let oninput = Callback::from(move |event: InputEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
+            set_links.set(field.value());
+        }
+    });
     let open_links = {
-        let (links, check, class) = (links.clone(), check.clone(), class.setter());
-        let task = (*task).clone();
-        OnFile::Bytes(Callback::from(
-            move |(_, bytes): (String, Option<Vec<u8>>)| {
-                let text = bytes
-                    .ok_or_else(|| problem(FileError::Unreadable))
-                    .and_then(|bytes| {
-                        decode(&bytes).map_err(|why| texts::notice::not_a_text(why).text())
-                    });
-                match (text, links.cast::<HtmlTextAreaElement>()) {
-                    (Ok(text), Some(field)) => {
-                        field.set_value(&text);
-                        check.emit(task.clone());
-                    }
-                    (Ok(_), None) => {}
-                    (Err(why), _) => class.set(Some(Err(why))),
-                }
-            },
-        ))
+        let (links, check, class) = (links.setter(), check.clone(), class.setter());
+        OnFile::Bytes(Callback::from(move |(_, bytes)| match table_text(bytes) {
+            Ok(text) => {
+                links.set(text.clone());
+                check.emit(text);
+            }
+            Err(why) => class.set(Some(Err(why))),
+        }))
     };
     let open_task = {
         let (own_task, task, class) = (own_task.setter(), task.setter(), class.setter());
@@ -64,20 +57,26 @@ pub(crate) fn Homework() -> Html {
             },
         ))
     };
-    let chosen = (*task).clone();
+    let typed = (*links).clone();
     html! {
         <div class="homework">
             <p>{ texts::homework::note() }</p>
-            <textarea ref={links} data-testid="homework-links" aria-label={texts::homework::links()} rows="5" wrap="off" spellcheck="false" />
+            <textarea value={(*links).clone()} {oninput} data-testid="homework-links" aria-label={texts::homework::links()} rows="5" wrap="off" spellcheck="false" />
             <div class="lab-buttons">
                 <FileButton test_id="open-links" input_test_id="links-file" label={texts::homework::open_links()} on_file={open_links} />
                 <label>{ texts::homework::task() }{ " " }{ task_menu((*own_task).clone(), &task) }</label>
                 <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()} accept=".md,text/markdown" on_file={open_task} />
-                <button type="button" class="primary" data-testid="homework-check" onclick={check.reform(move |_| chosen.clone())}>{ texts::homework::check() }</button>
+                <button type="button" class="primary" data-testid="homework-check" onclick={check.reform(move |_| typed.clone())}>{ texts::homework::check() }</button>
             </div>
             { for (*class).clone().map(outcome) }
         </div>
     }
+}
+
+/// The text of a table, or why it has none.
+fn table_text(bytes: Option<Vec<u8>>) -> Result<String, String> {
+    let read = bytes.ok_or_else(|| problem(FileError::Unreadable))?;
+    decode(&read).map_err(|why| texts::notice::not_a_text(why).text())
 }
 
 fn problem(error: FileError) -> String {

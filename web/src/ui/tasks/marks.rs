@@ -9,7 +9,7 @@ use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::texts;
+use crate::texts::{self, Piece};
 use crate::ui::widgets::{Button, PtrEq, phrase_html};
 use crate::words;
 
@@ -95,7 +95,7 @@ fn summary(marking: &Marking) -> Html {
         <>
             <p role="status">
                 <strong>{ texts::homework::summary(copies, errors, rows.len(), open, solved).text() }</strong>
-                <br />{ marking.title().map(|title| phrase_html(&texts::homework::judged_by(marking.origin(), title))) }
+                <br />{ marking.title().map(|title| phrase_html(&texts::homework::judged_by(marking.origin(), Piece::Strong(title.to_owned())))) }
             </p>
             <Button test_id="save-marks" label={texts::homework::save()} onclick={save} />
         </>

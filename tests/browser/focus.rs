@@ -58,7 +58,9 @@ fn the_focus_stays_in_the_panel_after_an_answer() -> Result<()> {
         }
         wait_for_focus(page, "scene")?;
         press(page, "Escape")?;
-        wait_for_focus(page, "up-next")
+        // The tabs are back. Which one is shown depends on how fast the scene had loaded.
+        page.attribute("tab-scenes", "aria-selected")?;
+        wait_for_focus_in_panel(page)
     })
 }
 

@@ -160,6 +160,17 @@ fn a_test_asks_a_dozen_questions_and_leads_from_each_mistake_to_its_lesson() -> 
 }
 
 #[test]
+fn the_last_lesson_of_a_topic_leads_back_to_the_path_from_any_tab() -> Result<()> {
+    with_page("to-path", "", |page| {
+        page.wait_for_attribute("tab-details", "aria-selected", "true")?;
+        page.open("#scene=break-forget-leases&pause=99")?;
+        page.wait_for_attribute("scene", "data-arrived", "true")?;
+        page.click("scene-next")?;
+        page.attribute("continue", "data-item").map(drop)
+    })
+}
+
+#[test]
 fn what_two_tabs_have_finished_is_joined() -> Result<()> {
     with_page("two-tabs", "#scene=a-stale-read&pause=99", |page| {
         page.wait_for_attribute("scene", "data-arrived", "true")?;

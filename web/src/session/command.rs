@@ -148,6 +148,8 @@ pub(crate) enum LearnCommand {
     /// Show the next hint of the task.
     ShowHint,
     LeaveTask,
+    /// Leave the scene or the task, and show the path.
+    ShowPath,
     /// Judge the run by the task that was left.
     ReturnToTask(TaskToOpen),
 }

@@ -40,6 +40,11 @@ impl Store {
                 }
             }
             LearnCommand::LeaveTask => self.0.session.borrow_mut().leave_task(),
+            LearnCommand::ShowPath => {
+                view.tab = Tab::Learn;
+                self.0.session.borrow_mut().leave_task();
+                self.leave_scene(view)?;
+            }
             LearnCommand::ReturnToTask(task) => {
                 let mut session = self.0.session.borrow_mut();
                 let recording = session.recording().clone();

@@ -157,7 +157,7 @@ fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) 
             ),
             None => (
                 texts::learn::to_path().to_owned(),
-                SessionCommand::LeaveScene,
+                SessionCommand::Learn(LearnCommand::ShowPath),
             ),
         },
         (_, true, _) if asks => (

@@ -56,7 +56,7 @@ pub(super) fn SolvedButtons(props: &SolvedButtonsProps) -> Html {
                         { words::learn::next(next) }{ " " }<small>{ next.title() }</small>
                     </button>
                 } else {
-                    <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(SessionCommand::Learn(LearnCommand::LeaveTask))}>{ texts::learn::to_path() }</button>
+                    <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(SessionCommand::Learn(LearnCommand::ShowPath))}>{ texts::learn::to_path() }</button>
                 }
             </div>
             <Dialog open={*hands_in} on_close={show.reform(|()| false)} title={texts::tasks::hand_in()} test_id="hand-in-dialog">

@@ -108,7 +108,7 @@ fn check_copies(
                 let same = |own: &LogEntry| own.data() == entry.data();
                 match view.setup.system {
                     // The primary has sent it all its data at once.
-                    SystemId::Redis if entry.index() <= node.snapshot_index => {
+                    SystemId::Redis if entry.index() < node.first_index => {
                         let subject = Subject::of_entry(entry);
                         let key = subject.written_key();
                         key.is_none_or(|key| node.held(key) == leader.held(key))

@@ -265,7 +265,7 @@ fn copies(
             // A full resynchronisation brings the data without the commands.
             None => {
                 let has_value = |key| node.held(key) == leader.held(key);
-                node.snapshot_index >= index && subject.written_key().is_none_or(has_value)
+                index < node.first_index && subject.written_key().is_none_or(has_value)
             }
         },
         _ => node.has_on_disk(index, entry.term()),

@@ -25,7 +25,7 @@ pub(crate) fn wait_for_pause(page: &Page, pause: usize) -> Result<()> {
     Ok(())
 }
 
-/// Goes on to the next pause without playing. Both keys arrive before the next frame, so the run cannot get there
+/// Moves to the next pause without playing. Both keys arrive before the next frame, so the run cannot get there
 /// between them.
 pub(crate) fn skip_to(page: &Page, pause: usize) -> Result<()> {
     let key = "dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }));";

@@ -33,7 +33,7 @@ static PAGE: LazyLock<Compressed> = LazyLock::new(|| {
 /// The longest message of a phone, in bytes.
 const MAX_MESSAGE_BYTES: usize = 200;
 
-/// The maximum number of messages from a phone in a second. A person taps less often.
+/// The maximum number of messages from a phone in a second. A student taps less often.
 const MAX_MESSAGES: u32 = 20;
 
 /// The shortest time between two messages to a phone about the others. It learns of its own vote at once.

@@ -18,7 +18,7 @@ pub(super) fn is_same(one: &TaskSource, other: &TaskSource) -> bool {
     words(one).eq(words(other))
 }
 
-/// The task that most links name, and a sentence about this choice. Anybody can put a task of their own into a link,
+/// The task that most links name, and a sentence about this choice. A student can put another task into a link,
 /// so such a text is taken only if several links have it, and more than half of all.
 pub(super) fn most_named(hand_ins: &[HandIn]) -> Result<(TaskSource, String), String> {
     let mut counts = BTreeMap::<&str, usize>::new();

@@ -82,7 +82,7 @@ impl Marking {
         })
     }
 
-    /// Goes on until `over_budget` returns true. Returns whether all rows are done.
+    /// Replays links until `over_budget` returns true. Returns whether all rows are done.
     pub fn advance(&mut self, mut over_budget: impl FnMut() -> bool) -> bool {
         while let Some(hand_in) = self.waiting.pop_front() {
             match self.work_on(&hand_in) {

@@ -116,10 +116,10 @@ topics! {
         "link all loss 5%", "link n1 n2 duplicate 1%", "link n1 n2 reorder 2%", "link all bandwidth 10kB/s",
         "link n1 n2 slow"],
         ["slow", "lossy", "latency", "loss", "duplicate", "reorder", "bandwidth", "all", "leader", "followers"];
-    Message: "network", "message", ["message NUMBER deliver|drop|duplicate|delay TIME|hold|release"], "change the delivery of a message",
-        "NUMBER is the event that sent the message; `messages' lists them.",
+    Message: "network", "message", ["message NUMBER|from NODE deliver|drop|duplicate|delay TIME|hold|release"], "change the delivery of a message",
+        "NUMBER is the event that sent the message; `messages' lists them. `from' names all\nmessages of a node that are under way.",
         ["message 812 deliver", "message 812 drop", "message 812 duplicate", "message 812 delay 2s",
-        "message 812 hold", "message 812 release"], ["deliver", "drop", "duplicate", "delay", "hold", "release"];
+        "message 812 hold", "message 812 release", "message from leader drop"], ["from", "deliver", "drop", "duplicate", "delay", "hold", "release"];
     Clients: "network", "clients", ["clients COUNT [keys K] [reads 50%] [serializable 10%] [think TIME..TIME|rate N/s] [timeout TIME]", "clients off"],
         "run clients that send requests", "Each client sends a request, waits for the response, thinks, and sends the next one. `rate' is\nthe limit for all clients together; responses take time, so the actual rate is lower.\nFor your own program, `workload echo|unique-ids|broadcast|g-counter' asks for something else than keys.",
         ["clients 3", "clients 3 keys 10 reads 50% think 200ms..2s", "clients 4 rate 10/s", "clients off"],

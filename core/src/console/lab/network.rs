@@ -179,10 +179,17 @@ fn change_links(links: &[Direction], changes: &[LinkChange]) -> LabCommand {
     }))
 }
 
-/// `message NUMBER deliver|drop|duplicate|delay TIME|hold|release`.
+/// `message NUMBER|from NODE deliver|drop|duplicate|delay TIME|hold|release`.
 pub(crate) fn message(args: &mut Arguments<'_>) -> LabResult {
     let event = "the number of the event that sent a message; `messages' lists them";
-    let sent = EventId(args.number(event)?);
+    let messages = if args.take("from") {
+        let sender = args.node()?;
+        let flights = args.frame().in_flight.iter();
+        let own = flights.filter(|flight| flight.packet.from == sender);
+        own.map(|flight| flight.sent).collect()
+    } else {
+        vec![EventId(args.number(event)?)]
+    };
     let expected =
         "a change of a message; those are deliver, drop, duplicate, delay, hold and release";
     let fault = match args.word(expected)? {
@@ -195,7 +202,8 @@ pub(crate) fn message(args: &mut Arguments<'_>) -> LabResult {
         other => return Err(LabError::invalid(other, expected)),
     };
     args.end()?;
-    Ok(LabCommand::act([Action::Message { sent, fault }]))
+    let change = |sent| Action::Message { sent, fault };
+    Ok(LabCommand::act(messages.into_iter().map(change)))
 }
 
 /// `clients COUNT [PROPERTY …]`, such as `clients 3 keys 10 reads 50%`, or `clients off`.

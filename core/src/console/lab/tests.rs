@@ -228,6 +228,10 @@ fn messages_and_clients_are_described() {
         let line = format!("message 812 {words}");
         assert_eq!(actions(&run, &line), [Action::Message { sent, fault }]);
     }
+    let leader = run.frame().leader().expect("the cluster has one").node;
+    let flights = run.frame().in_flight.iter();
+    let own = flights.filter(|flight| flight.packet.from == leader);
+    assert_eq!(actions(&run, "message from leader drop").len(), own.count());
     let workload = Workload {
         clients: 3,
         keys: 4,

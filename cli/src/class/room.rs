@@ -330,7 +330,7 @@ impl Room {
             .unwrap_or(0)
     }
 
-    /// What the page on the projector may know: before the end of the votes, only how many have answered.
+    /// What the lecturer's page knows. The projector shows `votes`, and only the speaker's window shows `so_far`.
     pub(super) fn report(&self) -> Value {
         let done = self.ballot().filter(|ballot| ballot.phase == Phase::Done);
         json!({
@@ -340,6 +340,8 @@ impl Room {
             "question": self.screen.question.as_ref().map(|question| &question.name),
             "phase": self.ballot().map(|ballot| ballot.phase),
             "votes": done.map(|ballot| [ballot.counts(0), ballot.counts(1)]),
+            "so_far": self.ballot().map(|ballot| [ballot.counts(0), ballot.counts(1)]),
+            "agrees": self.ballot().is_some_and(Ballot::has_agreement),
         })
     }
 
@@ -411,6 +413,8 @@ mod tests {
         }
         assert_eq!(room.report()["answered"], 5);
         assert_eq!(room.report()["votes"], Value::Null);
+        assert_eq!(room.report()["so_far"], json!([[3, 2, 0], [0, 0, 0]]));
+        assert_eq!(room.report()["agrees"], false);
         room.close_vote();
         assert_eq!(room.report()["phase"], "second");
         assert!(!answer(&mut room, 0, 0, 2), "the first vote is closed");

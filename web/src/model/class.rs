@@ -33,6 +33,10 @@ pub(crate) struct ClassReport {
     pub(crate) phase: Option<VotePhase>,
     /// How often each answer was chosen in the first and in the second vote, once they are closed.
     pub(crate) votes: Option<[Vec<usize>; 2]>,
+    /// The same while they are open. Only the speaker sees it.
+    pub(crate) so_far: Option<[Vec<usize>; 2]>,
+    /// Whether so many have the same first answer that no second vote will follow.
+    pub(crate) agrees: bool,
 }
 
 impl ClassReport {
@@ -48,6 +52,14 @@ impl ClassReport {
     pub(crate) fn votes_on(&self, question: &str) -> Option<&[Vec<usize>; 2]> {
         let is_asked = self.question.as_deref() == Some(question);
         self.votes.as_ref().filter(|_| is_asked)
+    }
+
+    /// How often each answer to a question is chosen in its latest vote, which may be open.
+    pub(crate) fn latest_votes_on(&self, question: &str) -> Option<&[usize]> {
+        let is_asked = self.question.as_deref() == Some(question) && self.phones > 0;
+        let [first, second] = self.so_far.as_ref().filter(|_| is_asked)?;
+        let has_second = self.phase == Some(VotePhase::Second) || second.iter().any(|n| *n > 0);
+        Some(if has_second { second } else { first })
     }
 }
 

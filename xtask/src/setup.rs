@@ -14,6 +14,7 @@ pub(crate) mod kubernetes;
 mod npm;
 mod protoc;
 pub(crate) mod python;
+mod readers;
 mod wasm_bindgen;
 
 use crate::run::{check, command, output};
@@ -125,6 +126,7 @@ pub(crate) fn set_up(need: Need) -> Result<Tools> {
     };
     if matches!(need, Need::Tests { .. }) {
         firefox::find_or_install(&cache, &mut missing)?;
+        readers::find_or_install(&cache, &mut missing)?;
         protoc::find_or_install(&cache, &mut missing)?;
     }
     let axe = match need {

@@ -133,17 +133,24 @@ impl Session {
     /// Opens another window with the same profile, and switches to it. Returns the handle of the
     /// previous window.
     pub fn open_window(&self) -> Result<String> {
-        let before = self
-            .get("/window")?
-            .as_str()
-            .context("a window")?
-            .to_owned();
+        let before = self.window()?;
         let opened = self.post("/window/new", &json!({ "type": "tab" }))?;
         self.switch(opened["handle"].as_str().context("a new window")?)?;
         Ok(before)
     }
 
-    fn switch(&self, window: &str) -> Result<()> {
+    /// The handles of all open windows.
+    pub fn windows(&self) -> Result<Vec<String>> {
+        Ok(serde_json::from_value(self.get("/window/handles")?)?)
+    }
+
+    /// The handle of the window that gets the commands.
+    pub fn window(&self) -> Result<String> {
+        Ok(serde_json::from_value(self.get("/window")?)?)
+    }
+
+    /// Lets another window get the commands.
+    pub fn switch(&self, window: &str) -> Result<()> {
         self.post("/window", &json!({ "handle": window })).map(drop)
     }
 

@@ -12,10 +12,10 @@ use crate::page::{LIMIT, Page, with_page_at};
 const SCENE: &str = "minority-cannot-write";
 
 /// A phone of the class.
-struct Phone(Session);
+pub(crate) struct Phone(Session);
 
 impl Phone {
-    fn open(driver: &Driver, address: &str) -> Result<Self> {
+    pub(crate) fn open(driver: &Driver, address: &str) -> Result<Self> {
         let session = Session::open(driver, &capabilities(&Programs::find()?.chrome))?;
         session.go(address)?;
         Ok(Self(session))
@@ -26,7 +26,7 @@ impl Phone {
     }
 
     /// Answers for the second time.
-    fn answer_again(&self, number: usize) -> Result<()> {
+    pub(crate) fn answer_again(&self, number: usize) -> Result<()> {
         self.wait_for(
             "the second vote",
             "!document.getElementById('topic').hidden",
@@ -35,7 +35,7 @@ impl Phone {
     }
 
     /// Waits until it can answer, and taps. Answers are counted from 1.
-    fn answer(&self, number: usize) -> Result<()> {
+    pub(crate) fn answer(&self, number: usize) -> Result<()> {
         let button = format!("#answers li:nth-child({number}) button");
         let is_open = format!("document.querySelector('{button}:not([disabled])') !== null");
         self.wait_for("the answers", &is_open)?;
@@ -90,7 +90,7 @@ fn wait_for_count(page: &Page, answered: usize, phones: usize) -> Result<()> {
     page.wait_for(&what, &count).map(drop)
 }
 
-fn start(scene: &str) -> Result<ClassProcess> {
+pub(crate) fn start(scene: &str) -> Result<ClassProcess> {
     let program = program()?;
     ClassProcess::start(&program, &[scene]).with_context(|| program.display().to_string())
 }

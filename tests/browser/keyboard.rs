@@ -25,6 +25,7 @@ pub(crate) fn press(page: &Page, key: &str) -> Result<()> {
         "Enter" => (13, Some("\r")),
         " " => (32, Some(" ")),
         "Escape" => (27, None),
+        "ArrowUp" => (38, None),
         "ArrowDown" => (40, None),
         "PageUp" => (33, None),
         letter => (0, Some(letter)),
@@ -170,6 +171,8 @@ fn the_consoles_files_can_be_reached_by_keyboard() -> Result<()> {
         press_until(page, "Tab", "tab-details")?;
         press(page, "ArrowRight")?;
         wait_for_focus(page, "tab-lab")?;
+        press_until(page, "Tab", "lab-more")?;
+        press(page, "Enter")?;
         for part in ["take-file", "put-file"] {
             press_until(page, "Tab", part)?;
             check_focus_ring(page, part)?;

@@ -8,7 +8,7 @@ use glassraft_webdriver::Firefox;
 use crate::page::{LIMIT, dist, with_page_at};
 
 /// The address of the file.
-fn address(fragment: &str) -> Result<String> {
+pub(crate) fn address(fragment: &str) -> Result<String> {
     let file = dist().join("glassraft.html").canonicalize()?;
     let path = file.to_str().context("a path in UTF-8")?;
     ensure!(Path::new(path).is_absolute());

@@ -151,6 +151,24 @@ impl Page {
         self.click(name)
     }
 
+    /// Shows the lab with all that is below *More*.
+    pub(crate) fn show_whole_lab(&self) -> Result<()> {
+        self.show_tab("tab-lab")?;
+        let is_open = "document.querySelector('[data-testid=\"lab-more\"]')?.parentElement.open";
+        if self.wait_for("the lab", &format!("{is_open}?.toString()"))? == "false" {
+            self.click("lab-more")?;
+        }
+        Ok(())
+    }
+
+    /// Waits until the text of the element with this `data-testid` contains a part.
+    pub(crate) fn wait_for_text(&self, name: &str, part: &str) -> Result<()> {
+        let text = format!("document.querySelector('[data-testid=\"{name}\"]')?.textContent");
+        let condition = format!("{text}?.includes({})", json!(part));
+        self.wait_for(&format!("{part} in {name}"), &condition)
+            .map(drop)
+    }
+
     /// Opens a scene from a topic of the path.
     pub(crate) fn open_scene(&self, topic: &str, name: &str) -> Result<()> {
         self.open_topic(topic)?;

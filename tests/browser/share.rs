@@ -11,7 +11,7 @@ use crate::page::{Page, dist, with_page, with_page_in};
 use crate::{pause, wait_until_event, wait_until_playing};
 
 /// Keeps the files that the page saves in `window.saved`, and what it copies in `window.copied`.
-const KEEP_OUTPUT: &str = "
+pub(crate) const KEEP_OUTPUT: &str = "
     const make = URL.createObjectURL;
     URL.createObjectURL = blob => { window.saved = blob; return make.call(URL, blob); };
     Object.defineProperty(navigator, 'clipboard', {
@@ -65,6 +65,7 @@ fn the_stage_is_saved_as_pictures() -> Result<()> {
         page.leader_after(0)?;
         pause(page)?;
         open_share(page)?;
+        page.click("share-picture")?;
 
         let [width, height, colours] = save_picture(page, "save-svg")?;
         ensure!(colours > 20, "the SVG picture has {colours} colours");

@@ -489,6 +489,7 @@ fn the_hash_is_the_same_as_that_of_the_command_line() -> Result<()> {
         ensure!(put.exit == 0, "{put:?}");
         pause(page)?;
         page.click("share")?;
+        page.click("share-more")?;
         page.click("take-hash")?;
         page.wait_for(
             "a hash",

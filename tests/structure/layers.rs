@@ -33,7 +33,7 @@ pub(crate) const CORE: &[&str] = &[
 
 /// The layers of `web/`, lowest first.
 pub(crate) const WEB: &[&str] = &[
-    "model", "browser", "texts", "words", "storage", "session", "ui", "claims",
+    "model", "formats", "browser", "texts", "words", "storage", "session", "ui", "claims",
 ];
 
 /// The maximum number of re-exports between an import and its item.

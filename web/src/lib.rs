@@ -8,6 +8,7 @@
 //! - `words`: which text a situation needs;
 //! - `texts`: the texts, from the Fluent files in `web/texts/`;
 //! - `browser`: the browser's functions, each behind one small function;
+//! - `formats`: films and series of pictures as files;
 //! - `model`: plain data that several layers share.
 //!
 //! Components send commands to the `Store`. After each animation frame with a change,
@@ -17,6 +18,7 @@
 mod browser;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod claims;
+mod formats;
 mod model;
 mod session;
 mod storage;

@@ -1,8 +1,11 @@
 //! Elements of the page. "Named" elements are found by their name for tests.
 
-use gloo::utils::{document, document_element, window};
+use gloo::utils::{body, document, document_element, window};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, FocusOptions, HtmlElement, HtmlInputElement, SvgElement};
+use web_sys::{
+    Element, Event, FocusOptions, HtmlElement, HtmlInputElement, KeyboardEvent, KeyboardEventInit,
+    MouseEvent, SvgElement,
+};
 use yew::NodeRef;
 
 fn named(test_id: &str) -> Option<Element> {
@@ -45,6 +48,29 @@ pub(crate) fn blur() {
     } else if let Some(element) = focused.dyn_ref::<SvgElement>() {
         let _never_fails = element.blur();
     }
+}
+
+/// Presses a key as if nothing had the focus.
+pub(crate) fn press(key: &str, repeats: bool) {
+    let options = KeyboardEventInit::new();
+    options.set_key(key);
+    options.set_repeat(repeats);
+    options.set_bubbles(true);
+    options.set_cancelable(true);
+    if let Ok(event) = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options) {
+        let _never_fails = body().dispatch_event(&event);
+    }
+}
+
+/// The key that a clicked button stands for. After a click with the pointer, the button gives up the focus, so that
+/// the space bar keeps its meaning.
+pub(crate) fn clicked_key(click: &Event) -> Option<String> {
+    let target: Element = click.target()?.unchecked_into();
+    let button = target.closest("button[data-key-of]").ok()??;
+    if click.unchecked_ref::<MouseEvent>().detail() > 0 {
+        let _never_fails = button.unchecked_ref::<HtmlElement>().blur();
+    }
+    button.get_attribute("data-key-of")
 }
 
 /// Whether no text is selected.

@@ -1,7 +1,7 @@
 //! Time, random numbers, storage, the address and the user's preferences.
 
 use gloo::utils::{document, window};
-use js_sys::{Date, Object, Reflect};
+use js_sys::{Date, Object, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlDocument, HtmlElement, HtmlTextAreaElement};
@@ -28,6 +28,28 @@ pub(crate) fn now_ms() -> f64 {
 )]
 pub(crate) fn ms_until(moment_ms: f64) -> u32 {
     (moment_ms - now_ms()).ceil() as u32
+}
+
+/// Waits for some ms.
+pub(super) async fn sleep(ms: i32) {
+    let passed = Promise::new(&mut |resolve, _| {
+        let _never_fails =
+            window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms);
+    });
+    let _never_fails = JsFuture::from(passed).await;
+}
+
+/// Lets the page draw and take clicks. A hidden one needs neither, and its timers are slow.
+pub(crate) async fn next_task() {
+    if !is_hidden() {
+        sleep(0).await;
+    }
+}
+
+/// What the browser says of an error.
+pub(crate) fn error_text(error: &JsValue) -> String {
+    let message = Reflect::get(error, &"message".into()).unwrap_or_else(|_| error.clone());
+    message.as_string().unwrap_or_default()
 }
 
 /// The time since the Unix epoch, in ms.
@@ -104,6 +126,21 @@ pub(crate) fn address_with(fragment: &str) -> String {
     let address = address();
     let page = address.split('#').next().unwrap_or_default();
     format!("{page}#{fragment}")
+}
+
+/// The address of the page without its run, unless only this computer can open it.
+pub(crate) fn public_address() -> Option<String> {
+    let host = window().location().hostname().ok()?;
+    let is_own = ["", "localhost", "[::1]", "0.0.0.0"].contains(&host.as_str())
+        || host.starts_with("127.")
+        || host.ends_with(".localhost");
+    let page = address().split('#').next()?.to_owned();
+    (!is_own && !is_file()).then_some(page)
+}
+
+/// Opens the browser's dialog for printing.
+pub(crate) fn print() {
+    let _refused = window().print();
 }
 
 /// Whether the page was opened from a file: it is `glassraft.html`.

@@ -78,12 +78,7 @@ fn take_chosen(event: &Event) -> Option<(String, File)> {
 /// Saves a file to the user's downloads.
 pub(crate) fn download(name: &str, media_type: &str, content: &[u8]) {
     let blob = Blob::new_with_options(content, Some(media_type));
-    save_blob(name, blob.as_ref());
-}
-
-/// As [`download`], for what the browser has as an object.
-pub(super) fn save_blob(name: &str, blob: &web_sys::Blob) {
-    let Ok(address) = Url::create_object_url_with_blob(blob) else {
+    let Ok(address) = Url::create_object_url_with_blob(blob.as_ref()) else {
         return;
     };
     let element = document().create_element("a").ok();

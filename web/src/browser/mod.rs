@@ -3,24 +3,33 @@
 //! A browser may refuse many of them, for example in a sandboxed frame. Each function then
 //! has a sensible result, so that callers need not handle errors.
 
+mod canvas;
+mod detached;
 mod dom;
+mod encoder;
 mod environment;
 mod file;
 mod focus;
 mod live;
+mod mirror;
 mod modal;
 mod panics;
 mod picture;
+mod second_window;
 mod size;
 
+pub(crate) use canvas::{Canvas, svg_address};
+pub(crate) use detached::xml;
 pub(crate) use dom::{
-    blur, focus_in_place, focus_named, is_selection_empty, remove_start_screen, set_root_attribute,
-    set_style, value_of_named,
+    blur, clicked_key, focus_in_place, focus_named, is_selection_empty, press, remove_start_screen,
+    set_root_attribute, set_style, value_of_named,
 };
+pub(crate) use encoder::{Encoder, can_write};
 pub(crate) use environment::{
-    address_with, copy, epoch_ms, format_date, fragment, is_file, is_hidden, is_low_window,
-    is_phone, keep_storage, ms_until, now_ms, prefers_dark, prefers_reduced_motion, random,
-    random_seed, reload, set_fragment, store, stored, today,
+    address_with, copy, epoch_ms, error_text, format_date, fragment, is_file, is_hidden,
+    is_low_window, is_phone, keep_storage, ms_until, next_task, now_ms, prefers_dark,
+    prefers_reduced_motion, print, public_address, random, random_seed, reload, set_fragment,
+    store, stored, today,
 };
 pub(crate) use file::{download, read_chosen_bytes, read_chosen_text, read_dropped_text};
 pub(crate) use focus::{follow_focus, take_lost_focus};
@@ -28,7 +37,9 @@ pub(crate) use live::{
     Connection, connect, from_json, get_live, is_saved_run, is_served_for_class, is_served_live,
     live_program, live_token, post_live,
 };
+pub(crate) use mirror::Mirror;
 pub(crate) use modal::use_modal;
 pub(crate) use panics::show_panics;
 pub(crate) use picture::{download_png, svg_file};
+pub(crate) use second_window::{SecondWindow, has_one_screen};
 pub(crate) use size::{Size, use_size};

@@ -4,16 +4,12 @@
 //! element gets what they amount to as attributes, which all programs for SVG understand.
 
 use gloo::utils::{document, window};
-use js_sys::encode_uri_component;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{
-    Blob, CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement,
-    HtmlImageElement, XmlSerializer,
-};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{CssStyleDeclaration, Element, XmlSerializer};
 
-use super::file::save_blob;
+use super::canvas::Canvas;
+use super::file::download;
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
@@ -164,35 +160,14 @@ fn background_of(element: &Element) -> Result<String, JsValue> {
 /// Saves an SVG file as a PNG file of `scale` times its size to the user's downloads.
 pub(crate) fn download_png(name: &'static str, svg: String, scale: u32) {
     spawn_local(async move {
-        let _refused = draw_png(name, &svg, scale).await;
+        if let Ok(file) = png(&svg, scale).await {
+            download(name, "image/png", &file);
+        }
     });
 }
 
-async fn draw_png(name: &'static str, svg: &str, scale: u32) -> Result<(), JsValue> {
-    let image = HtmlImageElement::new()?;
-    let content = String::from(encode_uri_component(svg));
-    image.set_src(&format!("data:image/svg+xml,{content}"));
-    JsFuture::from(image.decode()).await?;
-    let (width, height) = (
-        image.natural_width() * scale,
-        image.natural_height() * scale,
-    );
-    let canvas: HtmlCanvasElement = document().create_element("canvas")?.dyn_into()?;
-    canvas.set_width(width);
-    canvas.set_height(height);
-    let context: CanvasRenderingContext2d =
-        canvas.get_context("2d")?.ok_or(JsValue::NULL)?.dyn_into()?;
-    context.draw_image_with_html_image_element_and_dw_and_dh(
-        &image,
-        0.0,
-        0.0,
-        width.into(),
-        height.into(),
-    )?;
-    let save = Closure::once_into_js(move |blob: Option<Blob>| {
-        if let Some(blob) = blob {
-            save_blob(name, &blob);
-        }
-    });
-    canvas.to_blob(save.unchecked_ref())
+async fn png(svg: &str, scale: u32) -> Result<Vec<u8>, JsValue> {
+    let canvas = Canvas::new()?;
+    canvas.draw(svg, scale).await?;
+    canvas.png().await
 }

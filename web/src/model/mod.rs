@@ -6,8 +6,10 @@
 mod class;
 mod condition;
 mod file_error;
+mod film;
 mod form;
 mod form_field;
+mod lecture;
 mod menu;
 mod node;
 mod notice;
@@ -24,8 +26,10 @@ pub(crate) use class::{
 };
 pub(crate) use condition::{ConditionPreset, UntilResult};
 pub(crate) use file_error::FileError;
+pub(crate) use film::{FilmFormat, FilmSubject, StepName};
 pub(crate) use form::{FormSubject, InputError};
 pub(crate) use form_field::FormField;
+pub(crate) use lecture::{Draft, DraftError, Prompt, WhatIf};
 pub(crate) use menu::{MembershipChange, MenuAction, MenuTarget};
 pub(crate) use node::{DisplayState, MessageFlag};
 pub(crate) use notice::{CommandError, Notice};

@@ -42,6 +42,8 @@ pub(crate) enum Notice {
     Disconnected,
     /// The connection to the process that counts the votes of a class was lost.
     ClassDisconnected,
+    /// The browser did not open the speaker's window.
+    WindowBlocked,
     /// The process that runs the cluster refuses a request.
     Refused(String),
     /// A command failed.

@@ -11,7 +11,8 @@ use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
 
 use crate::model::{
-    Item, Notice, PageView, QuizKind, SessionToOpen, Speed, Tab, TaskToOpen, Theme, Voice,
+    Draft, Item, Notice, PageView, Prompt, QuizKind, SessionToOpen, Speed, Tab, TaskToOpen, Theme,
+    Voice,
 };
 
 /// A command of the user.
@@ -50,7 +51,7 @@ pub(crate) enum SessionCommand {
     /// Start a run with the default settings.
     StartRun(Start),
     StartRunWith(Rc<Setup>),
-    /// Start a run with the default settings and a new seed.
+    /// Start a run with the default settings and a new seed. The present one is kept.
     StartFresh,
     /// Open the run of the page's address.
     OpenAddress,
@@ -77,6 +78,9 @@ pub(crate) enum SessionCommand {
 
     /// A command about the path, a quiz or a task.
     Learn(LearnCommand),
+
+    /// A command of the one who stands in front.
+    Lecture(LectureCommand),
 
     // The class.
     /// Let phones connect, and show the code for them.
@@ -152,6 +156,21 @@ pub(crate) enum LearnCommand {
     ShowPath,
     /// Judge the run by the task that was left.
     ReturnToTask(TaskToOpen),
+}
+
+/// A command of a lecturer.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum LectureCommand {
+    /// Ask something in place of the sentence above the stage, or show that again.
+    Ask(Option<Prompt>),
+    /// Keep what was typed, to recall it later.
+    Remember(Draft),
+    /// Exchange the run with the one before the last clean start.
+    SwapRuns,
+    /// The systems side by side have shown their verdicts, or hidden them.
+    VerdictsShown(bool),
+    /// Open the speaker's window, or close it.
+    ShowSpeaker(bool),
 }
 
 impl SessionCommand {

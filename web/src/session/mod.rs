@@ -10,6 +10,8 @@
 //!
 //! A [`scene`] moves along a run that was played before, and a [`task`] judges the run of a student.
 //!
+//! A [`film`] is a list of moments of a copy of the run.
+//!
 //! A page of `glassraft live` follows the cluster of that process ([`following`]).
 //!
 //! [`Store`] drives the session: it executes [`SessionCommand`]s, advances the run once per
@@ -25,6 +27,7 @@ mod conflict;
 mod event_list;
 mod events;
 mod explanation;
+mod film;
 mod following;
 mod fresh;
 mod glide;
@@ -51,13 +54,14 @@ mod view;
 mod wait;
 mod work;
 
-pub(crate) use command::{LearnCommand, SessionCommand};
+pub(crate) use command::{LearnCommand, LectureCommand, SessionCommand};
 pub(crate) use conflict::Conflict;
+pub(crate) use film::{Film, Shot};
 pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};
 pub(crate) use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
-pub(crate) use store::{Store, use_branches, use_store, use_view};
+pub(crate) use store::{Store, Studio, use_branches, use_store, use_view};
 pub(crate) use story::{Story, StoryMessage};
 pub(crate) use task_progress::{EarlierAttempt, TaskView};
 pub(crate) use timeline::{ShownMark, TimelineWindow};

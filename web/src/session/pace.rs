@@ -119,6 +119,32 @@ impl Pace {
         }
     }
 
+    /// The times that are shown between two others, one each `interval_ms` of real time. A wait ends where something
+    /// happens, and the last one is as short as any other.
+    pub(super) fn times(
+        &self,
+        (from, to): (Micros, Micros),
+        flight_ms: f64,
+        interval_ms: f64,
+    ) -> Vec<Micros> {
+        let mut busy = self.busy.clone();
+        busy.retain(|(start, end)| *end >= from && *start <= to);
+        if busy.first().is_none_or(|(start, _)| *start > from) {
+            busy.insert(0, (from, from));
+        }
+        if busy.last().is_some_and(|(_, end)| *end < to) {
+            busy.push((to, to));
+        }
+        let part = Self { busy, ..*self };
+        let next = |now: &Micros| {
+            let step = whole_us(part.at(*now, flight_ms) * interval_ms * 1_000.0).max(1);
+            let mut starts = part.busy.iter().map(|(start, _)| *start);
+            let start = starts.find(|start| start > now).unwrap_or(to);
+            Some((now + step).min(start)).filter(|later| *later < to)
+        };
+        std::iter::successors(next(&from), next).collect()
+    }
+
     /// The virtual time per real time at a moment.
     pub(super) fn at(&self, now: Micros, flight_ms: f64) -> f64 {
         let slow = self.flight_us / (flight_ms * 1_000.0);
@@ -136,7 +162,7 @@ impl Pace {
 }
 
 /// Whether an event is more than a heartbeat or its timer.
-fn is_notable(event: &EventKind) -> bool {
+pub(super) fn is_notable(event: &EventKind) -> bool {
     match event {
         EventKind::Sent { packet, .. }
         | EventKind::Delivered { packet, .. }
@@ -149,4 +175,13 @@ fn is_notable(event: &EventKind) -> bool {
         ),
         _ => true,
     }
+}
+
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "the time of a frame is small and not negative"
+)]
+pub(super) fn whole_us(us: f64) -> Micros {
+    us.round() as Micros
 }

@@ -16,7 +16,7 @@ use super::narration::quiet_caption;
 use super::view::{ClientReply, ReadReply};
 
 /// How long a reply is shown at its node, in virtual µs.
-const REPLY_SHOWN_US: Micros = 900_000;
+pub(super) const REPLY_SHOWN_US: Micros = 900_000;
 
 /// The maximum number of replies that are shown at once.
 const MAX_REPLIES: usize = 64;

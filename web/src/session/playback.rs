@@ -12,7 +12,7 @@ use crate::browser;
 use crate::model::{CommandError, Notice, Speed};
 
 use super::narration::caption_at;
-use super::pace;
+use super::pace::{self, whole_us};
 use super::state::Session;
 use super::work::Work;
 
@@ -365,13 +365,4 @@ pub(super) fn replay_target(events: u64) -> ReplayTarget {
         Some(last) => ReplayTarget::Event(EventId(last)),
         None => ReplayTarget::End { step: 0, at: 0 },
     }
-}
-
-#[expect(
-    clippy::cast_possible_truncation,
-    clippy::cast_sign_loss,
-    reason = "the time of a frame is small and not negative"
-)]
-fn whole_us(us: f64) -> Micros {
-    us.round() as Micros
 }

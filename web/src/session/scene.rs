@@ -103,10 +103,6 @@ impl Session {
             }
         };
         self.scene = Some(SceneProgress {
-            lesson: match source {
-                SceneSource::BuiltIn(lesson) => Some(lesson),
-                SceneSource::Text(_) => None,
-            },
             asked,
             counted: BTreeSet::new(),
             played: Rc::new(played),
@@ -119,6 +115,7 @@ impl Session {
             furthest: None,
             // The link to a scene would open it with its own seed.
             fragment: source.to_fragment().filter(|_| asked.is_none()),
+            source,
             guesses: Rc::default(),
             pace: Pace::of(self.run().trace(), self.setup()),
         });
@@ -144,7 +141,7 @@ impl Session {
         }
     }
 
-    fn show_pause_at(&mut self, pause: usize) -> Result<(), CommandError> {
+    pub(super) fn show_pause_at(&mut self, pause: usize) -> Result<(), CommandError> {
         if let Some(scene) = &mut self.scene {
             scene.current = pause;
         }
@@ -352,7 +349,7 @@ impl Session {
     pub(super) fn scene_view(&self) -> Option<SceneView> {
         let scene = self.scene.as_ref()?;
         Some(SceneView {
-            lesson: scene.lesson,
+            lesson: scene.lesson(),
             played: Rc::clone(&scene.played),
             pauses: Rc::clone(&scene.pauses),
             current: scene.current,

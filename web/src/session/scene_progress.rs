@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::scene::{BuiltInScene, Pause, PlayedScene};
+use glassraft_core::scene::{BuiltInScene, Pause, PlayedScene, SceneSource};
 use glassraft_core::trace::{BranchId, Branches};
 
 use crate::model::{Advance, Place, Question};
@@ -13,8 +13,7 @@ use super::pace::Pace;
 
 /// The scene of a session.
 pub(super) struct SceneProgress {
-    /// `None` for a scene of the user.
-    pub(super) lesson: Option<&'static BuiltInScene>,
+    pub(super) source: SceneSource,
     /// The step whose question a quiz asks; `None` for the whole scene.
     pub(super) asked: Option<usize>,
     /// The steps whose first answer has counted.
@@ -38,6 +37,14 @@ pub(super) struct SceneProgress {
 }
 
 impl SceneProgress {
+    /// `None` for a scene of the user.
+    pub(super) fn lesson(&self) -> Option<&'static BuiltInScene> {
+        match self.source {
+            SceneSource::BuiltIn(lesson) => Some(lesson),
+            SceneSource::Text(_) => None,
+        }
+    }
+
     pub(super) fn pause(&self) -> Pause {
         self.pauses[self.current]
     }
@@ -46,7 +53,7 @@ impl SceneProgress {
     pub(super) fn arrive(&mut self) -> Vec<Advance> {
         self.arrived = true;
         self.furthest = self.furthest.max(Some(self.current));
-        let Some(lesson) = self.lesson else {
+        let Some(lesson) = self.lesson() else {
             return Vec::new();
         };
         let Pause { step, answered, .. } = self.pause();

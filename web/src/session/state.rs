@@ -219,6 +219,7 @@ impl Session {
                 self.run(),
             )),
             actions: self.recording().actions.len(),
+            prepared: self.prepared,
             promises: self.promises(),
             explanation: self.explanation(),
             object_requests: self

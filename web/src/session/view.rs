@@ -16,9 +16,10 @@ use glassraft_core::trace::{
 };
 use glassraft_core::world::{EventId, Setup};
 
+use crate::browser;
 use crate::model::{
-    ClassReport, Day, Notice, PageView, Progress, Question, Quiz, Speed, Tab, Theme, UntilResult,
-    Voice,
+    ClassReport, Day, Draft, Notice, PageView, Progress, Prompt, Question, Quiz, Speed, Tab, Theme,
+    UntilResult, Voice,
 };
 
 use super::captions::Caption;
@@ -33,6 +34,8 @@ pub(crate) struct View {
     pub(crate) page: PageView,
     /// The scene that is shown on several systems side by side, in place of the run.
     pub(crate) side_by_side: Option<Rc<SceneSource>>,
+    /// Whether the verdicts on these systems are shown. The class guesses first.
+    pub(crate) shows_verdicts: bool,
     /// The tab that the panel shows.
     pub(crate) tab: Tab,
     /// Whether the screen is blank, so that a class looks elsewhere.
@@ -41,6 +44,16 @@ pub(crate) struct View {
     pub(crate) class: Option<Rc<ClassReport>>,
     /// Whether the code for the phones is shown again.
     pub(crate) shows_code: bool,
+    /// Whether the speaker's window is open.
+    pub(crate) has_speaker: bool,
+    /// What is asked in place of the sentence above the stage.
+    pub(crate) prompt: Option<Rc<Prompt>>,
+    /// What was written by that prompt, the newest first.
+    pub(crate) written: Rc<Vec<Draft>>,
+    /// Whether the run before the last clean start is kept.
+    pub(crate) has_former: bool,
+    /// The number of the run that the last clean start began.
+    pub(crate) fresh_run: Option<u64>,
     /// The number of nodes and the seed of the run.
     pub(crate) start: Start,
     pub(crate) setup: Rc<Setup>,
@@ -102,6 +115,8 @@ pub(crate) struct ThrottledView {
     pub(crate) dropped: u64,
     /// The number of user actions in the active branch.
     pub(crate) actions: usize,
+    /// How many of the first actions are the page's own.
+    pub(crate) prepared: usize,
     /// The promises, each with its first violation.
     pub(crate) promises: Vec<(Promise, Option<Violation>)>,
     /// Why a student's program has broken a promise, before or after the shown moment.
@@ -159,6 +174,19 @@ impl View {
         }
     }
 
+    /// The key and the value that the user is typing.
+    pub(crate) fn draft(&self) -> Option<&Draft> {
+        match self.prompt.as_deref()? {
+            Prompt::Write(draft) => Some(draft),
+            Prompt::WhatIf => None,
+        }
+    }
+
+    /// Whether nothing was done since a clean start.
+    pub(crate) fn is_fresh(&self) -> bool {
+        self.fresh_run == Some(self.runs) && self.throttled.actions == self.throttled.prepared
+    }
+
     /// The question that a quiz asks.
     pub(crate) fn question(&self) -> Option<Question> {
         self.quiz.as_ref()?.question()
@@ -193,6 +221,21 @@ impl View {
     pub(crate) fn has_class(&self) -> bool {
         let is_open = |class: &Rc<ClassReport>| class.address.is_some() && class.phones > 0;
         self.page == PageView::Presenting && self.class.as_ref().is_some_and(is_open)
+    }
+
+    /// The class that is open, while the page is presented.
+    pub(crate) fn presented_class(&self) -> Option<Rc<ClassReport>> {
+        let is_shown =
+            |class: &Rc<ClassReport>| class.address.is_some() && self.page == PageView::Presenting;
+        self.class.clone().filter(is_shown)
+    }
+
+    /// Whether light letters stand on a dark ground.
+    pub(crate) fn is_dark(&self) -> bool {
+        match self.theme {
+            Theme::Auto => browser::prefers_dark(),
+            theme => theme == Theme::Dark,
+        }
     }
 
     /// What the members of a real cluster report. `None` if the cluster is simulated.

@@ -78,6 +78,12 @@ impl Autosave {
         &self.0.storage
     }
 
+    /// The id of the session, unless the next one will take it.
+    pub(crate) fn own_id(&self) -> Option<String> {
+        let has_changes = self.0.has_changes.get();
+        has_changes.then(|| self.0.storage.lock().id())
+    }
+
     /// Saves another session from now on, under `id`. Without an id it gets a new one, or
     /// replaces the session before if the user did nothing in that.
     pub(crate) fn start_session(&self, id: Option<String>) {

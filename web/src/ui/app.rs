@@ -15,10 +15,12 @@ use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts;
 use crate::ui::class::{ForPhones, Join};
 use crate::ui::console::Console;
+use crate::ui::lecture::write_draft;
 use crate::ui::playback::Playback;
 use crate::ui::quick_actions::StageWithActions;
 use crate::ui::sessions::Sessions;
 use crate::ui::share::Share;
+use crate::ui::speaker::Speaker;
 use crate::ui::systems::SideBySide;
 use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
 use crate::words;
@@ -90,10 +92,7 @@ fn Page() -> Html {
         is_open && view.side_by_side.is_none() && view.throttled.scene.is_some()
     });
     let joining = use_view(|view| {
-        let class = view
-            .class
-            .clone()
-            .filter(|_| view.page == PageView::Presenting)?;
+        let class = view.presented_class()?;
         (view.shows_code || !class.has_started).then_some(class)
     })
     .and_then(|class| Some((class.address.clone()?, class)));
@@ -113,7 +112,7 @@ fn Page() -> Html {
         PageView::Presenting => html! {
             <>
                 <NoticeBar />
-                <Presenting {on_dialog} />
+                <Presenting />
                 <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />
             </>
         },
@@ -141,6 +140,7 @@ fn Page() -> Html {
             data-nodes={start.nodes.to_string()} data-density={density_class(nodes)}
             data-scene={has_scene.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
             { content }
+            <Speaker />
             if sends_to_phones { <ForPhones /> }
         </div>
     }
@@ -174,6 +174,11 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
                 browser::focus_named("console-input");
             }
             KeyAction::OpenDialog(dialog) => on_dialog.emit(dialog),
+            KeyAction::WriteDraft => {
+                if let Some(draft) = store.view().draft() {
+                    write_draft(&store, draft, false);
+                }
+            }
         }
     })
 }
@@ -185,6 +190,9 @@ const WITHOUT_FOCUS: &str = ".quick-actions button, .buttons button, .node, .ans
 
 fn listen_to_clicks() -> EventListener {
     EventListener::new(&window(), "click", |event| {
+        if let Some(key) = browser::clicked_key(event) {
+            return browser::press(&key, false);
+        }
         // A click by keyboard has no clicks to count.
         let is_pointer = event
             .dyn_ref::<MouseEvent>()
@@ -193,8 +201,11 @@ fn listen_to_clicks() -> EventListener {
             .target()
             .and_then(|target| target.dyn_into::<Element>().ok());
         let button = target.and_then(|target| target.closest(WITHOUT_FOCUS).ok().flatten());
-        // A dialog that the click has opened keeps the focus.
-        let has_dialog = matches!(document().query_selector("dialog[open]"), Ok(Some(_)));
+        // A dialog or a form that the click has opened keeps the focus.
+        let has_dialog = matches!(
+            document().query_selector("dialog[open], .own-value"),
+            Ok(Some(_))
+        );
         if is_pointer && button.is_some() && !has_dialog {
             browser::blur();
         }

@@ -1,8 +1,5 @@
 //! The header: the run, and how it is shown.
 
-use std::rc::Rc;
-
-use glassraft_core::scene::SceneSource;
 use glassraft_core::share::Start;
 use glassraft_core::systems;
 use glassraft_core::world::{MAX_NODES, SystemId};
@@ -12,14 +9,11 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{Notice, PageDialog, PageView, Theme, Voice};
 use crate::session::{
-    FollowedCluster, LearnCommand, SessionCommand, Store, View, use_store, use_view,
+    FollowedCluster, LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
 };
 use crate::texts::{self, Piece};
 use crate::ui::widgets::{Button, Dropdown, Select, phrase_html};
 use crate::words;
-
-/// The address of the first question to several systems.
-const SIDE_BY_SIDE: &str = "scene=ok-then-a-crash";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct HeaderProps {
@@ -201,6 +195,7 @@ struct RunMenuProps {
 fn RunMenu(props: &RunMenuProps) -> Html {
     let store = use_store();
     let (start, voice, theme) = use_view(|view| (next_start(view), view.voice, view.theme));
+    let has_former = use_view(|view| view.has_former);
     let open_sessions = props.on_dialog.reform(|_: MouseEvent| PageDialog::Sessions);
     html! {
         <>
@@ -210,6 +205,10 @@ fn RunMenu(props: &RunMenuProps) -> Html {
                 if start.system != SystemId::Maelstrom {
                     { nodes(&store, start) }
                     { seed(&store, start.seed) }
+                }
+                if has_former {
+                    <Button test_id="run-before" title={texts::header::run_before_hint()} label={texts::header::run_before()}
+                        onclick={store.on_click(SessionCommand::Lecture(LectureCommand::SwapRuns))} />
                 }
                 <Button test_id="sessions" title={texts::sessions::open_dialog_hint()} label={texts::sessions::open_dialog()} onclick={open_sessions} />
             }
@@ -221,32 +220,14 @@ fn RunMenu(props: &RunMenuProps) -> Html {
 
 /// The systems. A choice starts its first run.
 fn system_choices(store: &Store, chosen: SystemId) -> Html {
-    let choice = |name: &'static str, id: &'static str, about, command| {
+    let choice = |system: SystemId| {
+        let onclick = store.on_click(SessionCommand::StartRun(Start::of_system(system)));
         html! {
-            <button type="button" class="choice" data-testid={format!("system-{id}")} aria-pressed={(chosen.id() == id).to_string()}
-                onclick={store.on_click(command)}><strong>{ name }</strong><span>{ about }</span></button>
+            <button type="button" class="choice" data-testid={format!("system-{}", system.id())} aria-pressed={(system == chosen).to_string()}
+                {onclick}><strong>{ system.name() }</strong><span>{ words::systems::about(system) }</span></button>
         }
     };
-    let system = |system: SystemId| {
-        let start = Start::of_system(system);
-        let about = words::systems::about(system);
-        choice(
-            system.name(),
-            system.id(),
-            about,
-            SessionCommand::StartRun(start),
-        )
-    };
-    let scene = SceneSource::from_fragment(SIDE_BY_SIDE)
-        .and_then(Result::ok)
-        .map(|(scene, _)| Rc::new(scene));
-    let open = scene.map_or(SessionCommand::CloseSideBySide, SessionCommand::OpenScene);
-    html! {
-        <>
-            { for systems::ALL.into_iter().map(system) }
-            { choice(texts::side_by_side::open(), "side-by-side", texts::side_by_side::open_hint(), open) }
-        </>
-    }
+    systems::ALL.into_iter().map(choice).collect()
 }
 
 /// The start of a run like this one. Nodes can have joined or left it.

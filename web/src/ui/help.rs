@@ -60,7 +60,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 17] = [
+    let all: [(&[&'static str], &'static str); 21] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
@@ -69,6 +69,10 @@ fn keys() -> Html {
         (&["A", "…", "D"], texts::help::answer()),
         (&["W", "C"], texts::help::write_or_cut()),
         (&["L", "R", "B"], texts::help::crash_or_restart_presenting()),
+        (&["T", "I"], texts::help::type_or_ask()),
+        (&["P"], texts::help::pause_leader()),
+        (&["N", "Z"], texts::help::start_anew()),
+        (&["S"], texts::help::speaker()),
         (&["+", "−"], texts::help::change_speed()),
         (&["1", "…", "9"], texts::help::crash_or_restart()),
         (&[keys::shift_enter()], texts::help::open_menu()),

@@ -7,10 +7,13 @@ use glassraft_core::base::NodeId;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-use crate::model::{PageDialog, PageView};
-use crate::session::{LearnCommand, SceneView, SessionCommand, Store, View, WaitStatus};
+use crate::browser;
+use crate::model::{PageDialog, PageView, Prompt, WhatIf};
+use crate::session::{
+    LearnCommand, LectureCommand, SceneView, SessionCommand, Store, View, WaitStatus,
+};
 
-use super::quick_actions::{cut_or_heal, write_value};
+use super::lecture::{ask_for_value, cut_or_heal, pause_or_wake, try_what_if, write_value};
 
 /// Elements that handle all keys themselves.
 const TYPING: &str = "input, select, textarea, dialog, [contenteditable]";
@@ -33,6 +36,8 @@ pub(crate) enum KeyAction {
     /// Focus the console, and type this character there.
     TypeInConsole,
     OpenDialog(PageDialog),
+    /// Write the value that the user has typed.
+    WriteDraft,
 }
 
 /// The action of a key; `None` leaves the key to the browser.
@@ -54,7 +59,7 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     if store.view().blank && !is_modifier(&key) {
         return Some(KeyAction::Send(SessionCommand::ToggleBlank));
     }
-    if key == " " && is_in(PRESSED) {
+    if (key == " " || key == "Enter" && store.view().prompt.is_some()) && is_in(PRESSED) {
         return None;
     }
     if is_in(SCROLLING) && (key.starts_with("Page") || key.starts_with("Arrow")) {
@@ -86,6 +91,12 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     }
     Some(match key {
         "w" | "W" => write_value(view)?,
+        "t" | "T" => ask_for_value(view),
+        "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
+        "p" | "P" => pause_or_wake(view)?,
+        // The page of a process shows its cluster, and no other.
+        "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,
+        "z" | "Z" if view.has_former => SessionCommand::Lecture(LectureCommand::SwapRuns),
         "c" | "C" => cut_or_heal(view)?,
         "l" | "L" => SessionCommand::ToggleNode(view.frame.leader()?.node),
         "r" | "R" => {
@@ -97,6 +108,25 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
         "Escape" => SessionCommand::ShowPage(PageView::Full),
         _ => return None,
     })
+}
+
+/// The keys that answer or end a prompt. Those of its inputs do not come here.
+fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
+    let close = SessionCommand::Lecture(LectureCommand::Ask(None));
+    let command = match (view.prompt.as_deref()?, key) {
+        (_, "Escape") | (Prompt::WhatIf, "i" | "I") => close,
+        (Prompt::Write(_), "Enter") => return Some(KeyAction::WriteDraft),
+        (Prompt::Write(_), _) => return None,
+        // No digit crashes a node by mistake.
+        (Prompt::WhatIf, _) => {
+            let index = key.parse::<usize>().ok()?.wrapping_sub(1);
+            let question = WhatIf::ALL.get(index);
+            question
+                .and_then(|asked| try_what_if(view, *asked))
+                .unwrap_or(close)
+        }
+    };
+    Some(KeyAction::Send(command))
 }
 
 /// The keys of a lecturer whose class votes. Before the scene, the code for the phones takes all of them.
@@ -176,6 +206,13 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
 
 fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     let view = store.view();
+    if view.page == PageView::Presenting && key.eq_ignore_ascii_case("s") {
+        let toggle = LectureCommand::ShowSpeaker(!view.has_speaker);
+        return Some(KeyAction::Send(SessionCommand::Lecture(toggle)));
+    }
+    if let Some(action) = prompt_key(key, &view) {
+        return Some(action);
+    }
     if view.side_by_side.is_some() {
         let command = class_key(key, &view).or_else(|| side_by_side_key(key, &view));
         return command.map(KeyAction::Send);

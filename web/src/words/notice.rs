@@ -36,6 +36,7 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
         Notice::TaskLeft(_) => texts::tasks::left().into(),
         Notice::Disconnected => texts::notice::disconnected().into(),
         Notice::ClassDisconnected => texts::notice::phones_disconnected().into(),
+        Notice::WindowBlocked => texts::speaker::blocked().into(),
         Notice::Refused(reason) if reason.is_empty() => texts::notice::no_answer().into(),
         Notice::Refused(reason) => texts::notice::problem(reason.trim()),
         Notice::CommandFailed(error) => failure(error),

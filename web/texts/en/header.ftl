@@ -28,7 +28,7 @@ present = Present
 present-hint = Show only the stage, in large letters
 stop-presenting = Stop presenting (Esc)
 share = Share
-share-hint = Share this run as a link or a file
+share-hint = Share this run as a link, a picture, a film, a handout or a file
 help = Keys and legend
 
 # The menu of the run
@@ -43,6 +43,8 @@ new-run = New run
 new-run-hint = A clean start: default settings and a new seed
 restart = The same again
 restart-hint = Start this run again, with its settings and without your actions
+run-before = The run before
+run-before-hint = Bring back the run before the last clean start, with all its branches
 voice = Voice
 technical-voice = Technical
 library-voice = Library

@@ -5,6 +5,7 @@ page-down = PgDn
 page-up = PgUp
 home = Home
 end = End
+enter = Enter
 shift-enter = Shift-Enter
 tab = Tab
 control-c = Ctrl-C

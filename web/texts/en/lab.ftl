@@ -8,6 +8,8 @@ bridge = Two groups and a bridge
 three-groups = Three groups
 heal = Heal all
 
+# Above all that follows.
+more = More
 links = All links
 links-note = For a single link, use the menu ⋯ of a node.
 disks = All disks

@@ -44,6 +44,7 @@ bytes = { $count ->
 }
 
 # As a list of events
+more = More
 events = Events
 events-note = All recorded events.
 text = Trace as text

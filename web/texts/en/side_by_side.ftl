@@ -1,9 +1,5 @@
 # Systems side by side.
 
-# The menu entry
-open = Side by side
-open-hint = One fault, four systems
-
 systems = Systems
 close = Close
 computing = The runs are being played…

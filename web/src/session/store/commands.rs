@@ -2,10 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::share::Start;
-
 use crate::browser;
-use crate::model::{CommandError, Notice, Tab, Theme, Voice};
+use crate::model::{CommandError, Notice, PageView, Tab, Theme, Voice};
 use crate::session::command::SessionCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
@@ -64,7 +62,7 @@ impl Store {
             SessionCommand::RestartRun => self.start_run(&Rc::clone(&view.setup), view)?,
             SessionCommand::StartRun(start) => self.start_default_run(start, view)?,
             SessionCommand::StartRunWith(setup) => self.start_run(&setup, view)?,
-            SessionCommand::StartFresh => self.start_default_run(fresh_start(view), view)?,
+            SessionCommand::StartFresh => self.start_fresh(view)?,
             SessionCommand::OpenAddress => self.open_address(view),
             SessionCommand::OpenFile(text) => self.open_text(&text, view)?,
             SessionCommand::OpenSession(saved) => self.open_session(&saved, view)?,
@@ -80,6 +78,7 @@ impl Store {
             SessionCommand::Guess(answer) => session().guess(answer),
             SessionCommand::LeaveScene => self.leave_scene(view)?,
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
+            SessionCommand::Lecture(lecture) => self.lecture(lecture, view),
 
             SessionCommand::OpenClass => self.open_class(view),
             SessionCommand::StartClass => self.start_class(view),
@@ -111,6 +110,7 @@ impl Store {
                 view.playing |= session().scene.is_some();
             }
             SessionCommand::RunLine(node, line) => {
+                view.prompt = None;
                 session().submit(node, line)?;
                 view.playing = true;
             }
@@ -120,10 +120,7 @@ impl Store {
 
             SessionCommand::ShowNotice(notice) => view.notice = Some(Rc::new(notice)),
             SessionCommand::DismissNotice => view.notice = None,
-            SessionCommand::ShowPage(page) => {
-                view.page = page;
-                view.blank = false;
-            }
+            SessionCommand::ShowPage(page) => show_page(page, view),
             SessionCommand::ToggleBlank => view.blank = !view.blank,
             SessionCommand::ShowTab(tab) => show_tab(tab, view),
             SessionCommand::SetVoice(voice) => set_voice(voice, view),
@@ -157,18 +154,10 @@ fn close_side_by_side(view: &mut View) {
     view.leave_presentation();
 }
 
-/// The default settings with a new seed, and as many nodes as now.
-fn fresh_start(view: &View) -> Start {
-    // A scene can begin with a single node.
-    let nodes = match view.throttled.scene {
-        Some(_) => Start::default().nodes,
-        None => view.nodes(),
-    };
-    Start {
-        seed: browser::random_seed(),
-        nodes,
-        ..view.start
-    }
+fn show_page(page: PageView, view: &mut View) {
+    view.page = page;
+    view.blank = false;
+    view.prompt = None;
 }
 
 fn show_tab(tab: Tab, view: &mut View) {

@@ -7,14 +7,17 @@ mod frames;
 mod hooks;
 mod initial;
 mod learning;
+mod lecture;
 mod live;
 mod opening;
 mod progress;
 mod saving;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod still;
+mod studio;
 
 pub(crate) use hooks::{use_branches, use_store, use_view};
+pub(crate) use studio::Studio;
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -69,6 +72,8 @@ struct Inner {
     page_listeners: RefCell<Vec<EventListener>>,
     /// The connection to the process that lets phones vote.
     class: RefCell<Option<Connection>>,
+    /// The session before the last clean start, and the id under which it is saved.
+    former: RefCell<Option<(Session, Option<String>)>>,
 }
 
 /// The link to a run.
@@ -133,7 +138,15 @@ impl Store {
             autosave,
             page_listeners: RefCell::default(),
             class: RefCell::default(),
+            former: RefCell::default(),
         }))
+    }
+
+    /// A store that neither plays nor saves its session, and leaves the address alone.
+    fn detached(session: Session) -> Self {
+        let view = first_view(&session);
+        let autosave = Autosave::new(SessionStorage::default());
+        Self::new(session, view, AddressBar::new(String::new()), autosave)
     }
 
     /// The current view.
@@ -243,10 +256,16 @@ fn first_view(session: &Session) -> View {
     View {
         page: PageView::default(),
         side_by_side: None,
+        shows_verdicts: false,
         tab: Tab::default(),
         blank: false,
         class: None,
         shows_code: false,
+        has_speaker: false,
+        prompt: None,
+        written: Rc::default(),
+        has_former: false,
+        fresh_run: None,
         start: session.start,
         setup: Rc::new(session.setup().clone()),
         runs: 0,

@@ -135,20 +135,26 @@ impl Store {
     }
 
     /// Saves the current session, and shows another one. That is saved under `id`, or under a
-    /// new id.
-    pub(super) fn replace_session(&self, session: Session, id: Option<String>, view: &mut View) {
+    /// new id. Returns the one before.
+    pub(super) fn replace_session(
+        &self,
+        session: Session,
+        id: Option<String>,
+        view: &mut View,
+    ) -> Session {
         self.save_now();
         self.0.autosave.start_session(id);
         view.start = session.start;
         view.setup = Rc::new(session.setup().clone());
         view.voice = stored_voice(view.setup.system);
-        *self.0.session.borrow_mut() = session;
         *self.0.linked.borrow_mut() = None;
         view.end_quiz();
         view.runs += 1;
         view.side_by_side = None;
         view.playing = true;
         view.notice = None;
+        view.prompt = None;
+        self.0.session.replace(session)
     }
 }
 

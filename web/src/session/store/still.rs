@@ -11,10 +11,8 @@ use glassraft_core::world::EventId;
 use crate::model::{CommandError, Voice};
 use crate::session::narration::narrate;
 use crate::session::state::{FIRST_BRANCH, Session};
-use crate::storage::{Autosave, SessionStorage};
 
-use super::address_bar::AddressBar;
-use super::{Store, first_view, update};
+use super::{Store, update};
 
 impl Store {
     /// A store of a finished run.
@@ -27,9 +25,7 @@ impl Store {
         };
         let mut session = Session::new(start, setup).expect("a run has a valid setup");
         session.set_branches(Branches::new(run, FIRST_BRANCH).expect("the name is valid"));
-        let view = first_view(&session);
-        let autosave = Autosave::new(SessionStorage::default());
-        Self::new(session, view, AddressBar::new(String::new()), autosave)
+        Self::detached(session)
     }
 
     /// The sentences of the run, each with its event.

@@ -5,10 +5,8 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{
-    ClassOrder, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces, Theme,
-};
-use crate::session::{SceneView, Store, View, use_store, use_view};
+use crate::model::{ClassOrder, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces};
+use crate::session::{SceneView, Store, use_store, use_view};
 use crate::texts::{self, Phrase, Piece};
 use crate::ui::headline::headline;
 use crate::ui::stage::Stage;
@@ -62,7 +60,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
         texts: PhoneTexts {
             title: scene.played.title.clone(),
             step: texts::scenes::step(pause.step + 1, scene.played.steps.len()).text(),
-            dark: is_dark(&view),
+            dark: view.is_dark(),
             sentence: headline(&view)
                 .as_ref()
                 .map(pieces_of_phrase)
@@ -83,13 +81,6 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
 fn phone_question(scene: &SceneView, answers: usize) -> Option<PhoneQuestion> {
     let name = scene.question_name()?;
     Some(PhoneQuestion { name, answers })
-}
-
-pub(super) fn is_dark(view: &View) -> bool {
-    match view.theme {
-        Theme::Auto => browser::prefers_dark(),
-        theme => theme == Theme::Dark,
-    }
 }
 
 pub(super) fn pieces(text: &Text) -> Pieces {

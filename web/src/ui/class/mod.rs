@@ -8,5 +8,7 @@ mod vote;
 
 pub(crate) use for_phones::ForPhones;
 pub(crate) use join::Join;
-pub(crate) use systems::{SystemsVote, systems_question, votes_on_systems};
+pub(crate) use systems::{
+    SYSTEMS_QUESTION, SystemsVote, question_on_systems, systems_question, votes_on_systems,
+};
 pub(crate) use vote::{Vote, is_voting};

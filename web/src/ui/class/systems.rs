@@ -13,11 +13,11 @@ use crate::session::{Store, use_store, use_view};
 use crate::texts;
 
 use super::figures::bar;
-use super::for_phones::{is_dark, pieces};
+use super::for_phones::pieces;
 use super::vote::Count;
 
 /// The name of the only question.
-const QUESTION: &str = "systems";
+pub(crate) const SYSTEMS_QUESTION: &str = "systems";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SystemsVoteProps {
@@ -57,7 +57,7 @@ pub(crate) fn SystemsVote(props: &SystemsVoteProps) -> Html {
         let screen = screen(&store, title, topic.as_ref(), systems, *is_covered);
         store.order(&ClassOrder::Show(Box::new(screen)));
     });
-    let phase = class.phase_of(QUESTION);
+    let phase = class.phase_of(SYSTEMS_QUESTION);
     let previous = use_mut_ref(|| None);
     {
         let on_cover = on_cover.clone();
@@ -80,7 +80,7 @@ pub(crate) fn SystemsVote(props: &SystemsVoteProps) -> Html {
             </section>
         };
     }
-    let Some([first, then]) = class.votes_on(QUESTION) else {
+    let Some([first, then]) = class.votes_on(SYSTEMS_QUESTION) else {
         return html! {};
     };
     let last = if then.iter().any(|count| *count > 0) {
@@ -89,7 +89,7 @@ pub(crate) fn SystemsVote(props: &SystemsVoteProps) -> Html {
         first
     };
     let most = last.iter().copied().max().unwrap_or(0);
-    let (_, right) = question(&props.systems);
+    let (_, right) = question_on_systems(&props.systems);
     let votes = props.systems.iter().zip(last).enumerate().map(|(index, ((system, _), count))| {
         html! {
             <li class={classes!(right.contains(&index).then_some("right"))}>{ system.name() }{ bar(*count, most * 3, 27.0) }<b>{ count }</b></li>
@@ -100,7 +100,7 @@ pub(crate) fn SystemsVote(props: &SystemsVoteProps) -> Html {
 
 /// The question about the systems, and the indices of the right answers. If only one of them fails, that is the
 /// one to find.
-fn question(systems: &[(SystemId, bool)]) -> (&'static str, Vec<usize>) {
+pub(crate) fn question_on_systems(systems: &[(SystemId, bool)]) -> (&'static str, Vec<usize>) {
     let good = systems.iter().filter(|(_, is_good)| *is_good).count();
     let asks_for_bad = good + 1 == systems.len();
     let right = systems
@@ -117,16 +117,16 @@ fn question(systems: &[(SystemId, bool)]) -> (&'static str, Vec<usize>) {
 
 /// What the class is asked now.
 pub(crate) fn systems_question(class: &ClassReport, systems: &[(SystemId, bool)]) -> &'static str {
-    match class.phase_of(QUESTION) {
+    match class.phase_of(SYSTEMS_QUESTION) {
         Some(VotePhase::Second) => texts::class::convince(),
         Some(VotePhase::Agreed) => texts::class::agree(),
-        _ => question(systems).0,
+        _ => question_on_systems(systems).0,
     }
 }
 
 /// Whether the class still votes on the systems.
 pub(crate) fn votes_on_systems(class: &ClassReport) -> bool {
-    let phase = class.phase_of(QUESTION);
+    let phase = class.phase_of(SYSTEMS_QUESTION);
     phase.is_some_and(|phase| phase != VotePhase::Done)
 }
 
@@ -140,20 +140,20 @@ fn screen(
     let names = systems
         .iter()
         .map(|(system, _)| vec![(system.name().to_owned(), "")]);
-    let (text, right) = question(systems);
+    let (text, right) = question_on_systems(systems);
     PhoneScreen {
         scene: title.to_owned(),
         texts: PhoneTexts {
             title: title.to_owned(),
             step: String::new(),
-            dark: is_dark(&store.view()),
+            dark: store.view().is_dark(),
             sentence: topic.map(pieces).unwrap_or_default(),
             question: vec![(text.to_owned(), "")],
             answers: names.collect(),
         },
         picture: String::new(),
         question: Some(PhoneQuestion {
-            name: QUESTION.to_owned(),
+            name: SYSTEMS_QUESTION.to_owned(),
             answers: systems.len(),
         }),
         result: (!is_covered).then(|| PhoneResult {

@@ -28,17 +28,20 @@ pub(crate) fn Lab() -> Html {
     let form = |subject: FormSubject| html! { <Form key={run} {subject} /> };
     html! {
         <div class="lab scroller" tabindex="-1">
-            if has_links {
-                <Partitions />
-                <Section title={texts::lab::links()} note={texts::lab::links_note()}>{ form(FormSubject::AllLinks) }</Section>
-            }
-            <Section title={texts::lab::disks()} note={texts::lab::disks_note()}>{ form(FormSubject::AllDisks) }</Section>
-            <Section title={texts::lab::clients()} note={texts::lab::clients_note()}>{ form(FormSubject::Clients) }</Section>
-            if is_etcd {
-                <Members />
-                <Section title={texts::lab::node_settings()} note={texts::lab::node_settings_note()}>{ form(FormSubject::AllOptions) }</Section>
-                <ConsoleFiles />
-            }
+            if has_links { <Partitions /> }
+            <details class="lab-more" open={!has_links}>
+                <summary data-testid="lab-more">{ texts::lab::more() }</summary>
+                if has_links {
+                    <Section title={texts::lab::links()} note={texts::lab::links_note()}>{ form(FormSubject::AllLinks) }</Section>
+                }
+                <Section title={texts::lab::disks()} note={texts::lab::disks_note()}>{ form(FormSubject::AllDisks) }</Section>
+                <Section title={texts::lab::clients()} note={texts::lab::clients_note()}>{ form(FormSubject::Clients) }</Section>
+                if is_etcd {
+                    <Members />
+                    <Section title={texts::lab::node_settings()} note={texts::lab::node_settings_note()}>{ form(FormSubject::AllOptions) }</Section>
+                    <ConsoleFiles />
+                }
+            </details>
         </div>
     }
 }

@@ -1,81 +1,61 @@
-//! The panel for sharing: the run as a link or a file, and its events for other tools.
+//! The dialog for sharing: the run as a link, a picture, a film, a handout or a file.
 
+mod files;
 mod links;
 mod pictures;
 
 use yew::prelude::*;
 
-use crate::browser;
-use crate::model::ExportFormat;
-use crate::session::{Store, use_store};
-use crate::texts;
+use crate::texts::{film, handout, share};
 use crate::ui::branches::Hash;
-use crate::ui::widgets::{Button, FileButton, OnFile};
+use crate::ui::film::{FilmMaker, Handout};
 
+use files::{Exports, Files};
 use links::Links;
 use pictures::Pictures;
 
+/// A way to share.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Part {
+    Link,
+    Picture,
+    Film,
+    Handout,
+    File,
+    /// What other programs need.
+    More,
+}
+
 #[component]
 pub(crate) fn Share() -> Html {
-    html! {
-        <div class="lab scroller" tabindex="-1">
-            <Links />
-            <Pictures />
-            <Files />
-            <Hash />
-        </div>
-    }
-}
-
-/// Saving and opening runs.
-#[component]
-fn Files() -> Html {
-    let store = use_store();
-    let save = {
-        let store = store.clone();
-        Callback::from(move |_: MouseEvent| {
-            let scenario = store.query(|session| session.scenario());
-            browser::download("glassraft.json", "application/json", scenario.as_bytes());
-        })
-    };
-    html! {
-        <>
-            <section class="lab-section">
-                <h2>{ texts::share::files() }</h2>
-                <div class="lab-buttons">
-                    <Button test_id="save-file" label={texts::share::save()} onclick={save} />
-                    <FileButton test_id="open-file" input_test_id="file" label={texts::share::open()}
-                        accept=".json,.txt,.md,application/json" on_file={OnFile::Text(store.open_file())} />
-                </div>
-                <p class="note">{ texts::share::files_note() }</p>
-            </section>
-            { exports(&store) }
-        </>
-    }
-}
-
-fn exports(store: &Store) -> Html {
-    let button = |format: ExportFormat| {
-        let store = store.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let events = store.query(|session| format.write(session.run()));
-            browser::download(format.file_name(), format.media_type(), events.as_bytes());
-        });
-        let name = match format {
-            ExportFormat::Text => texts::share::text(),
-            ExportFormat::JsonLines => texts::share::json_lines(),
-            ExportFormat::ShiViz => texts::share::shiviz(),
-            ExportFormat::Perfetto => texts::share::perfetto(),
-        };
+    let shown = use_state_eq(|| Part::Link);
+    let parts = [
+        (Part::Link, "link", share::link()),
+        (Part::Picture, "picture", share::pictures()),
+        (Part::Film, "film", film::name()),
+        (Part::Handout, "handout", handout::name()),
+        (Part::File, "file", share::files()),
+        (Part::More, "more", share::more()),
+    ];
+    let buttons = parts.map(|(part, id, label)| {
+        let set = shown.setter();
         html! {
-            <button key={format.file_name()} type="button" data-testid={format.test_id()} {onclick}>{ name }</button>
+            <button key={id} type="button" data-testid={format!("share-{id}")} aria-pressed={(part == *shown).to_string()}
+                onclick={move |_| set.set(part)}>{ label }</button>
         }
+    });
+    let content = match *shown {
+        Part::Link => html! { <Links /> },
+        Part::Picture => html! { <Pictures /> },
+        Part::Film => html! { <FilmMaker /> },
+        Part::Handout => html! { <Handout /> },
+        Part::File => html! { <Files /> },
+        Part::More => html! { <><Exports /><Hash /></> },
     };
     html! {
-        <section class="lab-section">
-            <h2>{ texts::share::events() }</h2>
-            <div class="lab-buttons">{ for ExportFormat::ALL.into_iter().map(button) }</div>
-            <p class="note">{ texts::share::events_note() }</p>
-        </section>
+        <div class="share">
+            <div class="share-parts">{ for buttons }</div>
+            <div class="lab">{ content }</div>
+        </div>
     }
 }

@@ -14,8 +14,14 @@ const TWO_LINES_ON_PHONE: usize = 64;
 
 const TWO_LINES: usize = 104;
 
+#[derive(PartialEq, Properties)]
+pub(super) struct CaptionBarProps {
+    #[prop_or_default]
+    pub(super) onclick: Option<Callback<MouseEvent>>,
+}
+
 #[component]
-pub(super) fn CaptionBar() -> Html {
+pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let (announced, events) = use_view(|view| {
         let throttled = &view.throttled;
         (throttled.announcement.clone(), throttled.frame.events)
@@ -33,7 +39,7 @@ pub(super) fn CaptionBar() -> Html {
         announced.map(|caption| words::sentence(voice, system, &caption.sentence).text());
     html! {
         <header class="headline" data-testid="event" data-event={events.to_string()}>
-            <p class={classes!("sentence", length)} data-testid="sentence">{ for sentence.as_ref().map(phrase_html) }</p>
+            <p class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>{ for sentence.as_ref().map(phrase_html) }</p>
             <p class="unseen" role="status" aria-live="polite">{ announcement }</p>
             <Broken />
         </header>

@@ -6,6 +6,7 @@ use glassraft_core::base::Role;
 use glassraft_core::etcd_api::Key;
 use glassraft_core::trace::NodeState;
 use glassraft_core::world::SystemId;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::session::use_view;
@@ -37,6 +38,17 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
     let nodes = props.content.nodes.iter();
     let columns = nodes.map(|node| column(props, node, system));
     html! { <g class="columns" aria-hidden="true">{ for columns }</g> }
+}
+
+/// The entry below the pointer.
+pub(super) fn entry_below(event: &PointerEvent) -> Option<EntryId> {
+    let target = event.target_dyn_into::<Element>()?;
+    let chip = target.closest("[data-entry-term]").ok()??;
+    let number = |name| chip.get_attribute(name)?.parse().ok();
+    Some(EntryId {
+        index: number("data-index")?,
+        term: number("data-entry-term")?,
+    })
 }
 
 /// The name of a node's state for styles.
@@ -201,7 +213,7 @@ fn draw_cell(
     };
     let font = format!("{:.2}em", slot.letters(text, has_terms));
     html! {
-        <g {key} {class} data-index={id.index.to_string()} data-value={text.clone()} {onclick}>
+        <g {key} {class} data-index={id.index.to_string()} data-entry-term={id.term.to_string()} data-value={text.clone()} {onclick}>
             if !committed { { rect("paper") } }
             { rect("box") }
             if !synced { { rect("unsynced") } }

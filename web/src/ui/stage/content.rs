@@ -78,12 +78,18 @@ impl Content {
         words::stage::spoken_catalog(&values.collect::<Vec<_>>(), is_lost)
     }
 
-    pub(super) fn of(frame: &Frame, system: SystemId, layout: &Layout) -> Self {
+    /// `typed` is a key that stands first, whether any node has it or not.
+    pub(super) fn of(
+        frame: &Frame,
+        system: SystemId,
+        layout: &Layout,
+        typed: Option<&str>,
+    ) -> Self {
         let widths = layout.columns.iter().map(|column| column.width);
         let narrowest = widths.filter(|width| *width > 0.0).fold(f64::MAX, f64::min);
         let room = narrowest - 8.0;
         let (slots, has_terms) = log::slots(frame, room / layout.measures.log);
-        let (keys, mut values) = catalog::keys(frame, system, layout, room);
+        let (keys, mut values) = catalog::keys(frame, system, layout, room, typed);
         let node = |frame_node: &Rc<NodeFrame>| {
             let cells = log::cells(frame, frame_node, &slots);
             Rc::new(NodeContent {
@@ -123,6 +129,7 @@ pub(super) struct Fingerprint {
     run: u64,
     links: Rc<LinkOverrides>,
     is_busy: bool,
+    typed_key: Option<String>,
     nodes: Vec<NodeFingerprint>,
 }
 
@@ -149,6 +156,11 @@ impl Fingerprint {
         }
     }
 
+    /// The key that the user is about to write.
+    pub(super) fn typed_key(view: &View) -> Option<&str> {
+        Some(view.draft()?.key.trim()).filter(|key| !key.is_empty())
+    }
+
     pub(super) fn of(view: &View) -> Self {
         let frame = Self::frame(view);
         let node = |node: &Rc<NodeFrame>| {
@@ -169,6 +181,7 @@ impl Fingerprint {
             run: view.runs,
             links: Rc::clone(&frame.links),
             is_busy: frame.workload.clients > 0,
+            typed_key: Self::typed_key(view).map(str::to_owned),
             nodes: frame.nodes.iter().map(node).collect(),
         }
     }

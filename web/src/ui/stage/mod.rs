@@ -1,6 +1,7 @@
 //! The stage: the nodes in a row, each with its log and its catalog, and the messages between them.
 
 mod appearance;
+mod bare;
 mod caption;
 mod card;
 mod causes;
@@ -31,9 +32,11 @@ mod strays;
 mod text_width;
 mod timer;
 
+pub(crate) use bare::BarePicture;
 pub(crate) use measures::StageKind;
 pub(crate) use messages::hidden_messages;
 pub(crate) use shapes::{flag_shape, message_shape, node_shape};
+pub(crate) use text_width::text_em;
 
 use std::rc::Rc;
 
@@ -56,7 +59,7 @@ use crate::words;
 use caption::CaptionBar;
 use causes::Causes;
 use client::Clients;
-use column::Columns;
+use column::{Columns, entry_below};
 use content::{Content, Fingerprint, lift};
 use ends::Ends;
 use front::Fronts;
@@ -71,7 +74,6 @@ use note::Note;
 use partition::{LostAtCut, Partition};
 use sides::Sides;
 use strays::Strays;
-use text_width::text_em;
 use timer::Timer;
 
 #[derive(PartialEq, Properties)]
@@ -81,7 +83,10 @@ pub(crate) struct StageProps {
     /// Whether messages are drawn that tell their receivers nothing new.
     #[prop_or_default]
     pub(crate) shows_all: bool,
-    /// What stands below the picture.
+    /// Called when the user clicks the sentence.
+    #[prop_or_default]
+    pub(crate) on_sentence: Option<Callback<MouseEvent>>,
+    /// What stands below the picture, or in place of the sentence.
     #[prop_or_default]
     pub(crate) children: Html,
 }
@@ -139,6 +144,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             set.set(Some(clicked).filter(|clicked| Some(*clicked) != *shown));
         })
     };
+    // On a projector, pointing is enough.
+    let onpointermove = (kind == StageKind::Projected).then(|| {
+        let set = entry.setter();
+        Callback::from(move |event: PointerEvent| set.set(entry_below(&event)))
+    });
     // The key of the history dialog, and whether the dialog is open.
     let opened = use_state_eq(|| (None::<Key>, false));
     let on_key = {
@@ -157,9 +167,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let is_drawn = size.width > 0.0 && size.height > 0.0 && nodes > 0;
     html! {
         <section class="card stage" aria-label={texts::stage::label()}>
-            <CaptionBar />
+            <CaptionBar onclick={props.on_sentence.clone()} />
             <Causes />
-            <div class="picture" data-testid="picture" ref={picture} {inert}>
+            <div class="picture" data-testid="picture" ref={picture} {inert} {onpointermove}>
                 if is_drawn {
                     <Picture {layout} {glides} {names_only} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
                 }
@@ -210,7 +220,8 @@ fn Picture(props: &PictureProps) -> Html {
     let fingerprint = use_view(Fingerprint::of);
     let content = use_memo((fingerprint, Rc::clone(layout)), |(_, layout)| {
         let view = store.view();
-        Content::of(Fingerprint::frame(&view), view.setup.system, layout)
+        let (frame, typed) = (Fingerprint::frame(&view), Fingerprint::typed_key(&view));
+        Content::of(frame, view.setup.system, layout, typed)
     });
     let lifts: Rc<[f64]> =
         use_view(|view| view.frame.nodes.iter().map(|node| lift(node)).collect());

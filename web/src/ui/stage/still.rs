@@ -1,17 +1,13 @@
 //! The stage as HTML, for tests without a browser.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::session::{Store, use_view};
+use crate::session::Store;
 
-use super::Picture;
+use super::bare::BarePicture;
 use super::caption::CaptionBar;
-use super::layout::Layout;
 use super::measures::StageKind;
-use super::sides::Sides;
 
 /// How and where a stage is looked at.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -39,32 +35,11 @@ struct StillProps {
     screen: Screen,
 }
 
-#[derive(PartialEq, Properties)]
-struct StillStageProps {
-    screen: Screen,
-}
-
 #[component]
 fn Still(props: &StillProps) -> Html {
-    html! {
-        <ContextProvider<Store> context={props.store.clone()}><StillStage screen={props.screen} /></ContextProvider<Store>>
-    }
-}
-
-#[component]
-fn StillStage(props: &StillStageProps) -> Html {
     let Screen { kind, size, .. } = props.screen;
-    let layout = use_view(move |view| {
-        let has_catalogs = true;
-        let sides = Sides::of(&view.frame);
-        Layout::new(view.frame.nodes.len(), &sides, size, kind, has_catalogs)
-    });
     html! {
-        <>
-        <CaptionBar />
-        <Picture layout={Rc::new(layout)} glides=false shows_all=false on_point={Callback::noop()}
-            on_entry={Callback::noop()} on_key={None::<Callback<_>>} open_menu={Callback::noop()} />
-        </>
+        <ContextProvider<Store> context={props.store.clone()}><CaptionBar /><BarePicture {kind} {size} /></ContextProvider<Store>>
     }
 }
 

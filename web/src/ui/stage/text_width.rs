@@ -1,7 +1,7 @@
 //! The width of texts in a picture, as far as it can be known without drawing them.
 
 /// The approximate width of a text in em. The fonts of systems differ, so it is rather too large.
-pub(super) fn text_em(text: &str) -> f64 {
+pub(crate) fn text_em(text: &str) -> f64 {
     let em = |character: char| match character {
         'f' | 'i' | 'j' | 'l' | 'r' | 't' | 'I' | ' ' | '.' | ',' | ':' | '/' | '\'' | '-' => 0.4,
         'm' | 'w' | 'M' | 'W' | '@' | '…' => 0.98,

@@ -17,7 +17,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{ClassOrder, PageView};
 use crate::session::{
-    Lane, LanePlayer, LaneStep, LearnCommand, SessionCommand, use_store, use_view,
+    Lane, LanePlayer, LaneStep, LearnCommand, LectureCommand, SessionCommand, use_store, use_view,
 };
 use crate::texts;
 use crate::ui::class::{SystemsVote, systems_question, votes_on_systems};
@@ -38,9 +38,9 @@ pub(crate) struct SideBySideProps {
 
 /// What has been played so far.
 #[derive(Clone, Default, PartialEq)]
-struct Played {
-    lanes: Vec<Rc<Lane>>,
-    is_done: bool,
+pub(super) struct Played {
+    pub(super) lanes: Vec<Rc<Lane>>,
+    pub(super) is_done: bool,
     error: Option<String>,
 }
 
@@ -65,6 +65,9 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     let uncover = use_uncovering(&is_covered);
     let finished = store.clone();
     use_effect_with(played.is_done && !*is_covered, move |is_finished| {
+        finished.send(SessionCommand::Lecture(LectureCommand::VerdictsShown(
+            *is_finished,
+        )));
         if *is_finished {
             finished.send(SessionCommand::Learn(LearnCommand::FinishSideBySide));
         }
@@ -127,7 +130,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
 }
 
 /// The verdict on each system.
-fn verdicts(lanes: &[Rc<Lane>]) -> Vec<(SystemId, bool)> {
+pub(super) fn verdicts(lanes: &[Rc<Lane>]) -> Vec<(SystemId, bool)> {
     let verdict = |lane: &Rc<Lane>| {
         let last = lane.steps.iter().rfind(|step| step.verdict().is_some());
         (lane.system, last.is_some_and(LaneStep::is_good))
@@ -177,7 +180,7 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
 
 /// Plays the scene a little at a time.
 #[hook]
-fn use_played(source: &PtrEq<SceneSource>) -> Played {
+pub(super) fn use_played(source: &PtrEq<SceneSource>) -> Played {
     let played = use_state_eq(Played::default);
     let player = use_mut_ref(|| LanePlayer::new(Rc::clone(&source.0)));
     let has_ended = played.is_done || played.error.is_some();

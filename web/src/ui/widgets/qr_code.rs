@@ -36,6 +36,11 @@ pub(crate) fn QrCode(props: &QrCodeProps) -> Html {
     }
 }
 
+/// Whether a text is short enough for a code.
+pub(crate) fn fits_qr_code(text: &str) -> bool {
+    encode(text).is_some()
+}
+
 /// `None` if the text is too long.
 fn encode(text: &str) -> Option<Code> {
     let segments = QrSegment::make_segments(text);

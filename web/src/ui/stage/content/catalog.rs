@@ -81,6 +81,7 @@ pub(super) fn keys(
     system: SystemId,
     layout: &Layout,
     room: f64,
+    typed: Option<&str>,
 ) -> (ShownKeys, Vec<Vec<ShownValue>>) {
     let is_tall = layout.kind == StageKind::Page && layout.size.height >= TALL_PX;
     let max_rows = if is_tall && !layout.is_narrow() {
@@ -90,7 +91,19 @@ pub(super) fn keys(
     } else {
         2
     };
-    let keys = newest_keys(frame, max_rows);
+    let mut keys = newest_keys(frame, max_rows);
+    if let Some(first) = typed.map(str::as_bytes) {
+        keys.retain(|key| **key != *first);
+        keys.insert(0, first.into());
+        keys.truncate(max_rows);
+    }
+    let is_new = |key: &&str| {
+        frame
+            .nodes
+            .iter()
+            .all(|node| node.held(key.as_bytes()).is_none())
+    };
+    let total = total(frame) + usize::from(typed.filter(is_new).is_some());
     let mut values = vec![Vec::new(); frame.nodes.len()];
     let mut rows = Vec::new();
     for (place, key) in keys.iter().enumerate() {
@@ -138,7 +151,7 @@ pub(super) fn keys(
     let running = || frame.nodes.iter().filter(|node| node.role().is_some());
     let applied = |node: &Rc<NodeFrame>| node.applied_index();
     let shown = ShownKeys {
-        others: total(frame).saturating_sub(rows.len()),
+        others: total.saturating_sub(rows.len()),
         are_same: running().map(applied).min() == running().map(applied).max(),
         rows,
     };

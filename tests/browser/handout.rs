@@ -1,0 +1,103 @@
+//! Handouts, printed to PDF and read by Poppler.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context as _, Result, ensure};
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
+use serde_json::json;
+
+use crate::film::{keep, output};
+use crate::page::{Page, with_page};
+use crate::scenes::wait_for_pause;
+
+/// Names, with width and height in inches.
+const PAPERS: [(&str, f64, f64); 2] = [("a4", 8.27, 11.69), ("letter", 8.5, 11.0)];
+
+/// Opens *Handout*, and gives it a public address. Returns the address in its code.
+fn open_handout(page: &Page) -> Result<String> {
+    page.click("share")?;
+    page.click("share-handout")?;
+    page.wait_for_attribute("handout", "data-ready", "true")?;
+    ensure!(page.count("qr-code")? == 0, "no phone can open this page");
+    let input = "[data-testid=\"public-address\"]";
+    page.session().type_into(input, "example.org/raft/")?;
+    page.wait_for(
+        "the whole address",
+        "document.querySelector('[data-testid=\"handout-link\"]')?.dataset.address.includes('raft/#')",
+    )?;
+    page.attribute("handout-link", "data-address")
+}
+
+/// Prints on each paper, and checks that one sheet has these words, and no colour.
+fn check_sheets(page: &Page, name: &str, words: &[&str]) -> Result<()> {
+    for (paper, width, height) in PAPERS {
+        let file = print(page, &format!("{name}-{paper}.pdf"), width, height)?;
+        let text = String::from_utf8(output(Command::new("pdftotext").arg(&file).arg("-"))?)?;
+        let sheets = text.matches('\u{c}').count();
+        ensure!(sheets == 1, "{paper}: {sheets} sheets");
+        let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        for word in words {
+            ensure!(line.contains(word), "{paper} lacks {word}: {line}");
+        }
+        ensure!(!line.contains("Share"), "the dialog is printed");
+        ensure!(is_grey(&file)?, "{paper} has colours");
+    }
+    Ok(())
+}
+
+fn print(page: &Page, name: &str, width: f64, height: f64) -> Result<PathBuf> {
+    let paper = json!({ "paperWidth": width, "paperHeight": height });
+    let printed = page.session().developer_tools("Page.printToPDF", &paper)?;
+    let content = printed["data"].as_str().context("a file")?;
+    keep(name, &BASE64_STANDARD.decode(content)?)
+}
+
+fn is_grey(file: &Path) -> Result<bool> {
+    let picture = output(Command::new("pdftoppm").args(["-r", "40"]).arg(file))?;
+    // The pixels are the end of the file, after a short header.
+    let pixels = picture[32..].rchunks_exact(3);
+    Ok(pixels
+        .into_iter()
+        .all(|rgb| rgb[0] == rgb[1] && rgb[1] == rgb[2]))
+}
+
+#[test]
+fn a_lesson_is_one_sheet_whose_code_opens_its_question() -> Result<()> {
+    with_page(
+        "handout-lesson",
+        "#scene=minority-cannot-write&pause=1",
+        |page| {
+            wait_for_pause(page, 1)?;
+            let dark = json!({ "features": [{ "name": "prefers-color-scheme", "value": "dark" }] });
+            page.session()
+                .developer_tools("Emulation.setEmulatedMedia", &dark)?;
+            let address = open_handout(page)?;
+            ensure!(address == "https://example.org/raft/#scene=minority-cannot-write&pause=3");
+            page.check_accessibility()?;
+            let words = [
+                "The majority continues",
+                "Each side keeps its own",
+                "Only the side with a majority",
+            ];
+            check_sheets(page, "lesson", &words)
+        },
+    )
+}
+
+#[test]
+fn a_write_is_one_sheet_whose_code_opens_its_first_step() -> Result<()> {
+    with_page("handout-write", "#nodes=5&seed=7", |page| {
+        let leader = page.leader_after(0)?;
+        page.command(leader.id, "etcdctl put /lunch pizza")?;
+        let address = open_handout(page)?;
+        check_sheets(
+            page,
+            "write",
+            &["How pizza spreads", "5 catalogs", "picture 6"],
+        )?;
+        page.open(&address[address.find('#').context("a run")?..])?;
+        page.wait_for_text("sentence", "adds pizza to its log")
+    })
+}

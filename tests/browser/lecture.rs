@@ -1,0 +1,136 @@
+//! What a lecturer does with a few keys: a clean start, a value of the class, and its questions.
+
+use anyhow::{Result, ensure};
+use glassraft_core::scene::{SceneSource, built_in_scenes};
+
+use crate::keyboard::{press, retype, wait_for_focus};
+use crate::page::{Page, with_page};
+use crate::scenes::wait_for_pause;
+use crate::systems::wait_for_lanes;
+
+const PRESENTED: &str = "#nodes=5&seed=7&view=present";
+
+/// Waits for a leader, and lets messages fly fast.
+fn begin(page: &Page) -> Result<u64> {
+    press(page, "+")?;
+    press(page, "+")?;
+    Ok(page.leader_after(0)?.id)
+}
+
+/// Waits until this many catalogs have a value in their first row.
+fn wait_for_catalogs(page: &Page, value: &str, count: usize) -> Result<()> {
+    let rows = "[...document.querySelectorAll('.column:not(.down)')].map(it => it.querySelector('.value text')?.textContent)";
+    let condition = format!("{rows}.filter(text => text === '{value}').length === {count}");
+    page.wait_for(&format!("{value} in {count} catalogs"), &condition)
+        .map(drop)
+}
+
+#[test]
+fn a_clean_start_keeps_the_lesson_before_it() -> Result<()> {
+    let lesson = "#scene=minority-cannot-write&pause=2&view=present";
+    with_page("anew", lesson, |page| {
+        page.wait_for_attribute("app", "data-scene", "true")?;
+        // The second one by mistake.
+        press(page, "n")?;
+        press(page, "n")?;
+        page.wait_for_attribute("app", "data-scene", "false")?;
+        wait_for_catalogs(page, "dune", 5)?;
+        page.click("key-z")?;
+        page.wait_for_attribute("app", "data-seed", "3177")?;
+        press(page, "Escape")?;
+        wait_for_pause(page, 2)
+    })
+}
+
+#[test]
+fn a_typed_value_is_written_and_can_be_recalled() -> Result<()> {
+    with_page("own-value", PRESENTED, |page| {
+        begin(page)?;
+        press(page, "t")?;
+        wait_for_focus(page, "own-value")?;
+        press(page, "Enter")?;
+        page.wait_for_text("own-line", "Type a value")?;
+        retype(page, "pad thai")?;
+        press(page, "Tab")?;
+        retype(page, "/lunch")?;
+        page.wait_for_text("own-line", "etcdctl put /lunch 'pad thai'")?;
+        wait_for_catalogs(page, "none", 5)?;
+        page.check_accessibility()?;
+        press(page, "Enter")?;
+        wait_for_catalogs(page, "pad thai", 5)?;
+
+        page.click("sentence")?;
+        wait_for_focus(page, "own-value")?;
+        press(page, "ArrowUp")?;
+        page.wait_for_text("own-line", "pad thai")?;
+        press(page, "Shift+Enter")?;
+        let seed = "document.querySelector('[data-testid=\"app\"]').dataset.seed";
+        page.wait_for("another run", &format!("{seed} !== '7'"))?;
+        wait_for_catalogs(page, "pad thai", 5)
+    })
+}
+
+#[test]
+fn each_question_of_the_class_takes_two_keys() -> Result<()> {
+    with_page("what-if", PRESENTED, |page| {
+        let first = begin(page)?;
+        let ask = |number| press(page, "i").and_then(|()| press(page, number));
+        ask("1")?;
+        let second = page.leader_after(1)?;
+        ensure!(page.node(first)?.role == "paused");
+        page.click("key-p")?;
+        page.wait_for_attribute(&format!("node-{first}"), "data-role", "follower")?;
+
+        ask("3")?;
+        page.wait_until_crashed(second.id, true)?;
+        let third = page.leader_after(second.term)?;
+        wait_for_catalogs(page, "dune", 4)?;
+
+        ask("2")?;
+        page.leader_after(third.term)?;
+        wait_for_catalogs(page, "dune", 5)
+    })
+}
+
+#[test]
+fn the_whole_page_has_buttons_for_the_same() -> Result<()> {
+    with_page("what-if-buttons", "#nodes=5&seed=7", |page| {
+        let leader = page.leader_after(0)?;
+        page.click("try-own")?;
+        wait_for_focus(page, "own-value")?;
+        retype(page, "pizza")?;
+        press(page, "Enter")?;
+        wait_for_catalogs(page, "pizza", 5)?;
+        page.click("try-what-if")?;
+        page.click("what-if-1")?;
+        page.wait_for_attribute(&format!("node-{}", leader.id), "data-role", "paused")?;
+        page.click("home")?;
+        page.click_in_menu("run-menu", "run-before")?;
+        wait_for_catalogs(page, "pizza", 5)
+    })
+}
+
+#[test]
+fn all_systems_side_by_side_are_in_sight_on_a_small_projector() -> Result<()> {
+    with_page("rows-in-sight", "", |page| {
+        let scenes = built_in_scenes();
+        for scene in scenes.filter(|scene| SceneSource::BuiltIn(scene).is_for_several()) {
+            for view in ["", "&view=present"] {
+                page.open(&format!("#scene={}{view}", scene.name))?;
+                wait_for_lanes(page)?;
+                press(page, "ArrowRight")?;
+                page.wait_for_attribute("side-by-side", "data-covered", "false")?;
+                let table = "document.querySelector('.side-by-side > section')";
+                let hidden = page
+                    .session()
+                    .eval(&format!("{table}.scrollHeight - {table}.clientHeight"))?;
+                ensure!(
+                    hidden == 0,
+                    "{}{view}: {hidden} pixels are cut off",
+                    scene.name
+                );
+            }
+        }
+        Ok(())
+    })
+}

@@ -1,0 +1,63 @@
+//! The film of a scene. At each pause it stands still for as long as its text takes to read.
+
+use glassraft_core::share::Shown;
+use glassraft_core::trace::RunPosition;
+
+use crate::model::{FilmSubject, StepName};
+use crate::session::pace::Pace;
+use crate::session::state::Session;
+use crate::texts::Phrase;
+use crate::words;
+
+use super::shots::{Film, MAX_MOVING, Shot, motion};
+
+/// A reader takes this long to begin, and for each character, in ms.
+const LOOK_MS: u32 = 1_000;
+const CHARACTER_MS: u32 = 50;
+
+/// The film of the scene that a session has played. `None` without one.
+pub(in crate::session) fn of_lesson(session: &mut Session) -> Option<Film> {
+    let scene = session.scene_view()?;
+    let mut shots: Vec<Shot> = Vec::new();
+    for (index, pause) in scene.pauses.iter().enumerate() {
+        session.show_pause_at(index).ok()?;
+        let before = index.checked_sub(1).map(|before| scene.pauses[before]);
+        let from = match before.filter(|before| before.run == pause.run) {
+            Some(before) => moment(before.position),
+            None => moment(scene.played.start_of(pause.run)),
+        };
+        let (run, to) = (session.run(), moment(pause.position));
+        let first = shots.len();
+        if index == 0 {
+            shots.push(read(from, words::film::opening(&scene.played)));
+        }
+        shots.extend(motion(run, &Pace::of(run.trace(), run.setup()), from, to));
+        let mut texts = words::film::pause(&scene.played, *pause).into_iter();
+        shots.extend(texts.next().map(|text| Shot {
+            step: Some(StepName::Lesson(pause.step)),
+            ..read(to, text)
+        }));
+        shots.extend(texts.map(|text| read(to, text)));
+        if index + 1 == scene.pauses.len() {
+            shots.extend(words::film::closing(&scene.played).map(|text| read(to, text)));
+        }
+        for shot in &mut shots[first..] {
+            shot.pause = Some(index);
+        }
+    }
+    Some(Film::new(FilmSubject::Lesson, shots, MAX_MOVING))
+}
+
+fn moment(RunPosition { events, at, .. }: RunPosition) -> Shown {
+    Shown { events, at }
+}
+
+/// A picture with a text.
+fn read(moment: Shown, text: Phrase) -> Shot {
+    let characters = u32::try_from(text.text().chars().count()).unwrap_or(0);
+    Shot {
+        ms: LOOK_MS + characters * CHARACTER_MS,
+        text: Some(text),
+        ..Shot::at(moment)
+    }
+}

@@ -1,0 +1,99 @@
+//! The pictures of a film: where it stands still, and the motion in between.
+
+use glassraft_core::narration::Subject;
+use glassraft_core::share::Shown;
+use glassraft_core::trace::Run;
+
+use crate::model::{FilmSubject, StepName};
+use crate::session::pace::Pace;
+use crate::texts::Phrase;
+
+/// How long a picture of the motion is shown, in ms. GIF counts in hundredths of a second.
+pub(super) const PICTURE_MS: u32 = 50;
+
+/// How long a message flies, in ms.
+const FLIGHT_MS: f64 = 900.0;
+
+/// The maximum number of pictures that move: 35 s. A film that would have more moves faster.
+pub(super) const MAX_MOVING: usize = 700;
+
+/// A picture of a film.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Shot {
+    pub(super) moment: Shown,
+    /// In a lesson, the pause at which it is taken, or to which it leads.
+    pub(crate) pause: Option<usize>,
+    /// What is written above the stage in place of the sentence about the moment.
+    pub(crate) text: Option<Phrase>,
+    /// How long it is shown.
+    pub(crate) ms: u32,
+    /// Its name, if it is a step.
+    pub(crate) step: Option<StepName>,
+}
+
+impl Shot {
+    /// A picture that is shown as briefly as any can be.
+    pub(super) fn at(moment: Shown) -> Self {
+        Self {
+            moment,
+            pause: None,
+            text: None,
+            ms: PICTURE_MS,
+            step: None,
+        }
+    }
+
+    /// The moment of the run.
+    pub(crate) fn moment(&self) -> Shown {
+        self.moment
+    }
+
+    fn moves(&self) -> bool {
+        self.ms == PICTURE_MS
+    }
+}
+
+/// The pictures of a film, in their order. It has at least one step.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Film {
+    pub(crate) subject: FilmSubject,
+    /// What is written, in the film of a write.
+    pub(crate) written: Option<Subject>,
+    pub(crate) shots: Vec<Shot>,
+}
+
+impl Film {
+    /// Leaves out pictures of the motion until `max_moving` are left.
+    pub(super) fn new(subject: FilmSubject, mut shots: Vec<Shot>, max_moving: usize) -> Self {
+        let moving = shots.iter().filter(|shot| shot.moves()).count();
+        let faster = moving.div_ceil(max_moving).max(1);
+        let mut places = (0..faster).cycle();
+        shots.retain(|shot| !shot.moves() || places.next() == Some(0));
+        Self {
+            subject,
+            written: None,
+            shots,
+        }
+    }
+
+    /// How long it plays, in ms.
+    pub(crate) fn duration_ms(&self) -> u32 {
+        self.shots.iter().map(|shot| shot.ms).sum()
+    }
+
+    /// The steps, each with the index of its picture.
+    pub(crate) fn steps(&self) -> impl Iterator<Item = (usize, StepName)> {
+        let shots = self.shots.iter().enumerate();
+        shots.filter_map(|(index, shot)| Some((index, shot.step?)))
+    }
+}
+
+/// The pictures between two moments, without these.
+pub(super) fn motion(run: &Run, pace: &Pace, from: Shown, to: Shown) -> Vec<Shot> {
+    let times = pace.times((from.at, to.at), FLIGHT_MS, PICTURE_MS.into());
+    let shot = |at| {
+        let events = run.event_count_at(at).ok()?;
+        Some(Shot::at(Shown { events, at }))
+    };
+    times.into_iter().filter_map(shot).collect()
+}

@@ -1,0 +1,133 @@
+//! Copies of the run and of its scene, from which films are drawn. The page's own run is left alone.
+
+use std::rc::Rc;
+
+use glassraft_core::scene::SceneSource;
+use glassraft_core::share::{Shown, link};
+use glassraft_core::world::EventId;
+
+use crate::browser;
+use crate::model::{CommandError, PageView};
+use crate::session::film::{self, AHEAD_US, Film, Shot};
+use crate::session::narration::caption_at;
+use crate::session::picture::REPLY_SHOWN_US;
+use crate::session::state::Session;
+use crate::session::view::SceneView;
+use crate::session::work::SceneOpening;
+
+use super::{Store, update};
+
+/// How long a copy is computed at a time, in ms.
+const BUDGET_MS: f64 = 20.0;
+
+/// The films about the shown moment, and the stores that show their pictures.
+pub(crate) struct Studio {
+    pub(crate) films: Vec<Rc<Film>>,
+    run: Store,
+    lesson: Option<Store>,
+}
+
+impl Studio {
+    /// Repeats the run to some seconds after the shown moment, so that a write or an election that is under way ends.
+    pub(crate) async fn open(page: &Store) -> Result<Self, CommandError> {
+        let (recording, shown, source) = page.query(|session| {
+            let source = session.scene.as_ref().map(|scene| scene.source.clone());
+            (session.recording().clone(), session.shown(), source)
+        });
+        let end = Shown {
+            events: u64::MAX,
+            at: shown.at + AHEAD_US,
+        };
+        let copy = finished(Session::open(recording, Some(end))?).await?;
+        let mut films = film::of_run(copy.run(), shown);
+        let mut lesson = None;
+        if let Some(source) = source {
+            let mut scene = finished(Session::open_scene(source, SceneOpening::Start)?).await?;
+            films.extend(film::of_lesson(&mut scene));
+            lesson = Some(projected(scene, page));
+        }
+        Ok(Self {
+            films: films.into_iter().map(Rc::new).collect(),
+            run: projected(copy, page),
+            lesson,
+        })
+    }
+
+    /// The scene of the lesson.
+    pub(crate) fn scene(&self) -> Option<SceneView> {
+        self.lesson.as_ref()?.query(|session| session.scene_view())
+    }
+
+    /// A store that shows a picture, until the next one is asked for.
+    pub(crate) fn show(&self, shot: &Shot) -> Result<Store, CommandError> {
+        let store = self.store(shot);
+        let mut view = (*store.view()).clone();
+        store.query(|session| {
+            if let Some(pause) = shot.pause {
+                session.show_pause_at(pause)?;
+            }
+            session.show_with_replies(shot.moment());
+            update(&mut view, session, true);
+            Ok::<(), CommandError>(())
+        })?;
+        *store.0.view.borrow_mut() = Rc::new(view);
+        Ok(store.clone())
+    }
+
+    /// The fragment of an address that opens the moment of a picture; `None` if it is too long for a link.
+    pub(crate) fn fragment(&self, shot: &Shot) -> Option<String> {
+        self.store(shot).query(|session| match shot.pause {
+            Some(pause) => {
+                let scene = session.scene.as_ref()?.fragment.as_ref()?;
+                Some(SceneSource::with_pause(scene, pause))
+            }
+            None => {
+                let run = link::encode(session.recording()).ok()?;
+                Some(link::with_moment(&run, shot.moment()))
+            }
+        })
+    }
+
+    fn store(&self, shot: &Shot) -> &Store {
+        let lesson = self.lesson.as_ref().filter(|_| shot.pause.is_some());
+        lesson.unwrap_or(&self.run)
+    }
+}
+
+/// Lets a session finish its work. In between, the page draws and takes clicks.
+async fn finished(mut session: Session) -> Result<Session, CommandError> {
+    while session.is_busy() {
+        browser::next_task().await;
+        let end = browser::now_ms() + BUDGET_MS;
+        session.continue_work(|| browser::now_ms() >= end)?;
+    }
+    Ok(session)
+}
+
+/// A store that shows a session as a projector does, in the voice of the page.
+fn projected(session: Session, page: &Store) -> Store {
+    let store = Store::detached(session);
+    let mut view = (*store.view()).clone();
+    (view.page, view.voice) = (PageView::Presenting, page.view().voice);
+    *store.0.view.borrow_mut() = Rc::new(view);
+    store
+}
+
+impl Session {
+    /// Shows a moment with what clients have heard shortly before.
+    fn show_with_replies(&mut self, Shown { events, at }: Shown) {
+        let run = self.branches.run();
+        let earlier = run.event_count_at(at.saturating_sub(REPLY_SHOWN_US));
+        let Ok(frame) = run.frame_after(earlier.unwrap_or(events).min(events)) else {
+            return;
+        };
+        let later = run.trace().since(EventId(frame.events));
+        self.picture.replace(frame, at, None);
+        for (_, event) in later.take_while(|(id, _)| id.0 < events) {
+            self.picture.apply(event, false);
+        }
+        self.picture.set_time(at);
+        let caption = caption_at(run, &self.picture.frame, at);
+        self.picture.captions.replace(caption);
+    }
+}

@@ -1,0 +1,14 @@
+//! Films and handouts: pictures of a copy of the run, drawn one after the other.
+
+mod choices;
+mod drawing;
+mod handout;
+mod lines;
+mod maker;
+mod picture;
+mod preview;
+mod sheet;
+mod studio;
+
+pub(crate) use handout::Handout;
+pub(crate) use maker::FilmMaker;

@@ -1,0 +1,221 @@
+//! A handout: a picture and a text for each step, questions, the sentence to remember, and the way to the page.
+
+use glassraft_core::scene::PlayedScene;
+use glassraft_core::world::SystemId;
+use yew::prelude::*;
+
+use crate::model::StepName;
+use crate::session::{Film, SceneView, Studio, View, use_store};
+use crate::texts::{Phrase, handout};
+use crate::ui::scenes::{paragraphs, text_html};
+use crate::ui::widgets::{PtrEq, QrCode, fits_qr_code, phrase_html};
+use crate::words::{self, film::phrase};
+
+use super::drawing::Drawing;
+use super::preview::Image;
+use super::studio::title;
+
+/// The longest address that somebody would type.
+const MAX_TYPED_CHARS: usize = 120;
+
+/// What a handout says.
+struct Content {
+    intro: Html,
+    steps: Vec<Step>,
+    questions: Vec<Question>,
+    remember: Option<Phrase>,
+    /// The step that the code opens: its number, and the index of its picture in the film.
+    opens: (usize, usize),
+}
+
+struct Step {
+    number: usize,
+    /// The index of its picture in the film.
+    picture: usize,
+    heading: Html,
+    text: Html,
+}
+
+struct Question {
+    /// The number of its step.
+    number: Option<usize>,
+    /// What has to be known, if the step has no picture.
+    context: Html,
+    text: Phrase,
+    answers: Vec<Phrase>,
+    right: usize,
+}
+
+fn lesson(film: &Film, scene: &SceneView) -> Content {
+    let PlayedScene {
+        intro,
+        steps,
+        remember,
+        ..
+    } = &*scene.played;
+    let mut content = Content {
+        intro: paragraphs(intro),
+        steps: Vec::new(),
+        questions: Vec::new(),
+        remember: remember.as_ref().map(phrase),
+        opens: (1, film.steps().next().map_or(0, |(picture, _)| picture)),
+    };
+    let mut before = None;
+    for ((picture, _), pause) in film.steps().zip(scene.pauses.iter()) {
+        let (step, number) = (&steps[pause.step], pause.step + 1);
+        let place = Some((pause.run, pause.position));
+        let is_repeated = std::mem::replace(&mut before, place) == place && step.question.is_some();
+        if pause.answered {
+            continue;
+        }
+        let text = paragraphs(&step.part.text);
+        if let Some(question) = &step.question {
+            if content.questions.is_empty() {
+                content.opens = (number, picture);
+            }
+            content.questions.push(Question {
+                number: Some(number),
+                context: if is_repeated {
+                    text.clone()
+                } else {
+                    html! {}
+                },
+                text: phrase(&question.text),
+                answers: question.answers.iter().map(phrase).collect(),
+                right: question.right,
+            });
+        }
+        if !is_repeated {
+            content.steps.push(Step {
+                number,
+                picture,
+                heading: text_html(&step.heading),
+                text,
+            });
+        }
+    }
+    content
+}
+
+fn write(film: &Film, drawing: &Drawing, view: &View) -> Content {
+    let system = view.setup.system;
+    let step = |(number, (picture, name))| Step {
+        number,
+        picture,
+        heading: phrase_html(&words::film::step(system, name)),
+        text: html! { <p>{ for drawing.picture(picture).map(|drawn| phrase_html(&drawn.text)) }</p> },
+    };
+    let steps: Vec<Step> = (1..).zip(film.steps()).map(step).collect();
+    let keeps_rules = view.frame.broken_rules(&view.setup.options).is_empty();
+    let is_known = keeps_rules && system != SystemId::Maelstrom;
+    let first_ok = match system {
+        SystemId::Redis => StepName::Logged,
+        _ => StepName::Committed,
+    };
+    let right = film.steps().position(|(_, name)| name == first_ok);
+    let question = right
+        .filter(|_| is_known && steps.len() > 1)
+        .map(|right| Question {
+            number: None,
+            context: html! {},
+            text: handout::when_ok(system),
+            answers: (1..=steps.len()).map(handout::picture).collect(),
+            right,
+        });
+    Content {
+        intro: html! { <p>{ handout::write_intro(view.nodes(), system.name()).text() }</p> },
+        opens: (1, steps[0].picture),
+        steps,
+        questions: question.into_iter().collect(),
+        remember: is_known.then(|| handout::remember(system)),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct SheetProps {
+    pub(super) studio: PtrEq<Studio>,
+    pub(super) film: PtrEq<Film>,
+    pub(super) drawing: PtrEq<Drawing>,
+    /// The number of its pictures so far.
+    pub(super) drawn: usize,
+    /// Where students find the page, if that is known.
+    pub(super) page: Option<String>,
+}
+
+#[component]
+pub(super) fn Sheet(props: &SheetProps) -> Html {
+    let SheetProps {
+        studio,
+        film,
+        drawing,
+        page,
+        ..
+    } = props;
+    let view = use_store().view();
+    let content = match studio.scene().filter(|_| film.written.is_none()) {
+        Some(scene) => lesson(film, &scene),
+        None => write(film, drawing, &view),
+    };
+    let (opened, picture) = content.opens;
+    let fragment = use_memo(film.clone(), |_| studio.fragment(&film.shots[picture]));
+    let link = page.as_ref().zip(fragment.as_ref().as_ref());
+    let address = link.map(|(page, fragment)| format!("{page}#{fragment}"));
+    let step = |step: Step| {
+        html! {
+            <li key={step.number}>
+                <Image picture={drawing.picture(step.picture).map(PtrEq)} />
+                <h4><b class="number">{ step.number }</b><span>{ step.heading }</span></h4>
+                { step.text }
+            </li>
+        }
+    };
+    let key =
+        |class: &'static str, name: &'static str| html! { <span><i {class} />{ name }</span> };
+    html! {
+        <article class="handout">
+            <header><h3>{ phrase_html(&title(studio, film)) }</h3>{ content.intro }</header>
+            <ol class="pictures">{ for content.steps.into_iter().map(step) }</ol>
+            <p class="legend">
+                <span>{ handout::legend() }</span>
+                { key("committed", if view.setup.system == SystemId::Redis { handout::executed() } else { handout::committed() }) }
+                { key("uncommitted", handout::uncommitted()) }
+                { key("missing", handout::missing()) }
+            </p>
+            <div class="asks">{ for content.questions.iter().map(question) }</div>
+            <footer>
+                if let Some(remember) = &content.remember { <p class="to-remember">{ phrase_html(remember) }</p> }
+                { for address.map(|address| way_to_page(address, opened)) }
+                <p class="solutions">{ for content.questions.iter().map(solution) }</p>
+            </footer>
+        </article>
+    }
+}
+
+fn question(question: &Question) -> Html {
+    let answer = |answer: &Phrase| html! { <li>{ phrase_html(answer) }</li> };
+    html! {
+        <section class={classes!(question.number.is_none().then_some("wide"))}>
+            { question.context.clone() }
+            <h4>{ for question.number.map(|number| html! { <b class="number">{ number }</b> }) }<span>{ phrase_html(&question.text) }</span></h4>
+            <ul>{ for question.answers.iter().map(answer) }</ul>
+        </section>
+    }
+}
+
+fn solution(question: &Question) -> Html {
+    html! { <span><b>{ for question.number }</b>{ " " }{ phrase_html(&question.answers[question.right]) }</span> }
+}
+
+fn way_to_page(address: String, step: usize) -> Html {
+    if !fits_qr_code(&address) {
+        return html! { <p class="too-long">{ handout::too_long() }</p> };
+    }
+    let typed = address.split_once("://").map_or("", |(_, rest)| rest);
+    let short = (typed.chars().count() <= MAX_TYPED_CHARS).then(|| typed.to_owned());
+    html! {
+        <div class="way-to-page" data-testid="handout-link" data-address={address.clone()} data-long={short.is_none().to_string()}>
+            <QrCode text={address} label={handout::qr_code()} />
+            <p>{ phrase_html(&handout::play(step)) }<code>{ short }</code></p>
+        </div>
+    }
+}

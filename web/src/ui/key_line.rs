@@ -1,0 +1,105 @@
+//! What the keys of the presenter mode do. A click on one presses it.
+
+use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
+use gloo::utils::window;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::Prompt;
+use crate::session::{SessionCommand, use_store, use_view};
+use crate::texts::{self, keys, lecture, quick_actions};
+use crate::ui::lecture::paused_node;
+use crate::ui::widgets::{key_button, key_hint};
+
+/// How long the keys stay after the pointer has moved while the run plays, in ms.
+const KEYS_SHOWN_MS: u32 = 3_000;
+
+/// Whether the pointer has just moved, or an unknown key was pressed.
+#[hook]
+fn use_is_asked() -> bool {
+    let is_asked = use_state_eq(|| false);
+    let timer = use_mut_ref(|| None::<Timeout>);
+    let set = is_asked.setter();
+    use_effect_with((), move |()| {
+        let ask = move || {
+            set.set(true);
+            let set = set.clone();
+            *timer.borrow_mut() = Some(Timeout::new(KEYS_SHOWN_MS, move || set.set(false)));
+        };
+        let on_key = ask.clone();
+        let listeners = [
+            EventListener::new(&window(), "pointermove", move |_| ask()),
+            // The page takes the keys that it knows.
+            EventListener::new(&window(), "keydown", move |event| {
+                if !event.default_prevented() {
+                    on_key();
+                }
+            }),
+        ];
+        move || drop(listeners)
+    });
+    *is_asked
+}
+
+/// The keys are shown at every pause, after a clean start, and for a while when they are asked for.
+#[component]
+pub(super) fn KeyLine() -> Html {
+    let store = use_store();
+    let (playing, has_scene, nodes) = use_view(|view| {
+        let has_scene = view.throttled.scene.is_some();
+        (view.playing, has_scene, view.frame.nodes.len())
+    });
+    let (prompt, paused) = use_view(|view| (view.prompt.clone(), paused_node(&view.frame)));
+    let is_fresh = use_view(|view| view.is_fresh() && view.has_former);
+    let is_asked = use_is_asked();
+    let may_start = !browser::is_served_live();
+    let close = key_button("Escape", keys::escape(), lecture::close());
+    let content = match prompt.as_deref() {
+        Some(Prompt::Write(_)) => html! {
+            <>
+                <button type="button" class="primary" data-testid="write-own" data-key-of="Enter"><kbd>{ keys::enter() }</kbd>{ lecture::write_it() }</button>
+                if may_start { { key_hint(&[keys::shift_enter()], lecture::in_new_run()) } }
+                { key_hint(&[keys::tab()], lecture::other_field()) }
+                { key_hint(&["↑"], lecture::earlier()) }
+                { close }
+            </>
+        },
+        Some(Prompt::WhatIf) => html! { <><span>{ lecture::what_if_note() }</span>{ close }</> },
+        None if playing && !is_asked && !is_fresh && paused.is_none() => {
+            return html! { <div class="key-line" /> };
+        }
+        None => {
+            let (go_on, label) = match (has_scene, playing) {
+                (true, _) => (SessionCommand::NextPause, quick_actions::resume()),
+                (false, true) => (SessionCommand::TogglePlay, texts::playback::pause()),
+                (false, false) => (SessionCommand::TogglePlay, quick_actions::resume()),
+            };
+            let last = nodes.min(9).to_string();
+            html! {
+                <>
+                    <button type="button" class="primary" onclick={store.on_click(go_on)}><kbd>{ quick_actions::space_key() }</kbd>{ label }</button>
+                    { key_hint(&["←", "→"], if has_scene { quick_actions::step_keys() } else { quick_actions::step() }) }
+                    { key_button("w", "W", quick_actions::write_key()) }
+                    { key_button("t", "T", lecture::type_key()) }
+                    if let Some(node) = paused {
+                        { key_button("p", "P", &lecture::wake_key(node).text()) }
+                    } else if nodes > 1 {
+                        { key_hint(&[&format!("1–{last}")], quick_actions::crash_keys()) }
+                    }
+                    if nodes > 1 && !has_scene { { key_button("c", "C", quick_actions::cut_key()) } }
+                    { key_button("i", "I", lecture::what_if_key()) }
+                    if may_start { { key_button("n", "N", lecture::anew_key()) } }
+                    { key_button("s", "S", lecture::speaker_key()) }
+                    { key_button("?", "?", quick_actions::more()) }
+                </>
+            }
+        }
+    };
+    let test_id = if playing && !is_asked {
+        "keys-meanwhile"
+    } else {
+        "keys"
+    };
+    html! { <div class="key-line" data-testid={test_id}>{ content }</div> }
+}

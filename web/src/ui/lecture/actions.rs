@@ -1,0 +1,179 @@
+//! The commands behind the buttons below the stage, and behind the keys of the presenter mode.
+
+use std::rc::Rc;
+
+use glassraft_core::base::NodeId;
+use glassraft_core::console::presets::PartitionPreset;
+use glassraft_core::kubernetes::is_own_key;
+use glassraft_core::narration::{Subject, recent_keys};
+use glassraft_core::trace::{Frame, NodeFrame, NodeState};
+use glassraft_core::world::SystemId;
+
+use crate::model::{Draft, DraftError, Prompt, WhatIf};
+use crate::session::{LectureCommand, SessionCommand, View};
+use crate::words;
+
+/// The values that are written, one after the other.
+const BOOKS: [&str; 4] = ["dune", "emma", "solaris", "walden"];
+
+/// How long all nodes are down before they restart, in seconds. The class has to see it.
+const OUTAGE_S: u32 = 4;
+
+/// The node that is asked to write: the leader, or else any that runs.
+fn writer(frame: &Frame) -> Option<&NodeFrame> {
+    let running = frame.nodes.iter().find(|node| node.role().is_some());
+    Some(frame.leader().or(running)?)
+}
+
+/// The first key that the catalogs show, unless it is an object of Kubernetes.
+fn first_key(view: &View) -> String {
+    let keys = recent_keys(&view.frame, 1);
+    let own = keys.first().filter(|key| !is_own_key(key));
+    let key = own.and_then(|key| plain(key));
+    key.unwrap_or(words::systems::first_keys(view.setup.system)[0])
+        .to_owned()
+}
+
+/// The line that writes the next book under that key.
+fn book_line(view: &View, node: &NodeFrame) -> String {
+    let key = first_key(view);
+    let value = next_book(last_value(node, key.as_bytes()).as_deref());
+    let is_new = node.held(key.as_bytes()).is_none();
+    words::systems::write_line(view.setup.system, &key, value, is_new)
+}
+
+/// Writes the next book.
+pub(crate) fn write_value(view: &View) -> Option<SessionCommand> {
+    let node = writer(&view.frame)?;
+    Some(SessionCommand::RunLine(node.node, book_line(view, node)))
+}
+
+/// Asks for a value of the user.
+pub(crate) fn ask_for_value(view: &View) -> SessionCommand {
+    let draft = Draft {
+        key: first_key(view),
+        value: String::new(),
+    };
+    let ask = LectureCommand::Ask(Some(Prompt::Write(draft)));
+    SessionCommand::Lecture(ask)
+}
+
+/// The node and the line that write what the user has typed.
+pub(super) fn own_line(view: &View, draft: &Draft) -> Result<(NodeId, String), DraftError> {
+    let node = writer(&view.frame).ok_or(DraftError::NoNode)?;
+    let is_new = node.held(draft.key.trim().as_bytes()).is_none();
+    let line = words::lecture::line(view.setup.system, draft, is_new)?;
+    Ok((node.node, line))
+}
+
+/// The first node that is paused.
+pub(crate) fn paused_node(frame: &Frame) -> Option<NodeId> {
+    let mut nodes = frame.nodes.iter();
+    let paused = nodes.find(|node| matches!(node.state, NodeState::Paused(_)));
+    paused.map(|node| node.node)
+}
+
+/// Wakes a paused node, or else pauses the leader.
+pub(crate) fn pause_or_wake(view: &View) -> Option<SessionCommand> {
+    match paused_node(&view.frame) {
+        Some(node) => Some(SessionCommand::RunLine(node, format!("resume {node}"))),
+        None => try_what_if(view, WhatIf::SlowLeader),
+    }
+}
+
+/// The lines that answer a question; `None` if it needs a leader, and none runs.
+pub(crate) fn try_what_if(view: &View, question: WhatIf) -> Option<SessionCommand> {
+    let awake = |node: &&Rc<NodeFrame>| matches!(node.state, NodeState::Up(_));
+    let leader = view.frame.leader().filter(awake);
+    let lines = match question {
+        WhatIf::SlowLeader => format!("pause {}", leader?.node),
+        WhatIf::AllRestart => format!("kill all\nsleep {OUTAGE_S}\nrestart all"),
+        // What it has sent last would tell the others.
+        WhatIf::DiesAfterOk => {
+            let (write, node) = (book_line(view, leader?), leader?.node);
+            let lose = match view.setup.system {
+                SystemId::Etcd | SystemId::Maelstrom => format!("message from {node} drop"),
+                // Their connections send again what was dropped.
+                _ => format!("cut {node}"),
+            };
+            format!("{write}\n{lose}\nkill {node}")
+        }
+    };
+    let node = leader.map(|leader| leader.node).or(NodeId::new(1))?;
+    Some(SessionCommand::RunLine(node, lines))
+}
+
+pub(crate) fn kill_leader(view: &View) -> Option<SessionCommand> {
+    Some(SessionCommand::ToggleNode(view.frame.leader()?.node))
+}
+
+/// A key that can be typed without quotes.
+fn plain(key: &[u8]) -> Option<&str> {
+    let key = str::from_utf8(key).ok()?;
+    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "/_-.:".contains(letter);
+    (!key.starts_with('-') && key.chars().all(is_plain)).then_some(key)
+}
+
+/// The last value of a key in a node's log, or else in its catalog.
+fn last_value(node: &NodeFrame, key: &[u8]) -> Option<Vec<u8>> {
+    let written = node.newest_entries().find_map(|entry| {
+        let subject = Subject::of_entry(entry);
+        let value = subject
+            .value()
+            .filter(|_| subject.written_key() == Some(key));
+        value.map(<[u8]>::to_vec)
+    });
+    written.or_else(|| Some(node.held(key)?.into_owned()))
+}
+
+fn next_book(last: Option<&[u8]>) -> &'static str {
+    let place = BOOKS.iter().position(|book| Some(book.as_bytes()) == last);
+    BOOKS[place.map_or(0, |place| place + 1) % BOOKS.len()]
+}
+
+pub(crate) fn is_cut(frame: &Frame) -> bool {
+    frame.links.iter().any(|(_, _, link)| link.cut)
+}
+
+/// Puts the leader on the smaller side of a partition, or heals the network.
+pub(crate) fn cut_or_heal(view: &View) -> Option<SessionCommand> {
+    let frame = &view.frame;
+    let nodes = frame.nodes.len();
+    let presets = [PartitionPreset::Minority, PartitionPreset::LeaderAlone];
+    let preset = presets
+        .into_iter()
+        .find(|preset| preset.groups(frame).is_some());
+    let line = match preset {
+        _ if is_cut(frame) => "heal".to_owned(),
+        _ if nodes < 2 => return None,
+        Some(preset) => format!("partition {}", preset.name()),
+        // Without a leader, the first nodes are on the smaller side.
+        None => {
+            let smaller = NodeId::first(u8::try_from(((nodes - 1) / 2).max(1)).ok()?);
+            let names: Vec<String> = smaller.map(|node| node.to_string()).collect();
+            format!("partition {} | rest", names.join(" "))
+        }
+    };
+    Some(SessionCommand::RunLine(NodeId::new(1)?, line))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_next_book_is_another_one() {
+        assert_eq!(next_book(None), "dune");
+        assert_eq!(next_book(Some(b"dune")), "emma");
+        assert_eq!(next_book(Some(b"walden")), "dune");
+        assert_eq!(next_book(Some(b"ubik")), "dune");
+    }
+
+    #[test]
+    fn only_plain_keys_are_typed() {
+        assert_eq!(plain(b"/shelf/4"), Some("/shelf/4"));
+        assert_eq!(plain(b"a b"), None);
+        assert_eq!(plain(b"--x"), None);
+        assert_eq!(plain(&[0xff]), None);
+    }
+}

@@ -1,0 +1,44 @@
+//! What is asked in place of the sentence above the stage. Nothing covers the picture.
+
+use yew::prelude::*;
+
+use crate::model::{Prompt, WhatIf};
+use crate::session::{View, use_view};
+use crate::texts;
+use crate::words;
+
+use super::actions::try_what_if;
+use super::own_value::OwnValue;
+
+/// The open prompt, if there is one.
+#[component]
+pub(crate) fn Prompted() -> Html {
+    let prompt = use_view(|view| view.prompt.clone());
+    let buttons = use_view(what_if_buttons);
+    match prompt.as_deref() {
+        None => html! {},
+        Some(Prompt::Write(draft)) => html! { <OwnValue draft={draft.clone()} /> },
+        Some(Prompt::WhatIf) => html! {
+            <div class="stage-prompt what-if" data-testid="what-if" role="group" aria-label={texts::lecture::what_if()}>
+                <b>{ texts::lecture::what_if() }</b>{ buttons }
+            </div>
+        },
+    }
+}
+
+/// A button for each question, which stands for its key.
+fn what_if_buttons(view: &View) -> Html {
+    if view.prompt.as_deref() != Some(&Prompt::WhatIf) {
+        return html! {};
+    }
+    let button = |(number, question): (u8, WhatIf)| {
+        let is_possible = try_what_if(view, question).is_some();
+        html! {
+            <button type="button" data-testid={format!("what-if-{number}")} data-key-of={number.to_string()} disabled={!is_possible}
+                title={(!is_possible).then(texts::lecture::needs_leader)}>
+                <kbd>{ number }</kbd>{ words::lecture::what_if(question, view.setup.system).text() }
+            </button>
+        }
+    };
+    (1..).zip(WhatIf::ALL).map(button).collect()
+}

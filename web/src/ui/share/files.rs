@@ -1,0 +1,62 @@
+//! The run as a file, and its events for other tools.
+
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::ExportFormat;
+use crate::session::use_store;
+use crate::texts;
+use crate::ui::widgets::{Button, FileButton, OnFile};
+
+/// Saving and opening runs.
+#[component]
+pub(super) fn Files() -> Html {
+    let store = use_store();
+    let save = {
+        let store = store.clone();
+        Callback::from(move |_: MouseEvent| {
+            let scenario = store.query(|session| session.scenario());
+            browser::download("glassraft.json", "application/json", scenario.as_bytes());
+        })
+    };
+    html! {
+        <section class="lab-section">
+            <h2>{ texts::share::files() }</h2>
+            <div class="lab-buttons">
+                <Button test_id="save-file" label={texts::share::save()} onclick={save} />
+                <FileButton test_id="open-file" input_test_id="file" label={texts::share::open()}
+                    accept=".json,.txt,.md,application/json" on_file={OnFile::Text(store.open_file())} />
+            </div>
+            <p class="note">{ texts::share::files_note() }</p>
+        </section>
+    }
+}
+
+/// The events for other tools.
+#[component]
+pub(super) fn Exports() -> Html {
+    let store = use_store();
+    let button = |format: ExportFormat| {
+        let store = store.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let events = store.query(|session| format.write(session.run()));
+            browser::download(format.file_name(), format.media_type(), events.as_bytes());
+        });
+        let name = match format {
+            ExportFormat::Text => texts::share::text(),
+            ExportFormat::JsonLines => texts::share::json_lines(),
+            ExportFormat::ShiViz => texts::share::shiviz(),
+            ExportFormat::Perfetto => texts::share::perfetto(),
+        };
+        html! {
+            <button key={format.file_name()} type="button" data-testid={format.test_id()} {onclick}>{ name }</button>
+        }
+    };
+    html! {
+        <section class="lab-section">
+            <h2>{ texts::share::events() }</h2>
+            <div class="lab-buttons">{ for ExportFormat::ALL.into_iter().map(button) }</div>
+            <p class="note">{ texts::share::events_note() }</p>
+        </section>
+    }
+}

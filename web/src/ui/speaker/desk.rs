@@ -1,0 +1,130 @@
+//! The layout of the window, with the clock, the projector and the keys.
+
+use std::rc::Rc;
+
+use gloo::timers::callback::Interval;
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use crate::browser::{self, Mirror};
+use crate::model::PageView;
+use crate::session::use_view;
+use crate::texts::{keys, lecture, quick_actions, speaker};
+use crate::ui::lecture::Prompted;
+use crate::ui::widgets::{PtrEq, key_button, key_hint};
+
+use super::notes::{FreeNotes, SceneNotes};
+use super::systems::SystemsNotes;
+
+/// What the button of the clock stands for. No key does.
+pub(super) const CLOCK: &str = "clock";
+
+/// What the speaker has chosen.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct DeskState {
+    /// When the clock began, in ms since the Unix epoch.
+    pub(super) started_ms: Option<u64>,
+    /// Whether the class may see this window, so that answers and votes are hidden.
+    pub(super) is_covered: bool,
+    pub(super) shows_all_keys: bool,
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct DeskProps {
+    pub(super) state: DeskState,
+}
+
+#[component]
+pub(super) fn Desk(props: &DeskProps) -> Html {
+    let DeskState {
+        started_ms,
+        is_covered,
+        shows_all_keys,
+    } = props.state;
+    let scene = use_view(|view| view.throttled.scene.clone());
+    let systems = use_view(|view| view.side_by_side.clone().map(PtrEq));
+    let (has_class, is_presenting) = use_view(|view| {
+        let is_open = view
+            .class
+            .as_ref()
+            .is_some_and(|class| class.address.is_some());
+        (is_open, view.page == PageView::Presenting)
+    });
+    let all_keys = shows_all_keys || scene.is_none() && systems.is_none();
+    let notes = match (systems, scene) {
+        (Some(source), _) => {
+            let key = Rc::as_ptr(&source.0) as usize;
+            html! { <><SystemsNotes {key} {source} {is_covered} /></> }
+        }
+        (None, Some(scene)) => html! { <SceneNotes {scene} {is_covered} /> },
+        (None, None) => html! { <FreeNotes /> },
+    };
+    html! {
+        <main class="desk" data-testid="speaker">
+            { notes }
+            <Clock {started_ms} />
+            <figure class="projector">
+                <Projector />
+                <figcaption>{ if is_presenting { speaker::on_projector() } else { speaker::not_presenting() } }</figcaption>
+            </figure>
+            <Prompted />
+            <nav class="desk-keys" aria-label={speaker::keys()}>
+                { key_button("ArrowLeft", "←", speaker::back()) }
+                if has_class { { key_button("v", "V", speaker::ask_anew()) }{ key_button("q", "Q", speaker::phone_code()) } }
+                if all_keys { { lecture_keys() } }
+                { key_button(".", ".", speaker::dark()) }
+                { key_button("s", "S", lecture::close()) }
+                { key_button("?", "?", if shows_all_keys { speaker::fewer_keys() } else { speaker::all_keys() }) }
+            </nav>
+        </main>
+    }
+}
+
+fn lecture_keys() -> Html {
+    html! {
+        <>
+            { key_button(" ", keys::space(), speaker::play()) }
+            { key_button("w", "W", quick_actions::write_key()) }
+            { key_button("t", "T", lecture::type_key()) }
+            { key_hint(&["1–9"], quick_actions::crash_keys()) }
+            { key_button("l", "L", speaker::crash_leader()) }
+            { key_button("r", "R", speaker::restart()) }
+            { key_button("p", "P", speaker::pause_leader()) }
+            { key_button("c", "C", quick_actions::cut_key()) }
+            { key_button("i", "I", lecture::what_if_key()) }
+            { key_button("n", "N", lecture::anew_key()) }
+            { key_button("z", "Z", speaker::run_before()) }
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ClockProps {
+    started_ms: Option<u64>,
+}
+
+#[component]
+fn Clock(props: &ClockProps) -> Html {
+    let update = use_force_update();
+    use_effect_with((), move |()| {
+        let timer = Interval::new(250, move || update.force_update());
+        move || drop(timer)
+    });
+    let now = browser::epoch_ms();
+    let seconds = now.saturating_sub(props.started_ms.unwrap_or(now)) / 1_000;
+    html! {
+        <button type="button" class="clock" data-testid="speaker-clock" data-key-of={CLOCK} title={speaker::restart_clock()}>
+            <b>{ format!("{}:{:02}", seconds / 60, seconds % 60) }</b>{ " " }{ speaker::since_start() }
+        </button>
+    }
+}
+
+#[component]
+fn Projector() -> Html {
+    let frame = use_node_ref();
+    use_effect_with(frame.clone(), |frame| {
+        let mirror = frame.get().map(|node| Mirror::new(node.unchecked_into()));
+        move || drop(mirror)
+    });
+    html! { <div><iframe ref={frame} data-testid="projector" title={speaker::on_projector()} inert=true /></div> }
+}

@@ -1,0 +1,11 @@
+//! The speaker's window: what to say, the right answer, the votes, what comes next, the time, and the projector.
+//!
+//! It has no state of its own. The page draws it from the same view as the stage, and takes its keys.
+
+mod answers;
+mod desk;
+mod notes;
+mod systems;
+mod window;
+
+pub(crate) use window::Speaker;

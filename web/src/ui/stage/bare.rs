@@ -1,0 +1,41 @@
+//! The picture of the stage alone: of a given size, and for nobody to click.
+
+use std::rc::Rc;
+
+use glassraft_core::world::SystemId;
+use yew::prelude::*;
+
+use crate::browser::Size;
+use crate::session::use_view;
+
+use super::Picture;
+use super::layout::Layout;
+use super::measures::StageKind;
+use super::sides::Sides;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct BarePictureProps {
+    pub(crate) kind: StageKind,
+    pub(crate) size: Size,
+    /// Whether nodes leave out their roles and terms.
+    #[prop_or_default]
+    pub(crate) names_only: bool,
+}
+
+#[component]
+pub(crate) fn BarePicture(props: &BarePictureProps) -> Html {
+    let BarePictureProps {
+        kind,
+        size,
+        names_only,
+    } = *props;
+    let layout = use_view(move |view| {
+        let has_catalogs = view.setup.system != SystemId::Maelstrom;
+        let sides = Sides::of(&view.frame);
+        Layout::new(view.frame.nodes.len(), &sides, size, kind, has_catalogs)
+    });
+    html! {
+        <Picture layout={Rc::new(layout)} {names_only} glides=false shows_all=false on_point={Callback::noop()}
+            on_entry={Callback::noop()} on_key={None::<Callback<_>>} open_menu={Callback::noop()} />
+    }
+}

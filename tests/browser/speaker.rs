@@ -124,8 +124,8 @@ fn the_speaker_sees_the_votes_of_three_phones_before_the_class() -> Result<()> {
     let class = start("minority-cannot-write")?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
     with_page_at(&class.screen, "speaker-class", |page| {
-        let phones = [(); 3].map(|()| Phone::open(&driver, &class.phones));
-        let phones = phones.into_iter().collect::<Result<Vec<_>>>()?;
+        let opened = [(); 3].map(|()| Phone::open(&driver, &class.phones));
+        let phones = opened.into_iter().collect::<Result<Vec<_>>>()?;
         page.wait_for_attribute("join", "data-phones", "3")?;
         page.session().run(
             "Object.defineProperty(screen, 'isExtended', { value: true })",

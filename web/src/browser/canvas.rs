@@ -23,8 +23,8 @@ impl Canvas {
         // Then the processor draws, whose pixels are the same each time.
         let options = Object::new();
         Reflect::set(&options, &"willReadFrequently".into(), &true.into())?;
-        let context = element.get_context_with_context_options("2d", &options)?;
-        let context = context.ok_or(JsValue::NULL)?.dyn_into()?;
+        let offered = element.get_context_with_context_options("2d", &options)?;
+        let context = offered.ok_or(JsValue::NULL)?.dyn_into()?;
         Ok(Self { element, context })
     }
 

@@ -80,7 +80,10 @@ fn is_for_page(event: &KeyboardEvent) -> bool {
     });
     let is_function_key = key.len() > 1 && key.starts_with('F');
     let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
-    !(is_used || is_function_key || has_modifier || key == "Tab")
+    !(is_used
+        || is_function_key
+        || has_modifier
+        || ["Tab", "ArrowUp", "ArrowDown"].contains(&&*key))
 }
 
 /// Gives an empty document the styles and the language of the page.

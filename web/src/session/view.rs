@@ -184,7 +184,8 @@ impl View {
 
     /// Whether nothing was done since a clean start.
     pub(crate) fn is_fresh(&self) -> bool {
-        self.fresh_run == Some(self.runs) && self.throttled.actions == self.throttled.prepared
+        let run = &self.throttled;
+        self.fresh_run == Some(self.runs) && run.actions == run.prepared && run.branches.len() == 1
     }
 
     /// The question that a quiz asks.

@@ -165,7 +165,7 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
             return;
         };
         // The browser types the character into the input that has just got the focus.
-        if meaning != KeyAction::TypeInConsole {
+        if !matches!(meaning, KeyAction::TypeInConsole | KeyAction::TypeValue) {
             event.prevent_default();
         }
         match meaning {
@@ -173,6 +173,7 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
             KeyAction::FocusConsole | KeyAction::TypeInConsole => {
                 browser::focus_named("console-input");
             }
+            KeyAction::TypeValue => browser::focus_named("own-value"),
             KeyAction::OpenDialog(dialog) => on_dialog.emit(dialog),
             KeyAction::WriteDraft => {
                 if let Some(draft) = store.view().draft() {

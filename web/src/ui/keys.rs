@@ -36,6 +36,8 @@ pub(crate) enum KeyAction {
     /// Focus the console, and type this character there.
     TypeInConsole,
     OpenDialog(PageDialog),
+    /// Focus the input for the user's own value, and type this character there.
+    TypeValue,
     /// Write the value that the user has typed.
     WriteDraft,
 }
@@ -89,7 +91,11 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     if view.page != PageView::Presenting {
         return None;
     }
+    let class = view.presented_class();
+    let shows_code = class.is_some_and(|open| view.shows_code || !open.has_started);
     Some(match key {
+        // The code for the phones covers the run.
+        "t" | "T" | "i" | "I" | "n" | "N" | "z" | "Z" if shows_code => return None,
         "w" | "W" => write_value(view)?,
         "t" | "T" => ask_for_value(view),
         "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
@@ -116,7 +122,7 @@ fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
     let command = match (view.prompt.as_deref()?, key) {
         (_, "Escape") | (Prompt::WhatIf, "i" | "I") => close,
         (Prompt::Write(_), "Enter") => return Some(KeyAction::WriteDraft),
-        (Prompt::Write(_), _) => return None,
+        (Prompt::Write(_), _) => return (key.chars().count() == 1).then_some(KeyAction::TypeValue),
         // No digit crashes a node by mistake.
         (Prompt::WhatIf, _) => {
             let index = key.parse::<usize>().ok()?.wrapping_sub(1);
@@ -206,12 +212,12 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
 
 fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     let view = store.view();
+    if let Some(action) = prompt_key(key, &view) {
+        return Some(action);
+    }
     if view.page == PageView::Presenting && key.eq_ignore_ascii_case("s") {
         let toggle = LectureCommand::ShowSpeaker(!view.has_speaker);
         return Some(KeyAction::Send(SessionCommand::Lecture(toggle)));
-    }
-    if let Some(action) = prompt_key(key, &view) {
-        return Some(action);
     }
     if view.side_by_side.is_some() {
         let command = class_key(key, &view).or_else(|| side_by_side_key(key, &view));

@@ -156,8 +156,8 @@ fn applications(run: &Run, committed: Shown, written: &Subject) -> Option<Vec<St
         .find(|entry| entry.index() <= leader.commit && Subject::of_entry(entry) == *written)?
         .index();
     let mut steps: Vec<Step> = Vec::new();
-    let events = run.trace().since(EventId(committed.events));
-    for (id, event) in events.take_while(|(_, event)| event.at <= committed.at + AHEAD_US) {
+    let later = run.trace().since(EventId(committed.events));
+    for (id, event) in later.take_while(|(_, event)| event.at <= committed.at + AHEAD_US) {
         frame.apply(event);
         let nodes = frame.nodes.iter();
         let count = nodes.filter(|node| node.applied_index() >= index).count();

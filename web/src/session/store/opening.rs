@@ -29,6 +29,7 @@ impl Store {
     ) -> Result<(), CommandError> {
         if source.is_for_several() {
             view.side_by_side = Some(Rc::new(source));
+            view.prompt = None;
             return Ok(());
         }
         self.replace_session(Session::open_scene(source, opening)?, None, view);
@@ -126,6 +127,10 @@ impl Store {
         view: &mut View,
     ) -> Result<(), CommandError> {
         self.replace_session(Session::restore(saved)?, saved.id.clone(), view);
+        // The kept copy of this session would overwrite what the user does to it now.
+        let mut former = self.0.former.borrow_mut();
+        former.take_if(|(_, id)| id.is_some() && *id == saved.id);
+        view.has_former = former.is_some();
         view.playing = saved.playing;
         view.speed = saved.speed.unwrap_or(view.speed);
         if saved.session.may_differ() {

@@ -1,5 +1,6 @@
 //! Copies of the run and of its scene, from which films are drawn. The page's own run is left alone.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use glassraft_core::scene::SceneSource;
@@ -29,7 +30,11 @@ pub(crate) struct Studio {
 
 impl Studio {
     /// Repeats the run to some seconds after the shown moment, so that a write or an election that is under way ends.
-    pub(crate) async fn open(page: &Store) -> Result<Self, CommandError> {
+    /// `None` if `is_wanted` became false meanwhile.
+    pub(crate) async fn open(
+        page: &Store,
+        is_wanted: &Cell<bool>,
+    ) -> Result<Option<Self>, CommandError> {
         let (recording, shown, source) = page.query(|session| {
             let source = session.scene.as_ref().map(|scene| scene.source.clone());
             (session.recording().clone(), session.shown(), source)
@@ -38,19 +43,25 @@ impl Studio {
             events: u64::MAX,
             at: shown.at + AHEAD_US,
         };
-        let copy = finished(Session::open(recording, Some(end))?).await?;
+        let mut copy = Session::open(recording, Some(end))?;
+        if !finish(&mut copy, is_wanted).await? {
+            return Ok(None);
+        }
         let mut films = film::of_run(copy.run(), shown);
         let mut lesson = None;
         if let Some(source) = source {
-            let mut scene = finished(Session::open_scene(source, SceneOpening::Start)?).await?;
+            let mut scene = Session::open_scene(source, SceneOpening::Start)?;
+            if !finish(&mut scene, is_wanted).await? {
+                return Ok(None);
+            }
             films.extend(film::of_lesson(&mut scene));
             lesson = Some(projected(scene, page));
         }
-        Ok(Self {
+        Ok(Some(Self {
             films: films.into_iter().map(Rc::new).collect(),
             run: projected(copy, page),
             lesson,
-        })
+        }))
     }
 
     /// The scene of the lesson.
@@ -94,14 +105,14 @@ impl Studio {
     }
 }
 
-/// Lets a session finish its work. In between, the page draws and takes clicks.
-async fn finished(mut session: Session) -> Result<Session, CommandError> {
-    while session.is_busy() {
+/// Lets a session finish its work. In between, the page draws and takes clicks. Returns whether it is still wanted.
+async fn finish(session: &mut Session, is_wanted: &Cell<bool>) -> Result<bool, CommandError> {
+    while session.is_busy() && is_wanted.get() {
         browser::next_task().await;
         let end = browser::now_ms() + BUDGET_MS;
         session.continue_work(|| browser::now_ms() >= end)?;
     }
-    Ok(session)
+    Ok(is_wanted.get())
 }
 
 /// A store that shows a session as a projector does, in the voice of the page.

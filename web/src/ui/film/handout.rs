@@ -25,8 +25,9 @@ const ADDRESS_KEY: &str = "glassraft.public-address";
 
 #[component]
 pub(crate) fn Handout() -> Html {
-    let Some(studio) = use_studio() else {
-        return html! { <p role="status">{ film::preparing() }</p> };
+    let studio = match use_studio() {
+        Ok(studio) => studio,
+        Err(status) => return html! { <p role="status">{ status }</p> },
     };
     let first = SUBJECTS.into_iter().find_map(|of| film_of(&studio, of));
     match first.cloned().map(PtrEq) {

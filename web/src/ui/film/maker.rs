@@ -22,8 +22,9 @@ const WIDTHS: [u16; 3] = [960, 1_280, 1_920];
 
 #[component]
 pub(crate) fn FilmMaker() -> Html {
-    let Some(studio) = use_studio() else {
-        return html! { <p role="status">{ film::preparing() }</p> };
+    let studio = match use_studio() {
+        Ok(studio) => studio,
+        Err(status) => return html! { <p role="status">{ status }</p> },
     };
     match default_film(&studio).cloned().map(PtrEq) {
         Some(first) => html! { <Maker {studio} {first} /> },
@@ -80,8 +81,8 @@ fn Maker(props: &MakerProps) -> Html {
     let wanted = use_state_eq(|| FilmFormat::Gif);
     let attempt = use_state_eq(|| 0);
     let formats = use_formats(*width);
-    let format = formats.iter().copied().find(|format| *format == *wanted);
-    let format = format.unwrap_or(FilmFormat::Gif);
+    let offered = formats.iter().copied().find(|format| *format == *wanted);
+    let format = offered.unwrap_or(FilmFormat::Gif);
     let chosen = film_of(studio, *subject)
         .cloned()
         .map_or(first.clone(), PtrEq);

@@ -57,8 +57,8 @@ impl Picture {
             let notice = words::notice(&Notice::CommandFailed(error));
             JsValue::from(notice.text())
         })?;
-        let text = shot.text.clone().or_else(|| headline(&store.view()));
-        let text = text.unwrap_or_default();
+        let sentence = shot.text.clone().or_else(|| headline(&store.view()));
+        let text = sentence.unwrap_or_default();
         let content = match look {
             Look::Paper => paper(),
             Look::Light | Look::Dark => screen(&text),

@@ -1,5 +1,6 @@
 //! The copies of the run that a film or a handout is made of.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
@@ -7,26 +8,30 @@ use yew::prelude::*;
 
 use crate::model::{FilmSubject, Notice};
 use crate::session::{Film, SessionCommand, Studio, use_store};
-use crate::texts::Phrase;
+use crate::texts::{Phrase, film};
 use crate::ui::widgets::PtrEq;
 use crate::words;
 
-/// Pauses the run, and prepares the films about its moment. `None` until they are there.
+/// Pauses the run, and prepares the films about its moment. Until they are there, the error says why they are not.
 #[hook]
-pub(super) fn use_studio() -> Option<PtrEq<Studio>> {
+pub(super) fn use_studio() -> Result<PtrEq<Studio>, String> {
     let store = use_store();
-    let studio = use_state(|| None);
+    let studio = use_state(|| Err(film::preparing().to_owned()));
     let set = studio.setter();
     use_effect_with((), move |()| {
         if store.view().playing {
             store.send(SessionCommand::TogglePlay);
         }
+        let is_open = Rc::new(Cell::new(true));
+        let is_wanted = Rc::clone(&is_open);
         spawn_local(async move {
-            match Studio::open(&store).await {
-                Ok(opened) => set.set(Some(PtrEq(Rc::new(opened)))),
-                Err(error) => store.send(SessionCommand::ShowNotice(Notice::CommandFailed(error))),
+            match Studio::open(&store, &is_wanted).await {
+                Ok(Some(opened)) => set.set(Ok(PtrEq(Rc::new(opened)))),
+                Ok(None) => {}
+                Err(error) => set.set(Err(words::notice(&Notice::CommandFailed(error)).text())),
             }
         });
+        move || is_open.set(false)
     });
     (*studio).clone()
 }

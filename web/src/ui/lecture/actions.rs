@@ -88,6 +88,8 @@ pub(crate) fn try_what_if(view: &View, question: WhatIf) -> Option<SessionComman
     let lines = match question {
         WhatIf::SlowLeader => format!("pause {}", leader?.node),
         WhatIf::AllRestart => format!("kill all\nsleep {OUTAGE_S}\nrestart all"),
+        // Behind a cut, the leader may never say OK.
+        WhatIf::DiesAfterOk if is_cut(&view.frame) => return None,
         // What it has sent last would tell the others.
         WhatIf::DiesAfterOk => {
             let (write, node) = (book_line(view, leader?), leader?.node);

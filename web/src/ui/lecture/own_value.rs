@@ -106,6 +106,11 @@ fn press(store: &Store, event: &KeyboardEvent, other: &HtmlInputElement) -> bool
     };
     match &*event.key() {
         "Escape" => ask(store, None),
+        // A slide remote has no `Esc`.
+        remote @ ("PageDown" | "PageUp") => {
+            ask(store, None);
+            browser::press(remote, false);
+        }
         "Enter" => write_draft(store, draft, event.shift_key()),
         "ArrowUp" => recall(Some(place.map_or(0, |newer| newer + 1))),
         "ArrowDown" => recall(place.and_then(|older| older.checked_sub(1))),

@@ -24,8 +24,8 @@ pub(super) const CLOCK: &str = "clock";
 pub(super) struct DeskState {
     /// When the clock began, in ms since the Unix epoch.
     pub(super) started_ms: Option<u64>,
-    /// Whether the class may see this window, so that answers and votes are hidden.
-    pub(super) is_covered: bool,
+    /// Whether the speaker wants answers and votes even if the class may see this window.
+    pub(super) was_uncovered: bool,
     pub(super) shows_all_keys: bool,
 }
 
@@ -38,9 +38,10 @@ pub(super) struct DeskProps {
 pub(super) fn Desk(props: &DeskProps) -> Html {
     let DeskState {
         started_ms,
-        is_covered,
+        was_uncovered,
         shows_all_keys,
     } = props.state;
+    let is_covered = use_one_screen() && !was_uncovered;
     let scene = use_view(|view| view.throttled.scene.clone());
     let systems = use_view(|view| view.side_by_side.clone().map(PtrEq));
     let (has_class, is_presenting) = use_view(|view| {
@@ -51,6 +52,11 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
         (is_open, view.page == PageView::Presenting)
     });
     let all_keys = shows_all_keys || scene.is_none() && systems.is_none();
+    let has_stage = is_presenting && systems.is_none();
+    let asks = scene.as_ref().is_some_and(|open| {
+        let pause = open.pauses[open.current];
+        open.played.steps[pause.step].question.is_some() && !open.left && !pause.answered
+    });
     let notes = match (systems, scene) {
         (Some(source), _) => {
             let key = Rc::as_ptr(&source.0) as usize;
@@ -71,8 +77,8 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
             <nav class="desk-keys" aria-label={speaker::keys()}>
                 { key_button("ArrowLeft", "←", speaker::back()) }
                 if has_class { { key_button("v", "V", speaker::ask_anew()) }{ key_button("q", "Q", speaker::phone_code()) } }
-                if all_keys { { lecture_keys() } }
-                { key_button(".", ".", speaker::dark()) }
+                if has_stage && all_keys { { lecture_keys(asks && !has_class) } }
+                if has_stage { { key_button(".", ".", speaker::dark()) } }
                 { key_button("s", "S", lecture::close()) }
                 { key_button("?", "?", if shows_all_keys { speaker::fewer_keys() } else { speaker::all_keys() }) }
             </nav>
@@ -80,7 +86,8 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
     }
 }
 
-fn lecture_keys() -> Html {
+/// While a question is open, `C` can be an answer.
+fn lecture_keys(letters_answer: bool) -> Html {
     html! {
         <>
             { key_button(" ", keys::space(), speaker::play()) }
@@ -90,12 +97,24 @@ fn lecture_keys() -> Html {
             { key_button("l", "L", speaker::crash_leader()) }
             { key_button("r", "R", speaker::restart()) }
             { key_button("p", "P", speaker::pause_leader()) }
-            { key_button("c", "C", quick_actions::cut_key()) }
+            if !letters_answer { { key_button("c", "C", quick_actions::cut_key()) } }
             { key_button("i", "I", lecture::what_if_key()) }
             { key_button("n", "N", lecture::anew_key()) }
             { key_button("z", "Z", speaker::run_before()) }
         </>
     }
+}
+
+/// Whether the class may see this window. A lecturer can switch to mirroring at any time.
+#[hook]
+fn use_one_screen() -> bool {
+    let has_one = use_state_eq(browser::has_one_screen);
+    let set = has_one.setter();
+    use_effect_with((), move |()| {
+        let timer = Interval::new(250, move || set.set(browser::has_one_screen()));
+        move || drop(timer)
+    });
+    *has_one
 }
 
 #[derive(PartialEq, Properties)]

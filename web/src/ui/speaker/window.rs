@@ -51,10 +51,10 @@ impl Reducible for DeskState {
         match change {
             Change::Opened => {
                 state.started_ms.get_or_insert_with(browser::epoch_ms);
-                state.is_covered = browser::has_one_screen();
+                state.was_uncovered = false;
             }
             Change::RestartClock => state.started_ms = Some(browser::epoch_ms()),
-            Change::Uncover => state.is_covered = false,
+            Change::Uncover => state.was_uncovered = true,
             Change::ToggleKeys => state.shows_all_keys = !state.shows_all_keys,
         }
         state.into()

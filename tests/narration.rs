@@ -39,6 +39,7 @@ fn event_name(event: &Event) -> &'static str {
             NodeEvent::LogReset { .. }
             | NodeEvent::Logged(_)
             | NodeEvent::Heard(_)
+            | NodeEvent::Service(_)
             | NodeEvent::Updated(_) => {
                 unreachable!("only other systems have these events")
             }

@@ -358,6 +358,7 @@ fn any_workload(random: &mut Random) -> Workload {
         timeout_us: random.magnitude(36),
         lin_kv: exercise.is_none() && random.chance(50),
         exercise,
+        ..Workload::default()
     }
 }
 

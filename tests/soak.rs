@@ -7,7 +7,7 @@ use glassraft_core::base::{BrokenRules, Role};
 use glassraft_core::check::RunObserver;
 use glassraft_core::promises::{Promise, Verdict};
 use glassraft_core::scene::Scene;
-use glassraft_core::soak::{FaultPlan, SoakOptions, shrink, soak as soak_system};
+use glassraft_core::soak::{FaultPlan, PlanOptions, SoakOptions, shrink, soak as soak_system};
 use glassraft_core::systems;
 use glassraft_core::trace::{Recording, Replay, ReplayTarget, Run};
 use glassraft_core::world::{
@@ -285,7 +285,15 @@ fn faults_for_programs_are_a_scene() {
         let nodes = 1 + u8::try_from(seed % 7).expect("it is small");
         let exercise = Exercise::ALL.get((seed % 8) as usize).copied();
         let has_leader = exercise.is_none() && seed % 2 == 0;
-        let plan = FaultPlan::random(seed, nodes, has_leader, exercise);
+        let plan = FaultPlan::random(
+            seed,
+            &PlanOptions {
+                nodes,
+                has_leader,
+                exercise,
+                ..PlanOptions::default()
+            },
+        );
         let scene = Scene::parse_for(&plan.to_string(), Some(SystemId::Maelstrom));
         assert!(scene.is_ok(), "seed {seed}: {scene:?}\n{plan}");
     }

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use glassraft_core::base::{NodeId, RequestId};
 use glassraft_core::check::RunObserver;
-use glassraft_core::promises::Promise;
+use glassraft_core::console::parse_actions;
+use glassraft_core::promises::{Promise, Verdict};
+use glassraft_core::systems::maelstrom::ProgramChecker;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{
     Action, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent, Setup, SystemId,
@@ -37,19 +39,32 @@ pub(crate) struct Cluster {
     pub(crate) program: Program,
     /// What each process remembers.
     pub(crate) memories: BTreeMap<NodeId, BTreeMap<String, Value>>,
+    /// It has seen all events that the programs have.
+    observer: RunObserver,
     seen: u64,
 }
 
 impl Cluster {
     pub(crate) fn new(program: Program) -> Self {
-        let setup = Setup {
-            nodes: 3,
-            ..Setup::of(SystemId::Maelstrom)
-        };
+        Self::with(program, Setup::of(SystemId::Maelstrom))
+    }
+
+    pub(crate) fn of(program: Program, nodes: u8) -> Self {
+        Self::with(
+            program,
+            Setup {
+                nodes,
+                ..Setup::of(SystemId::Maelstrom)
+            },
+        )
+    }
+
+    pub(crate) fn with(program: Program, setup: Setup) -> Self {
         let mut cluster = Self {
             run: Run::new(setup, 7).expect("the setup is valid"),
             program,
             memories: BTreeMap::new(),
+            observer: RunObserver::new(),
             seen: 0,
         };
         cluster.serve();
@@ -69,6 +84,43 @@ impl Cluster {
                 NodeEvent::Heard(line) => self.hear(node, &line),
                 _ => {}
             }
+        }
+        self.observer
+            .catch_up(self.run.trace())
+            .expect("no event is missing");
+    }
+
+    /// Runs a console line that takes no time.
+    pub(crate) fn line(&mut self, line: &str) {
+        for action in parse_actions(&self.run, line).expect(line) {
+            self.run.act(action).expect(line);
+        }
+        self.serve();
+    }
+
+    /// Lets clients with these properties work for some seconds, and ends their test.
+    pub(crate) fn test(&mut self, clients: &str, seconds: u64) {
+        self.line(&format!("clients {clients}"));
+        self.run_for(seconds * 1_000_000);
+        self.finish();
+    }
+
+    pub(crate) fn finish(&mut self) {
+        self.line("clients finish");
+        self.run_for(26_000_000);
+        assert!(self.checks().figures.is_finished);
+    }
+
+    pub(crate) fn checks(&self) -> &ProgramChecker {
+        self.observer.programs().expect("these are programs")
+    }
+
+    /// The first broken promise with its evidence; empty if all are kept.
+    pub(crate) fn broken(&self) -> String {
+        let promise = self.observer.first_violation().map(|(broken, _)| broken);
+        match promise.map(|broken| (broken.name(), self.observer.verdict(broken))) {
+            Some((name, Verdict::Violated { evidence, .. })) => format!("{name}: {evidence}"),
+            _ => String::new(),
         }
     }
 
@@ -161,7 +213,7 @@ impl Cluster {
     }
 
     pub(crate) fn observer(&self) -> RunObserver {
-        let mut observer = RunObserver::new();
+        let mut observer = self.observer.clone();
         observer
             .catch_up(self.run.trace())
             .expect("no event is missing");

@@ -5,6 +5,11 @@
 mod answers;
 mod causes;
 mod cluster;
+mod figures;
+mod kafka;
+mod replies;
+mod services;
+mod transactions;
 
 use std::collections::BTreeSet;
 
@@ -420,6 +425,8 @@ fn a_shorter_test_has_all_names() {
     let whole = FaultPlan {
         title: "Two faults".to_owned(),
         nodes: 3,
+        counts_from_zero: false,
+        latency: None,
         preparation: Vec::new(),
         faults: vec![
             fault(&["let leader-1 = {leader}", "kill {leader-1}"]),
@@ -440,6 +447,8 @@ fn a_test_can_lose_single_lines() {
     let plan = FaultPlan {
         title: "Two faults".to_owned(),
         nodes: 3,
+        counts_from_zero: false,
+        latency: None,
         preparation: vec!["clients 3".to_owned()],
         faults: vec![
             fault(&["let leader-1 = {leader}", "kill {leader-1}", "sleep 1"]),

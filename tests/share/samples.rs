@@ -9,8 +9,9 @@ use glassraft_core::etcd_api::{
 use glassraft_core::share::{Session, Shown};
 use glassraft_core::trace::{Branches, Recording, ReplayTarget, Run};
 use glassraft_core::world::{
-    Action, ClockChange, DiskChange, DurationRange, EventId, Exercise, Latency, LatencyShape,
-    LinkChange, MessageFault, ProgramAction, Setup, SystemId, Workload,
+    Action, ClockChange, ConsistencyModel, DiskChange, DurationRange, EventId, Exercise, Latency,
+    LatencyShape, LinkChange, MaelstromOptions, MessageFault, ProgramAction, Service, Setup,
+    SystemId, Topology, Workload,
 };
 use glassraft_tests::calls::any_call;
 use glassraft_tests::recordings::Random;
@@ -462,6 +463,34 @@ pub(crate) fn exercises() -> Recording {
         };
         run.act(Action::Workload { workload }).expect("it is valid");
         run.advance(run.now() + 1_000_000);
+    }
+    let models = ConsistencyModel::ALL.into_iter().cycle();
+    for (topology, model) in Topology::ALL.into_iter().zip(models) {
+        let maelstrom = MaelstromOptions {
+            topology,
+            model,
+            availability_ppm: 990_000,
+            is_strict: true,
+            is_final: topology == Topology::Tree4,
+        };
+        let workload = Workload {
+            clients: 2,
+            exercise: Some(Exercise::Broadcast),
+            maelstrom,
+            ..Workload::default()
+        };
+        run.act(Action::Workload { workload }).expect("it is valid");
+        run.advance(run.now() + 1_000_000);
+    }
+    for service in Service::ALL {
+        let body = r#"{"type": "write", "msg_id": 1, "key": "k", "value": 1}"#;
+        let line = format!(r#"{{"dest": "{}", "body": {body}}}"#, service.name());
+        run.act(Action::Output {
+            node: n(1),
+            line,
+            is_error: false,
+        })
+        .expect("n1 runs");
     }
     run.recording().clone()
 }

@@ -58,6 +58,9 @@ pub(crate) enum Change {
     ClientRetries,
     /// A machine that replaces a removed member refuses messages that were meant for that one.
     MessagesForMembers,
+    /// Programs of students have Maelstrom's services, may send bodies without a type, and get hints. Their clients send
+    /// Maelstrom's mix of requests, wait for the answers to `topology`, and refuse replies without content.
+    WholeMaelstrom,
 }
 
 impl Change {
@@ -80,13 +83,14 @@ impl Change {
             | Self::SentinelElectionTime
             | Self::ClientRetries => Behaviour(4),
             Self::MessagesForMembers => Behaviour(5),
+            Self::WholeMaelstrom => Behaviour(6),
         }
     }
 }
 
 impl Behaviour {
     /// The behaviour of new runs.
-    pub const PRESENT: Self = Self(5);
+    pub const PRESENT: Self = Self(6);
 
     /// The first behaviour that is still simulated as it was.
     pub const FIRST_EXACT: Self = Self(3);

@@ -21,7 +21,7 @@ pub(crate) use behaviour::Change;
 pub use clock::{Clock, LocalTime, Micros};
 pub(crate) use clock::{MAX_TIME_US, shown_us, virtual_us};
 pub use contents::{Contents, Fact, NodeContents};
-pub use node::{HaltReason, MAX_NODES, NodeId};
+pub use node::{HaltReason, MAX_NODES, MAX_PROGRAM_NODES, NodeId};
 pub use options::{NodeOptions, ReadMode};
 pub use request::RequestId;
 pub use roles::{Configuration, Role, TimerKind};

@@ -8,6 +8,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 /// The maximum number of nodes in a cluster, including those that join later.
 pub const MAX_NODES: u8 = 15;
 
+/// The same for programs of students: the challenges of Maelstrom have so many.
+pub const MAX_PROGRAM_NODES: u8 = 25;
+
 /// A node, numbered from 1. The raft crate knows it by the same number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(u8);
@@ -95,11 +98,11 @@ impl Visitor<'_> for NodeIdVisitor {
     type Value = NodeId;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a node, \"n1\" to \"n{MAX_NODES}\"")
+        write!(f, "a node, \"n1\" to \"n{MAX_PROGRAM_NODES}\"")
     }
 
     fn visit_str<E: Error>(self, name: &str) -> Result<NodeId, E> {
-        let node = NodeId::parse(name).filter(|node| node.number() <= MAX_NODES);
+        let node = NodeId::parse(name).filter(|node| node.number() <= MAX_PROGRAM_NODES);
         node.ok_or_else(|| E::invalid_value(Unexpected::Str(name), &self))
     }
 

@@ -7,7 +7,8 @@
 //! [`ClientHistory`] records the operations of clients, up to [`MAX_HISTORY_BYTES`]. [`LinearizabilityChecker`] judges
 //! them, or any other history.
 //!
-//! [`explain`] finds the moments that show how a student's program has broken a promise.
+//! [`explain`] finds the moments that show how a student's program has broken a promise, and [`spread`] the messages
+//! of one request.
 
 mod chronicle;
 mod explanation;
@@ -15,9 +16,12 @@ mod history;
 mod linearizability;
 mod observer;
 mod programs;
+pub mod spread;
 
 pub(crate) use chronicle::{Access, Chronicle};
-pub use explanation::{Client, Explanation, Heard, LostWrite, Moment, What, explain, to_explain};
+pub use explanation::{
+    Client, Explanation, Heard, LostWrite, Moment, What, explain, to_explain, without_events,
+};
 pub use history::{
     ClientHistory, ClientOperation, Completion, EventTime, MAX_HISTORY_BYTES, OperationOutcome,
 };

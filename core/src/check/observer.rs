@@ -1,10 +1,11 @@
 //! Checks that follow a run while it advances.
 
+use std::any::Any;
 use std::fmt;
 
 use crate::base::Micros;
 use crate::promises::{Checker, Promise, Reporter, Told, Verdict, Verdicts};
-use crate::systems;
+use crate::systems::{self, maelstrom::ProgramChecker};
 use crate::trace::{Run, Trace};
 use crate::world::{Event, EventId, EventKind, SystemId};
 
@@ -102,6 +103,12 @@ impl RunObserver {
     #[must_use]
     pub fn system(&self) -> SystemId {
         self.system
+    }
+
+    /// What is known of the programs of students, if these are the system.
+    #[must_use]
+    pub fn programs(&self) -> Option<&ProgramChecker> {
+        (&*self.checker as &dyn Any).downcast_ref()
     }
 
     /// The number of answers to clients that were judged.

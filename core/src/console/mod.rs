@@ -55,7 +55,7 @@ pub(crate) use lab::condition::{ConditionContext, Course, Past, Progress};
 pub(crate) use lab::parse_settings;
 pub use lab::presets;
 pub use lab::wait::{ConditionWait, EventOrTime, WaitResult};
-pub use lab::{command_name, is_client_line};
+pub use lab::{NOT_CERTAIN, command_name, is_client_line};
 pub use lab::{is_valid_line, parse_actions};
 pub use player::{PlaybackError, PlaybackResult, Player};
 pub use shell::script::{TextCommand, text_commands};

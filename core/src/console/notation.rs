@@ -167,7 +167,8 @@ pub(crate) fn parse_gnu_time_us(text: &str) -> Option<Micros> {
 }
 
 /// Parses a range such as `40ms..120ms` or `40..120ms`, or one duration for both ends.
-pub(crate) fn parse_range(text: &str) -> Option<DurationRange> {
+#[must_use]
+pub fn parse_range(text: &str) -> Option<DurationRange> {
     let Some((min, max)) = text.split_once("..") else {
         let us = parse_time_us(text)?;
         return Some(DurationRange {

@@ -181,6 +181,10 @@ fn describe_node_event(node: NodeId, event: &NodeEvent) -> Option<Sentence> {
             node,
             line: Rc::clone(line),
         },
+        NodeEvent::Service(message) => Sentence::StaleReply {
+            node,
+            stale: message.stale.clone()?,
+        },
         NodeEvent::Halted { reason } => Sentence::Halted {
             node,
             reason: *reason,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::base::{MAX_NODES, Micros, NodeId, TimerKind};
+use crate::base::{MAX_PROGRAM_NODES, Micros, NodeId, TimerKind};
 use crate::systems::redis::RedisContents;
 use crate::trace::{Frame, NodeFrame};
 use crate::world::{
@@ -26,7 +26,7 @@ pub struct Narrator {
     /// The highest commit index of the cluster.
     commit: u64,
     /// Whether each node has restarted and not caught up yet, by the index of the node.
-    behind: [bool; MAX_NODES as usize],
+    behind: [bool; MAX_PROGRAM_NODES as usize],
     /// The applied index of the last membership change.
     configured_at: u64,
     /// The last message that has arrived, and when.
@@ -213,6 +213,7 @@ impl Narrator {
                     .leader()
                     .is_some_and(|leader| leader.first_index > was.last_index() + 1),
             }),
+            NodeEvent::Service(message) if message.stale.is_some() => Some(describe(event)),
             NodeEvent::TimedOut(TimerKind::CheckQuorum)
             | NodeEvent::Compacted { .. }
             | NodeEvent::ServesClients(true)
@@ -226,6 +227,7 @@ impl Narrator {
             | NodeEvent::LogReset { .. }
             | NodeEvent::ServesClients(false)
             | NodeEvent::Heard(_)
+            | NodeEvent::Service(_)
             | NodeEvent::Updated(_) => None,
         }
     }

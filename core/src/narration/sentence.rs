@@ -7,7 +7,7 @@ use bytes::Bytes;
 use crate::base::{Configuration, HaltReason, NodeId};
 use crate::etcd_api::Error;
 use crate::kubernetes::ObjectWrite;
-use crate::world::{Action, EventKind, LossReason, MessageKind, Packet, ProgramEvent};
+use crate::world::{Action, EventKind, LossReason, MessageKind, Packet, ProgramEvent, Staleness};
 
 use super::{Situation, Subject, Tally};
 
@@ -89,6 +89,8 @@ pub enum Sentence {
     LostQuorum { node: NodeId },
     /// The program on a node has written a line to its log.
     Logged { node: NodeId, line: Rc<str> },
+    /// The service `seq-kv` answered the program on a node from an old state.
+    StaleReply { node: NodeId, stale: Staleness },
     /// An event of a client program.
     Program {
         /// The node beside which it runs.

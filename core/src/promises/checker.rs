@@ -1,5 +1,6 @@
 //! The interface of a system's checks.
 
+use std::any::Any;
 use std::fmt::Debug;
 
 use crate::base::{Micros, NodeId};
@@ -9,7 +10,7 @@ use crate::world::Event;
 use super::{Promise, Reporter};
 
 /// Checks what one system promises.
-pub(crate) trait Checker: Debug {
+pub(crate) trait Checker: Any + Debug {
     /// Checks the next event. No event is left out.
     fn observe(&mut self, event: &Event, report: &mut Reporter<'_>);
 

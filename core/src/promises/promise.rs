@@ -52,6 +52,14 @@ pub enum Promise {
     CompleteBroadcast,
     /// A student's program counts each addition once.
     ExactCounter,
+    /// All nodes of a student's program have each element that one of them has confirmed.
+    CompleteSet,
+    /// A student's program keeps each confirmed message at one offset of its log, and polls return them in order.
+    OrderedLogs,
+    /// The transactions of a student's program have no anomaly that their consistency model forbids.
+    Isolation,
+    /// A student's program answers enough requests.
+    Availability,
 }
 
 impl Promise {
@@ -75,6 +83,10 @@ impl Promise {
                 Self::UniqueIdentifiers,
                 Self::CompleteBroadcast,
                 Self::ExactCounter,
+                Self::CompleteSet,
+                Self::OrderedLogs,
+                Self::Isolation,
+                Self::Availability,
                 Self::Linearizability,
             ],
             SystemId::Consul => &[
@@ -104,6 +116,10 @@ impl Promise {
                 | Self::UniqueIdentifiers
                 | Self::CompleteBroadcast
                 | Self::ExactCounter
+                | Self::CompleteSet
+                | Self::OrderedLogs
+                | Self::Isolation
+                | Self::Availability
         )
     }
 
@@ -147,6 +163,10 @@ impl Promise {
             Self::SameEcho => "Same Echo",
             Self::CompleteBroadcast => "Complete Broadcast",
             Self::ExactCounter => "Exact Counter",
+            Self::CompleteSet => "Complete Set",
+            Self::OrderedLogs => "Ordered Logs",
+            Self::Isolation => "Isolation",
+            Self::Availability => "Availability",
         }
     }
 
@@ -173,6 +193,10 @@ impl Promise {
             Self::SameEcho => "Maelstrom's documentation, workload echo",
             Self::CompleteBroadcast => "Maelstrom's documentation, workload broadcast",
             Self::ExactCounter => "Maelstrom's documentation, workload g-counter",
+            Self::CompleteSet => "Maelstrom's documentation, workload g-set",
+            Self::OrderedLogs => "Maelstrom's documentation, workload kafka",
+            Self::Isolation => "Adya, Weak Consistency, chapter 3",
+            Self::Availability => "Maelstrom's option --availability",
         }
     }
 }

@@ -95,9 +95,24 @@ const EXERCISES: &[BuiltInScene] = scenes!["exercises":
     "exercise-6",
     "exercise-7",
     "exercise-8",
+    "challenge-1",
+    "challenge-2",
+    "challenge-3a",
+    "challenge-3b",
+    "challenge-3c",
+    "challenge-3d",
+    "challenge-3e",
+    "challenge-4",
+    "challenge-5a",
+    "challenge-5b",
+    "challenge-5c",
+    "challenge-6a",
+    "challenge-6b",
+    "challenge-6c",
 ];
 
-/// The exercises for students, which test a program of their own. Each builds on the one before.
+/// The exercises for students, which test a program of their own: first ours, then those that follow the challenges
+/// of Fly.io (`fly.io/dist-sys`).
 pub fn exercises() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
     EXERCISES.iter()
 }

@@ -26,7 +26,7 @@ pub use link::SceneSource;
 pub use markdown::{Span, SpanStyle, Text};
 pub use parse::{MAX_SCENE_BYTES, Scene};
 pub use player::{Pause, PlayedPart, PlayedQuestion, PlayedScene, PlayedStep, ScenePlayer};
-pub use recorded::{FaultRecorder, recorded_faults};
+pub use recorded::{FaultRecorder, clients_line, recorded_faults};
 
 // Tasks are read and prepared as scenes are.
 pub(crate) use markdown::{Block, BlockKind, LocatedText, blocks};

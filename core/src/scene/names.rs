@@ -2,9 +2,12 @@
 //!
 //! `let NAME… = WORDS` gives names to words, so that a later step can speak of a node that was
 //! the leader before: `let old = {leader}`. Each name takes one word, and the last one the rest:
-//! `let near far = {followers}`.
+//! `let near far = {followers}`. In a console line, each `{random}` is another number that depends on the seed.
 
 use std::collections::BTreeMap;
+
+use rand::Rng as _;
+use rand_pcg::Pcg32;
 
 use crate::console::notation;
 use crate::trace::{Frame, NodeFrame};
@@ -54,6 +57,20 @@ impl Names {
     /// The words of a name that the scene has defined.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
         self.0.get(name).map(String::as_str)
+    }
+
+    /// Replaces every `{random}` of the line with this number by six digits, unless the scene has defined that name.
+    pub(super) fn draw(&self, text: &str, (seed, line): (u64, usize)) -> String {
+        let mut random = Pcg32::new(seed, line as u64);
+        let mut drawn = text.to_owned();
+        while drawn.contains("{random}") && self.get("random").is_none() {
+            drawn = drawn.replacen(
+                "{random}",
+                &random.gen_range(100_000..1_000_000_u32).to_string(),
+                1,
+            );
+        }
+        drawn
     }
 
     /// Replaces every `{name}` of a console line.

@@ -4,10 +4,12 @@ use std::borrow::Cow;
 
 use pulldown_cmark::HeadingLevel;
 
+use crate::base::MAX_PROGRAM_NODES;
 use crate::console;
+use crate::console::notation;
 use crate::stdio::clean_text;
 use crate::systems;
-use crate::world::{MAX_NODES, Setup, SystemId};
+use crate::world::{DurationRange, MAX_NODES, Setup, SystemId};
 
 use super::SceneError;
 use super::markdown::{self, Answer, Block, BlockKind, LocatedText, Text};
@@ -32,6 +34,10 @@ pub struct Scene {
     only: Option<Vec<SystemId>>,
     pub(super) setup: Setup,
     pub(super) seed: u64,
+    /// The latency of all links, if it is not that of the system.
+    latency: Option<DurationRange>,
+    /// Whether the programs know their nodes as n0, n1 …, as with Maelstrom's `--node-count`.
+    pub counts_from_zero: bool,
     /// The text before the first step.
     pub(super) intro: Vec<LocatedText>,
     /// What is played before the scene begins.
@@ -145,6 +151,8 @@ impl Scene {
             only: None,
             setup: Setup::default(),
             seed: 1,
+            latency: None,
+            counts_from_zero: false,
             intro: Vec::new(),
             preparation,
             steps: Vec::new(),
@@ -206,6 +214,10 @@ impl Scene {
             let shared = Setup::default();
             setup.network = shared.network;
             setup.disk = shared.disk;
+        }
+        if let Some(range) = self.latency {
+            let latency = &mut setup.network.latency;
+            (latency.min_us, latency.max_us) = (range.min_us, range.max_us);
         }
         setup
     }
@@ -304,6 +316,9 @@ impl Scene {
 
     /// Reads the `name: value` lines at the start of the file.
     fn read_settings(&mut self, first: usize, settings: &str) -> Result<(), SceneError> {
+        let names_programs =
+            |line: &str| line.starts_with("system") && line.contains(SystemId::Maelstrom.name());
+        let is_for_programs = settings.lines().any(names_programs);
         for (line, setting) in (first + 1..).zip(settings.lines()) {
             let (name, after_colon) = setting.split_once(':').unwrap_or((setting, ""));
             let value = after_colon.trim();
@@ -314,6 +329,19 @@ impl Scene {
                 "minutes" => {
                     let minutes = value.parse().ok();
                     self.minutes = minutes.ok_or_else(|| error("a number of minutes"))?;
+                }
+                key @ ("nodes" | "node-count") if is_for_programs => {
+                    let nodes = value
+                        .parse()
+                        .ok()
+                        .filter(|count| (1..=MAX_PROGRAM_NODES).contains(count));
+                    self.setup.nodes = nodes.ok_or_else(|| error("a number from 1 to 25"))?;
+                    self.counts_from_zero = key == "node-count";
+                }
+                "latency" if is_for_programs => {
+                    let range = notation::parse_range(value);
+                    self.latency =
+                        Some(range.ok_or_else(|| error("a time, such as 100ms or 40ms..120ms"))?);
                 }
                 "nodes" => {
                     let nodes = number_of_nodes(value);

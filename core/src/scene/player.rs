@@ -387,7 +387,10 @@ impl ScenePlayer {
         self.started += 1;
         let error = |reason: String| SceneError::new(command.line, reason);
         let frame = self.run.frame();
-        let text = self.names.fill(&command.text, frame).map_err(error)?;
+        let drawn = self
+            .names
+            .draw(&command.text, (self.scene.seed, command.line));
+        let text = self.names.fill(&drawn, frame).map_err(error)?;
         if let Some(definition) = text.strip_prefix("let ") {
             return self.names.define(definition).map_err(error);
         }

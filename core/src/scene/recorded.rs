@@ -7,11 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::{Micros, NodeId, RequestId, Role};
 use crate::console::notation;
-use crate::soak::{FaultPlan, PlannedFault};
-use crate::systems::maelstrom::{ENDED, is_request, is_worker};
+use crate::soak::{AWAIT_END, FINISH, FaultPlan, PlannedFault};
+use crate::systems::maelstrom::{ENDED, RECOVERY_US, is_request, is_worker};
 use crate::trace::Run;
 use crate::world::{
-    Action, Event, EventId, EventKind, Exercise, LinkChange, NodeEvent, Outcome, ProgramEvent,
+    Action, Event, EventId, EventKind, Exercise, LinkChange, MaelstromOptions, NodeEvent, Outcome,
+    ProgramEvent, Setup, SystemId, Workload,
 };
 
 use super::parse::MAX_STEPS;
@@ -31,10 +32,7 @@ const ASK_AGAIN: &str = "retry 5";
 /// The faults of a run, and the requests that were typed, up to a time.
 #[must_use]
 pub fn recorded_faults(run: &Run, title: String, end: Micros) -> FaultPlan {
-    let mut recorder = FaultRecorder {
-        nodes: run.setup().nodes,
-        ..FaultRecorder::default()
-    };
+    let mut recorder = FaultRecorder::new(run.setup());
     let events = run.trace().since(EventId(0)).map(|(_, event)| event);
     for event in events.take_while(|event| event.at <= end) {
         recorder.observe(event);
@@ -70,6 +68,8 @@ pub struct FaultRecorder {
     changed_at: Micros,
     /// The number of nodes.
     nodes: u8,
+    /// The latency with which the run began, as it is typed.
+    latency: Option<String>,
     /// The clients of the workload, whose requests are not repeated one by one.
     workers: BTreeSet<RequestId>,
     /// The typed request that has no answer yet, which is in the last line.
@@ -80,6 +80,18 @@ pub struct FaultRecorder {
 }
 
 impl FaultRecorder {
+    /// A recorder for a run that begins with this setup.
+    #[must_use]
+    pub fn new(setup: &Setup) -> Self {
+        let latency = setup.network.latency;
+        let is_usual = latency == Setup::of(SystemId::Maelstrom).network.latency;
+        Self {
+            nodes: setup.nodes,
+            latency: (!is_usual).then(|| notation::latency(latency)),
+            ..Self::default()
+        }
+    }
+
     /// The faults so far as a scene that ends at this time.
     #[must_use]
     pub fn plan(mut self, title: String, end: Micros) -> FaultPlan {
@@ -109,6 +121,8 @@ impl FaultRecorder {
         FaultPlan {
             title,
             nodes: self.nodes,
+            counts_from_zero: false,
+            latency: self.latency,
             preparation,
             faults: steps,
         }
@@ -202,19 +216,13 @@ impl FaultRecorder {
             Action::Resume { node } => format!("resume {}", self.name(*node)),
             Action::Partition { groups } => self.partition(groups),
             Action::Workload { workload } if workload.clients == 0 => "clients off".to_owned(),
-            Action::Workload { workload } => {
-                let exercise = workload.exercise.map_or(String::new(), |exercise| {
-                    format!(" workload {}", exercise.name())
-                });
-                format!(
-                    "clients {}{exercise} keys {} reads {}% think {} timeout {}",
-                    workload.clients,
-                    workload.keys,
-                    workload.read_percent,
-                    notation::span(workload.think),
-                    notation::time(workload.timeout_us)
-                )
+            Action::Workload { workload } if workload.maelstrom.is_final => {
+                self.write(FINISH.to_owned());
+                // The wait for the end takes the place of the time that follows.
+                self.now += RECOVERY_US;
+                AWAIT_END.to_owned()
             }
+            Action::Workload { workload } => clients_line(workload),
             _ => "heal".to_owned(),
         };
         self.write(line);
@@ -436,6 +444,35 @@ impl FaultRecorder {
             step.lines.push(line);
         }
     }
+}
+
+/// The console line that starts a workload.
+#[must_use]
+pub fn clients_line(workload: &Workload) -> String {
+    let (options, usual) = (workload.maelstrom, MaelstromOptions::default());
+    let properties = [
+        Some(format!("clients {}", workload.clients)),
+        workload
+            .exercise
+            .map(|exercise| format!("workload {}", exercise.name())),
+        Some(format!(
+            "keys {} reads {}%",
+            workload.keys, workload.read_percent
+        )),
+        Some(format!("think {}", notation::span(workload.think))),
+        Some(format!("timeout {}", notation::time(workload.timeout_us))),
+        (options.topology != usual.topology)
+            .then(|| format!("topology {}", options.topology.name())),
+        (options.model != usual.model).then(|| format!("model {}", options.model.name())),
+        (options.availability_ppm > 0)
+            .then(|| format!("availability {}", notation::share(options.availability_ppm))),
+        options.is_strict.then(|| "strict".to_owned()),
+    ];
+    properties
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// A word as a shell reads it again.

@@ -6,7 +6,7 @@
 
 use std::fmt;
 
-use crate::base::{Micros, NodeId, NodeOptions};
+use crate::base::{MAX_PROGRAM_NODES, Micros, NodeId, NodeOptions};
 use crate::etcd_api::gateway::MessageSchema;
 use crate::etcd_api::{
     MAX_SNAPSHOT_BYTES, MAX_TOKEN_BYTES, MemberAddRequest, MemberUpdateRequest, Request, RequestOp,
@@ -133,10 +133,9 @@ pub(super) fn check_size(recording: &Recording, size: Size) -> Result<(), LimitE
             found: found as u64,
         });
     }
-    let tick_us = recording.setup.options.tick_us;
     let mut checker = match size {
-        Size::Shared => LimitChecker::new(tick_us),
-        Size::Live => LimitChecker::for_run_log(tick_us),
+        Size::Shared => LimitChecker::new(Some(&recording.setup)),
+        Size::Live => LimitChecker::for_run_log(Some(&recording.setup)),
     };
     for (place, recorded) in recording.actions.iter().enumerate() {
         let error = |(what, allowed)| LimitError::Action {
@@ -157,6 +156,7 @@ type Bound = (&'static str, &'static str);
 pub(super) struct LimitChecker {
     max_steps: u64,
     max_payload_bytes: usize,
+    max_nodes: u8,
     /// The shortest time between two ticks of any node so far.
     tick_us: Micros,
     /// The step of the last action.
@@ -172,11 +172,13 @@ pub(super) struct LimitChecker {
 }
 
 impl LimitChecker {
-    pub(super) fn new(tick_us: Micros) -> Self {
+    /// A checker for the actions of a run. In a file, its setup may follow later.
+    pub(super) fn new(setup: Option<&Setup>) -> Self {
         Self {
+            max_nodes: setup.map_or(MAX_PROGRAM_NODES, |known| known.system.max_nodes()),
             max_steps: MAX_STEPS,
             max_payload_bytes: MAX_PAYLOAD_BYTES,
-            tick_us: tick_us.max(1),
+            tick_us: setup.map_or(Micros::MAX, |known| known.options.tick_us.max(1)),
             step: 0,
             at: 0,
             jumped: 0,
@@ -186,11 +188,11 @@ impl LimitChecker {
     }
 
     /// A checker for a run log, which has as many bytes as its actions say.
-    pub(super) fn for_run_log(tick_us: Micros) -> Self {
+    pub(super) fn for_run_log(setup: Option<&Setup>) -> Self {
         Self {
             max_steps: MAX_RUN_LOG_STEPS,
             max_payload_bytes: MAX_RUN_LOG_PAYLOAD_BYTES,
-            ..Self::new(tick_us)
+            ..Self::new(setup)
         }
     }
 
@@ -218,7 +220,7 @@ impl LimitChecker {
     }
 
     fn check_action(&mut self, action: &Action) -> Result<(), Bound> {
-        check_node(action.node())?;
+        self.check_node(action.node())?;
         match action {
             Action::WithToken { token, action } => {
                 ensure(token.len() <= 100, ("a token", "at most 100 bytes"))?;
@@ -266,18 +268,18 @@ impl LimitChecker {
             }
             Action::Options { options, .. } => self.check_options(options)?,
             Action::Link { to, change, .. } => {
-                check_node(*to)?;
+                self.check_node(*to)?;
                 if let LinkChange::Latency(latency) = change {
                     check_duration(latency.min_us.max(latency.max_us))?;
                 }
             }
-            Action::TransferLeader { to, .. } => check_node(*to)?,
+            Action::TransferLeader { to, .. } => self.check_node(*to)?,
             Action::Partition { groups } => self.add_groups(groups)?,
             Action::Reconfigure {
                 voters, learners, ..
             } => {
-                check_nodes(voters)?;
-                check_nodes(learners)?;
+                self.check_nodes(voters)?;
+                self.check_nodes(learners)?;
             }
             Action::Message {
                 fault: MessageFault::Delay(span_us),
@@ -317,6 +319,28 @@ impl LimitChecker {
         Ok(())
     }
 
+    fn check_node(&self, node: NodeId) -> Result<(), Bound> {
+        let allowed = if self.max_nodes == MAX_NODES {
+            "n1 to n15"
+        } else {
+            "n1 to n25"
+        };
+        ensure(node.number() <= self.max_nodes, ("a node", allowed))
+    }
+
+    fn check_nodes(&self, nodes: &[NodeId]) -> Result<(), Bound> {
+        let allowed = if self.max_nodes == MAX_NODES {
+            "of at most 15"
+        } else {
+            "of at most 25"
+        };
+        ensure(
+            nodes.len() <= self.max_nodes.into(),
+            ("a list of nodes", allowed),
+        )?;
+        nodes.iter().try_for_each(|node| self.check_node(*node))
+    }
+
     fn check_request(&mut self, request: &Request) -> Result<(), Bound> {
         check_peer_urls(request)?;
         ensure(
@@ -354,7 +378,7 @@ impl LimitChecker {
     }
 
     fn check_restore(&mut self, config: &RestoreConfig) -> Result<(), Bound> {
-        check_nodes(&config.members)?;
+        self.check_nodes(&config.members)?;
         ensure(
             config.token.len() <= MAX_TOKEN_BYTES,
             ("a cluster's token", "at most 100 bytes"),
@@ -393,7 +417,7 @@ impl LimitChecker {
             self.groups <= MAX_GROUPS,
             ("the number of all groups so far", "at most 100000"),
         )?;
-        groups.iter().try_for_each(|group| check_nodes(group))
+        groups.iter().try_for_each(|group| self.check_nodes(group))
     }
 }
 
@@ -462,18 +486,6 @@ fn check_peer_urls(request: &Request) -> Result<(), Bound> {
         urls.iter().all(|url| url.len() <= MAX_PEER_URL_BYTES),
         ("a peer address", "of at most 256 bytes"),
     )
-}
-
-fn check_node(node: NodeId) -> Result<(), Bound> {
-    ensure(node.number() <= MAX_NODES, ("a node", "n1 to n15"))
-}
-
-fn check_nodes(nodes: &[NodeId]) -> Result<(), Bound> {
-    ensure(
-        nodes.len() <= usize::from(MAX_NODES),
-        ("a list of nodes", "of at most 15"),
-    )?;
-    nodes.iter().try_for_each(|node| check_node(*node))
 }
 
 fn check_duration(span_us: Micros) -> Result<(), Bound> {

@@ -129,7 +129,7 @@ impl Checker {
     /// A checker for a run with this setup.
     #[must_use]
     pub fn new(setup: &Setup) -> Self {
-        Self(LimitChecker::for_run_log(setup.options.tick_us))
+        Self(LimitChecker::for_run_log(Some(setup)))
     }
 
     /// Checks the next action.

@@ -16,11 +16,103 @@ use crate::world::Exercise;
 /// The steps of a random plan. With the elections between them, they take about a minute.
 const STEPS: usize = 6;
 
-/// The clients of a plan. They give up soon, because many requests are lost.
-const CLIENTS: &str = "clients 6 keys 3 rate 60/s timeout 2s";
+/// The console line that begins the end of a test.
+pub(crate) const FINISH: &str = "clients finish";
 
-/// The usual latency, with which a network heals.
-const USUAL: &str = "link all latency 1ms..3ms reorder 0%";
+/// The console line that waits for that end: for the programs to recover, for the final reads, and for a timeout.
+pub(crate) const AWAIT_END: &str = "until finished within 1m";
+
+/// The faults that a user can choose.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultClass {
+    Partition,
+    Crash,
+    Pause,
+    Delay,
+}
+
+impl FaultClass {
+    /// The class with this name. Maelstrom calls a crash `kill`.
+    #[must_use]
+    pub fn by_name(name: &str) -> Option<Self> {
+        Some(match name {
+            "partition" => Self::Partition,
+            "crash" | "kill" => Self::Crash,
+            "pause" => Self::Pause,
+            "delay" => Self::Delay,
+            _ => return None,
+        })
+    }
+}
+
+/// What a random plan is made for.
+#[derive(Clone, Debug, Default)]
+pub struct PlanOptions {
+    pub nodes: u8,
+    /// Whether the programs know their nodes as n0, n1 ….
+    pub counts_from_zero: bool,
+    /// Only programs that report their role have a known leader.
+    pub has_leader: bool,
+    /// What the clients ask, if they do not read and write keys.
+    pub exercise: Option<Exercise>,
+    /// `None` for all that programs of the workload have to survive.
+    pub faults: Option<Vec<FaultClass>>,
+    /// The requests of all clients in a second.
+    pub rate: Option<u32>,
+    /// The latency of all links, as it is typed.
+    pub latency: Option<String>,
+    /// Further properties of the clients, as they are typed.
+    pub properties: Vec<String>,
+}
+
+impl PlanOptions {
+    /// The console line that starts the clients. They give up soon, because many requests are lost.
+    fn clients(&self) -> String {
+        let count = self.nodes.max(6);
+        let (asked, usual_rate) = match self.exercise {
+            None => ("keys 3".to_owned(), 60),
+            Some(exercise) => (format!("workload {}", exercise.name()), 20),
+        };
+        let first = format!(
+            "clients {count} {asked} rate {}/s timeout 2s",
+            self.rate.unwrap_or(usual_rate)
+        );
+        [&[first], &self.properties[..]].concat().join(" ")
+    }
+
+    /// The console line with which a slow network heals.
+    fn usual_links(&self) -> String {
+        format!(
+            "link all latency {} reorder 0%",
+            self.latency.as_deref().unwrap_or("1ms..3ms")
+        )
+    }
+
+    fn allows(&self, kind: Kind) -> bool {
+        use FaultClass::{Crash, Delay, Partition, Pause};
+        let (classes, least_nodes): (&[FaultClass], u8) = match kind {
+            Kind::Crash | Kind::AllCrash => (&[Crash], 1),
+            Kind::Pause => (&[Pause], 1),
+            Kind::Partition => (&[Partition], 2),
+            Kind::SlowNetwork => (&[Delay], 2),
+            Kind::TwoCandidates | Kind::LateMessage => (&[Crash, Delay], 3),
+            Kind::OldEntries => (&[Crash, Delay, Partition], 3),
+        };
+        // The programs of other workloads keep their state in memory.
+        let may_crash = matches!(
+            self.exercise,
+            None | Some(Exercise::Echo | Exercise::UniqueIds)
+        );
+        let is_chosen = |class: &FaultClass| match &self.faults {
+            Some(chosen) => chosen.contains(class),
+            None => may_crash || *class != Crash,
+        };
+        let is_planned = classes.len() > 1;
+        classes.iter().all(is_chosen)
+            && self.nodes >= least_nodes
+            && (self.has_leader || !is_planned)
+    }
+}
 
 #[derive(Clone, Copy)]
 enum Kind {
@@ -34,7 +126,6 @@ enum Kind {
     OldEntries,
 }
 
-/// The planned kinds are last, and need a known leader.
 const ALL: [Kind; 8] = [
     Kind::Crash,
     Kind::Partition,
@@ -45,11 +136,6 @@ const ALL: [Kind; 8] = [
     Kind::LateMessage,
     Kind::OldEntries,
 ];
-
-const UNPLANNED: usize = 5;
-
-/// For exercises whose programs may lose their state in a crash.
-const WITHOUT_CRASHES: [Kind; 3] = [Kind::Partition, Kind::Pause, Kind::SlowNetwork];
 
 /// The kinds that lead to typical mistakes.
 const PLANNED: [Kind; 4] = [
@@ -64,6 +150,10 @@ const PLANNED: [Kind; 4] = [
 pub struct FaultPlan {
     pub title: String,
     pub nodes: u8,
+    /// Whether the programs know their nodes as n0, n1 ….
+    pub counts_from_zero: bool,
+    /// The latency of all links as it is typed, unless it is the usual one.
+    pub latency: Option<String>,
     /// The console lines before the first fault.
     pub preparation: Vec<String>,
     pub faults: Vec<PlannedFault>,
@@ -102,9 +192,14 @@ impl FaultPlan {
     pub fn without_lines(&self, left_out: Range<usize>) -> Self {
         let mut shorter = self.clone();
         let mut place = 0;
-        shorter.retain_lines(|_| {
+        // No program passes the end of a test while a fault goes on.
+        let has_end = self.lines().any(|line| line == FINISH);
+        shorter.retain_lines(|line| {
             place += 1;
-            !left_out.contains(&(place - 1))
+            let ends_fault = ["heal", "resume", "restart"]
+                .iter()
+                .any(|name| line.starts_with(name));
+            has_end && ends_fault || !left_out.contains(&(place - 1))
         });
         let used: String = shorter.lines().map(String::as_str).collect();
         let is_used = |name: &str| used.contains(&format!("{{{name}}}"));
@@ -129,49 +224,43 @@ impl FaultPlan {
         self.preparation.iter().chain(of_faults)
     }
 
-    /// A random plan for clients of an exercise, or for those that read and write keys. Only programs that report their
-    /// role have a known leader.
+    /// A random plan.
     #[must_use]
-    pub fn random(seed: u64, nodes: u8, has_leader: bool, exercise: Option<Exercise>) -> Self {
+    pub fn random(seed: u64, options: &PlanOptions) -> Self {
+        let PlanOptions {
+            nodes,
+            has_leader,
+            exercise,
+            ..
+        } = *options;
         let mut random = Pcg32::seed_from_u64(seed);
-        let has_planned = has_leader && nodes > 2;
-        let is_eventual = exercise.is_some_and(Exercise::is_eventual);
-        let kinds = if is_eventual {
-            &WITHOUT_CRASHES[..]
-        } else if has_planned {
-            &ALL
-        } else {
-            &ALL[..UNPLANNED]
-        };
+        let kinds: Vec<Kind> = ALL
+            .into_iter()
+            .filter(|kind| options.allows(*kind))
+            .collect();
         let mut faults = Vec::new();
-        if has_planned {
-            // Some of the first runs reach each of these moments soon.
-            faults.push(fault(
-                &mut random,
-                PLANNED[(seed % 4) as usize],
-                nodes,
-                true,
-            ));
+        // Some of the first runs reach each of these moments soon.
+        let first = PLANNED[(seed % 4) as usize];
+        if has_leader && nodes > 2 && options.allows(first) {
+            faults.push(fault(&mut random, first, options));
         }
-        while faults.len() < STEPS {
-            let kind = *kinds.choose(&mut random).expect("there are kinds");
-            faults.push(fault(&mut random, kind, nodes, has_leader));
+        while faults.len() < STEPS
+            && let Some(kind) = kinds.choose(&mut random)
+        {
+            faults.push(fault(&mut random, *kind, options));
         }
-        if is_eventual {
-            // What clients add meanwhile would hide what was lost.
-            let mut lines = vec!["clients off".to_owned(), "sleep 12".to_owned()];
-            lines.extend(NodeId::first(nodes).map(|node| format!("{node}$ read")));
+        if kinds.is_empty() {
             faults.push(PlannedFault {
-                name: "All nodes hear each other again",
-                lines,
+                name: "No fault",
+                lines: vec!["sleep 10".to_owned()],
             });
         }
-        let clients = exercise.map_or(CLIENTS.to_owned(), |exercise| {
-            format!(
-                "clients 6 workload {} rate 20/s timeout 2s",
-                exercise.name()
-            )
-        });
+        if exercise.is_some() || !options.properties.is_empty() {
+            faults.push(PlannedFault {
+                name: "The test ends",
+                lines: vec![FINISH.to_owned(), AWAIT_END.to_owned()],
+            });
+        }
         let start = if has_leader {
             "until leader within 15s"
         } else if exercise.is_none() {
@@ -183,7 +272,9 @@ impl FaultPlan {
         Self {
             title: format!("Random faults, seed {seed}"),
             nodes,
-            preparation: vec![clients, start.to_owned()],
+            counts_from_zero: options.counts_from_zero,
+            latency: options.latency.clone(),
+            preparation: vec![options.clients(), start.to_owned()],
             faults,
         }
     }
@@ -201,13 +292,24 @@ impl fmt::Display for FaultPlan {
         let Self {
             title,
             nodes,
+            counts_from_zero,
+            latency,
             preparation,
             faults,
         } = self;
+        let key = if *counts_from_zero {
+            "node-count"
+        } else {
+            "nodes"
+        };
         writeln!(
             f,
-            "---\ntitle: {title}\nsystem: your program\nnodes: {nodes}\n---\n"
+            "---\ntitle: {title}\nsystem: your program\n{key}: {nodes}"
         )?;
+        if let Some(typed) = latency {
+            writeln!(f, "latency: {typed}")?;
+        }
+        writeln!(f, "---\n")?;
         if !preparation.is_empty() {
             writeln!(f, "```console\n{}\n```", preparation.join("\n"))?;
         }
@@ -225,6 +327,7 @@ impl fmt::Display for FaultPlan {
 /// Writes a fault line by line.
 struct Lines<'a> {
     random: &'a mut Pcg32,
+    options: &'a PlanOptions,
     lines: Vec<String>,
 }
 
@@ -243,7 +346,10 @@ impl Lines<'_> {
     }
 }
 
-fn fault(random: &mut Pcg32, kind: Kind, nodes: u8, has_leader: bool) -> PlannedFault {
+fn fault(random: &mut Pcg32, kind: Kind, options: &PlanOptions) -> PlannedFault {
+    let PlanOptions {
+        nodes, has_leader, ..
+    } = *options;
     let node = NodeId::new(random.gen_range(1..=nodes)).expect("numbers start at 1");
     let victim = if has_leader && random.gen_range(0..4) > 0 {
         "{leader}".to_owned()
@@ -253,6 +359,7 @@ fn fault(random: &mut Pcg32, kind: Kind, nodes: u8, has_leader: bool) -> Planned
     let victim = format!("let one = {victim}");
     let mut lines = Lines {
         random,
+        options,
         lines: Vec::new(),
     };
     if has_leader {
@@ -286,7 +393,7 @@ fn fault(random: &mut Pcg32, kind: Kind, nodes: u8, has_leader: bool) -> Planned
         Kind::SlowNetwork => {
             lines.add(&["link all latency 1ms..400ms reorder 20%"]);
             lines.sleep(1_000, 4_000);
-            lines.add(&[USUAL]);
+            lines.add(&[&lines.options.usual_links()]);
             "The network is slow"
         }
         Kind::TwoCandidates => two_candidates(&mut lines),
@@ -306,7 +413,7 @@ fn two_candidates(lines: &mut Lines<'_>) -> &'static str {
     let slow = format!("link all latency {}ms..{slowest}ms", slowest / 2);
     lines.add(&["let old = {leader}", &slow, "kill {old}"]);
     lines.sleep(2_000, 6_000);
-    lines.add(&[USUAL, "restart {old}"]);
+    lines.add(&[&lines.options.usual_links(), "restart {old}"]);
     "Several candidates at once"
 }
 
@@ -320,7 +427,7 @@ fn late_message(lines: &mut Lines<'_>) -> &'static str {
     lines.sleep(1_000, 3_000);
     lines.add(&["kill {old}"]);
     lines.sleep(500, 3_000);
-    lines.add(&[USUAL, "restart {old}"]);
+    lines.add(&[&lines.options.usual_links(), "restart {old}"]);
     "Late messages, then a crash"
 }
 
@@ -349,6 +456,10 @@ fn old_entries(lines: &mut Lines<'_>) -> &'static str {
         "until leader {new} within 15s",
     ]);
     lines.sleep(200, 600);
-    lines.add(&["restart {old}", USUAL, CLIENTS]);
+    lines.add(&[
+        "restart {old}",
+        &lines.options.usual_links(),
+        &lines.options.clients(),
+    ]);
     "Entries of an earlier term"
 }

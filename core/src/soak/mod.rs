@@ -44,7 +44,8 @@ use crate::world::{
 };
 
 use actions::{random_actions, strike};
-pub use fault_plan::{FaultPlan, PlannedFault};
+pub(crate) use fault_plan::{AWAIT_END, FINISH};
+pub use fault_plan::{FaultClass, FaultPlan, PlanOptions, PlannedFault};
 pub use shrink::shrink;
 
 /// The stream of random numbers for a soak. The run itself has other streams.

@@ -309,6 +309,7 @@ impl Judge {
             frame: &self.frame,
             at,
             first_violation: violation.filter(|(_, id)| id.0 < self.frame.events),
+            figures: None,
             past: Past {
                 chronicle: &self.chronicle,
                 since: EventId(self.task.start.events),

@@ -7,7 +7,7 @@ use super::faults::Backlog;
 use super::network::Network;
 use super::nodes::Disk;
 use super::queue::{EventQueue, ScheduledEvent};
-use super::{Event, EventId, EventKind, MAX_NODES, Measurements, Parts, Setup};
+use super::{Event, EventId, EventKind, Measurements, Parts, Setup};
 
 /// The state of a node outside its member.
 #[derive(Debug)]
@@ -41,7 +41,7 @@ pub(crate) struct Environment<S: Parts> {
     pub(crate) now: Micros,
     pub(crate) queue: EventQueue<S::Timer>,
     pub(crate) network: Network<S::Message>,
-    /// By node number, one for each of the [`MAX_NODES`] possible nodes.
+    /// By node number, one for each of the possible nodes.
     pub(crate) nodes: Vec<NodeEnv<S::ClientMessage>>,
     pub(crate) clients: S::Clients,
     pub(crate) programs: Programs<S::Program, S::Heard>,
@@ -64,7 +64,7 @@ pub(crate) struct Environment<S: Parts> {
 
 impl<S: Parts> Environment<S> {
     pub(crate) fn new(setup: &Setup, seed: u64, clients: S::Clients) -> Self {
-        let nodes = NodeId::first(MAX_NODES).map(|node| NodeEnv {
+        let nodes = NodeId::first(setup.system.max_nodes()).map(|node| NodeEnv {
             incarnation: 0,
             cluster_id: 0,
             disk: Disk::new(setup.disk.sync, seed, node),

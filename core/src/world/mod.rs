@@ -49,6 +49,7 @@ mod nodes;
 mod queue;
 mod random;
 mod run;
+mod service;
 mod setup;
 mod simulation;
 mod system;
@@ -58,13 +59,17 @@ pub use action::{
     share_group,
 };
 pub use action_error::ActionError;
-pub use clients::{Exercise, Outcome, Output, ProgramAction, ProgramEvent, Workload};
+pub use clients::{
+    ConsistencyModel, Exercise, MaelstromOptions, Outcome, Output, ProgramAction, ProgramEvent,
+    Topology, Workload,
+};
 pub use event::{Event, EventKind, LossReason, MessageKind, Packet, StreamEvent};
 pub use ids::{EventId, Slot};
 pub use measurements::Measurements;
 pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};
 pub(crate) use nodes::{Node, NodeClock, NodeHost, ShownContents, report_start};
 pub(crate) use run::Simulation;
+pub use service::{Service, ServiceMessage, Staleness};
 pub use setup::{
     DiskSetup, DurationRange, Latency, LatencyShape, MAX_NODES, NetworkSetup, Setup, SetupError,
     SystemId,

@@ -9,6 +9,8 @@ use crate::base::{Configuration, Contents, HaltReason, Micros, NodeId, Role, Tim
 use crate::etcd_api::{Changes, Version};
 use crate::raft_log::Entries;
 
+use super::ServiceMessage;
+
 /// The state that a node recovers from its disk after a crash.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DurableState {
@@ -146,6 +148,8 @@ pub enum NodeEvent {
     Logged(Rc<str>),
     /// A program outside of the simulation got a line on its standard input.
     Heard(Rc<str>),
+    /// Such a program sent a request to a service, or the service sent the reply.
+    Service(Rc<ServiceMessage>),
     /// What the program holds has changed. The other events tell this of etcd's members.
     Updated(Contents),
     /// The node stopped by itself.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::base::MAX_NODES;
 use crate::base::json::{name_or_object, object};
-use crate::base::{Behaviour, BrokenRule, MAX_TIME_US, Micros, NodeOptions};
+use crate::base::{Behaviour, BrokenRule, MAX_PROGRAM_NODES, MAX_TIME_US, Micros, NodeOptions};
 
 /// The longest duration in a setup: one hour.
 pub(crate) const MAX_DURATION_US: Micros = 3_600_000_000;
@@ -169,6 +169,15 @@ impl SystemId {
         }
     }
 
+    /// The maximum number of its nodes.
+    #[must_use]
+    pub fn max_nodes(self) -> u8 {
+        match self {
+            Self::Maelstrom => MAX_PROGRAM_NODES,
+            _ => MAX_NODES,
+        }
+    }
+
     fn is_etcd(&self) -> bool {
         *self == Self::Etcd
     }
@@ -213,7 +222,7 @@ pub struct Setup {
         deserialize_with = "name_or_object"
     )]
     pub system: SystemId,
-    /// The number of nodes in the initial cluster, all of them voters: 1 to 15.
+    /// The number of nodes in the initial cluster, all of them voters: 1 to 15, or 25 for programs of students.
     pub nodes: u8,
     /// The network between the nodes.
     #[serde(deserialize_with = "object")]
@@ -291,10 +300,14 @@ impl Setup {
         let is_fraction = |ppm: u32| ppm <= 1_000_000;
         check_fields([
             (
-                (1..=MAX_NODES).contains(&self.nodes),
+                (1..=self.system.max_nodes()).contains(&self.nodes),
                 "nodes",
                 self.nodes.into(),
-                "1 to 15",
+                if self.system == SystemId::Maelstrom {
+                    "1 to 25"
+                } else {
+                    "1 to 15"
+                },
             ),
             (
                 is_valid(network.latency.range()),

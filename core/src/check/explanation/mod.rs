@@ -130,7 +130,8 @@ impl Explanation {
 }
 
 /// Evidence without the numbers of events, which a reader of the moments does not need.
-fn without_events(evidence: &str) -> String {
+#[must_use]
+pub fn without_events(evidence: &str) -> String {
     let mut parts = evidence.split(" (event ");
     let first = parts.next().unwrap_or_default().to_owned();
     parts.fold(first, |text, part| {

@@ -41,6 +41,8 @@ Conditions can be joined with `and' and negated with `not':
       = != > >= < <= NUMBER                        so far; also `writes of VALUE', `reads at NODE'
   request NUMBER answered
   a promise is broken | no promise is broken       those of Raft and etcd; see `show'
+  finished     the last request of a test of your program has ended; see `clients finish'
+  messages-per-operation | median-latency | max-latency < LIMIT      of that test
   quiet        no request is open, and all running nodes have applied the same log
 `on all' means all running nodes, and `on 3 nodes' exactly three of them.
 `until' can also follow conditions over time:
@@ -120,8 +122,8 @@ topics! {
         "NUMBER is the event that sent the message; `messages' lists them. `from' names all\nmessages of a node that are under way.",
         ["message 812 deliver", "message 812 drop", "message 812 duplicate", "message 812 delay 2s",
         "message 812 hold", "message 812 release", "message from leader drop"], ["from", "deliver", "drop", "duplicate", "delay", "hold", "release"];
-    Clients: "network", "clients", ["clients COUNT [keys K] [reads 50%] [serializable 10%] [think TIME..TIME|rate N/s] [timeout TIME]", "clients off"],
-        "run clients that send requests", "Each client sends a request, waits for the response, thinks, and sends the next one. `rate' is\nthe limit for all clients together; responses take time, so the actual rate is lower.\nFor your own program, `workload echo|unique-ids|broadcast|g-counter' asks for something else than keys.",
+    Clients: "network", "clients", ["clients COUNT [keys K] [reads 50%] [serializable 10%] [think TIME..TIME|rate N/s] [timeout TIME]", "clients off", "clients finish"],
+        "run clients that send requests", "Each client sends a request, waits for the response, thinks, and sends the next one. `rate' is\nthe limit for all clients together; responses take time, so the actual rate is lower.\nFor your own program, there are also `workload NAME', `topology NAME', `model NAME', `availability 99%' and\n`strict'. `clients finish' ends such a test with Maelstrom's final reads.",
         ["clients 3", "clients 3 keys 10 reads 50% think 200ms..2s", "clients 4 rate 10/s", "clients off"],
         ["off", "keys", "reads", "serializable", "think", "rate", "timeout"];
 

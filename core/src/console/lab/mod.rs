@@ -7,6 +7,7 @@
 //! [`parse()`] has to handle. `help` and completion use the row, and the tests run its examples.
 
 pub(crate) mod arguments;
+mod clients;
 mod command;
 pub(crate) mod condition;
 mod execute;
@@ -20,6 +21,7 @@ mod processes;
 mod time;
 pub(crate) mod wait;
 
+pub use condition::NOT_CERTAIN;
 pub(crate) use help::{CommandName, RUN_ANOTHER};
 pub use help::{command_name, is_client_line};
 
@@ -126,7 +128,7 @@ fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Opt
         CommandName::Heal => network::heal(args),
         CommandName::Link => network::link(args),
         CommandName::Message => network::message(args),
-        CommandName::Clients => network::clients(run, args),
+        CommandName::Clients => clients::clients(run, args),
         CommandName::Run => time::run(args),
         CommandName::Step => time::step(args),
         CommandName::Until => time::until(args),

@@ -1,11 +1,9 @@
-//! Commands for links, messages and clients.
+//! Commands for links and messages.
 
-use crate::base::{Micros, NodeId};
+use crate::base::NodeId;
 use crate::console::notation;
-use crate::trace::Run;
 use crate::world::{
-    Action, DurationRange, EventId, Exercise, Latency, LatencyShape, LinkChange, MessageFault,
-    SystemId, Workload,
+    Action, DurationRange, EventId, Latency, LatencyShape, LinkChange, MessageFault,
 };
 
 use super::arguments::{Arguments, LabError};
@@ -204,80 +202,4 @@ pub(crate) fn message(args: &mut Arguments<'_>) -> LabResult {
     args.end()?;
     let change = |sent| Action::Message { sent, fault };
     Ok(LabCommand::act(messages.into_iter().map(change)))
-}
-
-/// `clients COUNT [PROPERTY …]`, such as `clients 3 keys 10 reads 50%`, or `clients off`.
-pub(crate) fn clients(run: &Run, args: &mut Arguments<'_>) -> LabResult {
-    let is_program = run.setup().system == SystemId::Maelstrom;
-    let mut workload = Workload {
-        lin_kv: is_program,
-        ..Workload::default()
-    };
-    if !args.take("off") {
-        workload.clients = args.number("a number of clients, or off")?;
-        while !args.is_empty() {
-            if is_program && args.take("workload") {
-                set_exercise(args, &mut workload)?;
-            } else {
-                set_workload(args, is_program, &mut workload)?;
-            }
-        }
-    }
-    args.end()?;
-    Ok(LabCommand::act([Action::Workload { workload }]))
-}
-
-/// What clients ask of a student's program.
-fn set_exercise(args: &mut Arguments<'_>, workload: &mut Workload) -> Result<(), LabError> {
-    let expected =
-        "a workload of Maelstrom; those are lin-kv, echo, unique-ids, broadcast and g-counter";
-    let name = args.word(expected)?;
-    workload.exercise = Exercise::by_name(name);
-    workload.lin_kv = workload.exercise.is_none();
-    if workload.lin_kv && name != "lin-kv" {
-        Err(LabError::invalid(name, expected))
-    } else {
-        Ok(())
-    }
-}
-
-fn set_workload(
-    args: &mut Arguments<'_>,
-    is_program: bool,
-    workload: &mut Workload,
-) -> Result<(), LabError> {
-    const PERCENT: &str = "a whole percentage, such as 50%";
-    let expected = if is_program {
-        "a property of clients; those are workload, keys, reads, think, rate and timeout"
-    } else {
-        "a property of clients; those are keys, reads, serializable, think, rate and timeout"
-    };
-    match args.word(expected)? {
-        "keys" => workload.keys = args.number("a number of keys")?,
-        "reads" => workload.read_percent = args.parse(PERCENT, notation::parse_percent)?,
-        "serializable" => {
-            workload.serializable_percent = args.parse(PERCENT, notation::parse_percent)?;
-        }
-        "think" => workload.think = args.time_range()?,
-        "rate" => {
-            let rate = "a rate of all clients together, such as 10/s, at most 1000/s for each";
-            let clients = workload.clients;
-            let us = args.parse(rate, |word| think_time_us(clients, word))?;
-            workload.think = DurationRange {
-                min_us: us,
-                max_us: us,
-            };
-        }
-        "timeout" => workload.timeout_us = args.time_us()?,
-        other => return Err(LabError::invalid(other, expected)),
-    }
-    Ok(())
-}
-
-/// The think time of each client for a rate of all clients together, such as `10/s`. The actual
-/// rate is lower, because each client also waits for its responses.
-fn think_time_us(clients: u32, rate: &str) -> Option<Micros> {
-    let per_second: u64 = rate.strip_suffix("/s")?.parse().ok()?;
-    let us = (u64::from(clients) * 1_000_000).checked_div(per_second)?;
-    (1_000..=3_600_000_000).contains(&us).then_some(us)
 }

@@ -87,6 +87,7 @@ impl ConditionWait {
             frame,
             at: now,
             first_violation,
+            figures: None,
             past: Past {
                 chronicle: &Chronicle::default(),
                 since: EventId(0),

@@ -220,6 +220,10 @@ fn describe_node_event(event: &NodeEvent) -> (&'static str, Value) {
         NodeEvent::ServesClients(serves) => ("serves_clients", json!({"serves": serves})),
         NodeEvent::Logged(line) => ("logged", json!({"line": **line})),
         NodeEvent::Heard(line) => ("heard", json!({"line": **line})),
+        NodeEvent::Service(message) => (
+            if message.is_reply { "served" } else { "asked" },
+            json!({"service": message.service.name(), "line": *message.line, "arrives_at_us": message.arrives_at}),
+        ),
         NodeEvent::Updated(contents) => ("updated", json!({"contents": contents.summary()})),
         NodeEvent::Halted { reason } => ("halted", json!({"reason": reason.name()})),
     }

@@ -10,16 +10,15 @@
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
+use crate::base::MAX_PROGRAM_NODES;
 use crate::base::{Micros, NodeId, Role};
 use crate::share::scenario::to_json;
-use crate::world::{
-    Event, EventId, EventKind, MAX_NODES, NodeEvent, Packet, ProgramEvent, StreamEvent,
-};
+use crate::world::{Event, EventId, EventKind, NodeEvent, Packet, ProgramEvent, StreamEvent};
 
 use super::text::description;
 
 /// The track of clients.
-const CLIENTS_TRACK: u8 = MAX_NODES + 1;
+const CLIENTS_TRACK: u8 = MAX_PROGRAM_NODES + 1;
 
 /// Writes Chrome's trace-event JSON.
 ///

@@ -6,8 +6,9 @@
 
 use std::fmt::{self, Write};
 
+use crate::base::MAX_PROGRAM_NODES;
 use crate::base::NodeId;
-use crate::world::{Event, EventId, EventKind, MAX_NODES};
+use crate::world::{Event, EventId, EventKind};
 
 use super::text::description;
 
@@ -15,10 +16,10 @@ use super::text::description;
 pub const SHIVIZ_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// The maximum number of hosts.
-const HOSTS: usize = MAX_NODES as usize + 3;
+const HOSTS: usize = MAX_PROGRAM_NODES as usize + 3;
 
 /// The hosts that are not nodes.
-const USER: usize = MAX_NODES as usize;
+const USER: usize = MAX_PROGRAM_NODES as usize;
 const CLIENTS: usize = USER + 1;
 const NETWORK: usize = CLIENTS + 1;
 

@@ -126,9 +126,9 @@ impl<'de, const IS_LIVE: bool> Visitor<'de> for ActionsVisitor<IS_LIVE> {
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Vec<RecordedAction>, A::Error> {
         // The setup may follow later in the file, so ticks of clock jumps are not counted here.
         let mut checker = if IS_LIVE {
-            LimitChecker::for_run_log(Micros::MAX)
+            LimitChecker::for_run_log(None)
         } else {
-            LimitChecker::new(Micros::MAX)
+            LimitChecker::new(None)
         };
         let mut actions = Vec::new();
         while let Some(line) = items.next_element::<ActionLine>()? {

@@ -3,12 +3,12 @@
 use crate::base::{NodeId, RequestId};
 use crate::etcd_api::{RestoreConfig, StreamRequest};
 use crate::world::{
-    Action, ClockChange, DiskChange, EventId, Exercise, LinkChange, MAX_WORDS, ProgramAction,
-    Workload,
+    Action, ClockChange, DiskChange, EventId, LinkChange, MAX_WORDS, MaelstromOptions,
+    ProgramAction, Workload,
 };
 
 use super::bytes::{put, take};
-use super::format::{WireAction, WireInput};
+use super::format::{WireAction, WireAsked, WireInput};
 use super::predictor::Predictor;
 use super::texts::{TextReader, TextRef, TextWriter};
 use super::{request, settings};
@@ -87,11 +87,7 @@ impl ActionWriter {
                 voters,
                 learners,
             } => WireAction::Reconfigure(*node, voters.clone(), learners.clone()),
-            Action::Workload { workload } => match workload.exercise {
-                Some(exercise) => WireAction::Exercise(exercise, workload.clone()),
-                None if workload.lin_kv => WireAction::LinKv(workload.clone()),
-                None => WireAction::Workload(workload.clone()),
-            },
+            Action::Workload { workload } => of_workload(workload.clone()),
             Action::OpenStream { node, request } => {
                 let message = self.texts.add(&request.encode().into());
                 WireAction::OpenStream(*node, request.number(), message)
@@ -240,8 +236,17 @@ impl<'a> ActionReader<'a> {
                 learners,
             },
             WireAction::Workload(workload) => Action::Workload { workload },
-            WireAction::LinKv(workload) => lin_kv(workload),
-            WireAction::Exercise(exercise, workload) => with_exercise(workload, exercise),
+            WireAction::LinKv(workload) => asking(&WireAsked::LinKv, workload),
+            WireAction::Exercise(exercise, workload) => {
+                asking(&WireAsked::Exercise(exercise), workload)
+            }
+            WireAction::Test(maelstrom, asked, workload) => asking(
+                &asked,
+                Workload {
+                    maelstrom,
+                    ..workload
+                },
+            ),
             WireAction::OpenStream(node, kind, message) => Action::OpenStream {
                 node,
                 request: StreamRequest::decode(kind, &self.texts.get(message)?)?,
@@ -314,12 +319,27 @@ impl<'a> ActionReader<'a> {
     }
 }
 
-fn lin_kv(mut workload: Workload) -> Action {
-    workload.lin_kv = true;
-    Action::Workload { workload }
+fn of_workload(workload: Workload) -> WireAction {
+    let asked = match workload.exercise {
+        Some(exercise) => WireAsked::Exercise(exercise),
+        None if workload.lin_kv => WireAsked::LinKv,
+        None => WireAsked::Keys,
+    };
+    match asked {
+        _ if workload.maelstrom != MaelstromOptions::default() => {
+            WireAction::Test(workload.maelstrom, asked, workload)
+        }
+        WireAsked::Exercise(exercise) => WireAction::Exercise(exercise, workload),
+        WireAsked::LinKv => WireAction::LinKv(workload),
+        WireAsked::Keys => WireAction::Workload(workload),
+    }
 }
 
-fn with_exercise(mut workload: Workload, exercise: Exercise) -> Action {
-    workload.exercise = Some(exercise);
+fn asking(asked: &WireAsked, mut workload: Workload) -> Action {
+    match asked {
+        WireAsked::Keys => {}
+        WireAsked::LinKv => workload.lin_kv = true,
+        WireAsked::Exercise(exercise) => workload.exercise = Some(*exercise),
+    }
     Action::Workload { workload }
 }

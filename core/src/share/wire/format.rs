@@ -7,7 +7,10 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::{Micros, NodeId};
-use crate::world::{DurationRange, Exercise, Latency, LatencyShape, MessageFault, Workload};
+use crate::world::{
+    ConsistencyModel, DurationRange, Exercise, Latency, LatencyShape, MaelstromOptions,
+    MessageFault, Topology, Workload,
+};
 
 use super::settings::Setting;
 use super::texts::TextRef;
@@ -82,6 +85,20 @@ pub(super) enum WireAction {
         #[serde(with = "WireExercise")] Exercise,
         #[serde(with = "WireWorkload")] Workload,
     ),
+    /// Clients with the options of a test.
+    Test(
+        #[serde(with = "WireMaelstromOptions")] MaelstromOptions,
+        WireAsked,
+        #[serde(with = "WireWorkload")] Workload,
+    ),
+}
+
+/// What clients ask.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) enum WireAsked {
+    Keys,
+    LinKv,
+    Exercise(#[serde(with = "WireExercise")] Exercise),
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -142,6 +159,8 @@ struct WireWorkload {
     lin_kv: bool,
     #[serde(skip)]
     exercise: Option<Exercise>,
+    #[serde(skip)]
+    maelstrom: MaelstromOptions,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -151,6 +170,44 @@ enum WireExercise {
     UniqueIds,
     Broadcast,
     GCounter,
+    PnCounter,
+    GSet,
+    Kafka,
+    TxnRwRegister,
+    TxnListAppend,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(remote = "MaelstromOptions")]
+struct WireMaelstromOptions {
+    #[serde(with = "WireTopology")]
+    topology: Topology,
+    #[serde(with = "WireModel")]
+    model: ConsistencyModel,
+    availability_ppm: u32,
+    is_strict: bool,
+    is_final: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(remote = "Topology")]
+enum WireTopology {
+    Total,
+    Grid,
+    Line,
+    Tree2,
+    Tree3,
+    Tree4,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(remote = "ConsistencyModel")]
+enum WireModel {
+    ReadUncommitted,
+    ReadCommitted,
+    SnapshotIsolation,
+    Serializable,
+    StrictSerializable,
 }
 
 /// A field of etcd's message beside its key and its value or end of the range: its number in

@@ -94,7 +94,7 @@ pub(in crate::share) fn read(bytes: &[u8]) -> Result<Recording, DecodeError> {
     }
     let stamps = read_stamps(&mut rest, count)?;
     let mut reader = ActionReader::new(rest, TextReader::new(head.texts));
-    let mut checker = LimitChecker::new(setup.options.tick_us);
+    let mut checker = LimitChecker::new(Some(&setup));
     let mut actions = Vec::with_capacity(count);
     for (place, (step, at)) in stamps.into_iter().enumerate() {
         let action = reader

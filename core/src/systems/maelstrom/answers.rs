@@ -1,4 +1,4 @@
-//! What the answers to clients promise in the workloads `echo`, `unique-ids`, `broadcast` and `g-counter`.
+//! What the answers to clients promise in the workloads `echo`, `unique-ids`, `broadcast`, `g-set` and the counters.
 //!
 //! A read of one node may miss what another has confirmed a moment ago. It is held to everything that all nodes had
 //! enough time for ([`Calm`]), and that no crash can have erased: many programs keep it in memory.
@@ -14,10 +14,10 @@ use serde_json::{Deserializer, Value};
 use crate::base::text::{shorten, tenths};
 use crate::base::{Micros, NodeId, RequestId};
 use crate::promises::{Promise, Reporter};
-use crate::world::{Event, EventId, EventKind, NodeEvent, Outcome, ProgramEvent};
+use crate::world::{Action, Event, EventId, EventKind, NodeEvent, Outcome, ProgramEvent};
 
 use super::calm::Calm;
-use super::clients;
+use super::request;
 
 /// How many identifiers, numbers and additions are remembered.
 const MAX_REMEMBERED: usize = 65_536;
@@ -29,7 +29,24 @@ const MAX_NUMBER: u64 = 1 << 53;
 const MAX_CHARS: usize = 60;
 
 /// The types of requests that these checks ignore: they change no counter and no list of numbers.
-const OTHER_REQUESTS: [&str; 5] = ["read", "write", "cas", "echo", "broadcast"];
+const OTHER_REQUESTS: [&str; 10] = [
+    "read",
+    "write",
+    "cas",
+    "echo",
+    "broadcast",
+    "send",
+    "poll",
+    "commit_offsets",
+    "list_committed_offsets",
+    "txn",
+];
+
+/// The final reads come as long after a fault as [`Calm`] demands, but messages are lost for a moment longer.
+const FINAL_GRACE_US: Micros = 1_000_000;
+
+/// Up to so many additions with an open outcome, a final read has to be a sum that they can make.
+const MAX_UNCERTAIN: usize = 12;
 
 /// What a client waits for.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,6 +54,7 @@ enum Question {
     Echo(String),
     Identifier,
     Broadcast(String),
+    Insert(String),
     Add(i64),
     Read,
     /// What only the program itself understands.
@@ -49,6 +67,7 @@ impl Question {
             "echo" => Self::Echo(plain(&body["echo"])?),
             "generate" => Self::Identifier,
             "broadcast" => Self::Broadcast(plain(&body["message"])?),
+            "add" if body["delta"].is_null() => Self::Insert(plain(&body["element"])?),
             "add" => Self::Add(body["delta"].as_i64()?),
             "read" if body["key"].is_null() => Self::Read,
             _ => return None,
@@ -60,6 +79,7 @@ impl Question {
             Self::Echo(_) => Promise::SameEcho,
             Self::Identifier => Promise::UniqueIdentifiers,
             Self::Broadcast(_) => Promise::CompleteBroadcast,
+            Self::Insert(_) => Promise::CompleteSet,
             Self::Add(_) => Promise::ExactCounter,
             Self::Read | Self::Other => return None,
         })
@@ -73,7 +93,7 @@ fn plain(value: &Value) -> Option<String> {
             .as_i64()
             .is_some_and(|number| number.unsigned_abs() <= MAX_NUMBER)
     };
-    (value.is_string() || is_number()).then(|| clients::text(value))
+    (value.is_string() || is_number()).then(|| request::text(value))
 }
 
 /// Checks the answers of all programs.
@@ -91,6 +111,10 @@ pub(super) struct AnswerChecker {
     identifiers: BTreeMap<String, EventId>,
     /// The confirmed numbers, in the order of time.
     numbers: Vec<(String, Micros, EventId)>,
+    /// Whether they are elements of a set.
+    has_elements: bool,
+    /// Whether the clients make their final reads.
+    is_final: bool,
     counter: Counter,
     judged: BTreeSet<Promise>,
     answers: u64,
@@ -108,13 +132,18 @@ impl AnswerChecker {
                 self.numbers.clear();
                 self.counter.confirmed.clear();
             }
+            EventKind::Acted { action, .. } => {
+                if let Action::Workload { workload } = &**action {
+                    self.is_final = workload.maelstrom.is_final;
+                }
+            }
             EventKind::Program {
                 id,
                 node,
                 event: what,
             } => match what {
                 ProgramEvent::Typed(words) => self.ask(*id, words, event.at),
-                ProgramEvent::Started(words) if clients::is_worker(words) => {
+                ProgramEvent::Started(words) if request::is_worker(words) => {
                     self.workers.insert(*id);
                 }
                 ProgramEvent::Ended(_) => drop(self.open.remove(id)),
@@ -148,7 +177,7 @@ impl AnswerChecker {
 
     fn ask(&mut self, id: RequestId, words: &[String], at: Micros) {
         self.open.remove(&id);
-        let Ok(body) = clients::body(words) else {
+        let Ok(body) = request::body(words) else {
             return;
         };
         let Some(question) = Question::parse(&body) else {
@@ -164,6 +193,7 @@ impl AnswerChecker {
             return;
         }
         self.judged.extend(question.promise());
+        self.has_elements |= matches!(question, Question::Insert(_));
         if let Question::Add(delta) = question {
             self.counter.begin(delta);
         }
@@ -179,6 +209,11 @@ impl AnswerChecker {
     ) {
         match (&question, outcome) {
             (Question::Add(delta), Outcome::Refused) => self.counter.undo(*delta),
+            (Question::Add(delta), Outcome::Unknown)
+                if self.counter.uncertain.len() <= MAX_UNCERTAIN =>
+            {
+                self.counter.uncertain.push(*delta);
+            }
             (Question::Other, Outcome::Refused) => self.unclear -= 1,
             _ => {}
         }
@@ -202,7 +237,7 @@ impl AnswerChecker {
                 reporter.violation(Promise::SameEcho, evidence);
             }
             Question::Identifier => self.check_identifier(answer.text, reporter),
-            Question::Broadcast(number) => {
+            Question::Broadcast(number) | Question::Insert(number) => {
                 if outlived && self.numbers.len() < MAX_REMEMBERED {
                     self.numbers.push((number, answer.at, reporter.event));
                 }
@@ -237,7 +272,7 @@ impl AnswerChecker {
                     self.check_counter(value.as_i64(), answer, reporter);
                 }
                 Value::Array(list) => {
-                    let list = list.iter().map(clients::text).collect();
+                    let list = list.iter().map(request::text).collect();
                     return self.check_numbers(&list, answer, reporter);
                 }
                 _ => {}
@@ -247,10 +282,14 @@ impl AnswerChecker {
 
     fn check_counter(&self, value: Option<i64>, answer: &Answer<'_>, reporter: &mut Reporter<'_>) {
         let range = self.counter.range(|at| self.is_known(at, answer));
-        if let Some(value) = value
-            && !range.contains(&value.into())
+        let sums = self.counter.sums(&range).filter(|_| self.is_final);
+        if let Some(value) = value.map(i128::from)
+            && (!range.contains(&value) || sums.as_ref().is_some_and(|all| !all.contains(&value)))
         {
-            let expected = if range.start() == range.end() {
+            let expected = if let Some(all) = sums.filter(|_| range.contains(&value)) {
+                let texts: Vec<String> = all.iter().map(i128::to_string).collect();
+                shown(&texts.join(" or "))
+            } else if range.start() == range.end() {
                 range.start().to_string()
             } else {
                 format!("{} to {}", range.start(), range.end())
@@ -277,13 +316,19 @@ impl AnswerChecker {
                 "{node} does not know {number}, which was confirmed {seconds} before (event {})",
                 event.0
             );
-            reporter.violation(Promise::CompleteBroadcast, evidence);
+            let promise = if self.has_elements {
+                Promise::CompleteSet
+            } else {
+                Promise::CompleteBroadcast
+            };
+            reporter.violation(promise, evidence);
         }
     }
 
     /// Whether every node had to know what was confirmed at this time when the client asked.
     fn is_known(&self, at: Micros, answer: &Answer<'_>) -> bool {
-        self.calm.is_known_to_all(at, answer.asked_at)
+        let grace_us = if self.is_final { FINAL_GRACE_US } else { 0 };
+        self.calm.is_known_to_all(at, answer.asked_at + grace_us)
     }
 }
 
@@ -307,6 +352,8 @@ struct Counter {
     begun: Sums,
     /// The sums up to each confirmed addition, with its time.
     confirmed: Vec<(Micros, Sums)>,
+    /// The first additions whose outcome is open.
+    uncertain: Vec<i64>,
 }
 
 /// Those of additions, and those of the negative and of the positive ones alone.
@@ -348,6 +395,17 @@ impl Counter {
             sums.add(delta);
             self.confirmed.push((at, sums));
         }
+    }
+
+    /// The values within a range, if only the additions with an open outcome make it wide, and they are few.
+    fn sums(&self, range: &RangeInclusive<i128>) -> Option<BTreeSet<i128>> {
+        let sizes = self.uncertain.iter().map(|delta| i128::from(*delta).abs());
+        let is_known = sizes.clone().sum::<i128>() == range.end() - range.start();
+        (is_known && self.uncertain.len() <= MAX_UNCERTAIN).then(|| {
+            sizes.fold(BTreeSet::from([*range.start()]), |sums, size| {
+                sums.iter().flat_map(|sum| [*sum, sum + size]).collect()
+            })
+        })
     }
 
     /// The values that a node can read. Each addition that it may not know counts or does not.

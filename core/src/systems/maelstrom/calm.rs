@@ -7,7 +7,7 @@ use crate::world::{Action, Event, EventId, EventKind, LinkChange, NodeEvent, sha
 
 /// How long a program may take to tell all nodes something. Maelstrom waits as long before its last reads
 /// (`github.com/jepsen-io/maelstrom`, `core.clj`).
-const RECOVERY_US: Micros = 10_000_000;
+pub const RECOVERY_US: Micros = 10_000_000;
 
 /// The end of the line that says that a program sends more than is passed on.
 pub const MESSAGES_LEFT_OUT: &str = "messages in a second: the others are left out";

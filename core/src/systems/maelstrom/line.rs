@@ -18,7 +18,8 @@ pub struct MessageLine {
 /// The body of a message, without the fields that belong to its type.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct TypedBody {
-    #[serde(rename = "type")]
+    /// Empty if it has none.
+    #[serde(default, rename = "type")]
     pub kind: String,
     /// The number of a request.
     #[serde(default)]
@@ -42,6 +43,15 @@ impl MessageLine {
         let mut colons = said.match_indices(": ");
         colons.find_map(|(at, colon)| Self::parse(&said[at + colon.len()..]))
     }
+}
+
+/// The whole numbers in a line of JSON, also within its texts, but not those that pair requests and replies.
+pub fn numbers_in(line: &str) -> impl Iterator<Item = u64> {
+    let parts = line.split_inclusive([',', '{', '}']);
+    let own =
+        parts.filter(|part| !part.contains("\"msg_id\"") && !part.contains("\"in_reply_to\""));
+    let runs = own.flat_map(|part| part.split(|letter: char| !letter.is_ascii_digit()));
+    runs.filter_map(|digits| digits.parse().ok())
 }
 
 #[cfg(test)]

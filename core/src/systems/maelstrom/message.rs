@@ -4,10 +4,11 @@
 use std::rc::Rc;
 
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 
 use crate::base::{NodeId, RequestId};
-use crate::world::{self, MessageKind, Packet, SystemId};
+use crate::world::{self, MessageKind, Packet, SystemId, Topology};
 
 /// The types of messages that have a name on the stage. Others are called "message".
 pub(super) const TYPES: &[&str] = &[
@@ -75,8 +76,23 @@ pub(super) struct Envelope {
     pub(super) body: Body,
 }
 
+impl Envelope {
+    /// Reads a message to a node whose body has no type, or is no object. Maelstrom passes on any.
+    pub(super) fn with_any_body(line: &str) -> Option<Self> {
+        #[derive(Deserialize)]
+        struct Any {
+            dest: String,
+            #[serde(rename = "body")]
+            _body: IgnoredAny,
+        }
+        let Any { dest, .. } = serde_json::from_str(line).ok()?;
+        let body = Body::default();
+        (!dest.starts_with('c')).then_some(Self { dest, body })
+    }
+}
+
 /// The fields that all bodies have. The others are the program's own.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Default, Deserialize)]
 pub(super) struct Body {
     #[serde(rename = "type")]
     pub(super) kind: String,
@@ -133,26 +149,27 @@ impl world::Message for Message {
 }
 
 /// The first message to a node.
-pub(super) fn init(node: NodeId, nodes: u8) -> String {
+pub(super) fn init(node: NodeId, nodes: u8, number: u64) -> String {
     let all: Vec<String> = NodeId::first(nodes)
         .map(|member| member.to_string())
         .collect();
-    let body = json!({"type": "init", "msg_id": 0, "node_id": node.to_string(), "node_ids": all});
+    let body =
+        json!({"type": "init", "msg_id": number, "node_id": node.to_string(), "node_ids": all});
     json!({"src": "c0", "dest": node.to_string(), "body": body}).to_string()
 }
 
-/// The neighbours of a node, to which it passes broadcasts on: here, all others.
-pub(super) fn topology(node: NodeId, nodes: u8) -> String {
+/// The neighbours of all nodes, to which they pass broadcasts on.
+pub(super) fn topology(node: NodeId, (nodes, shape): (u8, Topology), number: u64) -> String {
     let all: Vec<NodeId> = NodeId::first(nodes).collect();
     let neighbours = |of: NodeId| -> Vec<String> {
-        let others = all.iter().filter(|other| **other != of);
+        let others = all.iter().filter(|other| shape.links(of, **other, nodes));
         others.map(ToString::to_string).collect()
     };
     let topology: serde_json::Map<String, Value> = all
         .iter()
         .map(|of| (of.to_string(), neighbours(*of).into()))
         .collect();
-    let body = json!({"type": "topology", "msg_id": 1, "topology": topology});
+    let body = json!({"type": "topology", "msg_id": number, "topology": topology});
     json!({"src": "c0", "dest": node.to_string(), "body": body}).to_string()
 }
 

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
-use crate::base::{Clock, Contents, Micros, NodeId, Role};
+use crate::base::{Change, Clock, Contents, Micros, NodeId, Role};
 use crate::raft_log::{Entries, LogEntry};
 use crate::world::{
-    Action, ActionError, DurableState, Node, NodeEvent, NodeHost, Parts, Setup, System, World,
-    report_start,
+    Action, ActionError, DurableState, Node, NodeEvent, NodeHost, Parts, Service, Setup, System,
+    World, report_start,
 };
 
+use super::hints::{Hints, Mistake};
 use super::message::{self, Envelope, Message, Receiver};
 use super::report::ReportLine;
 use super::state::{Client, ClientTimer, Clients};
@@ -21,6 +22,8 @@ const UNANSWERED: &str = "the program has not answered init in 10 seconds: each 
 /// The start of the line that Glassraft logs when a program sends a message to an unknown receiver. The receiver's name
 /// and the message follow.
 pub const NO_SUCH_NODE: &str = "there is no node ";
+
+const SERVICES: &str = " (the services are lin-kv, seq-kv, lww-kv and lin-tso)";
 
 /// Nodes that run programs of students.
 #[derive(Clone, Copy, Debug)]
@@ -53,6 +56,7 @@ pub(crate) struct ProgramNode {
     commit: u64,
     /// The log, as it was reported last.
     log: Vec<LogEntry>,
+    hints: Hints,
 }
 
 impl ProgramNode {
@@ -69,15 +73,49 @@ impl ProgramNode {
             host.emit(NodeEvent::LogReset { before: 0 });
         }
         report_start(0, self.nodes, host);
-        host.emit(NodeEvent::Heard(
-            message::init(self.node, self.nodes).into(),
-        ));
+        self.hints = Hints::default();
+        // Some libraries leave out an `in_reply_to` of 0.
+        let number = host
+            .environment
+            .behaviour
+            .has(Change::WholeMaelstrom)
+            .into();
+        self.hear(message::init(self.node, self.nodes, number).into(), host);
+    }
+
+    fn hear(&mut self, line: Rc<str>, host: &mut NodeHost<'_, Maelstrom>) {
+        self.hints.on_hear();
+        host.emit(NodeEvent::Heard(line));
+    }
+
+    /// Says why a client may have got no reply. `lacks_topology`: its request has waited for this program.
+    pub(super) fn explain_timeout(
+        &mut self,
+        lacks_topology: bool,
+        host: &mut NodeHost<'_, Maelstrom>,
+    ) {
+        let hint = if lacks_topology {
+            let text = format!("{} has not answered topology with topology_ok", self.node);
+            self.hints.once(Mistake::Topology, &text)
+        } else {
+            self.hints.on_timeout(self.node, host.now())
+        };
+        let is_awake = self.runs && host.environment.node(self.node).backlog.is_none();
+        if let Some(text) = hint.filter(|_| is_awake) {
+            host.emit(NodeEvent::Logged(text.into()));
+        }
     }
 
     /// Passes on a line that the program has printed.
     fn print(&mut self, line: &str, host: &mut NodeHost<'_, Maelstrom>) {
         let log = |text: String| NodeEvent::Logged(text.into());
-        let envelope: Envelope = match serde_json::from_str(line) {
+        let is_whole = host.environment.behaviour.has(Change::WholeMaelstrom);
+        let any_body = |error| {
+            Envelope::with_any_body(line)
+                .filter(|_| is_whole)
+                .ok_or(error)
+        };
+        let envelope = match serde_json::from_str(line).or_else(any_body) {
             Ok(envelope) => envelope,
             Err(error) => {
                 let text = format!(
@@ -87,19 +125,36 @@ impl ProgramNode {
                 return;
             }
         };
+        let hint = self.hints.on_print(self.node, &envelope, host.now());
+        if let Some(text) = hint.filter(|_| is_whole) {
+            host.emit(log(text));
+        }
+        if let Some(service) = Service::by_name(&envelope.dest).filter(|_| is_whole) {
+            return host.environment.ask_service(self.node, service, line);
+        }
         match Receiver::parse(&envelope.dest) {
-            Some(Receiver::Node(to)) if to == self.node => {
-                host.emit(NodeEvent::Heard(line.into()));
-            }
+            Some(Receiver::Node(to)) if to == self.node => self.hear(line.into(), host),
             Some(Receiver::Node(to)) if to.number() <= self.nodes => {
                 host.send(to, &mut Message::new(line, &envelope.body));
             }
-            // The answer to the first message.
-            Some(Receiver::Client(client)) if client.0 == 0 => self.unanswered_us = None,
+            // The answer to `init` or to `topology`.
+            Some(Receiver::Client(client)) if client.0 == 0 => {
+                self.unanswered_us = None;
+                if envelope.body.kind == "topology_ok" {
+                    host.environment.clients.unconfirmed.remove(&self.node);
+                }
+            }
             Some(Receiver::Client(client)) if host.environment.programs.has_started(client) => {
                 host.environment.tell_program(client, line.into());
             }
-            _ => host.emit(log(format!("{NO_SUCH_NODE}{}: {line}", envelope.dest))),
+            receiver => {
+                let may_be_service = is_whole && receiver.is_none() && envelope.dest.len() > 3;
+                let known = if may_be_service { SERVICES } else { "" };
+                host.emit(log(format!(
+                    "{NO_SUCH_NODE}{}{known}: {line}",
+                    envelope.dest
+                )));
+            }
         }
     }
 
@@ -193,12 +248,12 @@ impl Node<Maelstrom> for ProgramNode {
 
     fn deliver(&mut self, _: NodeId, message: &mut Message, host: &mut NodeHost<'_, Maelstrom>) {
         if let Some(line) = message.line.take() {
-            host.emit(NodeEvent::Heard(line));
+            self.hear(line, host);
         }
     }
 
     fn receive(&mut self, line: Rc<str>, host: &mut NodeHost<'_, Maelstrom>) {
-        host.emit(NodeEvent::Heard(line));
+        self.hear(line, host);
     }
 
     /// Its files are on the real disk.
@@ -233,8 +288,8 @@ impl Node<Maelstrom> for ProgramNode {
 impl System for Maelstrom {
     const HAS_MAELSTROM_CLIENTS: bool = true;
 
-    fn new_clients(_: u64) -> Clients {
-        Clients::default()
+    fn new_clients(seed: u64) -> Clients {
+        Clients::new(seed)
     }
 
     fn start_node(
@@ -253,7 +308,9 @@ impl System for Maelstrom {
             role: None,
             commit: 0,
             log: Vec::new(),
+            hints: Hints::default(),
         };
+        host.environment.clients.nodes = setup.nodes;
         started.start(host);
         started
     }
@@ -293,11 +350,17 @@ impl System for Maelstrom {
     }
 
     fn on_client_timer(world: &mut World<Self>, timer: ClientTimer) {
-        world.environment.on_deadline(timer);
+        match timer {
+            ClientTimer::Deadline(client, request) => world.on_deadline(client, request),
+            ClientTimer::Held(client, request) => world.send_held(client, request),
+            ClientTimer::Service(sent) => world.on_service_arrival(sent),
+        }
     }
 
     /// A client learns nothing of a crash, and waits.
     fn disconnect_clients(world: &mut World<Self>, node: NodeId) {
-        world.environment.clients.has_topology.remove(&node);
+        let state = &mut world.environment.clients;
+        state.topologies.remove(&node);
+        state.unconfirmed.remove(&node);
     }
 }

@@ -8,20 +8,29 @@ use crate::raft_log::LogEntry;
 use crate::world::{Event, EventId, EventKind, NodeEvent};
 
 use super::answers::AnswerChecker;
+use super::figures::Figures;
+use super::kafka::Logs;
+use super::operations::{Operations, Step};
 use super::report::Report;
+use super::transactions::Transactions;
 
 /// How many terms and committed entries are remembered.
 const MAX_REMEMBERED: usize = 65_536;
 
 /// Checks the reports of all programs, and what they answer.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ProgramChecker {
+pub struct ProgramChecker {
     /// The leader of each term.
     leaders: FirstSeen<u64, NodeId, MAX_REMEMBERED>,
     /// The committed entries, from the first one on.
     committed: Vec<Committed>,
     logs: BTreeMap<NodeId, ReportedLog>,
     answers: AnswerChecker,
+    operations: Operations,
+    /// The logs of the workload `kafka`.
+    pub kafka: Logs,
+    pub transactions: Transactions,
+    pub figures: Figures,
     judged: BTreeSet<Promise>,
 }
 
@@ -62,6 +71,8 @@ struct Committed {
 impl Checker for ProgramChecker {
     fn observe(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
         self.answers.observe(event, reporter);
+        self.figures.observe(event);
+        self.judge_operations(event, reporter);
         match &event.kind {
             EventKind::Node {
                 node,
@@ -88,10 +99,12 @@ impl Checker for ProgramChecker {
         promise == Promise::Linearizability
             || self.judged.contains(&promise)
             || self.answers.judges(promise)
+            || promise == Promise::OrderedLogs && self.kafka.judged() > 0
+            || promise == Promise::Isolation && self.transactions.judged() > 0
     }
 
     fn judged_answers(&self) -> u64 {
-        self.answers.judged()
+        self.answers.judged() + self.kafka.judged() + self.transactions.judged()
     }
 
     fn copy(&self) -> Box<dyn Checker> {
@@ -100,6 +113,38 @@ impl Checker for ProgramChecker {
 }
 
 impl ProgramChecker {
+    /// Passes what clients do to the checks of whole tests.
+    fn judge_operations(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
+        match self.operations.observe(reporter.event, event) {
+            Some(Step::Started(workload)) => {
+                self.transactions.analyse(reporter);
+                self.transactions.begin_test(workload);
+                self.kafka.begin_test(workload);
+                self.figures.begin_test(workload);
+            }
+            Some(Step::Asked(asked)) => {
+                self.kafka.ask(&asked);
+                self.transactions.ask(&asked);
+                self.figures.ask(&asked);
+            }
+            Some(Step::Answered(asked, answer)) => {
+                self.kafka.hear(&asked, &answer, reporter);
+                self.transactions.hear(&asked, &answer, reporter);
+                self.figures.hear(&asked, &answer);
+            }
+            None => {}
+        }
+        if let Some(shortfall) = self.operations.take_end() {
+            self.figures.is_finished = true;
+            self.judged.insert(Promise::Availability);
+            self.transactions.analyse(reporter);
+            match shortfall.0 {
+                Some(evidence) => reporter.violation(Promise::Availability, evidence),
+                None => self.kafka.finish(reporter),
+            }
+        }
+    }
+
     fn check_leader(&mut self, node: NodeId, report: &Report, reporter: &mut Reporter<'_>) {
         let Some(term) = report.term.filter(|_| report.role.is_some()) else {
             return;

@@ -79,7 +79,7 @@ impl EventClass {
                 | NodeEvent::Restored(_)
                 | NodeEvent::LogReset { .. }
                 | NodeEvent::Updated(_) => self == Self::Log,
-                NodeEvent::Heard(_) => self == Self::Message,
+                NodeEvent::Heard(_) | NodeEvent::Service(_) => self == Self::Message,
             },
         }
     }

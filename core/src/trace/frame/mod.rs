@@ -45,8 +45,8 @@ use std::rc::Rc;
 use crate::base::{BrokenRules, Micros, NodeId, NodeOptions, RequestId, Role};
 use crate::etcd_api::{self, MemberInfo, Response};
 use crate::world::{
-    Action, Event, EventId, EventKind, LossReason, MessageFault, NodeEvent, Packet, ProgramEvent,
-    StreamEvent, Workload,
+    Action, Event, EventId, EventKind, Exercise, LossReason, MessageFault, NodeEvent, Packet,
+    ProgramEvent, StreamEvent, Topology, Workload,
 };
 
 /// How long a lost message stays in the frame.
@@ -106,6 +106,12 @@ pub struct Frame {
     pub programs: Rc<ProgramFrames>,
     /// The members in the last response that listed them; empty before the first.
     pub members: Rc<Vec<MemberInfo>>,
+    /// The last workload that had clients, apart from those that end a test.
+    pub last_test: Option<Rc<Workload>>,
+    /// The neighbours in the last workload that has broadcast numbers.
+    pub topology: Topology,
+    /// Whether programs have asked each of [`Service::ALL`](crate::world::Service::ALL).
+    pub uses_service: [bool; 4],
     /// The number of messages sent so far.
     pub messages_sent: u64,
     /// The last message that was sent or that a user duplicated, and that event. If the same
@@ -136,6 +142,9 @@ impl Frame {
             streams: Rc::default(),
             programs: Rc::default(),
             members: Rc::default(),
+            last_test: None,
+            topology: Topology::default(),
+            uses_service: [false; 4],
             messages_sent: 0,
             last_original: None,
             newly_broken: BrokenRules::default(),
@@ -196,8 +205,12 @@ impl Frame {
         self.expire_lost_messages();
         match &event.kind {
             EventKind::Node { node, event: inner } => {
-                if let NodeEvent::Committed { index } = inner {
-                    self.commit(*node, *index);
+                match inner {
+                    NodeEvent::Committed { index } => self.commit(*node, *index),
+                    NodeEvent::Service(message) => {
+                        self.uses_service[message.service as usize] = true;
+                    }
+                    _ => {}
                 }
                 if let Some(frame) = self.node_mut(*node) {
                     frame.apply(event.at, inner);
@@ -376,7 +389,15 @@ impl Frame {
                 Rc::make_mut(&mut self.links).partition(&nodes, groups);
             }
             Action::Heal => Rc::make_mut(&mut self.links).heal(),
-            Action::Workload { workload } => self.workload = Rc::new(workload.clone()),
+            Action::Workload { workload } => {
+                if workload.exercise == Some(Exercise::Broadcast) {
+                    self.topology = workload.maelstrom.topology;
+                }
+                self.workload = Rc::new(workload.clone());
+                if workload.clients > 0 && !workload.maelstrom.is_final {
+                    self.last_test = Some(Rc::clone(&self.workload));
+                }
+            }
             Action::Pause { node }
             | Action::Resume { node }
             | Action::Disk { node, .. }

@@ -203,7 +203,10 @@ impl NodeFrame {
                 self.contents = contents.filter(|known| known.get::<Report>().is_none());
             }
             NodeEvent::Crashed(durable) => self.crash(durable),
-            NodeEvent::TimedOut(_) | NodeEvent::Logged(_) | NodeEvent::Heard(_) => {}
+            NodeEvent::TimedOut(_)
+            | NodeEvent::Logged(_)
+            | NodeEvent::Heard(_)
+            | NodeEvent::Service(_) => {}
             NodeEvent::TimerReset { expires_at } => {
                 self.election_timer = Some(ElectionTimer {
                     reset_at: now,

@@ -125,6 +125,7 @@ fn is_node_change(
         | NodeEvent::ServesClients(false)
         | NodeEvent::Logged(_)
         | NodeEvent::Heard(_)
+        | NodeEvent::Service(_)
         | NodeEvent::Updated(_) => false,
     }
 }

@@ -4,7 +4,7 @@ use crate::base::{BrokenRule, BrokenRules, Micros, NodeId, NodeOptions, ReadMode
 use crate::systems::etcd::catalog::snapshot_hash;
 use crate::world::{
     Action, ClockChange, DiskChange, DurationRange, EventId, Latency, LatencyShape, LinkChange,
-    MessageFault, ProgramAction, Workload,
+    MaelstromOptions, MessageFault, ProgramAction, Workload,
 };
 
 use super::escape::escape_bytes;
@@ -237,14 +237,29 @@ fn workload_text(workload: &Workload) -> String {
         timeout_us,
         lin_kv,
         exercise,
+        maelstrom,
     } = workload;
     // Nothing for other workloads, so that the hashes of old runs stay the same.
     let lin_kv = if *lin_kv { " lin_kv=yes" } else { "" };
     let exercise_field =
         exercise.map_or(String::new(), |known| format!(" exercise={}", known.name()));
+    let options = if *maelstrom == MaelstromOptions::default() {
+        String::new()
+    } else {
+        let (topology, model) = (maelstrom.topology.name(), maelstrom.model.name());
+        let MaelstromOptions {
+            availability_ppm,
+            is_strict,
+            is_final,
+            ..
+        } = maelstrom;
+        format!(
+            " topology={topology} model={model} availability={availability_ppm} strict={is_strict} final={is_final}"
+        )
+    };
     format!(
         "clients={clients} keys={keys} read_percent={read_percent} \
-         serializable_percent={serializable_percent} think={} timeout={timeout_us}{lin_kv}{exercise_field}",
+         serializable_percent={serializable_percent} think={} timeout={timeout_us}{lin_kv}{exercise_field}{options}",
         range_text(*think)
     )
 }

@@ -303,6 +303,12 @@ fn write_node_event(out: &mut impl EventWriter, event: &NodeEvent) {
             out.kind("heard");
             out.value("line", line);
         }
+        NodeEvent::Service(message) => {
+            out.kind(if message.is_reply { "served" } else { "asked" });
+            out.value("service", message.service.name());
+            out.field("arrives", message.arrives_at);
+            out.value("line", &message.line);
+        }
         NodeEvent::Updated(contents) => {
             out.kind("updated");
             out.value("contents", contents.summary());

@@ -8,7 +8,7 @@ mod programs;
 mod runtime;
 mod workload;
 
-pub use exercise::Exercise;
+pub use exercise::{ConsistencyModel, Exercise, MaelstromOptions, Topology};
 pub use program_event::{Outcome, Output, ProgramAction, ProgramEvent};
 pub(crate) use programs::Programs;
 pub use workload::Workload;

@@ -15,7 +15,7 @@ use crate::world::action_error::ensure_valid;
 use crate::world::random::RandomStream;
 use crate::world::{ActionError, DurationRange, EventId};
 
-use super::Exercise;
+use super::{Exercise, MaelstromOptions};
 
 const MAX_CLIENTS: u32 = 100;
 
@@ -62,6 +62,17 @@ pub struct Workload {
         deserialize_with = "present"
     )]
     pub exercise: Option<Exercise>,
+    /// The options of a test of a student's program.
+    #[serde(
+        default,
+        skip_serializing_if = "is_default",
+        deserialize_with = "object"
+    )]
+    pub maelstrom: MaelstromOptions,
+}
+
+fn is_default(options: &MaelstromOptions) -> bool {
+    *options == MaelstromOptions::default()
 }
 
 // Left out, so that earlier versions can read the file.
@@ -88,6 +99,7 @@ impl Default for Workload {
             timeout_us: 5_000_000,
             lin_kv: false,
             exercise: None,
+            maelstrom: MaelstromOptions::default(),
         }
     }
 }
@@ -119,6 +131,16 @@ impl Workload {
                 !self.lin_kv || self.exercise.is_none(),
                 "workload.exercise",
                 "none together with lin_kv",
+            ),
+            (
+                self.lin_kv || self.exercise.is_some() || is_default(&self.maelstrom),
+                "workload.maelstrom",
+                "none without lin_kv or exercise",
+            ),
+            (
+                self.maelstrom.availability_ppm <= 1_000_000,
+                "workload.maelstrom.availability_ppm",
+                "0 to 1000000",
             ),
             (
                 self.think.is_valid(MIN_DURATION_US),
@@ -163,6 +185,8 @@ pub(crate) struct WorkloadClients {
 #[derive(Debug)]
 pub(crate) struct Operation {
     pub(crate) key: String,
+    /// The number of keys.
+    pub(crate) keys: u32,
     pub(crate) exercise: Option<Exercise>,
     /// The value of a write; `None` for a read.
     pub(crate) value: Option<String>,
@@ -206,6 +230,10 @@ impl WorkloadClients {
         let clients = self.clients.iter_mut();
         let think_times = clients.map(|client| client.random.draw(workload.think));
         numbers.zip(think_times).collect()
+    }
+
+    pub(crate) fn options(&self) -> MaelstromOptions {
+        self.workload.maelstrom
     }
 
     /// `None` for a client of a former workload.
@@ -259,6 +287,7 @@ impl WorkloadClients {
         };
         let operation = Operation {
             key,
+            keys,
             exercise,
             value: (!is_read).then_some(value),
             replaces,

@@ -6,8 +6,6 @@ use crate::world::setup::DURATIONS_ALLOWED;
 use crate::world::simulation::{System, World};
 use crate::world::{ActionError, LinkChange, MAX_NODES, share_group};
 
-const MAX_GROUPS: usize = MAX_NODES as usize;
-
 impl<S: System> World<S> {
     pub(crate) fn check_link_change(
         &self,
@@ -33,11 +31,16 @@ impl<S: System> World<S> {
     }
 
     pub(crate) fn check_partition(&self, groups: &[Vec<NodeId>]) -> Result<(), ActionError> {
-        let fits = |length: usize| length <= MAX_GROUPS;
+        let most = self.setup.system.max_nodes();
+        let fits = |length: usize| length <= most.into();
         ensure_valid(
             fits(groups.len()) && groups.iter().all(|group| fits(group.len())),
             "a partition",
-            "at most 15 groups of at most 15 nodes",
+            if most == MAX_NODES {
+                "at most 15 groups of at most 15 nodes"
+            } else {
+                "at most 25 groups of at most 25 nodes"
+            },
         )?;
         let mut nodes = groups.iter().flatten();
         nodes.try_for_each(|node| self.member(*node).map(|_| ()))

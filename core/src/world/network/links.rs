@@ -14,11 +14,11 @@
 //! Each sender has one random stream for each kind of fault, and draws nothing for a fault of
 //! probability 0.
 
-use crate::base::{Micros, NodeId};
+use crate::base::{MAX_PROGRAM_NODES, Micros, NodeId};
 use crate::world::random::{RandomPurpose, RandomStream};
-use crate::world::{Latency, LatencyShape, LinkChange, LossReason, MAX_NODES, Packet, Setup};
+use crate::world::{Latency, LatencyShape, LinkChange, LossReason, Packet, Setup};
 
-const NODES: usize = MAX_NODES as usize;
+const NODES: usize = MAX_PROGRAM_NODES as usize;
 
 /// The limit of bytes that wait for the bandwidth of a link. A single message may be larger,
 /// as snapshots are.
@@ -136,8 +136,8 @@ pub(crate) struct Links {
     /// By sender.
     randomness: Vec<SenderRandomness>,
     /// By sender: the set of receivers to which the link is cut, one bit for each. Every
-    /// arrival looks here, and the whole array fits a cache line.
-    cuts: [u16; NODES],
+    /// arrival looks here, and the whole array fits two cache lines.
+    cuts: [u32; NODES],
     /// By sender, then receiver: the time at which the link was last healed.
     healed_at: Vec<Micros>,
 }
@@ -157,7 +157,7 @@ impl Links {
             busy_until: 0,
         };
         link.is_undisturbed = link.has_no_faults();
-        let senders = NodeId::first(MAX_NODES);
+        let senders = NodeId::first(setup.system.max_nodes());
         Self {
             links: vec![link; NODES * NODES],
             randomness: senders
@@ -235,6 +235,10 @@ impl Links {
             copy_arrives_at,
             outcome: TransmissionOutcome::Arrives,
         }
+    }
+
+    pub(crate) fn latency(&self, from: NodeId, to: NodeId) -> Latency {
+        self.links[index(from, to)].latency
     }
 
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {

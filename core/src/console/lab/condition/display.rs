@@ -6,13 +6,24 @@ use crate::base::text::{seconds, shorten};
 use crate::console::notation::run_time;
 use crate::trace::{Frame, NodeFrame};
 
-use super::{Condition, ConditionContext, NodeSelector, STATES};
+use super::{Condition, ConditionContext, NodeSelector, STATES, figure};
+
+/// A program of a student can lead without saying so.
+const NO_REPORTED_LEADER: &str = r#"no running program reports that it leads, with a line such as {"role": "leader", "term": 1} on standard error"#;
 
 impl Condition {
     /// Describes the actual state, for the error message of a condition that does not hold.
     pub(crate) fn describe_actual(&self, context: ConditionContext<'_>) -> String {
         let frame = context.frame;
         match self {
+            Self::Leader(_) | Self::FollowedLeader | Self::LeaderChanged
+                if context.figures.is_some() && frame.leader().is_none() =>
+            {
+                NO_REPORTED_LEADER.to_owned()
+            }
+            Self::Finished if self.holds(context) => "the test has ended".to_owned(),
+            Self::Finished => "no test has ended; `clients finish' ends one".to_owned(),
+            Self::Below(figure, limit) => figure::describe(*figure, *limit, context.figures),
             Self::FollowedLeader if frame.leader().is_some() => {
                 "no majority follows the leader".to_owned()
             }
@@ -133,6 +144,13 @@ impl fmt::Display for Condition {
                 write!(f, "{counted} {} {number}", comparison.symbol())
             }
             Self::RequestEnded(id) => write!(f, "request {} answered", id.0),
+            Self::Finished => f.write_str("finished"),
+            Self::Below(figure, limit) => write!(
+                f,
+                "{} < {}",
+                figure.name(),
+                figure::limit_text(*figure, *limit)
+            ),
             Self::Quiet => f.write_str("quiet"),
             Self::PropertyViolated => f.write_str("a promise is broken"),
             Self::Not(condition) if **condition == Self::PropertyViolated => {

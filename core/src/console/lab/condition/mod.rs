@@ -8,16 +8,19 @@ mod cluster;
 mod count;
 mod course;
 mod display;
+mod figure;
 mod metric;
 mod parse;
 mod seen;
 
 pub(crate) use count::Past;
 pub(crate) use course::{Course, Progress};
+pub use figure::NOT_CERTAIN;
 
 use crate::base::{Micros, NodeId, RequestId, Role};
 use crate::check::RunObserver;
 use crate::promises::Promise;
+use crate::systems::maelstrom::figures::{Figure, Figures};
 use crate::trace::{Frame, NodeFrame, NodeState};
 use crate::world::EventId;
 
@@ -35,6 +38,8 @@ pub(crate) struct ConditionContext<'a> {
     pub(crate) at: Micros,
     pub(crate) first_violation: Option<(Promise, EventId)>,
     pub(crate) past: Past<'a>,
+    /// Those of the present test, if the nodes run programs of students.
+    pub(crate) figures: Option<&'a Figures>,
 }
 
 impl<'a> ConditionContext<'a> {
@@ -50,6 +55,7 @@ impl<'a> ConditionContext<'a> {
             frame,
             at,
             first_violation: observer.first_violation(),
+            figures: observer.programs().map(|programs| &programs.figures),
             past: Past {
                 chronicle: &observer.chronicle,
                 since: EventId(0),
@@ -107,6 +113,10 @@ pub(crate) enum Condition {
     Quiet,
     /// A promise is or was broken.
     PropertyViolated,
+    /// The last request of a test of programs has ended.
+    Finished,
+    /// A figure of that test is below a limit.
+    Below(Figure, u64),
     Not(Box<Condition>),
     All(Vec<Condition>),
 }
@@ -210,6 +220,11 @@ impl Condition {
             }
             Self::Quiet => is_quiet(frame),
             Self::PropertyViolated => context.first_violation.is_some(),
+            Self::Finished => context.figures.is_some_and(|all| all.is_finished),
+            Self::Below(figure, limit) => context
+                .figures
+                .and_then(|all| all.get(*figure))
+                .is_some_and(|value| value < *limit),
             Self::Not(condition) => !condition.holds(context),
             Self::All(all) => all.iter().all(|condition| condition.holds(context)),
         }
@@ -241,7 +256,10 @@ impl Condition {
 
     /// Whether the condition counts what has happened, which no frame tells.
     pub(crate) fn needs_past(&self) -> bool {
-        self.contains(&|one| matches!(one, Self::Count(counted, ..) if counted.is_about_past()))
+        self.contains(&|one| match one {
+            Self::Count(counted, ..) => counted.is_about_past(),
+            _ => matches!(one, Self::Finished | Self::Below(..)),
+        })
     }
 
     fn contains(&self, is_wanted: &dyn Fn(&Self) -> bool) -> bool {

@@ -3,8 +3,10 @@
 use crate::base::{RequestId, Role};
 use crate::console::lab::arguments::{Arguments, LabError};
 use crate::console::notation;
+use crate::systems::maelstrom::figures::Figure;
 
 use super::count::Counted;
+use super::figure::parse_limit;
 use super::metric::{Comparison, METRICS, NodeMetric};
 use super::{Condition, NodeSelector, STATES};
 
@@ -59,7 +61,17 @@ impl Condition {
         if let Some((_, metric)) = METRICS.iter().find(|(name, _)| *name == word) {
             return Self::parse_metric(args, *metric);
         }
+        if let Some(figure) = Figure::ALL.into_iter().find(|known| known.name() == word) {
+            args.parse("`<', as in `max-latency < 600ms'", |sign| {
+                (sign == "<").then_some(())
+            })?;
+            let limit = args.parse("a limit, such as 30 or 600ms", |typed| {
+                parse_limit(figure, typed)
+            })?;
+            return Ok(Self::Below(figure, limit));
+        }
         match word {
+            "finished" => Ok(Self::Finished),
             "not" => {
                 // A line can contain many of them: a loop cannot overflow the stack.
                 let mut is_negated = true;

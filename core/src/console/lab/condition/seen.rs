@@ -49,7 +49,9 @@ impl Condition {
             Self::Quiet if frame.leader().is_none() => leader(frame),
             Self::Quiet if frame.requests.is_empty() => "the nodes do not agree yet".to_owned(),
             Self::Quiet => "a request is open".to_owned(),
-            Self::RequestEnded(_) | Self::PropertyViolated => self.describe_actual(context),
+            Self::RequestEnded(_) | Self::PropertyViolated | Self::Finished | Self::Below(..) => {
+                self.describe_actual(context)
+            }
             Self::Not(condition) => condition.seen(context, period),
             Self::All(all) => {
                 let unmet = all.iter().find(|condition| !condition.holds(context));

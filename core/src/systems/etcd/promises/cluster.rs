@@ -142,6 +142,7 @@ impl ClusterChecker {
             | NodeEvent::ServesClients(_)
             | NodeEvent::Logged(_)
             | NodeEvent::Heard(_)
+            | NodeEvent::Service(_)
             | NodeEvent::Updated(_) => {}
             NodeEvent::LogReset { before } => {
                 let log = &mut self.node_mut(node).log;

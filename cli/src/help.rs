@@ -19,6 +19,7 @@ usage: glassraft SUBCOMMAND
   task check FILE                      check the links that a class has handed in
   check FILE…                          judge whether recorded histories are linearizable
   soak --seeds A..B                    search for broken promises in random runs
+  grade FOLDER                         play exercises on the programs of a class
   class [SCENE]                        let a class vote with its phones while a scene plays
   open FILE|LINK                       open a saved run in the page
   live [--nodes N] [--record FILE]     serve a cluster in real time to etcd clients and browsers
@@ -154,7 +155,7 @@ Exit status: 0 if every file could be read; 2 for invalid input, with the file a
 pub(crate) const SOAK: &str = "\
 usage: glassraft soak --seeds A..B [--system NAME] [--nodes N] [--events E] [--break RULE] [--jobs J]
        glassraft soak --program COMMAND [--workload NAME] [--seeds A..B] [--all] [--nodes N] [--jobs J]
-                      [--shorten SECONDS]
+                      [--faults LIST] [--rate N] [--latency TIME] [--availability SHARE] [--shorten SECONDS]
        glassraft soak --program COMMAND FILE [--seeds A..B] [--jobs J]
 
 Starts a random cluster with clients for each seed, disturbs it with every fault that Raft tolerates,
@@ -175,15 +176,49 @@ fewer faults that do the same, and writes them as a scene: soak-SEED.md. With FI
 says how often a promise broke. Each cluster has an empty folder of its own as its working directory.
 
   --program COMMAND  the program on each node; docs/your-own-nodes.md describes it
-  --workload NAME    what the clients ask: lin-kv (the default), echo, unique-ids, broadcast or g-counter
+  --workload NAME    what the clients ask: lin-kv (the default), echo, unique-ids, broadcast, g-set, g-counter,
+                     pn-counter, kafka, txn-rw-register or txn-list-append
+  --faults LIST      some of partition, crash, pause and delay, with commas, or none. The default is all, but
+                     crashes only for lin-kv, echo and unique-ids, and with --availability only partitions
+  --rate N           the most requests of all clients in a second; the default is 60 for lin-kv, else 20
+  --latency TIME     of all links, such as 100ms or 40ms..120ms; the default is 1ms..3ms
+  --availability SHARE  how many requests have to succeed: total, or a number such as 0.99
+  --topology NAME    the neighbours in a broadcast: total (the default), grid, line, tree2, tree3 or tree4
+  --consistency-models NAME  for transactions: read-uncommitted, read-committed, snapshot-isolation,
+                     serializable or strict-serializable (the default)
   --seeds A..B       the default is 0..20, or 0..5 with a FILE
   --all              play all seeds, and count the runs that failed
-  --nodes N          the default is 3
+  --nodes N          1 to 25; the default is 3
+  --node-count N     the same, but the programs know their nodes as n0, n1 …, as in Maelstrom
   --jobs J           the default is 4: programs mostly wait
   --shorten SECONDS  how long to leave single lines out of the test, after whole faults; the default is 180
 
 Exit status: 0; 1 if a promise was broken or a program ended by itself; 2 for invalid options, or if there was
 nothing to judge; 130 after Ctrl-C with --program.
+";
+
+pub(crate) const GRADE: &str = "\
+usage: glassraft grade FOLDER [--exercises LIST] [--program COMMAND] [--json FILE] [--junit FILE] [--seed S]
+                       [--time-limit SECONDS] [--memory MB] [--jobs J]
+
+Plays exercises on each program in FOLDER, and prints a line for it as soon as it is done: ✓ passed, ✕ failed,
+? too slow on a busy computer, · not run. The programs run with your rights: use a container for those of others.
+
+A program is a file (.py, .js, .rb, .sh, .jar, or one that runs by itself), or a folder. In a folder, the file for
+exercise 3d is the first of 3d, 3, run, main and node, with one of these extensions or none.
+
+  --exercises LIST      with commas: challenges (3d, or 3 for 3a to 3e), exercise-1 …, or files with scenes; the
+                        default is all challenges, 1 to 6c
+  --program COMMAND     how to run each; {} is its file or folder, and {exercise} the name of the exercise
+  --json FILE           write the grades as JSON, anew after each program
+  --junit FILE          the same in the XML of JUnit
+  --seed S              changes the values that clients send; the default is 1
+  --time-limit SECONDS  for one exercise; the default is 120
+  --memory MB           for the processes of one node, measured on Linux only; the default is 512
+  --jobs J              exercises at once; the default is 6. Those that limit a latency run alone
+  -h, --help            print this text
+
+Exit status: 0; 1 if a program has failed an exercise; 2 for invalid options; 130 after Ctrl-C.
 ";
 
 pub(crate) const CLASS: &str = "\
@@ -226,7 +261,7 @@ usage: glassraft live [--nodes N] [--seed S] [--port P] [--listen ADDRESS] [--to
 Runs a cluster in real time. Each node has an address for etcd clients: gRPC, and the JSON gateway of
 etcd 3.7. Another address serves the page, on which every browser sees the same cluster. Ctrl-C ends it.
 
-  --nodes N         number of nodes, 1 to 15; the default is 3
+  --nodes N         number of nodes, 1 to 15, or 25 with --program; the default is 3
   --seed S          seed of the random numbers, below 2^64; the default is 1
   --port P          port of the first node; the others follow, and the page has the port before it. The
                     default is 2379; 0 stands for any free ports
@@ -247,6 +282,7 @@ etcd 3.7. Another address serves the page, on which every browser sees the same 
   FILE|LINK         continue a saved run: a scenario, a session or a link
   --program COMMAND run your own program on each node, in place of etcd. It speaks the protocol of Maelstrom:
                     lines of JSON. docs/your-own-nodes.md describes it
+  --node-count N    like --nodes, but the programs know their nodes as n0, n1 …, as in Maelstrom
   --attach URLS     show the page of a real etcd cluster with these members. It offers no faults
   -h, --help        print this text
 

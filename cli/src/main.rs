@@ -7,6 +7,7 @@ mod check;
 mod class;
 mod exec;
 mod files;
+mod grade;
 mod help;
 mod input;
 mod interrupt;
@@ -39,13 +40,14 @@ type Command = (
     &'static str,
 );
 
-const COMMANDS: [Command; 11] = [
+const COMMANDS: [Command; 12] = [
     ("exec", exec::exec, help::EXEC),
     ("run", run::run, help::RUN),
     ("scene", scene::scene, help::SCENE),
     ("task", task::task, help::TASK),
     ("check", check::check, help::CHECK),
     ("soak", soak::soak, help::SOAK),
+    ("grade", grade::grade, help::GRADE),
     ("class", class::class, help::CLASS),
     ("open", open::open, help::OPEN),
     ("live", live::live, help::LIVE),

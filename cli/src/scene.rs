@@ -7,6 +7,7 @@ use anyhow::Context as _;
 use glassraft_core::scene::{
     PlayedPart, PlayedStep, Scene, SceneError, ScenePlayer, built_in_scenes, exercises,
 };
+use glassraft_core::systems::maelstrom::figures::Figure;
 use glassraft_core::world::SystemId;
 use lexopt::{Arg, Parser, ValueExt as _};
 
@@ -142,6 +143,7 @@ fn play_programs(
             scene = scene.with_seed(seed);
         }
         writeln!(output, "{file}: {}", scene.title());
+        let counts_from_zero = scene.counts_from_zero;
         let mut player = ProgramPlayer::new(scene, &command, Processes::default())?;
         let mut printed = 0;
         let result = loop {
@@ -168,7 +170,17 @@ fn play_programs(
                 player.last_lines(None),
             ),
         };
+        let (evidence, counted) = (player.evidence(), figures(&player.player));
         let holds = print_end(player.into_scene(), &result, with_text, output) && ended.is_none();
+        for line in evidence.filter(|_| !holds).into_iter().chain(counted) {
+            writeln!(output, "      {line}");
+        }
+        if !holds && counts_from_zero {
+            writeln!(
+                output,
+                "      Your program knows n1 as n0, n2 as n1, and so on."
+            );
+        }
         if !holds && !lines.is_empty() {
             writeln!(output, "{what}");
             for line in lines {
@@ -183,6 +195,26 @@ fn play_programs(
     } else {
         ExitCode::FAILURE
     })
+}
+
+/// The figures of a test that has ended.
+fn figures(player: &ScenePlayer) -> Option<String> {
+    let all = &player.observer().programs()?.figures;
+    let messages = all.get(Figure::Messages).filter(|_| all.is_finished)? as f64 / 1e3;
+    let both = all
+        .get(Figure::MedianLatency)
+        .zip(all.get(Figure::MaxLatency));
+    let latencies = both.map_or_else(String::new, |(median, most)| {
+        format!(
+            "; latency: median {} ms, maximum {} ms",
+            median / 1_000,
+            most / 1_000
+        )
+    });
+    Some(format!(
+        "{} operations, {messages:.1} messages for each{latencies}",
+        all.operations
+    ))
 }
 
 /// Prints the steps that have ended, without the first ones. Returns how many are printed now.

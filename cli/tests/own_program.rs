@@ -219,3 +219,54 @@ fn a_number_that_a_node_misses_is_found() {
     assert!(printed.contains("broke Complete Broadcast"), "{printed}");
     let _left_behind = fs::remove_file(&file);
 }
+
+#[test]
+fn the_faults_and_the_latency_can_be_chosen() {
+    let options = [
+        "--workload",
+        "kafka",
+        "--faults",
+        "none",
+        "--latency",
+        "20",
+        "--rate",
+        "100",
+        "--node-count",
+        "2",
+        "--seeds",
+        "0..1",
+        "--shorten",
+        "0",
+    ];
+    let (printed, test) = search(&program("challenges.py 5b writes-blindly"), &options);
+    assert!(printed.contains("inconsistent-offsets"), "{printed}");
+    for line in [
+        "node-count: 2\n",
+        "latency: 20ms\n",
+        "rate 100/s",
+        "## No fault",
+    ] {
+        assert!(test.contains(line), "{line}: {test}");
+    }
+}
+
+#[test]
+fn a_wrong_option_names_the_right_values() {
+    for (option, value, expected) in [
+        (
+            "--faults",
+            "partitions",
+            "partition, crash, pause and delay",
+        ),
+        ("--workload", "txn", "txn-rw-register"),
+        ("--availability", "99", "from 0 to 1"),
+        ("--nodes", "26", "1 to 25"),
+    ] {
+        let refused = output(&["soak", "--program", "true", option, value], b"");
+        let error = text(&refused.stderr);
+        assert!(
+            refused.status.code() == Some(2) && error.contains(expected),
+            "{option}: {error}"
+        );
+    }
+}

@@ -15,6 +15,7 @@ use glassraft_core::etcd_api::{Request, Response, StreamRequest, StreamResponse}
 use glassraft_core::share::PackedLog;
 use glassraft_core::soak::FaultPlan;
 use glassraft_core::trace::Run;
+use glassraft_core::world::Setup;
 use glassraft_core::world::{Action, ActionError};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::timeout;
@@ -91,18 +92,21 @@ impl Cluster {
     ///
     /// # Errors
     /// The run so far cannot be repeated.
-    pub(super) fn start(publisher: Publisher, program: Option<String>) -> anyhow::Result<Self> {
+    pub(super) fn start(
+        publisher: Publisher,
+        program: Option<ProgramCommand>,
+        setup: &Setup,
+    ) -> anyhow::Result<Self> {
         let (commands, received) = thread_mpsc::sync_channel(MAX_WAITING_COMMANDS);
         let (known, states) = watch::channel(Vec::new());
         let (started, start) = thread_mpsc::channel();
         let metrics = Metrics::new();
         let observed = metrics.clone();
         let processes = Processes::default();
-        let programs = program.map(|line| {
+        let programs = program.map(|command| {
             let commands = commands.clone();
             let listener = move |heard| commands.send(Command::Program(heard)).is_ok();
-            let command = ProgramCommand { line, folder: None };
-            Programs::new(command, Arc::new(listener), processes.clone())
+            Programs::new(command, setup, Arc::new(listener), processes.clone())
         });
         std::thread::spawn(move || {
             let resumed = match record::resume(&publisher.log()) {

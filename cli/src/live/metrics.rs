@@ -10,7 +10,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use axum::body::Body;
 use axum::http::HeaderMap;
 use axum::http::Response;
-use glassraft_core::base::{MAX_NODES, Micros, NodeId, RequestId};
+use glassraft_core::base::{MAX_PROGRAM_NODES, Micros, NodeId, RequestId};
 use glassraft_core::etcd_api::{
     CLUSTER_VERSION, Error, Request, StatusResponse, StreamResponse, VERSION, member_id,
 };
@@ -50,7 +50,7 @@ pub(super) struct Metrics(Arc<Mutex<Vec<Arc<NodeMetrics>>>>);
 
 impl Metrics {
     pub(super) fn new() -> Self {
-        let nodes = NodeId::first(MAX_NODES).map(|_| Arc::default());
+        let nodes = NodeId::first(MAX_PROGRAM_NODES).map(|_| Arc::default());
         Self(Arc::new(Mutex::new(nodes.collect())))
     }
 
@@ -331,7 +331,7 @@ pub(super) struct Observer {
 impl Observer {
     pub(super) fn new(metrics: Metrics) -> Self {
         let members =
-            NodeId::first(MAX_NODES).map(|node| format!("{:x}", member_id(node.raft_id())));
+            NodeId::first(MAX_PROGRAM_NODES).map(|node| format!("{:x}", member_id(node.raft_id())));
         Self {
             metrics,
             members: members.collect(),

@@ -91,7 +91,7 @@ async fn serve(options: Options) -> anyhow::Result<()> {
     }
     let (publisher, feed) = Publisher::new(&log, file);
     drop(log);
-    let cluster = Cluster::start(publisher, options.program.clone())?;
+    let cluster = Cluster::start(publisher, options.command(), &options.setup)?;
     let acting = page::lab(Page {
         cluster: cluster.clone(),
         token: options.token.as_str().into(),

@@ -12,6 +12,7 @@ use lexopt::{Arg, Parser, ValueExt as _};
 
 use super::settings::Setting;
 use super::tls::TlsOptions;
+use crate::programs::ProgramCommand;
 use crate::{input, interrupt};
 
 /// etcd's port for clients. The page has the port before it.
@@ -128,9 +129,30 @@ impl Options {
         Ok(Some(options))
     }
 
+    /// What each node runs, if that is a program.
+    pub(super) fn command(&self) -> Option<ProgramCommand> {
+        let counts_from_zero = self.counts_from_zero();
+        let line = self.program.clone()?;
+        Some(ProgramCommand {
+            line,
+            folder: None,
+            counts_from_zero,
+        })
+    }
+
+    fn counts_from_zero(&self) -> bool {
+        self.settings
+            .iter()
+            .any(|setting| setting.name == "node-count")
+    }
+
     /// Refuses options that would have no effect beside others, and invalid ones.
     fn check_combination(&self) -> anyhow::Result<()> {
         self.tls.validate()?;
+        ensure!(
+            self.program.is_some() || !self.counts_from_zero(),
+            "--node-count is for a program: --program is missing"
+        );
         if let Some(start) = &self.start {
             ensure!(
                 self.settings.is_empty() && self.program.is_none() && self.attach.is_empty(),

@@ -18,7 +18,7 @@ const FAST_DISK: DurationRange = DurationRange {
 };
 
 /// The options that every system has.
-const SHARED: [&str; 3] = ["nodes", "seed", "network"];
+const SHARED: [&str; 4] = ["nodes", "node-count", "seed", "network"];
 
 /// The options of etcd that need a value.
 const ETCD_VALUES: [&str; 3] = [
@@ -74,7 +74,7 @@ impl Setting {
         let value = &*self.value;
         let options = &mut setup.options;
         match self.name {
-            "nodes" => setup.nodes = value.parse()?,
+            "nodes" | "node-count" => setup.nodes = value.parse()?,
             "seed" => *seed = value.parse()?,
             "network" => set_network(setup, value)?,
             "quota-backend-bytes" => match value.parse()? {

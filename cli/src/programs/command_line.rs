@@ -55,7 +55,8 @@ pub(crate) fn word(path: &str) -> String {
     }
 }
 
-fn quoted(path: &str) -> String {
+/// A path as one word of the shell.
+pub(crate) fn quoted(path: &str) -> String {
     if cfg!(unix) {
         format!("'{}'", path.replace('\'', r"'\''"))
     } else {

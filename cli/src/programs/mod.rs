@@ -4,6 +4,7 @@
 //! start and crash. What a process prints comes back through a [`Listener`], and becomes an action in the run.
 
 mod command_line;
+mod names;
 mod player;
 mod process;
 mod trials;
@@ -21,9 +22,9 @@ use glassraft_core::scene::FaultRecorder;
 use glassraft_core::soak::FaultPlan;
 use glassraft_core::systems::maelstrom::{ENDED, ReportShortener};
 use glassraft_core::trace::{NodeState, Run};
-use glassraft_core::world::{Action, Event, EventKind, NodeEvent, Workload};
+use glassraft_core::world::{Action, Event, EventKind, NodeEvent, Setup, Workload};
 
-pub(crate) use command_line::{from_anywhere, no_scene, word};
+pub(crate) use command_line::{from_anywhere, no_scene, quoted, word};
 pub(crate) use player::{End, ProgramPlayer};
 pub(crate) use process::Processes;
 pub(crate) use trials::{RunReport, TRIES, Trials};
@@ -67,6 +68,8 @@ pub(crate) struct ProgramCommand {
     pub(crate) line: String,
     /// The working directory; `None` for that of this process.
     pub(crate) folder: Option<PathBuf>,
+    /// Whether the programs know their nodes as n0, n1 ….
+    pub(crate) counts_from_zero: bool,
 }
 
 /// The programs on the nodes of one run.
@@ -81,6 +84,8 @@ pub(crate) struct Programs {
     caught: BTreeSet<Promise>,
     /// Records the faults as they happen, because the trace drops its oldest events.
     faults: FaultRecorder,
+    /// How many lines the programs have got.
+    heard: u64,
     /// The test up to the first broken promise.
     broken: Option<(Promise, FaultPlan)>,
 }
@@ -93,7 +98,12 @@ impl Drop for Programs {
 
 impl Programs {
     /// The programs of a run that begins now.
-    pub(crate) fn new(command: ProgramCommand, listener: Listener, processes: Processes) -> Self {
+    pub(crate) fn new(
+        command: ProgramCommand,
+        setup: &Setup,
+        listener: Listener,
+        processes: Processes,
+    ) -> Self {
         Self {
             command,
             listener,
@@ -101,7 +111,8 @@ impl Programs {
             running: BTreeMap::new(),
             reports: BTreeMap::new(),
             caught: BTreeSet::new(),
-            faults: FaultRecorder::default(),
+            faults: FaultRecorder::new(setup),
+            heard: 0,
             broken: None,
         }
     }
@@ -144,6 +155,12 @@ impl Programs {
             is_error,
         };
         match said {
+            Said::Line {
+                text,
+                is_error: false,
+            } if self.command.counts_from_zero => {
+                vec![output(names::from_program(&text), false)]
+            }
             Said::Line { text, is_error } => {
                 let reports = self.reports.entry(node).or_default();
                 let shorter = is_error.then(|| reports.shorten(&text)).flatten();
@@ -202,7 +219,10 @@ impl Programs {
     pub(crate) fn test(&self, now: Micros) -> FaultPlan {
         let so_far = || self.faults.clone().plan("A run".to_owned(), now);
         let broken = self.broken.as_ref().map(|(_, plan)| plan.clone());
-        broken.unwrap_or_else(so_far)
+        FaultPlan {
+            counts_from_zero: self.command.counts_from_zero,
+            ..broken.unwrap_or_else(so_far)
+        }
     }
 
     fn follow(&mut self, node: NodeId, event: &NodeEvent) {
@@ -221,8 +241,13 @@ impl Programs {
             }
             NodeEvent::Heard(line) => {
                 if let Some((_, input)) = self.running.get(&node) {
+                    self.heard += 1;
+                    let shifted = self
+                        .command
+                        .counts_from_zero
+                        .then(|| names::to_program(line, self.heard));
                     // A program that reads nothing loses lines, as a network does.
-                    let _was_taken = input.try_send((&**line).into());
+                    let _was_taken = input.try_send(shifted.as_deref().unwrap_or(line).into());
                 }
             }
             _ => {}

@@ -7,7 +7,10 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use glassraft_core::base::{Micros, NodeId};
+use glassraft_core::check::without_events;
+use glassraft_core::promises::Verdict;
 use glassraft_core::scene::{Scene, SceneError, ScenePlayer};
+use glassraft_core::systems::maelstrom::{ENDED, HINT, NO_SUCH_NODE};
 use glassraft_core::trace::NodeState;
 use glassraft_core::world::{
     Action, ActionError, EventId, EventKind, LinkChange, NodeEvent, Setup,
@@ -27,6 +30,9 @@ const START_LIMIT_US: Micros = 30_000_000;
 
 /// How many lines explain why programs have ended.
 const LAST_LINES: usize = 10;
+
+/// How many hints precede them.
+const MAX_HINTS: usize = 2;
 
 /// The first program that had answered `init` and ended by itself.
 #[derive(Clone, Debug)]
@@ -49,6 +55,8 @@ pub(crate) struct ProgramPlayer {
     /// How many programs have ended without an answer.
     never_started: usize,
     ended: Option<End>,
+    /// What Glassraft has said first about mistakes of the programs. A traceback must not push it out of sight.
+    hints: Vec<(NodeId, String)>,
     /// The number of events that the programs know.
     told: u64,
     /// The programs end before it is deleted.
@@ -65,6 +73,7 @@ impl ProgramPlayer {
         let command = ProgramCommand {
             line: command.to_owned(),
             folder: Some(folder.path().to_owned()),
+            counts_from_zero: scene.counts_from_zero,
         };
         let (sender, heard) = sync_channel(MAX_WAITING);
         let listener = Arc::new(move |message| sender.send(message).is_ok());
@@ -73,8 +82,9 @@ impl ProgramPlayer {
         Ok(Self {
             unanswered: nodes.map(|node| node.node).collect(),
             never_started: 0,
+            programs: Programs::new(command, player.run().setup(), listener, processes),
             player,
-            programs: Programs::new(command, listener, processes),
+            hints: Vec::new(),
             heard,
             started: Instant::now(),
             ended: None,
@@ -99,6 +109,17 @@ impl ProgramPlayer {
         for (id, event) in trace.since(EventId(self.told)) {
             self.told = id.0 + 1;
             self.programs.observe(event);
+            if let EventKind::Node {
+                node,
+                event: NodeEvent::Logged(line),
+            } = &event.kind
+                && self.hints.len() < MAX_HINTS
+                && [HINT, NO_SUCH_NODE]
+                    .iter()
+                    .any(|start| line.starts_with(start))
+            {
+                self.hints.push((*node, format!("{node}: {line}")));
+            }
         }
         if let Ok(heard) = self.heard.recv_timeout(self.pause(now)) {
             self.hear(heard);
@@ -157,6 +178,41 @@ impl ProgramPlayer {
         self.ended.as_ref()
     }
 
+    /// The first broken promise with its evidence.
+    pub(crate) fn evidence(&self) -> Option<String> {
+        let observer = self.player.observer();
+        let (promise, _) = observer.first_violation()?;
+        match observer.verdict(promise) {
+            Verdict::Violated { evidence, .. } => Some(format!("{}: {evidence}", promise.name())),
+            Verdict::Held => None,
+        }
+    }
+
+    /// In one line, what is wrong with the programs, whatever the scene expects.
+    pub(crate) fn failure(&self) -> Option<String> {
+        let is_late = !self.unanswered.is_empty() && self.player.run().now() > START_LIMIT_US;
+        let (what, lines) = match &self.ended {
+            Some(end) => ("it ends by itself", end.lines.clone()),
+            None if is_late || self.never_started > 0 && self.unanswered.is_empty() => {
+                ("it does not answer init", self.last_lines(None))
+            }
+            None => {
+                let hint = self.hints.first().map(|(_, line)| format!("; {line}"));
+                return Some(without_events(&self.evidence()?) + &hint.unwrap_or_default());
+            }
+        };
+        let mut said = lines
+            .iter()
+            .filter_map(|line| Some(line.split_once(": ")?.1));
+        let hint = said
+            .clone()
+            .find(|line| line.starts_with(HINT) || line.starts_with(NO_SUCH_NODE));
+        let why = hint
+            .or(said.clone().rfind(|line| !line.starts_with(ENDED)))
+            .or(said.next_back());
+        Some(why.map_or(what.to_owned(), |line| format!("{what}: {line}")))
+    }
+
     /// Makes sure that the programs can run.
     ///
     /// # Errors
@@ -182,7 +238,12 @@ impl ProgramPlayer {
                 _ => None,
             })
             .collect();
-        lines[lines.len().saturating_sub(LAST_LINES)..].to_vec()
+        let last = &lines[lines.len().saturating_sub(LAST_LINES)..];
+        let hints = self
+            .hints
+            .iter()
+            .filter(|(node, hint)| of.is_none_or(|of| of == *node) && !last.contains(hint));
+        hints.map(|(_, hint)| hint).chain(last).cloned().collect()
     }
 
     /// The time until the run has something to do.

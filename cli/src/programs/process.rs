@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 use std::env;
+use std::fs;
 use std::io::{self, BufRead as _, BufReader, Read, Write as _};
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{SyncSender, sync_channel};
@@ -23,7 +24,7 @@ const MAX_WAITING_LINES: usize = 10_000;
 /// How many lines of standard error a program may print in a second, and how many messages or reports. Further ones are
 /// left out: a loop without a pause would fill the record of the run within seconds.
 const MAX_ERRORS: usize = 200;
-const MAX_MESSAGES: usize = 1_000;
+const MAX_MESSAGES: usize = 5_000;
 
 /// How many of the lines that are left out follow when a program ends. They may say why.
 const LAST_LINES: usize = 30;
@@ -79,6 +80,27 @@ impl Processes {
         }
         thread::sleep(2 * LAST_WORDS);
         self.end(number)
+    }
+
+    /// The memory of the largest process together with its children, in MB. 0 where there is no `/proc`.
+    pub(crate) fn most_memory_mb(&self) -> u64 {
+        let mut groups: BTreeMap<u32, u64> = self
+            .lock()
+            .children
+            .values()
+            .map(|child| (child.id(), 0))
+            .collect();
+        for process in fs::read_dir("/proc").into_iter().flatten().flatten() {
+            let status = fs::read_to_string(process.path().join("status")).unwrap_or_default();
+            let field = |name: &str| {
+                let rest = status.lines().find_map(|line| line.strip_prefix(name))?;
+                rest.split_whitespace().next()?.parse::<u32>().ok()
+            };
+            if let Some(sum_kb) = field("NSpgid:").and_then(|group| groups.get_mut(&group)) {
+                *sum_kb += u64::from(field("VmRSS:").unwrap_or(0));
+            }
+        }
+        groups.into_values().max().unwrap_or(0) / 1_024
     }
 
     /// Ends all of them.

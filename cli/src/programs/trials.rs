@@ -141,6 +141,10 @@ impl Trials {
                     return Ok((plan, times));
                 }
                 let shorter = plan.without_lines(first..first + length);
+                if shorter == plan {
+                    first += length;
+                    continue;
+                }
                 // A line that is impossible without another would end its fault too early.
                 match self.count_broken(&shorter, &plan, 0)? {
                     broken if broken >= times.max(TRIES / 2) => {

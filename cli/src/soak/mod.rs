@@ -1,5 +1,6 @@
 //! `glassraft soak`: searches for broken promises in random runs.
 
+mod plan_options;
 mod programs;
 
 use std::collections::BTreeMap;
@@ -12,11 +13,11 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, ensure};
+use anyhow::{Context as _, bail, ensure};
 use glassraft_core::base::{BrokenRule, BrokenRules};
 use glassraft_core::share::{Scenario, Shown, link, scenario};
-use glassraft_core::soak::{SoakOptions, SoakReport, shrink, soak as soak_one};
-use glassraft_core::world::{Exercise, MAX_NODES, SystemId};
+use glassraft_core::soak::{PlanOptions, SoakOptions, SoakReport, shrink, soak as soak_one};
+use glassraft_core::world::{MAX_NODES, SystemId};
 use lexopt::{Arg, Parser, ValueExt as _};
 
 use programs::ProgramSoak;
@@ -76,7 +77,9 @@ pub(crate) fn soak(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
     let mut broken_rules = Vec::new();
     let mut program = None;
     let mut file = None;
-    let mut workload = None;
+    let mut plan = PlanOptions::default();
+    // The last option that has shaped it.
+    let mut shaped = None;
     let mut plays_all = false;
     let mut lines_limit = None;
     let mut has_events = false;
@@ -85,11 +88,7 @@ pub(crate) fn soak(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
             Arg::Short('h') | Arg::Long("help") => return help::print(help::SOAK),
             Arg::Long("seeds") => seeds = Some(parse_seeds(&arguments.value()?.string()?)?),
             Arg::Long("system") => options.system = exec::parse_system(arguments)?,
-            Arg::Long("nodes") => {
-                let nodes = input::value(arguments, "nodes")?;
-                ensure!((1..=MAX_NODES).contains(&nodes), "--nodes must be 1 to 15");
-                options.nodes = Some(nodes);
-            }
+            Arg::Long("nodes") => options.nodes = Some(input::value(arguments, "nodes")?),
             Arg::Long("events") => {
                 options.events = input::value(arguments, "events")?;
                 has_events = true;
@@ -104,7 +103,10 @@ pub(crate) fn soak(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
                 let seconds: u32 = input::value(arguments, "shorten")?;
                 lines_limit = Some(Duration::from_secs(seconds.into()));
             }
-            Arg::Long("workload") => workload = Some(arguments.value()?.string()?),
+            Arg::Long(name) if plan_options::NAMES.contains(&name) => {
+                let option = shaped.insert(name.to_owned());
+                plan_options::set(&mut plan, option, &arguments.value()?.string()?)?;
+            }
             Arg::Long("program") => program = Some(arguments.value()?.string()?),
             Arg::Value(name) if file.is_none() => file = Some(name),
             other => return Err(other.unexpected().into()),
@@ -120,10 +122,9 @@ pub(crate) fn soak(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
             file.is_none() || options.nodes.is_none(),
             "--nodes: a FILE has its own number of nodes"
         );
-        ensure!(
-            file.is_none() || workload.is_none(),
-            "--workload: a FILE has its own clients"
-        );
+        if let Some(name) = shaped.filter(|_| file.is_some()) {
+            bail!("--{name}: a FILE has its own clients, nodes and faults");
+        }
         ensure!(
             file.is_none() || lines_limit.is_none(),
             "--shorten: a FILE is repeated as it is"
@@ -133,15 +134,21 @@ pub(crate) fn soak(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
             file,
             seeds,
             plays_all,
-            nodes: options.nodes,
-            exercise: workload.as_deref().map_or(Ok(None), parse_workload)?,
+            plan: programs::with_nodes(plan, options.nodes)?,
             jobs,
             lines_limit: lines_limit.unwrap_or(programs::DEFAULT_LINES_LIMIT),
         });
     }
     ensure!(
-        file.is_none() && workload.is_none() && !plays_all && lines_limit.is_none(),
-        "a FILE, --workload, --all and --shorten are for a program: --program is missing"
+        file.is_none() && shaped.is_none() && !plays_all && lines_limit.is_none(),
+        "a FILE, --{}, --all and --shorten are for a program: --program is missing",
+        shaped.as_deref().unwrap_or("workload")
+    );
+    ensure!(
+        options
+            .nodes
+            .is_none_or(|nodes| (1..=MAX_NODES).contains(&nodes)),
+        "--nodes must be 1 to 15"
     );
     let threads = jobs.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get));
     options.broken_rules = broken_rules.into();
@@ -165,16 +172,6 @@ fn parse_seeds(text: &str) -> anyhow::Result<Range<u64>> {
         (!seeds.is_empty()).then_some(seeds)
     });
     seeds.with_context(|| format!("--seeds: `{text}' is not a range like `0..1000'"))
-}
-
-/// What clients ask, if they do not read and write keys.
-fn parse_workload(name: &str) -> anyhow::Result<Option<Exercise>> {
-    let exercise = Exercise::by_name(name);
-    ensure!(
-        exercise.is_some() || name == "lin-kv",
-        "--workload: there is no workload `{name}'; those are lin-kv, echo, unique-ids, broadcast and g-counter"
-    );
-    Ok(exercise)
 }
 
 fn parse_rule(name: &str) -> anyhow::Result<BrokenRule> {

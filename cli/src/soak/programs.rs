@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use glassraft_core::scene::Scene;
-use glassraft_core::soak::FaultPlan;
+use glassraft_core::soak::{FaultPlan, PlanOptions};
 use glassraft_core::world::{Exercise, SystemId};
 
 use crate::input;
@@ -38,12 +38,26 @@ pub(super) struct ProgramSoak {
     pub(super) seeds: Option<Range<u64>>,
     /// Whether the search plays the other seeds after a failure, too, and counts all failures.
     pub(super) plays_all: bool,
-    pub(super) nodes: Option<u8>,
-    /// What the clients ask, if they do not read and write keys.
-    pub(super) exercise: Option<Exercise>,
+    pub(super) plan: PlanOptions,
     pub(super) jobs: Option<usize>,
     /// How long single lines are left out of a test, after whole faults.
     pub(super) lines_limit: Duration,
+}
+
+/// The options with their number of nodes: that of `--node-count`, of `--nodes`, or the default.
+///
+/// # Errors
+/// It is out of bounds.
+pub(super) fn with_nodes(mut plan: PlanOptions, nodes: Option<u8>) -> anyhow::Result<PlanOptions> {
+    if !plan.counts_from_zero {
+        plan.nodes = nodes.unwrap_or(DEFAULT_NODES);
+    }
+    let most = SystemId::Maelstrom.max_nodes();
+    ensure!(
+        (1..=most).contains(&plan.nodes),
+        "--nodes must be 1 to {most}"
+    );
+    Ok(plan)
 }
 
 /// Searches for a broken promise.
@@ -66,8 +80,7 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
             )?
         }
         None => search.find(&RandomRuns {
-            nodes: options.nodes.unwrap_or(DEFAULT_NODES),
-            exercise: options.exercise,
+            options: options.plan,
             plays_all: options.plays_all,
             seeds: options.seeds.unwrap_or(0..DEFAULT_RUNS),
             lines_limit: options.lines_limit,
@@ -84,8 +97,7 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
 
 /// Runs with random faults.
 struct RandomRuns {
-    nodes: u8,
-    exercise: Option<Exercise>,
+    options: PlanOptions,
     seeds: Range<u64>,
     /// Whether to play the remaining seeds after a failure.
     plays_all: bool,
@@ -116,14 +128,18 @@ impl Search {
     /// Plays random faults, and shortens those of the run that broke a promise soonest. Returns whether one did.
     fn find(&self, random: &RandomRuns) -> anyhow::Result<bool> {
         let RandomRuns {
-            nodes,
-            exercise,
+            options,
             seeds,
             plays_all,
             lines_limit,
         } = random;
-        let has_leader = exercise.is_none() && self.has_leader(*nodes)?;
-        let plan = |seed| FaultPlan::random(seed, *nodes, has_leader, *exercise);
+        let exercise = options.exercise;
+        let has_leader = exercise.is_none() && self.has_leader(options.nodes)?;
+        let complete = PlanOptions {
+            has_leader,
+            ..options.clone()
+        };
+        let plan = |seed| FaultPlan::random(seed, &complete);
         let stop = AtomicBool::new(false);
         let mut soonest: Option<(u64, RunReport)> = None;
         let mut failures = BTreeMap::<String, u64>::new();

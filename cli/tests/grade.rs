@@ -1,0 +1,214 @@
+//! `glassraft grade`, with programs in Python and JavaScript that solve the challenges or make a typical mistake.
+
+mod process;
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use process::{glassraft, output, text};
+
+/// Runs the solution of an exercise. The name of the folder says its language, and a mistake after a dot.
+const RUN: &str = r#"name=$(basename "$(dirname "$0")")
+case $name in *.*) mistake=${name#*.};; esac
+case $name in py*) exec python3 "$PROGRAMS/challenges.py" "$1" $mistake;; esac
+exec node "$PROGRAMS/challenges.js" "$1" $mistake
+"#;
+
+struct Grades {
+    status: Option<i32>,
+    printed: String,
+    json: Value,
+    junit: String,
+}
+
+/// Grades a folder. The options are separated by blanks.
+fn grade_folder(folder: &Path, options: &str, more: &[&str]) -> Grades {
+    let words: Vec<&str> = options.split(' ').collect();
+    let arguments = [
+        &[
+            "grade",
+            "class",
+            "--json",
+            "grades.json",
+            "--junit",
+            "grades.xml",
+        ],
+        &words[..],
+        more,
+    ]
+    .concat();
+    let programs = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/programs");
+    let ended = glassraft(&arguments)
+        .current_dir(folder)
+        .env("PROGRAMS", programs)
+        .output()
+        .expect("it starts");
+    let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap_or_default();
+    Grades {
+        status: ended.status.code(),
+        printed: text(&ended.stdout) + &text(&ended.stderr),
+        json: serde_json::from_str(&read("grades.json")).unwrap_or_default(),
+        junit: read("grades.xml"),
+    }
+}
+
+fn write(folder: &Path, name: &str, content: &str) {
+    let file = folder.join("class").join(name);
+    fs::create_dir_all(file.parent().expect("it is in a folder")).expect("the folder can be made");
+    fs::write(file, content).expect("the folder can be written to");
+}
+
+fn grade(programs: &[&str], options: &str) -> Grades {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    for name in programs {
+        write(folder.path(), &format!("{name}/run.sh"), RUN);
+    }
+    grade_folder(
+        folder.path(),
+        options,
+        &["--program", "sh {}/run.sh {exercise}"],
+    )
+}
+
+#[test]
+fn right_programs_pass_the_challenges() {
+    let grades = grade(&["js", "py"], "--exercises 1,2,3a,3b,3c,4,5,6 --jobs 12");
+    assert_eq!(grades.status, Some(0), "{}", grades.printed);
+    assert!(
+        grades.printed.contains("2 passed all, 0 did not."),
+        "{}",
+        grades.printed
+    );
+    assert_eq!(grades.json["programs"][1]["passed"], 12);
+    assert_eq!(grades.junit.matches("<testcase ").count(), 24);
+}
+
+#[test]
+fn each_typical_mistake_is_named() {
+    let cases = [
+        ("js.adds-a-field", "1", "Maelstrom allows no field length"),
+        ("py.shouts", "1", "Same Echo"),
+        ("py.counts-alone", "2", "Unique Identifiers"),
+        ("js.keeps-numbers", "3b", "Complete Broadcast"),
+        ("py.sends-once", "3c", "Complete Broadcast"),
+        ("py.adds-again", "4", "Exact Counter"),
+        ("js.forgets-others", "4", "Exact Counter"),
+        ("py.skips-one", "5a", "poll-skip"),
+        ("js.counts-alone", "5b", "inconsistent-offsets"),
+        (
+            "py.waits-inside",
+            "5b",
+            "another thread has to read standard input",
+        ),
+        ("py.keeps-writes", "6b", "txn r 0"),
+        ("js.refuses-in-a-cut", "6b", "Availability"),
+        ("py.tells-each-write", "6c", "G1b"),
+    ];
+    std::thread::scope(|scope| {
+        for (program, exercise, expected) in cases {
+            scope.spawn(move || {
+                let grades = grade(&[program], &format!("--exercises {exercise}"));
+                let reason = grades.json["programs"][0]["failed"][exercise]
+                    .as_str()
+                    .unwrap_or_default();
+                assert!(
+                    grades.status == Some(1) && reason.contains(expected),
+                    "{program}: {}",
+                    grades.printed
+                );
+            });
+        }
+    });
+}
+
+/// The number of messages does not depend on the speed of the computer.
+#[test]
+fn a_broadcast_with_too_many_messages_fails() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    let scene = include_str!("../../docs/exercises/challenge-3e.md")
+        .replace("sleep 20", "sleep 3")
+        .replace("1ms..500ms", "2s..3s");
+    fs::write(folder.path().join("3e.md"), scene).expect("the folder can be written to");
+    write(folder.path(), "py.tells-all/run.sh", RUN);
+    let grades = grade_folder(
+        folder.path(),
+        "--exercises 3e.md",
+        &["--program", "sh {}/run.sh 3e"],
+    );
+    assert!(
+        grades.printed.contains("messages-per-operation < 20"),
+        "{}",
+        grades.printed
+    );
+}
+
+#[test]
+fn programs_are_found_and_held_to_the_limits() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    let solution =
+        |arguments: &str| format!("exec python3 \"$PROGRAMS/challenges.py\" {arguments}\n");
+    write(folder.path(), "team one/1.sh", &solution("1"));
+    write(folder.path(), "team one/notes.txt", "");
+    write(folder.path(), "typo & <more>.py", "def (");
+    write(folder.path(), "README.md", "");
+    let grades = grade_folder(folder.path(), "--exercises 1,2 --jobs 1", &[]);
+    let programs = &grades.json["programs"];
+    assert_eq!(
+        programs.as_array().map(Vec::len),
+        Some(2),
+        "{}",
+        grades.printed
+    );
+    assert_eq!(
+        programs[0]["failed"],
+        json!({"2": "there is no program for it"})
+    );
+    assert_eq!(programs[1]["failed"]["2"], "the program does not start");
+    assert!(
+        grades.printed.contains("✕  ·")
+            && grades.printed.contains("does not answer init: SyntaxError"),
+        "{}",
+        grades.printed
+    );
+    assert!(
+        grades
+            .junit
+            .contains(r#"classname="typo &amp; &lt;more&gt;.py""#),
+        "{}",
+        grades.junit
+    );
+
+    let slow = grade(&["py"], "--exercises 3a --time-limit 2");
+    assert_eq!(
+        slow.json["programs"][0]["failed"]["3a"],
+        "it takes more than 2 s"
+    );
+    if cfg!(target_os = "linux") {
+        let large = grade(&["py.eats-memory"], "--exercises 3a --memory 100");
+        assert_eq!(
+            large.json["programs"][0]["failed"]["3a"],
+            "a node takes more than 100 MB"
+        );
+    }
+}
+
+#[test]
+fn invalid_options_are_no_grade() {
+    assert!(text(&output(&["grade"], b"").stderr).contains("needs a FOLDER"));
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    write(folder.path(), "README.md", "");
+    for (options, expected) in [
+        ("--jobs 1", "has no programs"),
+        ("--exercises 7", "`7' is no file"),
+        ("--program x", "needs {}"),
+    ] {
+        let grades = grade_folder(folder.path(), options, &[]);
+        assert!(
+            grades.status == Some(2) && grades.printed.contains(expected),
+            "{options}: {}",
+            grades.printed
+        );
+    }
+}

@@ -165,3 +165,87 @@ fn a_message_to_nobody_ends_at_a_cross() -> Result<()> {
     let _left_behind = std::fs::remove_file(&file);
     shown
 }
+
+/// Shows the page of `challenges.py` with these arguments on so many nodes.
+fn with_challenge(arguments: &str, nodes: &str, test: impl Fn(&Page) -> Result<()>) -> Result<()> {
+    let file = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../cli/tests/programs/challenges.py"
+    );
+    let command = format!("python3 '{file}' {arguments}");
+    let options = [
+        "--node-count",
+        nodes,
+        "--network",
+        "fast",
+        "--program",
+        &command,
+    ];
+    let live = LiveProcess::start(program()?, &options)?;
+    with_page_at(&live.act, &arguments.replace(' ', "-"), test)
+}
+
+fn wait_for_text(page: &Page, test_id: &str, pattern: &str) -> Result<()> {
+    let text = format!("document.querySelector('[data-testid=\"{test_id}\"]')?.textContent ?? ''");
+    page.wait_for(pattern, &format!("/{pattern}/.test({text})"))
+        .map(drop)
+}
+
+#[test]
+fn a_broadcast_on_25_nodes_has_figures_and_can_be_followed() -> Result<()> {
+    with_challenge("3d uses-the-grid", "25", |page| {
+        page.command(
+            1,
+            "clients 25 workload broadcast topology grid rate 10/s timeout 30s strict",
+        )?;
+        wait_for_text(page, "figures", "Latency, maximum")?;
+        page.command(1, "clients finish")?;
+        page.wait_for_attribute("figures", "data-finished", "true")?;
+        wait_for_text(page, "slowest", r"^n\d+ heard \d+ last, ")?;
+        ensure!(
+            page.session()
+                .eval("document.querySelectorAll('.mesh-link').length")?
+                == 40
+        );
+        page.click("follow-slowest")?;
+        wait_for_text(page, "inspected-title", "has reached 24 other nodes")?;
+        ensure!(page.count("telling")? > 0 && page.count("spread-n25")? == 1);
+        page.click("back-to-stage")?;
+        page.click("mesh-n25")?;
+        page.wait_for_attribute("mesh-n25", "data-state", "down")
+    })
+}
+
+#[test]
+fn two_messages_at_one_offset_lead_to_their_requests() -> Result<()> {
+    with_challenge("5b writes-blindly", "2", |page| {
+        page.command(1, "link all latency 50ms")?;
+        page.command(
+            1,
+            "clients 4 workload kafka keys 1 reads 0% think 1ms..99ms",
+        )?;
+        wait_for_text(page, "inspected-title", "inconsistent-offsets")?;
+        let messages = "document.querySelectorAll('[data-testid=\"wrong-offset\"] button')";
+        ensure!(page.session().eval(&format!("{messages}.length"))? == 2);
+        page.session().run(&format!("{messages}[1].click()"), &[])?;
+        wait_for_text(page, "inspected", "Messages to lin-kv.*read.*write")?;
+        page.click("back-to-stage")?;
+        wait_for_text(page, "service-lin-kv", "lin-kv")
+    })
+}
+
+#[test]
+fn a_cycle_of_transactions_has_its_keys_and_values() -> Result<()> {
+    with_challenge("6b keeps-writes", "2", |page| {
+        page.command(1, "clients 0 workload txn-rw-register model serializable")?;
+        page.command(1, "txn r 1 w 2 7")?;
+        page.command(2, "txn r 2 w 1 8")?;
+        wait_for_text(
+            page,
+            "inspected-title",
+            "^G2-item: each of these 2 transactions",
+        )?;
+        wait_for_text(page, "cycle", r"T\d reads key 1 before T\d writes 8")?;
+        wait_for_text(page, "cycle", r"T\d reads key 2 before T\d writes 7")
+    })
+}

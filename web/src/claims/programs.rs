@@ -60,7 +60,7 @@ pub(super) fn run(seed: u64) -> Run {
             line,
             is_error,
         };
-        let action = match numbers.below(20) {
+        let action = match numbers.below(23) {
             0 => Action::Crash { node },
             1..4 => Action::Restart { node },
             4 => Action::Pause { node },
@@ -73,6 +73,11 @@ pub(super) fn run(seed: u64) -> Run {
             },
             8 => Action::Heal,
             9 => print("a line for people".to_owned(), true),
+            12..15 => {
+                let kind = ["read", "write"][usize::from(at == 0)];
+                let body = json!({ "type": kind, "key": "k", "value": step });
+                print(json!({ "dest": "seq-kv", "body": body }).to_string(), false)
+            }
             10 | 11 => {
                 let to = ["n1", "n2", "n3", "n9", "c99"][numbers.below(5)];
                 let body = json!({ "type": "gossip", "number": step });

@@ -11,8 +11,8 @@ use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
 
 use crate::model::{
-    Draft, Item, Notice, PageView, Prompt, QuizKind, SessionToOpen, Speed, Tab, TaskToOpen, Theme,
-    Voice,
+    Draft, Inspection, Item, Notice, PageView, Prompt, QuizKind, SessionToOpen, Speed, Tab,
+    TaskToOpen, Theme, Voice,
 };
 
 /// A command of the user.
@@ -81,6 +81,8 @@ pub(crate) enum SessionCommand {
 
     /// A command of the one who stands in front.
     Lecture(LectureCommand),
+    /// Shows something of a test of programs in place of the stage, or the stage again.
+    Inspect(Inspection),
 
     // The class.
     /// Let phones connect, and show the code for them.

@@ -53,6 +53,7 @@ mod timeline;
 mod view;
 mod wait;
 mod work;
+mod workloads;
 
 pub(crate) use command::{LearnCommand, LectureCommand, SessionCommand};
 pub(crate) use conflict::Conflict;

@@ -1,6 +1,6 @@
 //! What the clients of a student's program have asked lately, in a row for each.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_core::base::{Micros, RequestId};
@@ -13,6 +13,9 @@ const MAX_ROWS: usize = 3;
 
 /// The maximum number of requests in a row. The oldest are left out.
 const MAX_REQUESTS: usize = 200;
+
+/// How long a client makes final reads.
+const MAX_FINAL_US: Micros = 15_000_000;
 
 /// The requests of a client, newest first.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,10 +41,21 @@ impl ClientRow {
             return Vec::new();
         }
         let programs = &run.frame().programs;
-        // Those of the workload never end.
+        // Of the clients of the workload, only those end that make the final reads.
+        let newest = run.trace().since(EventId(0)).rev();
+        let recent = newest.take_while(|(_, event)| event.at + MAX_FINAL_US >= from);
+        let started = recent.filter_map(|(_, event)| match &event.kind {
+            EventKind::Program {
+                id,
+                event: ProgramEvent::Started(words),
+                ..
+            } => is_worker(words).then_some(*id),
+            _ => None,
+        });
+        let workers: BTreeSet<RequestId> = started.collect();
         let is_of_workload = |client: RequestId| {
             let program = programs.get(&client);
-            program.is_some_and(|program| is_worker(&program.words))
+            workers.contains(&client) || program.is_some_and(|program| is_worker(&program.words))
         };
         let mut rows = BTreeMap::<Option<RequestId>, Vec<ClientRequest>>::new();
         let mut answers = BTreeMap::new();

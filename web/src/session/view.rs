@@ -18,8 +18,8 @@ use glassraft_core::world::{EventId, Setup};
 
 use crate::browser;
 use crate::model::{
-    ClassReport, Day, Draft, Notice, PageView, Progress, Prompt, Question, Quiz, Speed, Tab, Theme,
-    UntilResult, Voice,
+    ClassReport, Day, Draft, Inspection, Notice, PageView, Progress, Prompt, Question, Quiz, Speed,
+    Tab, Theme, UntilResult, Voice,
 };
 
 use super::captions::Caption;
@@ -44,6 +44,8 @@ pub(crate) struct View {
     pub(crate) class: Option<Rc<ClassReport>>,
     /// Whether the code for the phones is shown again.
     pub(crate) shows_code: bool,
+    /// What the user has chosen to see of a test of programs.
+    pub(crate) inspection: Option<Inspection>,
     /// Whether the speaker's window is open.
     pub(crate) has_speaker: bool,
     /// What is asked in place of the sentence above the stage.

@@ -21,6 +21,7 @@ use crate::ui::quick_actions::StageWithActions;
 use crate::ui::sessions::Sessions;
 use crate::ui::share::Share;
 use crate::ui::speaker::Speaker;
+use crate::ui::stage::is_mesh;
 use crate::ui::systems::SideBySide;
 use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
 use crate::words;
@@ -83,6 +84,8 @@ fn Page() -> Html {
     });
     // Without this, the browser shows a dropped file in place of the page.
     let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
+    // The panel of a network has no column for each node.
+    let is_network = use_view(is_mesh);
     let side_by_side = use_view(|view| view.side_by_side.clone().map(PtrEq));
     let sends_to_phones = use_view(|view| {
         let is_open = view
@@ -137,7 +140,7 @@ fn Page() -> Html {
     };
     html! {
         <div class="app" data-testid="app" data-ready="true" data-seed={start.seed.to_string()}
-            data-nodes={start.nodes.to_string()} data-density={density_class(nodes)}
+            data-nodes={start.nodes.to_string()} data-density={density_class(if is_network { 1 } else { nodes })}
             data-scene={has_scene.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
             { content }
             <Speaker />

@@ -4,11 +4,12 @@
 //! there letters act. In a step with a question, they are answers.
 
 use glassraft_core::base::NodeId;
+use glassraft_core::world::SystemId;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use crate::browser;
-use crate::model::{PageDialog, PageView, Prompt, WhatIf};
+use crate::model::{Inspection, PageDialog, PageView, Prompt, WhatIf};
 use crate::session::{
     LearnCommand, LectureCommand, SceneView, SessionCommand, Store, View, WaitStatus,
 };
@@ -244,6 +245,13 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         "+" | "=" => SessionCommand::SetSpeed(view.speed.shifted(1)),
         "-" | "−" | "_" => SessionCommand::SetSpeed(view.speed.shifted(-1)),
         "/" | "`" if has_console => return Some(KeyAction::FocusConsole),
+        "Escape"
+            if view.setup.system == SystemId::Maelstrom
+                && view.inspection != Some(Inspection::Stage)
+                && !is_waiting(&view) =>
+        {
+            SessionCommand::Inspect(Inspection::Stage)
+        }
         "Escape" if is_waiting(&view) => SessionCommand::Cancel,
         "Escape" if has_console && view.throttled.task.is_some() => {
             SessionCommand::Learn(LearnCommand::LeaveTask)

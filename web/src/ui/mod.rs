@@ -44,6 +44,7 @@ mod tables;
 mod tasks;
 mod time_dialogs;
 mod widgets;
+mod workloads;
 mod write_story;
 
 pub(crate) use app::{App, AppProps};

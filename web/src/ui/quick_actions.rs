@@ -6,8 +6,9 @@ use crate::model::Prompt;
 use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::lecture::{Prompted, ask_for_value, cut_or_heal, is_cut, kill_leader, write_value};
-use crate::ui::stage::{Stage, hidden_messages};
+use crate::ui::stage::{Stage, hidden_messages, is_mesh};
 use crate::ui::widgets::Button;
+use crate::ui::workloads::{InspectionButtons, inspected, use_inspection};
 
 /// The stage of the whole page, with the buttons below it.
 #[component]
@@ -16,6 +17,10 @@ pub(crate) fn StageWithActions() -> Html {
     let set = shows_all.setter();
     let on_show = use_callback((), move |all: bool, ()| set.set(all));
     let has_scene = use_view(|view| view.throttled.scene.is_some());
+    let inspection = use_inspection();
+    if let Some(other) = inspected(inspection) {
+        return other;
+    }
     html! {
         <Stage shows_all={*shows_all && !has_scene}>
             <Prompted />
@@ -46,6 +51,7 @@ struct QuickActionsProps {
 fn QuickActions(props: &QuickActionsProps) -> Html {
     let store = use_store();
     let (is_cut, nodes) = use_view(|view| (is_cut(&view.frame), view.frame.nodes.len()));
+    let is_mesh = use_view(is_mesh);
     // Then `kubectl` writes.
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
     let act = |command: fn(&View) -> Option<SessionCommand>| {
@@ -58,7 +64,9 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
     };
     html! {
         <div class="quick-actions" role="group" aria-label={texts::quick_actions::label()}>
-            if has_kubernetes {
+            if is_mesh {
+                // Such a program need not know a write, or a leader.
+            } else if has_kubernetes {
                 <Button test_id="try-kill" label={texts::quick_actions::crash_leader()} onclick={act(kill_leader)} />
             } else {
                 <Button test_id="try-put" label={texts::quick_actions::write()} onclick={act(write_value)} />
@@ -67,7 +75,8 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
             if nodes > 1 {
                 <Button test_id="try-cut" label={if is_cut { texts::quick_actions::heal() } else { texts::quick_actions::cut() }} onclick={act(cut_or_heal)} />
             }
-            <Button test_id="try-what-if" label={texts::lecture::what_if()} onclick={act(what_if)} />
+            if !is_mesh { <Button test_id="try-what-if" label={texts::lecture::what_if()} onclick={act(what_if)} /> }
+            <InspectionButtons />
             <Hidden shows_all={props.shows_all} on_show={props.on_show.clone()} />
         </div>
     }
@@ -77,7 +86,7 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
 #[component]
 fn Hidden(props: &QuickActionsProps) -> Html {
     let count = use_view(|view| {
-        if view.playing {
+        if view.playing || is_mesh(view) {
             0
         } else {
             hidden_messages(view)

@@ -18,7 +18,8 @@ use crate::words;
 
 use super::explanation::Explanation;
 use super::streams::Streams;
-use super::write_story::{WriteStory, use_written_entry};
+use crate::ui::workloads::TestFigures;
+use crate::ui::write_story::{WriteStory, use_written_entry};
 
 /// A button that shows a tab.
 #[derive(Clone, Copy, PartialEq)]
@@ -102,7 +103,7 @@ fn Tabs() -> Html {
         .map(button);
     let content = match shown {
         Tab::Tables if system == SystemId::Maelstrom => {
-            html! { <><ContentsTable />if has_logs { <LogTable /> }<ProgramOutput /><Promises /></> }
+            html! { <><TestFigures /><ContentsTable />if has_logs { <LogTable /> }<ProgramOutput /><Promises /></> }
         }
         Tab::Tables if !is_etcd => {
             html! { <><ContentsTable /><LogTable /><Promises /></> }

@@ -138,6 +138,7 @@ fn node_event(voice: Voice, node: NodeId, event: &NodeEvent) -> Phrase {
         | NodeEvent::Compacted { .. }
         | NodeEvent::Logged(_)
         | NodeEvent::Heard(_)
+        | NodeEvent::Service(_)
         | NodeEvent::Halted { .. } => node.into(),
     }
 }

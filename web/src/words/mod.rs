@@ -26,6 +26,7 @@ pub(crate) mod situation;
 pub(crate) mod stage;
 pub(crate) mod systems;
 mod text;
+pub(crate) mod workloads;
 mod write_story;
 
 use glassraft_core::narration::Sentence;

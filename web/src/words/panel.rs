@@ -48,6 +48,10 @@ pub(crate) fn promise(promise: Promise) -> &'static str {
         Promise::SameEcho => texts::promises::same_echo(),
         Promise::CompleteBroadcast => texts::promises::complete_broadcast(),
         Promise::ExactCounter => texts::promises::exact_counter(),
+        Promise::CompleteSet => texts::promises::complete_set(),
+        Promise::OrderedLogs => texts::promises::ordered_logs(),
+        Promise::Isolation => texts::promises::isolation(),
+        Promise::Availability => texts::promises::availability(),
     }
 }
 

@@ -8,6 +8,7 @@ use glassraft_core::world::{EventKind, NodeEvent};
 use crate::texts::{Argument, Phrase, Piece, program};
 use crate::words::shared::named;
 use crate::words::text::readable;
+use crate::words::workloads;
 
 /// The longest name of a type or a receiver.
 const MAX_CHARS: usize = 24;
@@ -56,6 +57,7 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
                 ..
             } => program::follows(*node, *term),
             NodeEvent::Synced { through } => program::log_ends(*through, *node),
+            NodeEvent::Service(message) => workloads::service(*node, message),
             NodeEvent::LogReset { .. } => program::log_empty(*node),
             _ => return None,
         },

@@ -28,6 +28,10 @@ pub(crate) fn name(promise: Promise) -> &'static str {
         Promise::SameEcho => promise_names::same_echo(),
         Promise::CompleteBroadcast => promise_names::complete_broadcast(),
         Promise::ExactCounter => promise_names::exact_counter(),
+        Promise::CompleteSet => promise_names::complete_set(),
+        Promise::OrderedLogs => promise_names::ordered_logs(),
+        Promise::Isolation => promise_names::isolation(),
+        Promise::Availability => promise_names::availability(),
     }
 }
 
@@ -55,6 +59,10 @@ pub(crate) fn statement(promise: Promise) -> &'static str {
         Promise::SameEcho => promise_statements::same_echo(),
         Promise::CompleteBroadcast => promise_statements::complete_broadcast(),
         Promise::ExactCounter => promise_statements::exact_counter(),
+        Promise::CompleteSet => promise_statements::complete_set(),
+        Promise::OrderedLogs => promise_statements::ordered_logs(),
+        Promise::Isolation => promise_statements::isolation(),
+        Promise::Availability => promise_statements::availability(),
     }
 }
 

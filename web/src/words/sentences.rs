@@ -6,7 +6,7 @@ use glassraft_core::narration::Sentence;
 use crate::model::Voice;
 use crate::texts::{Argument, Phrase, list, sentences};
 use crate::words::stage::message;
-use crate::words::{actions, clients, elections, events, log, situation, systems};
+use crate::words::{actions, clients, elections, events, log, situation, systems, workloads};
 
 pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
     match sentence {
@@ -74,6 +74,7 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
         Sentence::MessageSent { packet, to } => events::sent(voice, packet, to),
         Sentence::Routine(event) => events::routine(voice, event),
         Sentence::Logged { node, line } => systems::logged(*node, line),
+        Sentence::StaleReply { node, stale } => workloads::stale(*node, stale),
         Sentence::Program { node, event } => systems::program(*node, event),
     }
 }

@@ -21,3 +21,7 @@ unique-identifiers = Unique Identifiers
 same-echo = Same Echo
 complete-broadcast = Complete Broadcast
 exact-counter = Exact Counter
+complete-set = Complete Set
+ordered-logs = Ordered Logs
+isolation = Isolation
+availability = Availability

@@ -21,3 +21,7 @@ unique-identifiers = No two requests get the same identifier.
 same-echo = A client hears the text that it has sent.
 complete-broadcast = Every node soon knows each number that one of them has confirmed.
 exact-counter = The counter has each confirmed addition once, soon on every node.
+complete-set = Every node soon has each element that one of them has confirmed.
+ordered-logs = Each confirmed message has one offset of its own, and polls return all of them in order.
+isolation = The transactions have no anomaly that their consistency model forbids.
+availability = By the end of a test, each type of request has succeeded, and as many requests as the test demands.

@@ -30,3 +30,7 @@ unique-identifiers = identifiers are unique
 same-echo = the echo is the same
 complete-broadcast = all nodes know each number
 exact-counter = each addition counts once
+complete-set = all nodes have each element
+ordered-logs = each message has its offset
+isolation = transactions are isolated
+availability = enough requests succeed

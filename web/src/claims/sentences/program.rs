@@ -4,7 +4,8 @@ use glassraft_core::base::{NodeId, Role};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::maelstrom::Report;
 use glassraft_core::trace::{NodeFrame, NodeState};
-use glassraft_core::world::{EventKind, LossReason, NodeEvent};
+use glassraft_core::world::{Event, EventId, EventKind, LossReason, NodeEvent};
+use serde_json::Value;
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;
@@ -95,7 +96,44 @@ pub(super) const CLAIMS: &[Claim] = &[
             receiver.is_none_or(|node| moment.after.node(node).is_none())
         },
     },
+    Claim {
+        says: &[
+            "seq-kv answers {node} from an old state, in which {text} is {text}. By now it is {text}.",
+        ],
+        holds: |moment, args| is_stale(moment, args.node(0), Some(args.text(2)), args.text(3)),
+    },
+    Claim {
+        says: &["seq-kv answers {node} from an old state without {text}. By now it is {text}."],
+        holds: |moment, args| is_stale(moment, args.node(0), None, args.text(2)),
+    },
 ];
+
+/// Whether the reply of this moment has one value, and the last write that the service has executed another one.
+fn is_stale(moment: &Moment<'_>, asker: NodeId, seen: Option<&str>, newest: &str) -> bool {
+    let trace = moment.run.trace();
+    let body = |event: &Event| match &event.kind {
+        EventKind::Node {
+            event: NodeEvent::Service(message),
+            ..
+        } => serde_json::from_str::<Value>(&message.line)
+            .ok()
+            .map(|line| line["body"].clone()),
+        _ => None,
+    };
+    let before = trace
+        .since(EventId(0))
+        .take_while(|(id, _)| *id < moment.id);
+    let confirmations =
+        before.filter(|(_, event)| body(event).is_some_and(|reply| reply["type"] == "write_ok"));
+    let last_write = confirmations
+        .last()
+        .and_then(|(_, event)| body(trace.get(event.cause()?)?));
+    let read = body(moment.event).and_then(|reply| Some(reply.get("value")?.to_string()));
+    moment.event.node() == asker
+        && read.as_deref() == seen
+        && seen != Some(newest)
+        && last_write.is_some_and(|write| write["value"].as_u64() == newest.parse().ok())
+}
 
 /// Whether the program has just reported this role, and the term.
 fn says_role(moment: &Moment<'_>, args: &Args<'_>, role: Role) -> bool {

@@ -78,6 +78,7 @@ impl Store {
             SessionCommand::Guess(answer) => session().guess(answer),
             SessionCommand::LeaveScene => self.leave_scene(view)?,
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
+            SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
             SessionCommand::Lecture(lecture) => self.lecture(lecture, view),
 
             SessionCommand::OpenClass => self.open_class(view),

@@ -261,6 +261,7 @@ fn first_view(session: &Session) -> View {
         blank: false,
         class: None,
         shows_code: false,
+        inspection: None,
         has_speaker: false,
         prompt: None,
         written: Rc::default(),

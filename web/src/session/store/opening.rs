@@ -158,6 +158,7 @@ impl Store {
         view.side_by_side = None;
         view.playing = true;
         view.notice = None;
+        view.inspection = None;
         view.prompt = None;
         self.0.session.replace(session)
     }

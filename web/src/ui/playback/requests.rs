@@ -7,6 +7,7 @@ use glassraft_core::world::Outcome;
 use yew::prelude::*;
 
 use crate::browser::use_size;
+use crate::model::Inspection;
 use crate::session::{
     ClientRequest, ClientRow, SessionCommand, Store, TimelineWindow, use_store, use_view,
 };
@@ -108,7 +109,11 @@ fn draw(
     // The client's box on the stage shows an open request.
     let has_room = until.is_some() && text_x + text.chars().count() as f64 * LETTER_PX < next_x;
     let width = until.map_or(3.0, |until| (until - from).max(3.0));
-    let onclick = store.on_click(SessionCommand::GoTo(request.event.0 + 1));
+    let (clicked, event) = (store.clone(), request.event);
+    let onclick = Callback::from(move |_: MouseEvent| {
+        clicked.send(SessionCommand::GoTo(event.0 + 1));
+        clicked.send(SessionCommand::Inspect(Inspection::Request(event)));
+    });
     html! {
         <g key={request.event.0} class={classes!("request", class)} {onclick}>
             <title>{ text.clone() }</title>

@@ -13,6 +13,9 @@ use crate::texts;
 use crate::ui::widgets::px;
 use crate::words;
 
+/// With more nodes, the chart would leave no room for the stage.
+const MAX_LANES: usize = 15;
+
 /// The room for names on the left, in CSS pixels.
 const LEFT_PX: f64 = 34.0;
 
@@ -75,6 +78,7 @@ impl<'a> Scale<'a> {
 pub(super) fn has_story(view: &View) -> bool {
     view.throttled.explanation.is_some()
         && view.setup.system == SystemId::Maelstrom
+        && view.frame.nodes.len() <= MAX_LANES
         && (view.throttled.stands_still() || !view.live)
 }
 

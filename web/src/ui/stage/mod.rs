@@ -18,6 +18,8 @@ mod layout;
 mod leases;
 mod links;
 mod measures;
+mod mesh;
+mod mesh_places;
 mod messages;
 mod node;
 mod note;
@@ -34,6 +36,7 @@ mod timer;
 
 pub(crate) use bare::BarePicture;
 pub(crate) use measures::StageKind;
+pub(crate) use mesh::is_mesh;
 pub(crate) use messages::hidden_messages;
 pub(crate) use shapes::{flag_shape, message_shape, node_shape};
 pub(crate) use text_width::text_em;
@@ -68,6 +71,7 @@ use labels::Labels;
 use layout::Layout;
 use leases::Leases;
 use links::Links;
+use mesh::Mesh;
 use messages::Flights;
 use node::Node;
 use note::Note;
@@ -124,6 +128,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         })
     };
     let kind = props.kind;
+    let is_network = use_view(is_mesh);
     let has_catalogs = use_view(|view| view.setup.system != SystemId::Maelstrom);
     // A window that becomes low changes the size of the picture, so this is asked again.
     let names_only = use_view(|view| view.page == PageView::Full) && browser::is_low_window();
@@ -170,7 +175,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             <CaptionBar onclick={props.on_sentence.clone()} />
             <Causes />
             <div class="picture" data-testid="picture" ref={picture} {inert} {onpointermove}>
-                if is_drawn {
+                if is_drawn && is_network {
+                    <Mesh {size} on_point={on_point.clone()} />
+                } else if is_drawn {
                     <Picture {layout} {glides} {names_only} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
                 }
                 if let Some(open) = *menu {

@@ -1,6 +1,6 @@
 //! What the programs of students have written to standard error. A click goes to its moment.
 
-use glassraft_core::systems::maelstrom::NO_SUCH_NODE;
+use glassraft_core::systems::maelstrom::{HINT, NO_SUCH_NODE};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -56,6 +56,6 @@ pub(crate) fn ProgramOutput() -> Html {
 
 /// Whether Glassraft says here what is wrong with the program.
 fn is_mistake(line: &str) -> bool {
-    let mut mistakes = ["not a message (", "not a report (", NO_SUCH_NODE].iter();
+    let mut mistakes = ["not a message (", "not a report (", HINT, NO_SUCH_NODE].iter();
     mistakes.any(|start| line.starts_with(start))
 }

@@ -1,0 +1,15 @@
+//! What the page shows of a test of a student's program, in place of the stage.
+
+use glassraft_core::world::EventId;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Inspection {
+    /// The stage, also when there is an anomaly to show.
+    Stage,
+    /// The messages of the request in this event.
+    Request(EventId),
+    /// The logs of the workload `kafka`.
+    Logs,
+    /// A cycle of transactions.
+    Cycle,
+}

@@ -1,0 +1,78 @@
+//! What the checks know of a test of a student's program.
+
+use std::rc::Rc;
+
+use glassraft_core::base::{Micros, NodeId};
+use glassraft_core::check::{spread::Spread, without_events};
+use glassraft_core::promises::{Promise, Verdict};
+use glassraft_core::scene::clients_line;
+use glassraft_core::systems::maelstrom::ProgramChecker;
+use glassraft_core::world::{EventId, EventKind, NodeEvent, ServiceMessage, Topology};
+
+use super::state::Session;
+
+/// How many events are searched for messages to and from services that are under way.
+const MAX_SEARCHED: u64 = 2_000;
+
+/// A message between a node and a service.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct ServiceFlight {
+    pub(crate) sent: EventId,
+    pub(crate) sent_at: Micros,
+    pub(crate) node: NodeId,
+    pub(crate) message: Rc<ServiceMessage>,
+}
+
+impl Session {
+    /// The checks have read the whole run, also what follows the shown moment.
+    pub(crate) fn program_checks(&self) -> Option<&ProgramChecker> {
+        self.console.observer().programs()
+    }
+
+    /// Why a promise is broken, if it is at the shown moment.
+    pub(crate) fn shown_evidence(&self, promise: Promise) -> Option<String> {
+        match self.console.observer().verdict(promise) {
+            Verdict::Violated { at, evidence, .. } if at.0 < self.picture.frame.events => {
+                Some(without_events(evidence))
+            }
+            _ => None,
+        }
+    }
+
+    pub(crate) fn spread(&self, request: EventId) -> Option<Spread> {
+        Spread::of(self.run().trace(), request)
+    }
+
+    /// The messages to and from services that had not arrived at the last shown event.
+    pub(crate) fn service_flights(&self) -> Vec<ServiceFlight> {
+        let frame = &self.picture.frame;
+        let recent = self
+            .run()
+            .trace()
+            .since(EventId(frame.events.saturating_sub(MAX_SEARCHED)));
+        let shown = recent.take_while(|(id, _)| id.0 < frame.events);
+        let flights = shown.filter_map(|(sent, event)| match &event.kind {
+            EventKind::Node {
+                node,
+                event: NodeEvent::Service(message),
+            } if message.arrives_at > frame.at => Some(ServiceFlight {
+                sent,
+                sent_at: event.at,
+                node: *node,
+                message: Rc::clone(message),
+            }),
+            _ => None,
+        });
+        flights.collect()
+    }
+
+    /// The console lines that repeat the last test with other neighbours. Programs hear these only after a start.
+    pub(crate) fn test_with(&self, topology: Topology) -> Option<String> {
+        let mut workload = self.run().frame().last_test.as_deref()?.clone();
+        workload.maelstrom.topology = topology;
+        let clients = clients_line(&workload);
+        Some(format!(
+            "clients off\nkill all\nsleep 1\nrestart all\nsleep 3\n{clients}\nsleep 20\nclients finish"
+        ))
+    }
+}

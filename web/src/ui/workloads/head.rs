@@ -1,0 +1,19 @@
+//! The top of what replaces the stage.
+
+use yew::prelude::*;
+
+use crate::model::Inspection;
+use crate::session::{SessionCommand, Store};
+use crate::texts::workloads;
+
+/// A sentence, a note about the picture, and the way back.
+pub(super) fn head(store: &Store, title: Html, note: &str) -> Html {
+    let onclick = store.on_click(SessionCommand::Inspect(Inspection::Stage));
+    html! {
+        <header>
+            <h2 data-testid="inspected-title">{ title }</h2>
+            <p>{ note }</p>
+            <button type="button" data-testid="back-to-stage" {onclick}>{ workloads::back() }</button>
+        </header>
+    }
+}

@@ -1,0 +1,76 @@
+//! What replaces the stage: what the user has opened, or else the picture of an anomaly.
+
+use glassraft_core::world::SystemId;
+use yew::prelude::*;
+
+use crate::model::Inspection;
+use crate::session::{SessionCommand, View, use_store, use_view};
+use crate::texts::workloads;
+use crate::ui::widgets::Button;
+
+use super::cycle::Cycle;
+use super::logs::Logs;
+use super::request::Request;
+
+/// The number of shown events, if the nodes run programs.
+fn shown_events(view: &View) -> Option<u64> {
+    (view.setup.system == SystemId::Maelstrom).then_some(view.throttled.frame.events)
+}
+
+#[hook]
+pub(crate) fn use_inspection() -> Inspection {
+    let store = use_store();
+    let (chosen, events) = use_view(|view| (view.inspection, shown_events(view)));
+    let anomaly = || {
+        store.query(|session| {
+            let checks = session.program_checks()?;
+            let in_logs = checks
+                .kafka
+                .anomaly
+                .as_ref()
+                .map(|(.., at)| (Inspection::Logs, *at));
+            let cycle = checks
+                .transactions
+                .cycle
+                .as_ref()
+                .map(|found| (Inspection::Cycle, found.found));
+            in_logs.or(cycle).filter(|(_, at)| Some(at.0) < events)
+        })
+    };
+    chosen
+        .or_else(|| Some(anomaly()?.0))
+        .unwrap_or(Inspection::Stage)
+}
+
+/// `None` for the stage itself.
+pub(crate) fn inspected(inspection: Inspection) -> Option<Html> {
+    let content = match inspection {
+        Inspection::Stage => return None,
+        Inspection::Request(event) => html! { <><Request key={event.0} {event} /></> },
+        Inspection::Logs => html! { <Logs /> },
+        Inspection::Cycle => html! { <Cycle /> },
+    };
+    Some(
+        html! { <section class="card stage inspected" data-testid="inspected">{ content }</section> },
+    )
+}
+
+/// The buttons that open the logs and the cycle, if the run has them.
+#[component]
+pub(crate) fn InspectionButtons() -> Html {
+    let store = use_store();
+    let _shown = use_view(shown_events);
+    let (has_logs, has_cycle) = store.query(|session| {
+        let checks = session.program_checks();
+        checks.map_or((false, false), |all| {
+            (!all.kafka.logs.is_empty(), all.transactions.cycle.is_some())
+        })
+    });
+    let open = |inspection| store.on_click(SessionCommand::Inspect(inspection));
+    html! {
+        <>
+            if has_logs { <Button test_id="show-logs" label={workloads::show_logs()} onclick={open(Inspection::Logs)} /> }
+            if has_cycle { <Button test_id="show-cycle" label={workloads::show_cycle()} onclick={open(Inspection::Cycle)} /> }
+        </>
+    }
+}

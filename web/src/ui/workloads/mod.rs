@@ -1,0 +1,17 @@
+//! What a test of a student's program shows beside the stage, or in its place.
+//!
+//! - `inspected.rs`: which of the next three replaces the stage;
+//! - `request.rs`: one request across all nodes;
+//! - `logs.rs`: the logs of the workload `kafka`;
+//! - `cycle.rs`: a cycle of transactions;
+//! - `figures.rs`: messages and latencies, in the panel.
+
+mod cycle;
+mod figures;
+mod head;
+mod inspected;
+mod logs;
+mod request;
+
+pub(crate) use figures::TestFigures;
+pub(crate) use inspected::{InspectionButtons, inspected, use_inspection};

@@ -1,0 +1,128 @@
+//! Texts about tests of a student's program.
+
+use glassraft_core::base::NodeId;
+use glassraft_core::check::spread::{Party, Telling, Told};
+use glassraft_core::systems::maelstrom::figures::{Broadcast, Figure, Rating};
+use glassraft_core::systems::maelstrom::line::MessageLine;
+use glassraft_core::systems::maelstrom::transactions::Dependency;
+use glassraft_core::world::{ServiceMessage, Staleness};
+
+use crate::texts::numbers::{grouped, seconds};
+use crate::texts::{Argument, Phrase, Piece, workloads};
+
+use super::text::readable;
+
+/// The longest type, key or value in a sentence.
+const MAX_CHARS: usize = 24;
+
+fn code(text: &str) -> Piece {
+    Piece::Code(readable(text.as_bytes(), MAX_CHARS))
+}
+
+pub(super) fn service(node: NodeId, message: &ServiceMessage) -> Phrase {
+    let line = MessageLine::parse(&message.line);
+    let kind = code(line.as_ref().map_or("", |known| &known.body.kind));
+    if message.is_reply {
+        workloads::service_answers(kind, node, message.service.name())
+    } else {
+        workloads::asks_service(kind, node, message.service.name())
+    }
+}
+
+pub(super) fn stale(node: NodeId, stale: &Staleness) -> Phrase {
+    let (key, newest) = (code(&stale.key), code(&stale.newest));
+    match &stale.seen {
+        Some(seen) => workloads::stale(key, newest, node, code(seen)),
+        None => workloads::stale_missing(key, newest, node),
+    }
+}
+
+/// Which node heard a number last, of those that have; `None` if it has reached no other.
+pub(crate) fn slowest_way(broadcast: &Broadcast) -> Option<Phrase> {
+    let (node, way) = broadcast
+        .ways
+        .iter()
+        .filter(|(_, way)| way.links > 0)
+        .max_by_key(|(_, way)| way.took_us)?;
+    let number = Piece::Strong(broadcast.number.to_string());
+    Some(workloads::slowest_way(
+        broadcast.node,
+        way.links,
+        *node,
+        number,
+        seconds(way.took_us, 2),
+    ))
+}
+
+pub(crate) fn party(party: Party) -> String {
+    match party {
+        Party::Node(node) => node.to_string(),
+        Party::Service(service) => service.name().to_owned(),
+    }
+}
+
+/// The name of what a message was to its receiver, also for styles.
+pub(crate) fn told_name(told: Told) -> &'static str {
+    match told {
+        Told::First => "first",
+        Told::Again => "again",
+        Told::Exchange => "exchange",
+        Told::Lost => "lost",
+    }
+}
+
+pub(crate) fn telling(telling: &Telling) -> Phrase {
+    workloads::told(
+        Piece::Strong(party(telling.from)),
+        Argument::Choice(told_name(telling.told)),
+    )
+}
+
+/// The name of the transaction at a place of a cycle.
+pub(crate) fn transaction(place: usize) -> Piece {
+    Piece::Strong(format!("T{}", place + 1))
+}
+
+/// Why the transaction at one place of a cycle precedes that at another.
+pub(crate) fn dependency(why: Dependency, from: usize, to: usize) -> Phrase {
+    let (one, other) = (transaction(from), transaction(to));
+    let strong = |number: i64| Piece::Strong(number.to_string());
+    match why {
+        Dependency::WriteWrite { key, first, second } => {
+            workloads::overwrites(strong(first), strong(key), one, other, strong(second))
+        }
+        Dependency::WriteRead { key, value } => {
+            workloads::reads(strong(key), one, other, strong(value))
+        }
+        Dependency::ReadWrite { key, missed } => {
+            workloads::misses(strong(key), one, other, strong(missed))
+        }
+        Dependency::Time => workloads::precedes(one, other),
+    }
+}
+
+pub(crate) fn figure_name(figure: Figure) -> &'static str {
+    match figure {
+        Figure::Messages => workloads::messages(),
+        Figure::MedianLatency => workloads::median(),
+        Figure::MaxLatency => workloads::maximum(),
+    }
+}
+
+pub(crate) fn figure_value(figure: Figure, value: u64) -> String {
+    match figure {
+        Figure::Messages => format!("{:.1}", value as f64 / 1e3),
+        Figure::MedianLatency | Figure::MaxLatency => {
+            workloads::milliseconds(grouped(value / 1_000)).text()
+        }
+    }
+}
+
+/// The name of a rating, also for styles.
+pub(crate) fn rating_name(rating: Rating) -> &'static str {
+    match rating {
+        Rating::Below => "below",
+        Rating::Uncertain => "uncertain",
+        Rating::Above => "above",
+    }
+}

@@ -28,8 +28,9 @@ const WITHOUT_REQUEST: &str = "this answers no request: it has no in_reply_to";
 const TOPOLOGY_POLL_US: Micros = 5_000;
 const TOPOLOGY_LIMIT_US: Micros = 500_000;
 
-/// How long a client waits after a final poll without messages.
-const FINAL_POLL_US: Micros = 20_000;
+/// How long a client waits after a final poll, and after one without messages. So it makes at most 10 000.
+const FINAL_POLL_US: Micros = 1_000;
+const EMPTY_POLL_US: Micros = 20_000;
 
 impl ProgramHandler<Maelstrom> for Client {
     const NAMES: &'static [&'static str] = PROGRAMS;
@@ -291,7 +292,11 @@ impl Environment<Maelstrom> {
         self.emit_output(id, node, text, Some(outcome));
         if let Some(number) = worker {
             if is_final {
-                let pause_us = if has_polled { 1 } else { FINAL_POLL_US };
+                let pause_us = if has_polled {
+                    FINAL_POLL_US
+                } else {
+                    EMPTY_POLL_US
+                };
                 self.schedule_after(pause_us, ScheduledEvent::Think(number));
             } else {
                 self.end_operation(number, self.cause.unwrap_or(EventId(0)));

@@ -97,7 +97,11 @@ const INVALID: &[(&str, &str)] = &[
     ),
     (
         r#"{"glassraft": 1, "seed": 1, "actions": [{"step": 1, "at_us": 1, "crash": {"node": "n16"}}]}"#,
-        "actions[0].crash.node: invalid value: string \"n16\"",
+        "actions[0]: a node must be n1 to n15",
+    ),
+    (
+        r#"{"glassraft": 1, "seed": 1, "actions": [{"step": 1, "at_us": 1, "crash": {"node": "n26"}}]}"#,
+        "actions[0].crash.node: invalid value: string \"n26\"",
     ),
     (
         r#"{"glassraft": 1, "seed": 1, "actions": [{"step": 1, "at_us": 1, "heal": {}, "wipe": {"node": "n1"}}]}"#,

@@ -23,7 +23,9 @@ const MIN_NUMBER: u64 = 1_000;
 /// Who can send a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Party {
+    /// The program on a node.
     Node(NodeId),
+    /// One of Maelstrom's services.
     Service(Service),
 }
 
@@ -32,9 +34,11 @@ pub enum Party {
 pub enum Told {
     /// The first that it heard of the request.
     First,
+    /// It had heard of the request before.
     Again,
     /// A reply, or a request to a service.
     Exchange,
+    /// It never arrived.
     Lost,
 }
 

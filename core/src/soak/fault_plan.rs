@@ -25,9 +25,13 @@ pub(crate) const AWAIT_END: &str = "until finished within 1m";
 /// The faults that a user can choose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultClass {
+    /// A node is cut off.
     Partition,
+    /// Nodes crash, and restart.
     Crash,
+    /// A node stands still.
     Pause,
+    /// Messages are slow, and overtake each other.
     Delay,
 }
 

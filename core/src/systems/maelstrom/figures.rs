@@ -45,9 +45,11 @@ impl Figure {
 /// Whether a figure is below its limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rating {
+    /// It is.
     Below,
     /// It is not, but the computer was busy, and with the delays of the network alone it would be.
     Uncertain,
+    /// It is not, whatever the computer did.
     Above,
 }
 

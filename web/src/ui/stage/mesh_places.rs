@@ -50,7 +50,8 @@ impl Places {
             let to_others = nodes[..place]
                 .iter()
                 .map(|other| (one.x - other.x).hypot(one.y - other.y) * 0.36);
-            to_others.chain([one.x.min(one.y) - 2.0])
+            let to_edges = [one.x, one.y, size.width - one.x, size.height - one.y];
+            to_others.chain(to_edges.map(|room| room - 2.0))
         });
         let services = used.iter().enumerate().map(|(place, service)| {
             (

@@ -11,12 +11,13 @@ use std::ops::RangeInclusive;
 
 use serde_json::{Deserializer, Value};
 
+use crate::base::Micros;
 use crate::base::text::{shorten, tenths};
-use crate::base::{Micros, NodeId, RequestId};
 use crate::promises::{Promise, Reporter};
-use crate::world::{Action, Event, EventId, EventKind, NodeEvent, Outcome, ProgramEvent};
+use crate::world::{Event, EventId, EventKind, NodeEvent, Outcome, Workload};
 
 use super::calm::Calm;
+use super::operations::{Answer, Asked};
 use super::request;
 
 /// How many identifiers, numbers and additions are remembered.
@@ -62,6 +63,16 @@ enum Question {
 }
 
 impl Question {
+    /// `None` for a request that these checks ignore.
+    fn of(asked: &Asked) -> Option<Self> {
+        match Self::parse(&asked.body) {
+            // Only before the broadcasts of the workload, each program hears its neighbours.
+            Some(Self::Broadcast(_)) if !asked.is_of_workload => None,
+            None if !OTHER_REQUESTS.contains(&asked.kind()) => Some(Self::Other),
+            question => question,
+        }
+    }
+
     fn parse(body: &Value) -> Option<Self> {
         Some(match body["type"].as_str()? {
             "echo" => Self::Echo(plain(&body["echo"])?),
@@ -99,11 +110,7 @@ fn plain(value: &Value) -> Option<String> {
 /// Checks the answers of all programs.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AnswerChecker {
-    /// The open requests, and when each began.
-    open: BTreeMap<RequestId, (Question, Micros)>,
     calm: Calm,
-    /// The clients that work by themselves.
-    workers: BTreeSet<RequestId>,
     /// When a program last crashed. Other nodes may lack what only it knew.
     crashed_at: Option<Micros>,
     /// How often a program was asked something that only it understands, and has not refused it.
@@ -121,49 +128,22 @@ pub(super) struct AnswerChecker {
 }
 
 impl AnswerChecker {
-    pub(super) fn observe(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
-        self.calm.observe(reporter.event, event);
-        match &event.kind {
-            EventKind::Node {
-                event: NodeEvent::Crashed(_),
-                ..
-            } => {
-                self.crashed_at = Some(event.at);
-                self.numbers.clear();
-                self.counter.confirmed.clear();
-            }
-            EventKind::Acted { action, .. } => {
-                if let Action::Workload { workload } = &**action {
-                    self.is_final = workload.maelstrom.is_final;
-                }
-            }
-            EventKind::Program {
-                id,
-                node,
-                event: what,
-            } => match what {
-                ProgramEvent::Typed(words) => self.ask(*id, words, event.at),
-                ProgramEvent::Started(words) if request::is_worker(words) => {
-                    self.workers.insert(*id);
-                }
-                ProgramEvent::Ended(_) => drop(self.open.remove(id)),
-                ProgramEvent::Printed(output) => {
-                    if let Some(outcome) = output.outcome
-                        && let Some((question, asked_at)) = self.open.remove(id)
-                    {
-                        let answer = Answer {
-                            node: *node,
-                            text: &output.text,
-                            asked_at,
-                            at: event.at,
-                        };
-                        self.hear(question, outcome, &answer, reporter);
-                    }
-                }
-                _ => {}
-            },
-            _ => {}
+    /// Follows the faults.
+    pub(super) fn observe(&mut self, id: EventId, event: &Event) {
+        self.calm.observe(id, event);
+        if let EventKind::Node {
+            event: NodeEvent::Crashed(_),
+            ..
+        } = event.kind
+        {
+            self.crashed_at = Some(event.at);
+            self.numbers.clear();
+            self.counter.confirmed.clear();
         }
+    }
+
+    pub(super) fn begin_test(&mut self, workload: &Workload) {
+        self.is_final = workload.maelstrom.is_final;
     }
 
     pub(super) fn judges(&self, promise: Promise) -> bool {
@@ -175,39 +155,24 @@ impl AnswerChecker {
         self.answers
     }
 
-    fn ask(&mut self, id: RequestId, words: &[String], at: Micros) {
-        self.open.remove(&id);
-        let Ok(body) = request::body(words) else {
+    pub(super) fn ask(&mut self, asked: &Asked) {
+        let Some(question) = Question::of(asked) else {
             return;
         };
-        let Some(question) = Question::parse(&body) else {
-            let kind = body["type"].as_str();
-            if !kind.is_some_and(|kind| OTHER_REQUESTS.contains(&kind)) {
-                self.unclear += 1;
-                self.open.insert(id, (Question::Other, at));
-            }
-            return;
-        };
-        // Only before the broadcasts of these clients, each program hears its neighbours.
-        if matches!(question, Question::Broadcast(_)) && !self.workers.contains(&id) {
-            return;
-        }
         self.judged.extend(question.promise());
-        self.has_elements |= matches!(question, Question::Insert(_));
-        if let Question::Add(delta) = question {
-            self.counter.begin(delta);
+        match question {
+            Question::Insert(_) => self.has_elements = true,
+            Question::Add(delta) => self.counter.begin(delta),
+            Question::Other => self.unclear += 1,
+            _ => {}
         }
-        self.open.insert(id, (question, at));
     }
 
-    fn hear(
-        &mut self,
-        question: Question,
-        outcome: Outcome,
-        answer: &Answer<'_>,
-        reporter: &mut Reporter<'_>,
-    ) {
-        match (&question, outcome) {
+    pub(super) fn hear(&mut self, asked: &Asked, answer: &Answer<'_>, reporter: &mut Reporter<'_>) {
+        let Some(question) = Question::of(asked) else {
+            return;
+        };
+        match (&question, answer.outcome) {
             (Question::Add(delta), Outcome::Refused) => self.counter.undo(*delta),
             (Question::Add(delta), Outcome::Unknown)
                 if self.counter.uncertain.len() <= MAX_UNCERTAIN =>
@@ -217,20 +182,18 @@ impl AnswerChecker {
             (Question::Other, Outcome::Refused) => self.unclear -= 1,
             _ => {}
         }
-        if outcome != Outcome::Done {
+        if answer.outcome != Outcome::Done {
             return;
         }
         let is_judged =
             question != Question::Other && (question != Question::Read || self.unclear == 0);
         self.answers += u64::from(is_judged);
-        let outlived = self
-            .crashed_at
-            .is_none_or(|crashed| crashed < answer.asked_at);
+        let outlived = self.crashed_at.is_none_or(|crashed| crashed < asked.at);
         match question {
             Question::Echo(text) if text != answer.text => {
                 let evidence = format!(
                     "{} has answered {}, and not {}",
-                    answer.node,
+                    asked.node,
                     shown(answer.text),
                     shown(&text)
                 );
@@ -243,7 +206,7 @@ impl AnswerChecker {
                 }
             }
             Question::Add(delta) if outlived => self.counter.confirm(delta, answer.at),
-            Question::Read if self.unclear == 0 => self.check_read(answer, reporter),
+            Question::Read if self.unclear == 0 => self.check_read(asked, answer.text, reporter),
             Question::Echo(_) | Question::Add(_) | Question::Read | Question::Other => {}
         }
     }
@@ -264,24 +227,24 @@ impl AnswerChecker {
     }
 
     /// Checks the value of a counter, which comes first, and a list of numbers. A program can answer with both.
-    fn check_read(&self, answer: &Answer<'_>, reporter: &mut Reporter<'_>) {
-        let values = Deserializer::from_str(answer.text).into_iter::<Value>();
+    fn check_read(&self, asked: &Asked, text: &str, reporter: &mut Reporter<'_>) {
+        let values = Deserializer::from_str(text).into_iter::<Value>();
         for (place, value) in values.map_while(Result::ok).enumerate() {
             match value {
                 Value::Number(value) if place == 0 && self.judges(Promise::ExactCounter) => {
-                    self.check_counter(value.as_i64(), answer, reporter);
+                    self.check_counter(value.as_i64(), asked, reporter);
                 }
                 Value::Array(list) => {
                     let list = list.iter().map(request::text).collect();
-                    return self.check_numbers(&list, answer, reporter);
+                    return self.check_numbers(&list, asked, reporter);
                 }
                 _ => {}
             }
         }
     }
 
-    fn check_counter(&self, value: Option<i64>, answer: &Answer<'_>, reporter: &mut Reporter<'_>) {
-        let range = self.counter.range(|at| self.is_known(at, answer));
+    fn check_counter(&self, value: Option<i64>, asked: &Asked, reporter: &mut Reporter<'_>) {
+        let range = self.counter.range(|at| self.is_known(at, asked));
         let sums = self.counter.sums(&range).filter(|_| self.is_final);
         if let Some(value) = value.map(i128::from)
             && (!range.contains(&value) || sums.as_ref().is_some_and(|all| !all.contains(&value)))
@@ -294,24 +257,19 @@ impl AnswerChecker {
             } else {
                 format!("{} to {}", range.start(), range.end())
             };
-            let evidence = format!("{} has counted {value}, and not {expected}", answer.node);
+            let evidence = format!("{} has counted {value}, and not {expected}", asked.node);
             reporter.violation(Promise::ExactCounter, evidence);
         }
     }
 
-    fn check_numbers(
-        &self,
-        list: &BTreeSet<String>,
-        answer: &Answer<'_>,
-        reporter: &mut Reporter<'_>,
-    ) {
+    fn check_numbers(&self, list: &BTreeSet<String>, asked: &Asked, reporter: &mut Reporter<'_>) {
         let mut known = self
             .numbers
             .iter()
-            .take_while(|(_, at, _)| self.is_known(*at, answer));
+            .take_while(|(_, at, _)| self.is_known(*at, asked));
         if let Some((number, at, event)) = known.find(|(number, ..)| !list.contains(number)) {
-            let seconds = tenths(answer.asked_at - at);
-            let (node, number) = (answer.node, shown(number));
+            let seconds = tenths(asked.at - at);
+            let (node, number) = (asked.node, shown(number));
             let evidence = format!(
                 "{node} does not know {number}, which was confirmed {seconds} before (event {})",
                 event.0
@@ -326,23 +284,15 @@ impl AnswerChecker {
     }
 
     /// Whether every node had to know what was confirmed at this time when the client asked.
-    fn is_known(&self, at: Micros, answer: &Answer<'_>) -> bool {
+    fn is_known(&self, at: Micros, asked: &Asked) -> bool {
         let grace_us = if self.is_final { FINAL_GRACE_US } else { 0 };
-        self.calm.is_known_to_all(at, answer.asked_at + grace_us)
+        self.calm.is_known_to_all(at, asked.at + grace_us)
     }
 }
 
 /// A text of a program in one short line.
 fn shown(text: &str) -> String {
     shorten(&text.escape_debug().to_string(), MAX_CHARS)
-}
-
-/// What a client has heard.
-struct Answer<'a> {
-    node: NodeId,
-    text: &'a str,
-    asked_at: Micros,
-    at: Micros,
 }
 
 /// The additions to a counter.

@@ -70,7 +70,7 @@ struct Committed {
 
 impl Checker for ProgramChecker {
     fn observe(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
-        self.answers.observe(event, reporter);
+        self.answers.observe(reporter.event, event);
         self.figures.observe(event);
         self.judge_operations(event, reporter);
         match &event.kind {
@@ -113,21 +113,24 @@ impl Checker for ProgramChecker {
 }
 
 impl ProgramChecker {
-    /// Passes what clients do to the checks of whole tests.
+    /// Passes what clients do to the checks of answers.
     fn judge_operations(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
         match self.operations.observe(reporter.event, event) {
             Some(Step::Started(workload)) => {
+                self.answers.begin_test(workload);
                 self.transactions.analyse(reporter);
                 self.transactions.begin_test(workload);
                 self.kafka.begin_test(workload);
                 self.figures.begin_test(workload);
             }
             Some(Step::Asked(asked)) => {
+                self.answers.ask(&asked);
                 self.kafka.ask(&asked);
                 self.transactions.ask(&asked);
                 self.figures.ask(&asked);
             }
             Some(Step::Answered(asked, answer)) => {
+                self.answers.hear(&asked, &answer, reporter);
                 self.kafka.hear(&asked, &answer, reporter);
                 self.transactions.hear(&asked, &answer, reporter);
                 self.figures.hear(&asked, &answer);

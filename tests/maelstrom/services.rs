@@ -113,7 +113,6 @@ fn a_stale_reply_says_what_it_lacks_and_has_causes() {
     };
     let expected = Staleness {
         key: "\"k\"".to_owned(),
-        changes: usize::try_from(30 - seen).expect("it is not ahead"),
         seen: Some(seen.to_string()),
         newest: "30".to_owned(),
     };

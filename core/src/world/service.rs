@@ -52,8 +52,6 @@ pub struct ServiceMessage {
 pub struct Staleness {
     /// The key, as JSON.
     pub key: String,
-    /// How many changes of the store, of any key, that state lacks.
-    pub changes: usize,
     /// The key's value in that state, as JSON; `None` if it had none.
     pub seen: Option<String>,
     /// Its value now.

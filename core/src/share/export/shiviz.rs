@@ -6,8 +6,7 @@
 
 use std::fmt::{self, Write};
 
-use crate::base::MAX_PROGRAM_NODES;
-use crate::base::NodeId;
+use crate::base::{MAX_PROGRAM_NODES, NodeId};
 use crate::world::{Event, EventId, EventKind};
 
 use super::text::description;

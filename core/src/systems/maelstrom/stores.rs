@@ -127,7 +127,6 @@ impl Sequential {
             *seen = self.changes - behind;
             let stale = newest.filter(|_| old != newest).map(|value| Staleness {
                 key,
-                changes: behind,
                 seen: old.map(Value::to_string),
                 newest: value.to_string(),
             });

@@ -29,7 +29,7 @@ impl Dependency {
 
 /// A dependency between the transactions at two places of a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Link {
+pub(super) struct Link {
     pub from: usize,
     pub to: usize,
     pub why: Dependency,

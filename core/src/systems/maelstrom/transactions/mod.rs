@@ -11,5 +11,5 @@ mod dependencies;
 mod history;
 mod judge;
 
-pub use cycles::{Dependency, Link};
+pub use cycles::Dependency;
 pub use judge::{Cycle, Transactions};

@@ -10,15 +10,21 @@
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
-use crate::base::MAX_PROGRAM_NODES;
 use crate::base::{Micros, NodeId, Role};
 use crate::share::scenario::to_json;
-use crate::world::{Event, EventId, EventKind, NodeEvent, Packet, ProgramEvent, StreamEvent};
+use crate::world::{
+    Event, EventId, EventKind, MAX_NODES, NodeEvent, Packet, ProgramEvent, StreamEvent,
+};
 
 use super::text::description;
 
 /// The track of clients.
-const CLIENTS_TRACK: u8 = MAX_PROGRAM_NODES + 1;
+const CLIENTS_TRACK: u8 = MAX_NODES + 1;
+
+/// A cluster of programs can have more nodes. Their tracks follow that of the clients.
+fn track_of(node: NodeId) -> u8 {
+    node.number() + u8::from(node.number() >= CLIENTS_TRACK)
+}
 
 /// Writes Chrome's trace-event JSON.
 ///
@@ -140,7 +146,7 @@ impl<W: Write> Writer<'_, W> {
     /// The track of a node. A new track gets a name.
     fn track(&mut self, node: NodeId) -> Result<&mut Track, fmt::Error> {
         if !self.tracks.contains_key(&node) {
-            let tid = node.number();
+            let tid = track_of(node);
             write!(
                 self.out,
                 ",\n{{\"ph\":\"M\",\"pid\":1,\"tid\":{tid},\"name\":\"thread_name\",\
@@ -158,7 +164,7 @@ impl<W: Write> Writer<'_, W> {
         if before == Some((role, term)) {
             return Ok(());
         }
-        let tid = node.number();
+        let tid = track_of(node);
         if before.is_some() {
             write!(
                 self.out,
@@ -191,7 +197,7 @@ impl<W: Write> Writer<'_, W> {
         }
         let thousandths = track.used.min(MAX_THOUSANDTHS);
         track.used += 1;
-        let tid = node.number();
+        let tid = track_of(node);
         let Packet {
             kind,
             from,
@@ -230,7 +236,7 @@ impl<W: Write> Writer<'_, W> {
             self.out,
             ",\n{{\"ph\":\"i\",\"s\":\"t\",\"pid\":1,\"tid\":{},\"ts\":{},\"name\":{},\
              \"args\":{{\"event\":{},\"what\":{}}}}}",
-            node.number(),
+            track_of(node),
             event.at,
             to_json(name),
             id.0,
@@ -255,7 +261,7 @@ impl<W: Write> Writer<'_, W> {
     fn end(self) -> fmt::Result {
         let ends = self.until + 1;
         for (node, _) in self.tracks.iter().filter(|(_, track)| track.open.is_some()) {
-            let tid = node.number();
+            let tid = track_of(*node);
             write!(
                 self.out,
                 ",\n{{\"ph\":\"E\",\"pid\":1,\"tid\":{tid},\"ts\":{ends}}}"

@@ -212,3 +212,22 @@ fn invalid_options_are_no_grade() {
         );
     }
 }
+
+#[test]
+fn a_program_cannot_call_its_own_failure_uncertain() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    write(folder.path(), "sly.sh", "echo this is not certain >&2\n");
+    let grades = grade_folder(folder.path(), "--exercises 3d", &[]);
+    let reason = grades.json["programs"][0]["failed"]["3d"].as_str();
+    assert!(
+        reason.is_some_and(|text| text.contains("this is not certain")),
+        "{}",
+        grades.printed
+    );
+    let line = grades.printed.lines().find(|line| line.starts_with("sly"));
+    assert!(
+        line.is_some_and(|marks| marks.contains('✕')),
+        "{}",
+        grades.printed
+    );
+}

@@ -151,6 +151,7 @@ impl Examiner {
             return Some(played);
         }
         let (started, processes) = (Instant::now(), Processes::default());
+        let mut may_be_uncertain = false;
         let result = self
             .start(exercise, &command, &processes)
             .and_then(|mut player| {
@@ -158,6 +159,8 @@ impl Examiner {
                 if player.check_start().is_err() {
                     broken().insert(command.clone());
                 }
+                // The text of any other failure can come from the program.
+                may_be_uncertain = exercise.runs_alone() && player.failure().is_none();
                 played.lines = player.last_lines(None);
                 result
             });
@@ -169,7 +172,7 @@ impl Examiner {
             .unwrap_or_default();
         played.mark = match result {
             Ok(()) => Mark::Passed,
-            Err(_) if played.reason.contains(NOT_CERTAIN) => Mark::Uncertain,
+            Err(_) if may_be_uncertain && played.reason.contains(NOT_CERTAIN) => Mark::Uncertain,
             Err(_) => Mark::Failed,
         };
         (!self.is_interrupted()).then_some(played)

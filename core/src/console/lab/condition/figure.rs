@@ -30,7 +30,7 @@ pub(super) fn describe(figure: Figure, limit: u64, figures: Option<&Figures>) ->
     match (figure, all.rate(figure, limit)) {
         (Figure::Messages, _) => format!("it is {:.1}", value as f64 / 1e3),
         (_, Some(Rating::Uncertain)) => format!(
-            "it is {} ms, but {NOT_CERTAIN}: the computer is busy, so that answers took up to {} ms, and the network alone gives {} ms",
+            "it is {} ms, but {NOT_CERTAIN}: the computer is busy, so that some answers took {} ms, and the network alone gives {} ms",
             ms(Some(value)),
             ms(all.busy_us()),
             ms(all.of_network(figure))

@@ -102,6 +102,7 @@ fn each_typical_mistake_is_named() {
             "5b",
             "another thread has to read standard input",
         ),
+        ("py.stores-nothing", "6a", "txn r 0"),
         ("py.keeps-writes", "6b", "txn r 0"),
         ("js.refuses-in-a-cut", "6b", "Availability"),
         ("py.tells-each-write", "6c", "G1b"),

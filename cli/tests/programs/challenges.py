@@ -16,12 +16,15 @@ MISTAKES = {
     "skips-one": "5a: a poll begins after its offset",
     "writes-blindly": "5b: writes a log to lin-kv without cas",
     "waits-inside": "5b: does not read its input while it waits for lin-kv",
+    "stores-nothing": "6a: confirms a write, and drops it",
     "keeps-writes": "6b: does not tell the other node",
     "asks-n0": "6b: passes transactions on to n0",
     "tells-each-write": "6c: the other node applies the writes of a transaction one by one",
     "eats-memory": "any: takes 200 MB",
 }
 challenge, mistake = (sys.argv[1:] + [None])[:2]
+if mistake not in [None, *MISTAKES]:
+    sys.exit(f"there is no mistake {mistake}")
 ballast = b"x" * (200 << 20) if mistake == "eats-memory" else b""
 me, peers, last_id, callbacks = "", [], 0, {}
 lock = threading.Lock()
@@ -209,7 +212,7 @@ class Transactions(Node):
         for step in body["txn"]:
             if step[0] == "r":
                 step[2] = self.values.get(step[1])
-            else:
+            elif mistake != "stores-nothing":
                 self.values[step[1]] = step[2]
                 writes.append(step[1:])
         for name in peers if writes and mistake != "keeps-writes" else []:

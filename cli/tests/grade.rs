@@ -139,7 +139,7 @@ fn a_broadcast_with_too_many_messages_fails() {
         &["--program", "sh {}/run.sh 3e"],
     );
     assert!(
-        grades.printed.contains("messages-per-operation < 20"),
+        grades.status == Some(1) && grades.printed.contains("messages-per-operation < 20"),
         "{}",
         grades.printed
     );

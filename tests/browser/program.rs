@@ -185,7 +185,7 @@ fn with_challenge(arguments: &str, nodes: &str, test: impl Fn(&Page) -> Result<(
     with_page_at(&live.act, &arguments.replace(' ', "-"), test)
 }
 
-fn wait_for_text(page: &Page, test_id: &str, pattern: &str) -> Result<()> {
+fn wait_for_match(page: &Page, test_id: &str, pattern: &str) -> Result<()> {
     let text = format!("document.querySelector('[data-testid=\"{test_id}\"]')?.textContent ?? ''");
     page.wait_for(pattern, &format!("/{pattern}/.test({text})"))
         .map(drop)
@@ -198,17 +198,17 @@ fn a_broadcast_on_25_nodes_has_figures_and_can_be_followed() -> Result<()> {
             1,
             "clients 25 workload broadcast topology grid rate 10/s timeout 30s strict",
         )?;
-        wait_for_text(page, "figures", "Latency, maximum")?;
+        page.wait_for_text("figures", "Latency, maximum")?;
         page.command(1, "clients finish")?;
         page.wait_for_attribute("figures", "data-finished", "true")?;
-        wait_for_text(page, "slowest", r"^n\d+ heard \d+ last, ")?;
+        wait_for_match(page, "slowest", r"^n\d+ heard \d+ last, ")?;
         ensure!(
             page.session()
                 .eval("document.querySelectorAll('.mesh-link').length")?
                 == 40
         );
         page.click("follow-slowest")?;
-        wait_for_text(page, "inspected-title", "has reached 24 other nodes")?;
+        page.wait_for_text("inspected-title", "has reached 24 other nodes")?;
         ensure!(page.count("telling")? > 0 && page.count("spread-n25")? == 1);
         page.click("back-to-stage")?;
         page.click("mesh-n25")?;
@@ -224,13 +224,13 @@ fn two_messages_at_one_offset_lead_to_their_requests() -> Result<()> {
             1,
             "clients 4 workload kafka keys 1 reads 0% think 1ms..99ms",
         )?;
-        wait_for_text(page, "inspected-title", "inconsistent-offsets")?;
+        page.wait_for_text("inspected-title", "inconsistent-offsets")?;
         let messages = "document.querySelectorAll('[data-testid=\"wrong-offset\"] button')";
         ensure!(page.session().eval(&format!("{messages}.length"))? == 2);
         page.session().run(&format!("{messages}[1].click()"), &[])?;
-        wait_for_text(page, "inspected", "Messages to lin-kv.*read.*write")?;
+        wait_for_match(page, "inspected", "Messages to lin-kv.*read.*write")?;
         page.click("back-to-stage")?;
-        wait_for_text(page, "service-lin-kv", "lin-kv")
+        page.wait_for_text("service-lin-kv", "lin-kv")
     })
 }
 
@@ -240,12 +240,12 @@ fn a_cycle_of_transactions_has_its_keys_and_values() -> Result<()> {
         page.command(1, "clients 0 workload txn-rw-register model serializable")?;
         page.command(1, "txn r 1 w 2 7")?;
         page.command(2, "txn r 2 w 1 8")?;
-        wait_for_text(
+        wait_for_match(
             page,
             "inspected-title",
             "^G2-item: each of these 2 transactions",
         )?;
-        wait_for_text(page, "cycle", r"T\d reads key 1 before T\d writes 8")?;
-        wait_for_text(page, "cycle", r"T\d reads key 2 before T\d writes 7")
+        wait_for_match(page, "cycle", r"T\d reads key 1 before T\d writes 8")?;
+        wait_for_match(page, "cycle", r"T\d reads key 2 before T\d writes 7")
     })
 }

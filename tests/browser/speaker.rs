@@ -58,6 +58,7 @@ fn the_speaker_leads_a_lesson_from_a_file() -> Result<()> {
     with_page_at(&one_file::address(AT_QUESTION)?, "speaker", |page| {
         page.attribute("question", "data-answered")?;
         let stage = open_speaker(page)?;
+        page.wait_for_text("speaker-clock", "0:0")?;
         page.wait_for_text("speaker-notes", "does not know yet that it is cut off")?;
         wait_for_projector(page, ".question", "What will it hear?")?;
         // This browser has one screen.
@@ -83,8 +84,7 @@ fn the_speaker_leads_a_lesson_from_a_file() -> Result<()> {
         wait_for_projector(page, ".own-value", "/shelf/4 pizza")?;
         press(page, "Escape")?;
 
-        // The lecture goes on without the window, and so does its clock.
-        page.wait_for_text("speaker-clock", "0:0")?;
+        // Closing the window ends neither the lecture nor its clock.
         page.wait_for(
             "some seconds",
             "document.querySelector('.clock b').textContent >= '0:02'",

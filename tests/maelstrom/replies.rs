@@ -52,6 +52,34 @@ fn sets_and_counters_have_to_reach_all_nodes() {
 }
 
 #[test]
+fn an_addition_with_an_open_outcome_counts_whole_or_not_at_all() {
+    let partial: Program = |memory, message| {
+        let Some(part) = message.body["part"].as_i64() else {
+            return alone(memory, message);
+        };
+        memory.insert("value".to_owned(), part.into());
+        vec![message.reply(json!({"type": "error", "code": 13}))]
+    };
+    for (part, is_right) in [(0, true), (500, false), (1_000, true)] {
+        let mut cluster = Cluster::of(partial, 1);
+        let client = cluster.start_client(1);
+        let addition = json!({"type": "add", "delta": 1_000, "part": part});
+        cluster.ask(client, &addition.to_string());
+        cluster.test("2 rate 20/s workload g-counter", 2);
+        let broken = cluster.broken();
+        let is_named = broken.starts_with("Exact Counter: ") && broken.contains(" or ");
+        assert!(
+            if is_right {
+                broken.is_empty()
+            } else {
+                is_named
+            },
+            "{part}: {broken}"
+        );
+    }
+}
+
+#[test]
 fn a_read_without_content_is_a_failure() {
     let empty: Program = |_, message| confirm(message, json!({"answer": null}));
     for (workload, field) in [("broadcast", "messages"), ("g-counter", "value")] {

@@ -214,6 +214,27 @@ fn settings_build_on_those_there_are() {
 }
 
 #[test]
+fn the_messages_of_one_sender_are_dropped() {
+    let mut run = cluster();
+    let leader = run.frame().leader().expect("the cluster has one").node;
+    let flights = |state: &Run| -> (Vec<_>, Vec<_>) {
+        let all = state.frame().in_flight.by_age().into_iter();
+        all.map(|flight| (flight.sent, flight.packet.from))
+            .partition(|(_, from)| *from == leader)
+    };
+    while flights(&run).0.is_empty() || flights(&run).1.is_empty() {
+        assert!(run.now() < 60_000_000, "no messages cross");
+        run.step();
+    }
+    let (own, dropped) = (flights(&run).0, actions(&run, "message from leader drop"));
+    assert_eq!(dropped.len(), own.len());
+    for (sent, _) in own {
+        let fault = MessageFault::Drop;
+        assert!(dropped.contains(&Action::Message { sent, fault }));
+    }
+}
+
+#[test]
 fn messages_and_clients_are_described() {
     let run = cluster();
     let sent = EventId(812);
@@ -228,10 +249,6 @@ fn messages_and_clients_are_described() {
         let line = format!("message 812 {words}");
         assert_eq!(actions(&run, &line), [Action::Message { sent, fault }]);
     }
-    let leader = run.frame().leader().expect("the cluster has one").node;
-    let flights = run.frame().in_flight.iter();
-    let own = flights.filter(|flight| flight.packet.from == leader);
-    assert_eq!(actions(&run, "message from leader drop").len(), own.count());
     let workload = Workload {
         clients: 3,
         keys: 4,

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::FilmSubject;
-use crate::session::{Film, Studio};
 use crate::texts::{film, handout};
 use crate::ui::widgets::PtrEq;
 use crate::words;
@@ -15,7 +14,7 @@ use super::choices::{Choice, choices};
 use super::drawing::{Order, use_drawing};
 use super::picture::Look;
 use super::sheet::Sheet;
-use super::studio::{film_of, use_studio};
+use super::studio::{StudioProps, film_of, use_studio};
 
 /// In the order of their choice.
 const SUBJECTS: [FilmSubject; 2] = [FilmSubject::Lesson, FilmSubject::Write];
@@ -44,16 +43,9 @@ fn page_address(typed: &str) -> Option<String> {
     is_valid.then(|| format!("{scheme}://{rest}"))
 }
 
-#[derive(PartialEq, Properties)]
-struct PrinterProps {
-    studio: PtrEq<Studio>,
-    /// What is chosen at first.
-    first: PtrEq<Film>,
-}
-
 #[component]
-fn Printer(props: &PrinterProps) -> Html {
-    let PrinterProps { studio, first } = props;
+fn Printer(props: &StudioProps) -> Html {
+    let StudioProps { studio, first } = props;
     let subject = use_state_eq(|| first.subject);
     let typed = use_state_eq(|| browser::stored(ADDRESS_KEY).unwrap_or_default());
     let chosen = film_of(studio, *subject)

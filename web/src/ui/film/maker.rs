@@ -16,7 +16,7 @@ use super::choices::{Choice, choices};
 use super::drawing::{Drawing, Order, use_drawing};
 use super::picture::{Look, film_size};
 use super::preview::{Preview, seconds};
-use super::studio::{film_of, title, use_studio};
+use super::studio::{StudioProps, film_of, title, use_studio};
 
 const WIDTHS: [u16; 3] = [960, 1_280, 1_920];
 
@@ -58,16 +58,9 @@ fn use_formats(width: u16) -> Vec<FilmFormat> {
     (*formats).clone()
 }
 
-#[derive(PartialEq, Properties)]
-struct MakerProps {
-    studio: PtrEq<Studio>,
-    /// The film that is chosen at first.
-    first: PtrEq<Film>,
-}
-
 #[component]
-fn Maker(props: &MakerProps) -> Html {
-    let MakerProps { studio, first } = props;
+fn Maker(props: &StudioProps) -> Html {
+    let StudioProps { studio, first } = props;
     let view = use_store().view();
     let subject = use_state_eq(|| first.subject);
     let width = use_state_eq(|| WIDTHS[1]);

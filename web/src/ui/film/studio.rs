@@ -12,6 +12,13 @@ use crate::texts::{Phrase, film};
 use crate::ui::widgets::PtrEq;
 use crate::words;
 
+#[derive(PartialEq, Properties)]
+pub(super) struct StudioProps {
+    pub(super) studio: PtrEq<Studio>,
+    /// The film that is chosen at first.
+    pub(super) first: PtrEq<Film>,
+}
+
 /// Pauses the run, and prepares the films about its moment. Until they are there, the error says why they are not.
 #[hook]
 pub(super) fn use_studio() -> Result<PtrEq<Studio>, String> {

@@ -5,8 +5,7 @@ use std::borrow::Cow;
 use pulldown_cmark::HeadingLevel;
 
 use crate::base::MAX_PROGRAM_NODES;
-use crate::console;
-use crate::console::notation;
+use crate::console::{self, notation};
 use crate::stdio::clean_text;
 use crate::systems;
 use crate::world::{DurationRange, MAX_NODES, Setup, SystemId};

@@ -196,7 +196,7 @@ impl FaultPlan {
     pub fn without_lines(&self, left_out: Range<usize>) -> Self {
         let mut shorter = self.clone();
         let mut place = 0;
-        // No program passes the end of a test while a fault goes on.
+        // Keep the lines that end faults. Without them, even a right program fails the final checks.
         let has_end = self.lines().any(|line| line == FINISH);
         shorter.retain_lines(|line| {
             place += 1;

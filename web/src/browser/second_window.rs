@@ -114,7 +114,7 @@ pub(super) fn follow_root(other: &Document) {
     }
 }
 
-/// Whether the browser knows that there is only one screen, or that all show the same.
+/// Whether the browser reports a single screen. Mirrored screens count as one.
 pub(crate) fn has_one_screen() -> bool {
     let screen = Reflect::get(&window(), &"screen".into()).unwrap_or_default();
     let is_extended = Reflect::get(&screen, &"isExtended".into());

@@ -199,7 +199,7 @@ impl Operations {
         if let Some(((is_final, kind), tally)) = tallies.find(|(_, tally)| tally.succeeded == 0) {
             let which = if *is_final { "final " } else { "" };
             return Some(format!(
-                "no {which}{kind} has succeeded, such as {}",
+                "no {which}{kind} has succeeded; the first was {}",
                 tally.failure.as_ref()?
             ));
         }

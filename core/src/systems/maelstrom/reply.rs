@@ -178,7 +178,7 @@ pub(super) fn examine(body: &Body, client: &Client) -> (String, Outcome) {
     ];
     let is_known = is_strict || exercise.is_some() || has_fields.contains(&&*client.asked);
     if body.kind == "error" && exercise.is_some() {
-        // Only in `lin-kv` is it an answer that there is no such key.
+        // A `lin-kv` client accepts "no such key" as a result. The other workloads count it as a failure.
         return failure(body);
     }
     if body.kind == "error" || !is_known {

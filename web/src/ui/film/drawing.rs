@@ -57,7 +57,7 @@ impl Drawing {
         found.map(|(_, picture)| Rc::clone(picture))
     }
 
-    /// How long the rest takes if it goes on like this, in ms. `None` at the beginning.
+    /// The time for the remaining pictures at the average speed so far, in ms. `None` for the first few.
     pub(super) fn remaining_ms(&self) -> Option<f64> {
         let drawn = self.pictures.borrow().len();
         let each_ms = (browser::now_ms() - self.started_ms) / drawn as f64;

@@ -15,7 +15,7 @@ use super::drawing::Drawing;
 use super::preview::Image;
 use super::studio::title;
 
-/// The longest address that somebody would type.
+/// The handout prints addresses up to this length as text. Students scan longer ones.
 const MAX_TYPED_CHARS: usize = 120;
 
 /// What a handout says.

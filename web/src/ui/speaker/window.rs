@@ -16,7 +16,7 @@ use super::desk::{CLOCK, Desk, DeskState};
 /// How long the stage says that the window was blocked, in ms.
 const NOTICE_MS: u32 = 5_000;
 
-/// It stays while the window is closed, so that the clock goes on.
+/// The page keeps this component while the window is closed, so the clock keeps running.
 #[component]
 pub(crate) fn Speaker() -> Html {
     let store = use_store();

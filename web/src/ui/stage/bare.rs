@@ -1,4 +1,4 @@
-//! The picture of the stage alone: of a given size, and for nobody to click.
+//! The picture of the stage alone: of a given size, and without controls.
 
 use std::rc::Rc;
 

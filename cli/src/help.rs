@@ -179,7 +179,8 @@ says how often a promise broke. Each cluster has an empty folder of its own as i
   --workload NAME    what the clients ask: lin-kv (the default), echo, unique-ids, broadcast, g-set, g-counter,
                      pn-counter, kafka, txn-rw-register or txn-list-append
   --faults LIST      some of partition, crash, pause and delay, with commas, or none. The default is all, but
-                     crashes only for lin-kv, echo and unique-ids, and with --availability only partitions
+                     crashes only for lin-kv, echo and unique-ids, and with --availability only partitions.
+                     Maelstrom calls it --nemesis, and that name works, too
   --rate N           the most requests of all clients in a second; the default is 60 for lin-kv, else 20
   --latency TIME     of all links, such as 100ms or 40ms..120ms; the default is 1ms..3ms
   --availability SHARE  how many requests have to succeed: total, or a number such as 0.99

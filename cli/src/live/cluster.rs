@@ -15,8 +15,7 @@ use glassraft_core::etcd_api::{Request, Response, StreamRequest, StreamResponse}
 use glassraft_core::share::PackedLog;
 use glassraft_core::soak::FaultPlan;
 use glassraft_core::trace::Run;
-use glassraft_core::world::Setup;
-use glassraft_core::world::{Action, ActionError};
+use glassraft_core::world::{Action, ActionError, Setup};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::timeout;
 

@@ -9,11 +9,7 @@ pub mod redis;
 pub mod zookeeper;
 
 use crate::promises::Checker;
-use crate::world::{
-    Event, Packet, Setup, SetupError, Simulation, System, SystemId, SystemInfo, World,
-};
-
-use etcd::Etcd;
+use crate::world::{Event, Packet, Setup, SetupError, Simulation, SystemId, SystemInfo};
 
 /// All systems that run by themselves.
 pub const ALL: [SystemId; 4] = [
@@ -67,20 +63,12 @@ pub(crate) fn start(
     events: &mut Vec<Event>,
 ) -> Result<Box<dyn Simulation>, SetupError> {
     match setup.system {
-        SystemId::Etcd => start_as::<Etcd>(setup, seed, events),
-        SystemId::Redis => start_as::<redis::Redis>(setup, seed, events),
-        SystemId::ZooKeeper => start_as::<zookeeper::ZooKeeper>(setup, seed, events),
-        SystemId::Consul => start_as::<consul::Consul>(setup, seed, events),
-        SystemId::Maelstrom => start_as::<maelstrom::Maelstrom>(setup, seed, events),
+        SystemId::Etcd => etcd::start(setup, seed, events),
+        SystemId::Redis => redis::start(setup, seed, events),
+        SystemId::ZooKeeper => zookeeper::start(setup, seed, events),
+        SystemId::Consul => consul::start(setup, seed, events),
+        SystemId::Maelstrom => maelstrom::start(setup, seed, events),
     }
-}
-
-fn start_as<S: System>(
-    setup: Setup,
-    seed: u64,
-    events: &mut Vec<Event>,
-) -> Result<Box<dyn Simulation>, SetupError> {
-    Ok(Box::new(World::<S>::new(setup, seed, events)?))
 }
 
 /// Whether a student's program has sent a message.

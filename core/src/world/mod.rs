@@ -22,6 +22,7 @@
 //! - `simulation.rs`: the world with its steps, and the dispatch of scheduled events and actions;
 //! - `run.rs`: a world of any system, as a run uses it;
 //! - `environment.rs`: everything around the programs, which is the state of the simulation;
+//! - `raft_message.rs`: the messages of the raft crate, for the systems that use it;
 //! - `queue.rs`: the scheduled events;
 //! - `nodes/`: starts and crashes of nodes, their clocks and disks, and how programs and world call
 //!   each other;
@@ -47,6 +48,7 @@ mod network;
 mod node_event;
 mod nodes;
 mod queue;
+mod raft_message;
 mod random;
 mod run;
 mod service;
@@ -68,6 +70,7 @@ pub use ids::{EventId, Slot};
 pub use measurements::Measurements;
 pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};
 pub(crate) use nodes::{Node, NodeClock, NodeHost, ShownContents, report_start};
+pub use raft_message::{LEASE_REQUEST, LEASE_RESPONSE};
 pub(crate) use run::Simulation;
 pub use service::{Service, ServiceMessage, Staleness};
 pub use setup::{

@@ -40,13 +40,28 @@ pub use call::CallId;
 pub(crate) use clients::refusal;
 pub use contents::ConsulContents;
 pub use message::Liveness;
-pub(crate) use node::Consul;
 pub use state::{
     Behavior, Catalog, Check, CheckStatus, KeyEntry, Keys, NodeEntry, SERF_HEALTH, Service,
     Session, State,
 };
 
-use crate::world::SystemInfo;
+use crate::world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
+
+/// A Consul cluster.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Consul {}
+
+/// Starts the cluster of a setup, and appends its first events to `events`.
+///
+/// # Errors
+/// A field of the setup is out of bounds.
+pub(crate) fn start(
+    setup: Setup,
+    seed: u64,
+    events: &mut Vec<Event>,
+) -> Result<Box<dyn Simulation>, SetupError> {
+    Ok(Box::new(World::<Consul>::new(setup, seed, events)?))
+}
 
 /// What the list of systems says about Consul.
 pub(crate) const INFO: SystemInfo = SystemInfo {

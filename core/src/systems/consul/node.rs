@@ -9,17 +9,15 @@ use crate::world::{
     System, World,
 };
 
+use super::Consul;
 use super::agent::Agent;
 use super::clients::{AgentRequest, ClientTimer, Process};
+use super::clients::{close_connections, on_client_timer, on_response, start_operation};
 use super::contents::ConsulContents;
 use super::effects::{Effect, Effects};
 use super::message::{Body, Message};
 use super::server::Server;
 use super::snapshot::Snapshot;
-
-/// A Consul cluster.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Consul {}
 
 impl Parts for Consul {
     type Node = ConsulNode;
@@ -127,7 +125,7 @@ impl ConsulNode {
             match effect {
                 Effect::Event(event) => host.emit(event),
                 Effect::Write => host.start_write(),
-                Effect::Respond(call, response) => host.environment.on_response(call, response),
+                Effect::Respond(call, response) => on_response(host.environment, call, response),
                 Effect::Send(to, body) => host.send(to, &mut Message(body)),
             }
         }
@@ -262,14 +260,14 @@ impl System for Consul {
     }
 
     fn start_operation(world: &mut World<Self>, client: u32) {
-        world.start_operation(client);
+        start_operation(world, client);
     }
 
     fn on_client_timer(world: &mut World<Self>, timer: ClientTimer) {
-        world.on_client_timer(timer);
+        on_client_timer(world, timer);
     }
 
     fn disconnect_clients(world: &mut World<Self>, node: NodeId) {
-        world.environment.close_connections(node);
+        close_connections(&mut world.environment, node);
     }
 }

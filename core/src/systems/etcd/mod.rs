@@ -2,7 +2,7 @@
 //!
 //! - `catalog/`: the multi-version store of a member;
 //! - `member/`: one member, the raft crate with its log and its catalog;
-//! - `message.rs`: what members send each other;
+//! - `message.rs`: how members send messages to each other;
 //! - `clients/`: requests with their deadlines and retries, streams, and the workload;
 //! - `admin.rs`: membership, leadership, options and restored clusters;
 //! - `system.rs`: the dispatch of actions and timers to all of these.
@@ -17,11 +17,23 @@ mod system;
 
 pub use clients::{ClientLease, ClientLeases, ClientWatcher, ClientWatchers};
 
-use crate::world::{NodeHost, SystemInfo};
+use crate::world::{Event, NodeHost, Setup, SetupError, Simulation, SystemInfo, World};
 
 /// An etcd cluster: the [`System`](crate::world::System) that the world runs.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Etcd {}
+
+/// Starts the cluster of a setup, and appends its first events to `events`.
+///
+/// # Errors
+/// A field of the setup is out of bounds.
+pub(crate) fn start(
+    setup: Setup,
+    seed: u64,
+    events: &mut Vec<Event>,
+) -> Result<Box<dyn Simulation>, SetupError> {
+    Ok(Box::new(World::<Etcd>::new(setup, seed, events)?))
+}
 
 /// The world as one member sees it: its clock, network, disk and clients.
 ///

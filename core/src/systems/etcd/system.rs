@@ -1,16 +1,26 @@
 //! The types that etcd brings to the world, and how the world passes actions and timers to it.
 
 use crate::base::{Clock, NodeId, RequestId};
-use crate::etcd_api::{Error, Response, StreamResponse};
+use crate::etcd_api::Error;
 use crate::raft_log::EntryPool;
 use crate::world::{
     Action, ActionError, NodeHost, Parts, ProgramAction, ProgramHandler, Setup, System, World,
 };
 
+use super::Etcd;
+use super::admin::{
+    check_bootstrap, check_campaign, check_election_timeout, check_join, check_options,
+    check_reconfigure, check_restore, check_transfer_leader, join, prepare_bootstrap, restore,
+};
 use super::catalog::SharedVersions;
 use super::clients::{Caller, ClientMessage, ClientTimer, Clients};
+use super::clients::{
+    check_cancel_request, check_close_stream, check_external, check_open_stream, check_request,
+    check_send_on_stream, check_token, close_stream, disconnect_requests, disconnect_streams,
+    give_up_request, on_request_deadline, on_request_retry, on_stream_timer, open_stream,
+    pause_stream, send_on_stream, send_workload_request, start_request,
+};
 use super::member::{Member, Message};
-use super::{Etcd, Host};
 
 impl Parts for Etcd {
     type Node = Member;
@@ -54,30 +64,30 @@ impl System for Etcd {
 
     fn check(world: &World<Self>, action: &Action) -> Result<(), ActionError> {
         match action {
-            Action::Request { node, .. } => world.check_request(*node),
-            Action::WithToken { token, action } => world.check_token(token, action),
-            Action::External { action, .. } => world.check_external(action),
-            Action::CancelRequest { request } => world.check_cancel_request(*request),
-            Action::OpenStream { node, .. } => world.check_open_stream(*node),
+            Action::Request { node, .. } => check_request(world, *node),
+            Action::WithToken { token, action } => check_token(world, token, action),
+            Action::External { action, .. } => check_external(world, action),
+            Action::CancelRequest { request } => check_cancel_request(world, *request),
+            Action::OpenStream { node, .. } => check_open_stream(world, *node),
             Action::SendOnStream { stream, request } => {
-                world.check_send_on_stream(*stream, request)
+                check_send_on_stream(world, *stream, request)
             }
-            Action::CloseStream { stream } => world.check_close_stream(*stream),
+            Action::CloseStream { stream } => check_close_stream(world, *stream),
             Action::Program {
                 program,
                 input: ProgramAction::Pause | ProgramAction::Resume,
-            } => world.check_close_stream(*program),
-            Action::Campaign { node } => world.check_campaign(*node),
-            Action::ElectionTimeout { node, ticks } => world.check_election_timeout(*node, *ticks),
-            Action::TransferLeader { node, to } => world.check_transfer_leader(*node, *to),
-            Action::Options { node, options } => world.check_options(*node, options),
-            Action::Join { node } => world.check_join(*node),
-            Action::Restore { node, config } => world.check_restore(*node, config),
+            } => check_close_stream(world, *program),
+            Action::Campaign { node } => check_campaign(world, *node),
+            Action::ElectionTimeout { node, ticks } => check_election_timeout(world, *node, *ticks),
+            Action::TransferLeader { node, to } => check_transfer_leader(world, *node, *to),
+            Action::Options { node, options } => check_options(world, *node, options),
+            Action::Join { node } => check_join(world, *node),
+            Action::Restore { node, config } => check_restore(world, *node, config),
             Action::Reconfigure {
                 node,
                 voters,
                 learners,
-            } => world.check_reconfigure(*node, voters, learners),
+            } => check_reconfigure(world, *node, voters, learners),
             _ => Err(ActionError::NotSupported),
         }
     }
@@ -88,7 +98,7 @@ impl System for Etcd {
                 node,
                 request,
                 timeout_us,
-            } => return Some(world.start_request(node, request, timeout_us, None)),
+            } => return Some(start_request(world, node, request, timeout_us, None)),
             Action::WithToken { token, action } => {
                 world.environment.clients.caller.token = Some(token.into());
                 let id = Self::call(world, *action);
@@ -106,12 +116,12 @@ impl System for Etcd {
                 world.environment.clients.caller = Caller::default();
                 return id;
             }
-            Action::OpenStream { node, request } => return Some(world.open_stream(node, request)),
-            Action::CancelRequest { request } => world.give_up_request(request, Error::Canceled),
-            Action::SendOnStream { stream, request } => world.send_on_stream(stream, request),
-            Action::CloseStream { stream } => world.close_stream(stream),
+            Action::OpenStream { node, request } => return Some(open_stream(world, node, request)),
+            Action::CancelRequest { request } => give_up_request(world, request, Error::Canceled),
+            Action::SendOnStream { stream, request } => send_on_stream(world, stream, request),
+            Action::CloseStream { stream } => close_stream(world, stream),
             Action::Program { program, input } => {
-                world.pause_stream(program, input == ProgramAction::Pause);
+                pause_stream(world, program, input == ProgramAction::Pause);
             }
             _ => {}
         }
@@ -135,8 +145,8 @@ impl System for Etcd {
             Action::Options { node, options } => {
                 world.members[node.index()].set_options((**options).clone());
             }
-            Action::Join { node } => world.join(*node),
-            Action::Restore { node, config } => world.restore(*node, config),
+            Action::Join { node } => join(world, *node),
+            Action::Restore { node, config } => restore(world, *node, config),
             Action::Reconfigure {
                 node,
                 voters,
@@ -150,51 +160,27 @@ impl System for Etcd {
     }
 
     fn check_restart(world: &World<Self>, node: NodeId) -> Result<(), ActionError> {
-        world.check_bootstrap(node)
+        check_bootstrap(world, node)
     }
 
     fn prepare_restart(world: &mut World<Self>, node: NodeId) {
-        world.prepare_bootstrap(node);
+        prepare_bootstrap(world, node);
     }
 
     fn start_operation(world: &mut World<Self>, client: u32) {
-        world.send_workload_request(client);
+        send_workload_request(world, client);
     }
 
     fn on_client_timer(world: &mut World<Self>, timer: ClientTimer) {
         match timer {
-            ClientTimer::Retry(request) => world.on_request_retry(request),
-            ClientTimer::Deadline(request) => world.on_request_deadline(request),
-            ClientTimer::Stream(stream) => world.on_stream_timer(stream),
+            ClientTimer::Retry(request) => on_request_retry(world, request),
+            ClientTimer::Deadline(request) => on_request_deadline(world, request),
+            ClientTimer::Stream(stream) => on_stream_timer(world, stream),
         }
     }
 
     fn disconnect_clients(world: &mut World<Self>, node: NodeId) {
-        world.disconnect_requests(node);
-        world.disconnect_streams(node);
-    }
-}
-
-impl Host<'_> {
-    /// Ends a client's request. A keep-alive on a lease stream is answered here, too, with the
-    /// stream's number.
-    pub(crate) fn respond(&mut self, request: RequestId, result: Result<Response, Error>) {
-        if self.environment.clients.streams.contains_key(&request) {
-            self.environment.on_keepalive_response(request, result);
-            return;
-        }
-        match result {
-            Ok(response) => self.environment.end_request(request, Ok(response)),
-            Err(error) => self.environment.fail_request(request, error),
-        }
-    }
-
-    /// Sends a response on a client's stream; an error ends the stream.
-    pub(crate) fn respond_on_stream(
-        &mut self,
-        stream: RequestId,
-        result: Result<StreamResponse, Error>,
-    ) {
-        self.environment.on_stream_response(stream, result);
+        disconnect_requests(world, node);
+        disconnect_streams(world, node);
     }
 }

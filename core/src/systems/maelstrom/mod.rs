@@ -45,13 +45,28 @@ pub mod transactions;
 
 pub use calm::{MESSAGES_LEFT_OUT, RECOVERY_US};
 pub use hints::HINT;
-pub(crate) use node::Maelstrom;
 pub use node::NO_SUCH_NODE;
 pub use promises::ProgramChecker;
 pub use report::{Report, ReportShortener};
 pub use request::{is_request, is_worker};
 
-use crate::world::SystemInfo;
+use crate::world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
+
+/// Nodes that run programs of students.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Maelstrom {}
+
+/// Starts the cluster of a setup, and appends its first events to `events`.
+///
+/// # Errors
+/// A field of the setup is out of bounds.
+pub(crate) fn start(
+    setup: Setup,
+    seed: u64,
+    events: &mut Vec<Event>,
+) -> Result<Box<dyn Simulation>, SetupError> {
+    Ok(Box::new(World::<Maelstrom>::new(setup, seed, events)?))
+}
 
 /// How the line on standard error begins that says that a program has ended by itself.
 pub const ENDED: &str = "the program has ended";

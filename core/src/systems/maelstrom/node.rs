@@ -9,9 +9,12 @@ use crate::world::{
     World, report_start,
 };
 
+use super::Maelstrom;
+use super::clients::{on_deadline, send_held, start_operation};
 use super::hints::{Hints, Mistake};
 use super::message::{self, Envelope, Message, Receiver};
 use super::report::ReportLine;
+use super::services::{ask_service, on_service_arrival};
 use super::state::{Client, ClientTimer, Clients};
 
 /// How long a program may take to answer `init` before the page says so.
@@ -24,10 +27,6 @@ const UNANSWERED: &str = "the program has not answered init in 10 seconds: each 
 pub const NO_SUCH_NODE: &str = "there is no node ";
 
 const SERVICES: &str = " (the services are lin-kv, seq-kv, lww-kv and lin-tso)";
-
-/// Nodes that run programs of students.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Maelstrom {}
 
 impl Parts for Maelstrom {
     type Node = ProgramNode;
@@ -130,7 +129,7 @@ impl ProgramNode {
             host.emit(log(text));
         }
         if let Some(service) = Service::by_name(&envelope.dest).filter(|_| is_whole) {
-            return host.environment.ask_service(self.node, service, line);
+            return ask_service(host.environment, self.node, service, line);
         }
         match Receiver::parse(&envelope.dest) {
             Some(Receiver::Node(to)) if to == self.node => self.hear(line.into(), host),
@@ -346,14 +345,14 @@ impl System for Maelstrom {
     }
 
     fn start_operation(world: &mut World<Self>, client: u32) {
-        world.start_operation(client);
+        start_operation(world, client);
     }
 
     fn on_client_timer(world: &mut World<Self>, timer: ClientTimer) {
         match timer {
-            ClientTimer::Deadline(client, request) => world.on_deadline(client, request),
-            ClientTimer::Held(client, request) => world.send_held(client, request),
-            ClientTimer::Service(sent) => world.on_service_arrival(sent),
+            ClientTimer::Deadline(client, request) => on_deadline(world, client, request),
+            ClientTimer::Held(client, request) => send_held(world, client, request),
+            ClientTimer::Service(sent) => on_service_arrival(world, sent),
         }
     }
 

@@ -35,10 +35,25 @@ pub use address::Process;
 pub use contents::{RedisContents, ReplicaContents, SentinelContents, ServerContents};
 pub use data::{Entry, Keyspace, Value};
 pub use long_id::LongId;
-pub(crate) use node::Redis;
 pub use reply::Reply;
 
-use crate::world::SystemInfo;
+use crate::world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
+
+/// Redis servers with their sentinels.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Redis {}
+
+/// Starts the cluster of a setup, and appends its first events to `events`.
+///
+/// # Errors
+/// A field of the setup is out of bounds.
+pub(crate) fn start(
+    setup: Setup,
+    seed: u64,
+    events: &mut Vec<Event>,
+) -> Result<Box<dyn Simulation>, SetupError> {
+    Ok(Box::new(World::<Redis>::new(setup, seed, events)?))
+}
 
 /// What the list of systems says about Redis.
 pub(crate) const INFO: SystemInfo = SystemInfo {

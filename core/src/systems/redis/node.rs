@@ -9,8 +9,10 @@ use crate::world::{
     RandomStream, Setup, ShownContents, System, World, report_start,
 };
 
+use super::Redis;
 use super::address::Process;
 use super::clients::{Cli, ClientTimer, Clients, Heard, ToNode};
+use super::clients::{close_connections, on_client_timer, pass_on_reply, start_operation};
 use super::contents::{RedisContents, SentinelContents, ServerContents};
 use super::effects::{Effect, Effects};
 use super::message::{Body, Message};
@@ -22,10 +24,6 @@ const SENTINEL_PERIOD: DurationRange = DurationRange {
     min_us: 50_000,
     max_us: 100_000,
 };
-
-/// Redis servers with their sentinels.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Redis {}
 
 impl Parts for Redis {
     type Node = RedisNode;
@@ -150,7 +148,7 @@ impl RedisNode {
         while let Some(effect) = waiting.pop_front() {
             match effect {
                 Effect::Event(event) => host.emit(event),
-                Effect::Reply(session, reply) => host.environment.pass_on_reply(session, reply),
+                Effect::Reply(session, reply) => pass_on_reply(host.environment, session, reply),
                 Effect::Push(session, reply) => {
                     let message = Heard::Message(reply);
                     host.environment.tell_program(session, message);
@@ -198,8 +196,7 @@ impl RedisNode {
             self.close_connections(Process::Server, host);
             self.server = None;
             self.report_crash(host);
-            host.environment
-                .close_connections(self.node, Some(Process::Server));
+            close_connections(host.environment, self.node, Some(Process::Server));
         }
     }
 
@@ -385,14 +382,14 @@ impl System for Redis {
     }
 
     fn start_operation(world: &mut World<Self>, client: u32) {
-        world.start_operation(client);
+        start_operation(world, client);
     }
 
     fn on_client_timer(world: &mut World<Self>, timer: ClientTimer) {
-        world.on_client_timer(timer);
+        on_client_timer(world, timer);
     }
 
     fn disconnect_clients(world: &mut World<Self>, node: NodeId) {
-        world.environment.close_connections(node, None);
+        close_connections(&mut world.environment, node, None);
     }
 }

@@ -35,12 +35,27 @@ mod watches;
 
 pub use contents::ZooKeeperContents;
 pub use ids::{SessionId, Zxid};
-pub(crate) use node::ZooKeeper;
 pub use request::{ErrorCode, WatchEvent, WatchMode};
 pub use tree::{Change, DataTree, Lifetime, Operation, Path, Stat, Znode};
 pub use watches::Watches;
 
-use crate::world::SystemInfo;
+use crate::world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
+
+/// An ensemble of ZooKeeper servers.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum ZooKeeper {}
+
+/// Starts the cluster of a setup, and appends its first events to `events`.
+///
+/// # Errors
+/// A field of the setup is out of bounds.
+pub(crate) fn start(
+    setup: Setup,
+    seed: u64,
+    events: &mut Vec<Event>,
+) -> Result<Box<dyn Simulation>, SetupError> {
+    Ok(Box::new(World::<ZooKeeper>::new(setup, seed, events)?))
+}
 
 /// What the list of systems says about ZooKeeper.
 pub(crate) const INFO: SystemInfo = SystemInfo {

@@ -6,16 +6,14 @@ use crate::world::{
     report_start,
 };
 
+use super::ZooKeeper;
 use super::clients::{Client, ClientTimer, Clients, Heard, Sent};
+use super::clients::{close_connections, on_client_timer, start_operation};
 use super::contents::ZooKeeperContents;
 use super::effects::{Effect, Effects};
 use super::message::{Body, Message};
 use super::server::Server;
 use super::storage::{Files, Storage};
-
-/// An ensemble of ZooKeeper servers.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum ZooKeeper {}
 
 impl Parts for ZooKeeper {
     type Node = ZooKeeperNode;
@@ -215,14 +213,14 @@ impl System for ZooKeeper {
     }
 
     fn start_operation(world: &mut World<Self>, client: u32) {
-        world.start_operation(client);
+        start_operation(world, client);
     }
 
     fn on_client_timer(world: &mut World<Self>, timer: ClientTimer) {
-        world.on_client_timer(timer);
+        on_client_timer(world, timer);
     }
 
     fn disconnect_clients(world: &mut World<Self>, node: NodeId) {
-        world.environment.close_connections(node);
+        close_connections(&mut world.environment, node);
     }
 }

@@ -24,4 +24,6 @@ mod workload;
 
 pub(crate) use parse::refusal;
 pub(super) use parse::{operation, value};
+pub(crate) use run::{close_connections, on_response};
 pub(super) use state::{AgentRequest, ClientTimer, Process};
+pub(crate) use workload::{on_client_timer, start_operation};

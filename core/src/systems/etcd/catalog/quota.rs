@@ -8,8 +8,6 @@ use crate::etcd_api::{
     Operation, PutRequest, Request, RequestOp, RequestUnion, TxnRequest, Version,
 };
 
-use super::Catalog;
-
 /// The quota's estimate of a version's overhead (`kvOverhead`).
 const VERSION_OVERHEAD_BYTES: u64 = 256;
 
@@ -63,17 +61,7 @@ fn op_cost(op: &RequestOp) -> u64 {
     }
 }
 
-impl Version {
-    /// The size as counted against the quota.
-    pub(super) fn cost_bytes(&self) -> u64 {
-        version_cost(&self.kv.key, &self.kv.value)
-    }
-}
-
-impl Catalog {
-    /// The size of the store: all versions kept, and all leases.
-    #[must_use]
-    pub fn cost_bytes(&self) -> u64 {
-        self.cost_bytes
-    }
+/// The size of a version as counted against the quota.
+pub(super) fn version_cost_bytes(version: &Version) -> u64 {
+    version_cost(&version.kv.key, &version.kv.value)
 }

@@ -13,10 +13,21 @@
 
 mod pending;
 mod requests;
+mod responses;
 mod state;
 mod streams;
 mod workload;
 
 pub(super) use pending::Caller;
+pub(crate) use requests::{
+    check_cancel_request, check_request, disconnect_requests, give_up_request, on_request_deadline,
+    on_request_retry, start_request,
+};
+pub(crate) use responses::{respond, respond_on_stream};
 pub(super) use state::{ClientMessage, ClientTimer, Clients};
 pub use streams::{ClientLease, ClientLeases, ClientWatcher, ClientWatchers};
+pub(crate) use streams::{
+    check_close_stream, check_external, check_open_stream, check_send_on_stream, check_token,
+    close_stream, disconnect_streams, on_stream_timer, open_stream, pause_stream, send_on_stream,
+};
+pub(crate) use workload::send_workload_request;

@@ -58,9 +58,9 @@ use identity::{Identity, InitialCluster, JoinRecord};
 use server::{IncomingRequest, Server};
 use snapshot::Log;
 
+pub use crate::world::{LEASE_REQUEST, LEASE_RESPONSE};
 pub use raft::eraftpb::{Message, MessageType};
 pub(crate) use server::HEALTH_INTERVAL_US;
-pub use server::{LEASE_REQUEST, LEASE_RESPONSE};
 pub use view::MemberView;
 
 /// One node of the cluster, running or down.

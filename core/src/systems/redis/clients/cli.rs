@@ -6,13 +6,13 @@ use bytes::Bytes;
 
 use crate::base::{Micros, NodeId, RequestId};
 use crate::systems::redis::INFO;
-use crate::systems::redis::address::Process;
-use crate::systems::redis::node::Redis;
+use crate::systems::redis::Redis;
 use crate::systems::redis::reply::Reply;
 use crate::world::{Environment, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World};
 
 use super::help;
 use super::options::{Options, Task, refused};
+use super::redis_server::start_server;
 use super::state::{Cli, ClientTimer, Heard, ToNode};
 
 /// The maximum number of lines that wait until a command has ended.
@@ -34,7 +34,7 @@ impl ProgramHandler<Redis> for Cli {
         let environment = &mut world.environment;
         environment.emit_program(id, node, ProgramEvent::Started(words.into()));
         if is_server {
-            world.start_server(id, node);
+            start_server(world, id, node);
             return;
         }
         let options = match task {
@@ -65,9 +65,9 @@ impl ProgramHandler<Redis> for Cli {
         };
         environment.programs.insert(id, node, cli);
         if command.is_empty() {
-            environment.prompt(id, true);
+            prompt(environment, id, true);
         } else {
-            world.send_line(id, &command);
+            send_line(world, id, &command);
         }
     }
 
@@ -82,7 +82,7 @@ impl ProgramHandler<Redis> for Cli {
                 return;
             }
         }
-        world.run_line(id, &words);
+        run_line(world, id, &words);
     }
 
     fn interrupt(world: &mut World<Redis>, id: RequestId) {
@@ -99,9 +99,9 @@ impl ProgramHandler<Redis> for Cli {
 
     fn hear(environment: &mut Environment<Redis>, id: RequestId, heard: Heard) {
         match heard {
-            Heard::Reply(reply) => environment.on_reply(id, &reply),
-            Heard::Message(message) => environment.on_message(id, &message),
-            Heard::Closed => environment.on_closed(id),
+            Heard::Reply(reply) => on_reply(environment, id, &reply),
+            Heard::Message(message) => on_message(environment, id, &message),
+            Heard::Closed => on_closed(environment, id),
         }
     }
 
@@ -111,201 +111,176 @@ impl ProgramHandler<Redis> for Cli {
     }
 }
 
-impl World<Redis> {
-    /// Reads a line that was typed while a command ran.
-    pub(super) fn read_typed(&mut self, id: RequestId) {
-        let program = self.environment.programs.get_mut(id);
-        if let Some(words) = program.and_then(|program| program.state.typed.pop_front()) {
-            self.run_line(id, &words);
-        }
-    }
-
-    fn run_line(&mut self, id: RequestId, words: &[String]) {
-        match words.first().map(String::as_str) {
-            None => {}
-            Some("quit" | "exit") => Cli::end(self, id, 0),
-            Some("help" | "?") => {
-                let environment = &mut self.environment;
-                environment.end_command(id, help::commands(), Outcome::Done, false);
-            }
-            Some(_) => self.send_line(id, words),
-        }
-    }
-
-    /// Sends a command to the program's server.
-    fn send_line(&mut self, id: RequestId, words: &[String]) {
-        let now = self.environment.now;
-        let Some(program) = self.environment.programs.get_mut(id) else {
-            return;
-        };
-        let cli = &mut program.state;
-        let (node, process) = (program.node, cli.options.process);
-        let name = words[0].to_lowercase();
-        cli.waits_for = Some((name, now));
-        let address = cli.options.address();
-        let typed = ProgramEvent::Typed(words.into());
-        self.environment.emit_program(id, node, typed);
-        let command = words
-            .iter()
-            .map(|word| Bytes::copy_from_slice(word.as_bytes()));
-        let command = ToNode::Command(id, process, command.collect());
-        if !self.members[node.index()].runs(process) || !self.send_input(node, command) {
-            self.environment
-                .end_command(id, refused(&address), Outcome::Refused, true);
-        }
-    }
-
-    /// Closes the connection of a program that has ended, or of a client that has given up.
-    pub(super) fn disconnect(&mut self, id: RequestId) {
-        let nodes = u8::try_from(self.members.len()).unwrap_or(u8::MAX);
-        for node in NodeId::first(nodes) {
-            self.send_input(node, ToNode::Disconnect(id));
-        }
+/// Reads a line that was typed while a command ran.
+pub(super) fn read_typed(world: &mut World<Redis>, id: RequestId) {
+    let program = world.environment.programs.get_mut(id);
+    if let Some(words) = program.and_then(|program| program.state.typed.pop_front()) {
+        run_line(world, id, &words);
     }
 }
 
-impl Environment<Redis> {
-    /// Prints the end of a command. A program that was started for this command ends, too.
-    fn end_command(&mut self, id: RequestId, text: String, outcome: Outcome, is_error: bool) {
-        let Some(program) = self.programs.get_mut(id) else {
-            return;
-        };
-        let (node, cli) = (program.node, &mut program.state);
-        cli.waits_for = None;
-        let is_single = !cli.options.command.is_empty();
-        let has_typed = !cli.typed.is_empty();
-        self.emit_output(id, node, text, Some(outcome));
-        if !is_single {
-            self.prompt(id, !is_error);
-            if has_typed {
-                self.schedule_after(0, ScheduledEvent::Client(ClientTimer::ReadTyped(id)));
-            }
-        } else {
-            self.programs.remove(id);
-            self.emit_program(id, node, ProgramEvent::Ended(is_error.into()));
-            self.schedule_after(0, ScheduledEvent::Client(ClientTimer::Disconnect(id)));
+fn run_line(world: &mut World<Redis>, id: RequestId, words: &[String]) {
+    match words.first().map(String::as_str) {
+        None => {}
+        Some("quit" | "exit") => Cli::end(world, id, 0),
+        Some("help" | "?") => {
+            let environment = &mut world.environment;
+            end_command(environment, id, help::commands(), Outcome::Done, false);
         }
+        Some(_) => send_line(world, id, words),
     }
+}
 
-    /// Waits for the next line of a session.
-    fn prompt(&mut self, id: RequestId, is_connected: bool) {
-        let Some(program) = self.programs.get(id) else {
-            return;
-        };
-        let (node, cli) = (program.node, &program.state);
-        let address = cli.options.address();
-        let prompt = if !is_connected {
-            "not connected> ".to_owned()
-        } else if cli.is_in_transaction {
-            format!("{address}(TX)> ")
-        } else {
-            format!("{address}> ")
-        };
-        self.emit_program(id, node, ProgramEvent::Prompted(prompt.into()));
+/// Sends a command to the program's server.
+fn send_line(world: &mut World<Redis>, id: RequestId, words: &[String]) {
+    let now = world.environment.now;
+    let Some(program) = world.environment.programs.get_mut(id) else {
+        return;
+    };
+    let cli = &mut program.state;
+    let (node, process) = (program.node, cli.options.process);
+    let name = words[0].to_lowercase();
+    cli.waits_for = Some((name, now));
+    let address = cli.options.address();
+    let typed = ProgramEvent::Typed(words.into());
+    world.environment.emit_program(id, node, typed);
+    let command = words
+        .iter()
+        .map(|word| Bytes::copy_from_slice(word.as_bytes()));
+    let command = ToNode::Command(id, process, command.collect());
+    if !world.members[node.index()].runs(process) || !world.send_input(node, command) {
+        end_command(
+            &mut world.environment,
+            id,
+            refused(&address),
+            Outcome::Refused,
+            true,
+        );
     }
+}
 
-    /// Passes on the reply to a client's command.
-    pub(in crate::systems::redis) fn pass_on_reply(&mut self, id: RequestId, reply: Reply) {
-        if self.clients.workers.contains_key(&id) {
-            self.on_worker_reply(id, &reply);
-        } else {
-            self.tell_program(id, Heard::Reply(reply));
-        }
+/// Closes the connection of a program that has ended, or of a client that has given up.
+pub(super) fn disconnect(world: &mut World<Redis>, id: RequestId) {
+    let nodes = u8::try_from(world.members.len()).unwrap_or(u8::MAX);
+    for node in NodeId::first(nodes) {
+        world.send_input(node, ToNode::Disconnect(id));
     }
+}
 
-    fn on_reply(&mut self, id: RequestId, reply: &Reply) {
-        let now = self.now;
-        let Some(program) = self.programs.get_mut(id) else {
-            return;
-        };
-        let (node, cli) = (program.node, &mut program.state);
-        let mut text = if cli.options.is_raw {
-            reply.raw()
-        } else {
-            reply.for_terminal()
-        };
-        let Some((command, sent_at)) = cli.waits_for.clone() else {
-            return;
-        };
-        let subscribes = ["subscribe", "psubscribe"].contains(&&*command);
-        if subscribes && matches!(reply, Reply::Array(_)) {
-            let is_first = !std::mem::replace(&mut cli.is_subscribed, true);
-            if is_first {
-                text.insert_str(0, "Reading messages... (press Ctrl-C to quit)\n");
-            }
-            self.emit_output(id, node, text, None);
-            return;
+/// Prints the end of a command. A program that was started for this command ends, too.
+fn end_command(
+    environment: &mut Environment<Redis>,
+    id: RequestId,
+    text: String,
+    outcome: Outcome,
+    is_error: bool,
+) {
+    let Some(program) = environment.programs.get_mut(id) else {
+        return;
+    };
+    let (node, cli) = (program.node, &mut program.state);
+    cli.waits_for = None;
+    let is_single = !cli.options.command.is_empty();
+    let has_typed = !cli.typed.is_empty();
+    environment.emit_output(id, node, text, Some(outcome));
+    if !is_single {
+        prompt(environment, id, !is_error);
+        if has_typed {
+            environment.schedule_after(0, ScheduledEvent::Client(ClientTimer::ReadTyped(id)));
         }
-        let passed = now - sent_at;
-        if passed >= SLOW_US && cli.options.command.is_empty() {
-            let hundredths = passed / 10_000;
-            text += &format!("\n({}.{:02}s)", hundredths / 100, hundredths % 100);
-        }
-        match (&*command, reply) {
-            ("multi", Reply::Status(_)) => cli.is_in_transaction = true,
-            ("exec" | "discard", _) => cli.is_in_transaction = false,
-            _ => {}
-        }
-        let outcome = match reply {
-            Reply::Error(_) => Outcome::Refused,
-            _ => Outcome::Done,
-        };
-        let is_single = !cli.options.command.is_empty();
-        let fails = is_single && cli.options.fails_on_errors && outcome == Outcome::Refused;
-        self.end_command(id, text, outcome, fails);
+    } else {
+        environment.programs.remove(id);
+        environment.emit_program(id, node, ProgramEvent::Ended(is_error.into()));
+        environment.schedule_after(0, ScheduledEvent::Client(ClientTimer::Disconnect(id)));
     }
+}
 
-    /// Prints a message that the client has subscribed to.
-    fn on_message(&mut self, id: RequestId, message: &Reply) {
-        let Some(program) = self.programs.get_mut(id) else {
-            return;
-        };
-        let (node, cli) = (program.node, &mut program.state);
-        let mut text = message.for_terminal();
-        if !std::mem::replace(&mut cli.is_subscribed, true) {
+/// Waits for the next line of a session.
+fn prompt(environment: &mut Environment<Redis>, id: RequestId, is_connected: bool) {
+    let Some(program) = environment.programs.get(id) else {
+        return;
+    };
+    let (node, cli) = (program.node, &program.state);
+    let address = cli.options.address();
+    let prompt = if !is_connected {
+        "not connected> ".to_owned()
+    } else if cli.is_in_transaction {
+        format!("{address}(TX)> ")
+    } else {
+        format!("{address}> ")
+    };
+    environment.emit_program(id, node, ProgramEvent::Prompted(prompt.into()));
+}
+
+fn on_reply(environment: &mut Environment<Redis>, id: RequestId, reply: &Reply) {
+    let now = environment.now;
+    let Some(program) = environment.programs.get_mut(id) else {
+        return;
+    };
+    let (node, cli) = (program.node, &mut program.state);
+    let mut text = if cli.options.is_raw {
+        reply.raw()
+    } else {
+        reply.for_terminal()
+    };
+    let Some((command, sent_at)) = cli.waits_for.clone() else {
+        return;
+    };
+    let subscribes = ["subscribe", "psubscribe"].contains(&&*command);
+    if subscribes && matches!(reply, Reply::Array(_)) {
+        let is_first = !std::mem::replace(&mut cli.is_subscribed, true);
+        if is_first {
             text.insert_str(0, "Reading messages... (press Ctrl-C to quit)\n");
         }
-        self.emit_output(id, node, text, None);
+        environment.emit_output(id, node, text, None);
+        return;
     }
-
-    /// Breaks the connections to a program that has stopped, or to both of a node.
-    pub(in crate::systems::redis) fn close_connections(
-        &mut self,
-        node: NodeId,
-        process: Option<Process>,
-    ) {
-        let open: Vec<RequestId> = self
-            .programs
-            .iter()
-            .filter(|(_, program)| {
-                let cli = &program.state;
-                let is_there = program.node == node
-                    && process.is_none_or(|process| process == cli.options.process);
-                is_there && cli.waits_for.is_some()
-            })
-            .map(|(id, _)| id)
-            .collect();
-        for id in open {
-            self.tell_program(id, Heard::Closed);
-        }
-        self.disconnect_workers(node);
+    let passed = now - sent_at;
+    if passed >= SLOW_US && cli.options.command.is_empty() {
+        let hundredths = passed / 10_000;
+        text += &format!("\n({}.{:02}s)", hundredths / 100, hundredths % 100);
     }
+    match (&*command, reply) {
+        ("multi", Reply::Status(_)) => cli.is_in_transaction = true,
+        ("exec" | "discard", _) => cli.is_in_transaction = false,
+        _ => {}
+    }
+    let outcome = match reply {
+        Reply::Error(_) => Outcome::Refused,
+        _ => Outcome::Done,
+    };
+    let is_single = !cli.options.command.is_empty();
+    let fails = is_single && cli.options.fails_on_errors && outcome == Outcome::Refused;
+    end_command(environment, id, text, outcome, fails);
+}
 
-    /// Ends the command that waits for a reply of a server that has closed the connection.
-    fn on_closed(&mut self, id: RequestId) {
-        let Some(program) = self.programs.get(id) else {
-            return;
-        };
-        match &program.state.waits_for {
-            Some((command, _)) if command == "shutdown" => {
-                self.end_command(id, String::new(), Outcome::Done, false);
-            }
-            Some(_) => {
-                let text = "Error: Server closed the connection".to_owned();
-                self.end_command(id, text, Outcome::Unknown, true);
-            }
-            // The reply came first, while the process was paused.
-            None => {}
+/// Prints a message that the client has subscribed to.
+fn on_message(environment: &mut Environment<Redis>, id: RequestId, message: &Reply) {
+    let Some(program) = environment.programs.get_mut(id) else {
+        return;
+    };
+    let (node, cli) = (program.node, &mut program.state);
+    let mut text = message.for_terminal();
+    if !std::mem::replace(&mut cli.is_subscribed, true) {
+        text.insert_str(0, "Reading messages... (press Ctrl-C to quit)\n");
+    }
+    environment.emit_output(id, node, text, None);
+}
+
+/// Ends the command that waits for a reply of a server that has closed the connection.
+fn on_closed(environment: &mut Environment<Redis>, id: RequestId) {
+    let Some(program) = environment.programs.get(id) else {
+        return;
+    };
+    match &program.state.waits_for {
+        Some((command, _)) if command == "shutdown" => {
+            end_command(environment, id, String::new(), Outcome::Done, false);
         }
+        Some(_) => {
+            let text = "Error: Server closed the connection".to_owned();
+            end_command(environment, id, text, Outcome::Unknown, true);
+        }
+        // The reply came first, while the process was paused.
+        None => {}
     }
 }

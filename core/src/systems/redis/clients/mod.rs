@@ -4,6 +4,7 @@
 //! partition separates them.
 
 mod cli;
+mod dispatch;
 mod help;
 mod options;
 mod redis_server;
@@ -11,6 +12,8 @@ mod split;
 mod state;
 mod workload;
 
+pub(crate) use dispatch::{close_connections, on_client_timer, pass_on_reply};
 pub(super) use options::{operation, value};
 pub(super) use split::split_line;
 pub(super) use state::{Cli, ClientTimer, Clients, Heard, ToNode};
+pub(crate) use workload::start_operation;

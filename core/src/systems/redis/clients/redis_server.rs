@@ -1,32 +1,30 @@
 //! `redis-server`.
 
 use crate::base::{NodeId, RequestId};
+use crate::systems::redis::Redis;
 use crate::systems::redis::address::Process;
-use crate::systems::redis::node::Redis;
 use crate::world::{ProgramEvent, World};
 
 use super::state::ToNode;
 
-impl World<Redis> {
-    /// `redis-server`: starts the server of a node again after `SHUTDOWN`.
-    pub(super) fn start_server(&mut self, id: RequestId, node: NodeId) {
-        let member = &self.members[node.index()];
-        let has_sentinel = member.runs(Process::Sentinel);
-        if !has_sentinel || member.runs(Process::Server) {
-            let problem = if has_sentinel {
-                "Address already in use"
-            } else {
-                "the node is down"
-            };
-            let address = Process::Server.address(node);
-            let error = format!(
-                "Warning: Could not create server TCP listening socket {address}: {problem}"
-            );
-            self.environment.fail_program(id, node, error);
-            return;
-        }
-        self.send_input(node, ToNode::StartServer);
-        self.environment
-            .emit_program(id, node, ProgramEvent::Ended(0));
+/// `redis-server`: starts the server of a node again after `SHUTDOWN`.
+pub(super) fn start_server(world: &mut World<Redis>, id: RequestId, node: NodeId) {
+    let member = &world.members[node.index()];
+    let has_sentinel = member.runs(Process::Sentinel);
+    if !has_sentinel || member.runs(Process::Server) {
+        let problem = if has_sentinel {
+            "Address already in use"
+        } else {
+            "the node is down"
+        };
+        let address = Process::Server.address(node);
+        let error =
+            format!("Warning: Could not create server TCP listening socket {address}: {problem}");
+        world.environment.fail_program(id, node, error);
+        return;
     }
+    world.send_input(node, ToNode::StartServer);
+    world
+        .environment
+        .emit_program(id, node, ProgramEvent::Ended(0));
 }

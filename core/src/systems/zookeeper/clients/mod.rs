@@ -4,7 +4,9 @@
 //! separates them.
 //!
 //! - `state.rs`: all clients, and what each remembers of its session;
-//! - `session.rs`: connecting, pings, and what a server tells;
+//! - `connection.rs`: connecting and sending;
+//! - `session.rs`: pings, timers, and what a server tells;
+//! - `program.rs`: what the world calls when a program starts, reads a line or ends;
 //! - `options.rs`, `known.rs`, `arguments.rs`, `older_forms.rs`, `commands.rs`, `print.rs`: the command lines,
 //!   and what is printed;
 //! - `cli.rs`, `closing.rs`: `zkCli.sh`, and the ends of its sessions;
@@ -15,16 +17,20 @@ mod arguments;
 mod cli;
 mod closing;
 mod commands;
+mod connection;
 mod known;
 mod netcat;
 mod older_forms;
 mod options;
 mod print;
+mod program;
 mod session;
 mod split;
 mod state;
 mod workload;
 
 pub(super) use commands::{operation, value};
+pub(crate) use session::{close_connections, on_client_timer};
 pub(super) use split::split_line;
 pub(super) use state::{Client, ClientTimer, Clients, Heard, Sent};
+pub(crate) use workload::start_operation;

@@ -4,11 +4,13 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use crate::base::{Micros, NodeId, RequestId};
+use crate::systems::zookeeper::ZooKeeper;
 use crate::systems::zookeeper::ids::{SessionId, Zxid};
 use crate::systems::zookeeper::request::{
     FromClient, Read, Request, Socket, ToClient, WatchEvent, WatchList, WatchMode,
 };
 use crate::systems::zookeeper::tree::Path;
+use crate::world::Environment;
 use crate::world::{RandomPurpose, RandomStream};
 
 use super::options::Options;
@@ -276,4 +278,9 @@ impl Cli {
             is_idle: false,
         }
     }
+}
+
+pub(super) fn user(environment: &mut Environment<ZooKeeper>, id: RequestId) -> Option<&mut User> {
+    let client = environment.programs.get_mut(id);
+    client.map(|client| &mut client.state.user)
 }

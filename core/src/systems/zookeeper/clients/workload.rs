@@ -3,204 +3,178 @@
 //! It writes with `set`, creates the node if it does not exist, and reads from the copy of its server.
 
 use crate::base::{NodeId, RequestId};
-use crate::systems::zookeeper::node::ZooKeeper;
+use crate::systems::zookeeper::ZooKeeper;
 use crate::systems::zookeeper::request::{ErrorCode, Response, Socket};
 use crate::systems::zookeeper::tree::parent;
 use crate::world::{Environment, EventId, Operation, ProgramEvent, ScheduledEvent, World};
 
 use super::cli::finish;
 use super::commands::{Step, parse};
-use super::state::{Client, ClientTimer, Link, Pending, Session, User, Worker};
+use super::connection::{connect, disconnect, send_later};
+use super::state::user;
+use super::state::{Client, ClientTimer, Pending, Session, User, Worker};
 
 /// The timeout that the sessions ask for.
 const TIMEOUT_MS: u64 = 10_000;
 
-impl World<ZooKeeper> {
-    /// Begins the next operation of a client, which has finished thinking.
-    pub(in crate::systems::zookeeper) fn start_operation(&mut self, number: u32) {
-        let known = self.environment.worker(number);
-        let Some(next) = self.environment.workload.next_operation(number) else {
-            // The workload has been replaced.
-            if let Some(id) = known {
-                self.end_worker(id);
-            }
-            return;
-        };
-        let Operation {
-            key,
-            value,
-            timeout_us,
-            cause,
-            ..
-        } = next;
-        self.environment.cause = Some(cause);
-        let id = known.unwrap_or_else(|| self.start_worker(number));
-        let command = match value {
-            Some(value) => vec!["set".to_owned(), key, value],
-            None => vec!["get".to_owned(), key],
-        };
-        let Some(User::Worker(worker)) = self.environment.user(id) else {
-            return;
-        };
-        worker.operations += 1;
-        worker.wanted.clone_from(&command);
-        let deadline = ClientTimer::Deadline(id, worker.operations);
-        self.environment
-            .schedule_after(timeout_us, ScheduledEvent::Client(deadline));
-        self.environment.start_worker_command(id, command);
-    }
-
-    /// Starts a client beside a server.
-    fn start_worker(&mut self, number: u32) -> RequestId {
-        let count = self.members.len();
-        let order = (0..count).map(|step| (number as usize + step) % count);
-        let servers: Vec<NodeId> = order
-            .filter_map(|index| NodeId::new(u8::try_from(index + 1).ok()?))
-            .collect();
-        let environment = &mut self.environment;
-        let (id, node) = (environment.programs.next_id(), servers[0]);
-        let words = ["client".to_owned(), number.to_string()];
-        environment.emit_program(id, node, ProgramEvent::Started(words.as_slice().into()));
-        let worker = Worker {
-            number,
-            operations: 0,
-            wanted: Vec::new(),
-            command: None,
-        };
-        let client = Client {
-            session: Session::new(servers, TIMEOUT_MS),
-            user: User::Worker(worker),
-        };
-        environment.programs.insert(id, node, client);
-        self.connect(id);
-        id
-    }
-
-    fn end_worker(&mut self, id: RequestId) {
-        if let Some(client) = self.environment.programs.remove(id) {
-            let ended = ProgramEvent::Ended(0);
-            self.environment.emit_program(id, client.node, ended);
-            let attempt = client.state.session.attempt;
-            let socket = Socket {
-                client: id,
-                attempt,
-            };
-            self.disconnect(socket, client.state.session.server());
+/// Begins the next operation of a client, which has finished thinking.
+pub(crate) fn start_operation(world: &mut World<ZooKeeper>, number: u32) {
+    let known = worker(&world.environment, number);
+    let Some(next) = world.environment.workload.next_operation(number) else {
+        // The workload has been replaced.
+        if let Some(id) = known {
+            end_worker(world, id);
         }
+        return;
+    };
+    let Operation {
+        key,
+        value,
+        timeout_us,
+        cause,
+        ..
+    } = next;
+    world.environment.cause = Some(cause);
+    let id = known.unwrap_or_else(|| start_worker(world, number));
+    let command = match value {
+        Some(value) => vec!["set".to_owned(), key, value],
+        None => vec!["get".to_owned(), key],
+    };
+    let Some(User::Worker(worker)) = user(&mut world.environment, id) else {
+        return;
+    };
+    worker.operations += 1;
+    worker.wanted.clone_from(&command);
+    let deadline = ClientTimer::Deadline(id, worker.operations);
+    world
+        .environment
+        .schedule_after(timeout_us, ScheduledEvent::Client(deadline));
+    start_worker_command(&mut world.environment, id, command);
+}
+
+/// Starts a client beside a server.
+fn start_worker(world: &mut World<ZooKeeper>, number: u32) -> RequestId {
+    let count = world.members.len();
+    let order = (0..count).map(|step| (number as usize + step) % count);
+    let servers: Vec<NodeId> = order
+        .filter_map(|index| NodeId::new(u8::try_from(index + 1).ok()?))
+        .collect();
+    let environment = &mut world.environment;
+    let (id, node) = (environment.programs.next_id(), servers[0]);
+    let words = ["client".to_owned(), number.to_string()];
+    environment.emit_program(id, node, ProgramEvent::Started(words.as_slice().into()));
+    let worker = Worker {
+        number,
+        operations: 0,
+        wanted: Vec::new(),
+        command: None,
+    };
+    let client = Client {
+        session: Session::new(servers, TIMEOUT_MS),
+        user: User::Worker(worker),
+    };
+    environment.programs.insert(id, node, client);
+    connect(world, id);
+    id
+}
+
+fn end_worker(world: &mut World<ZooKeeper>, id: RequestId) {
+    if let Some(client) = world.environment.programs.remove(id) {
+        let ended = ProgramEvent::Ended(0);
+        world.environment.emit_program(id, client.node, ended);
+        let attempt = client.state.session.attempt;
+        let socket = Socket {
+            client: id,
+            attempt,
+        };
+        disconnect(world, socket, client.state.session.server());
     }
 }
 
-impl Environment<ZooKeeper> {
-    pub(super) fn user(&mut self, id: RequestId) -> Option<&mut User> {
-        let client = self.programs.get_mut(id);
-        client.map(|client| &mut client.state.user)
-    }
+fn worker(environment: &Environment<ZooKeeper>, number: u32) -> Option<RequestId> {
+    let mut clients = environment.programs.iter();
+    let own = clients.find(|(_, client)| match &client.state.user {
+        User::Worker(worker) => worker.number == number,
+        User::Cli(_) | User::Netcat => false,
+    });
+    own.map(|(id, _)| id)
+}
 
-    fn worker(&self, number: u32) -> Option<RequestId> {
-        let mut clients = self.programs.iter();
-        let own = clients.find(|(_, client)| match &client.state.user {
-            User::Worker(worker) => worker.number == number,
-            User::Cli(_) | User::Netcat => false,
-        });
-        own.map(|(id, _)| id)
+/// Sends a command as soon as the client is connected.
+fn start_worker_command(
+    environment: &mut Environment<ZooKeeper>,
+    id: RequestId,
+    command: Vec<String>,
+) {
+    let Ok(Step::Ask(request, print)) = parse(&command) else {
+        return;
+    };
+    let Some(client) = environment.programs.get_mut(id) else {
+        return;
+    };
+    client.state.session.ask(request, print);
+    let node = client.node;
+    let typed = ProgramEvent::Typed(command.as_slice().into());
+    if let User::Worker(worker) = &mut client.state.user {
+        worker.command = Some(command);
     }
+    environment.emit_program(id, node, typed);
+    send_later(environment, id);
+}
 
-    /// Sends a command as soon as the client is connected.
-    fn start_worker_command(&mut self, id: RequestId, command: Vec<String>) {
-        let Ok(Step::Ask(request, print)) = parse(&command) else {
-            return;
-        };
-        let Some(client) = self.programs.get_mut(id) else {
-            return;
-        };
-        client.state.session.ask(request, print);
-        let node = client.node;
-        let typed = ProgramEvent::Typed(command.as_slice().into());
-        if let User::Worker(worker) = &mut client.state.user {
-            worker.command = Some(command);
-        }
-        self.emit_program(id, node, typed);
-        self.send_later(id);
+/// Handles the response to a client's command.
+pub(super) fn end_worker_command(
+    environment: &mut Environment<ZooKeeper>,
+    id: RequestId,
+    pending: &Pending,
+    result: &Result<Response, ErrorCode>,
+) {
+    let Some(client) = environment.programs.get_mut(id) else {
+        return;
+    };
+    let (node, User::Worker(worker)) = (client.node, &mut client.state.user) else {
+        return;
+    };
+    let Some(command) = worker.command.take() else {
+        return;
+    };
+    let number = worker.number;
+    let next = next_command(&command, &worker.wanted, result.as_ref().err().copied());
+    let (text, outcome) = finish(pending, result);
+    environment.emit_output(id, node, text, Some(outcome));
+    if let Some(next) = next {
+        start_worker_command(environment, id, next);
+        return;
     }
-
-    /// Handles the response to a client's command.
-    pub(super) fn end_worker_command(
-        &mut self,
-        id: RequestId,
-        pending: &Pending,
-        result: &Result<Response, ErrorCode>,
-    ) {
-        let Some(client) = self.programs.get_mut(id) else {
-            return;
-        };
-        let (node, User::Worker(worker)) = (client.node, &mut client.state.user) else {
-            return;
-        };
-        let Some(command) = worker.command.take() else {
-            return;
-        };
-        let number = worker.number;
-        let next = next_command(&command, &worker.wanted, result.as_ref().err().copied());
-        let (text, outcome) = finish(pending, result);
-        self.emit_output(id, node, text, Some(outcome));
-        if let Some(next) = next {
-            self.start_worker_command(id, next);
-            return;
-        }
-        let answered = self.cause.unwrap_or(EventId(0));
-        if !self.end_operation(number, answered) {
-            // The client closes its session.
-            self.schedule_after(0, ScheduledEvent::Think(number));
-        }
+    let answered = environment.cause.unwrap_or(EventId(0));
+    if !environment.end_operation(number, answered) {
+        // The client closes its session.
+        environment.schedule_after(0, ScheduledEvent::Think(number));
     }
+}
 
-    /// A client gives up its operation. It connects again, as it does not know what its server does.
-    pub(super) fn give_up_operation(&mut self, id: RequestId, operation: u32) {
-        let Some(client) = self.programs.get_mut(id) else {
-            return;
+/// Opens a new session for a client of the workload whose session has expired.
+pub(super) fn replace_session(environment: &mut Environment<ZooKeeper>, id: RequestId) {
+    let Some(client) = environment.programs.get_mut(id) else {
+        return;
+    };
+    if let User::Worker(_) = client.state.user {
+        let old = &mut client.state.session;
+        let new = Session {
+            place: old.place,
+            attempt: old.attempt,
+            seen: old.seen,
+            last_xid: old.last_xid,
+            request: old.request.take(),
+            ..Session::new(old.servers.clone(), TIMEOUT_MS)
         };
-        let User::Worker(worker) = &client.state.user else {
-            return;
+        client.state.session = new;
+        let socket = Socket {
+            client: id,
+            attempt: client.state.session.attempt,
         };
-        if worker.operations != operation || worker.command.is_none() {
-            return;
-        }
-        let session = &client.state.session;
-        if session.link != Link::Down {
-            let socket = Socket {
-                client: id,
-                attempt: session.attempt,
-            };
-            let disconnect = ClientTimer::Disconnect(socket, session.server());
-            self.schedule_after(0, ScheduledEvent::Client(disconnect));
-        }
-        self.fail_request(id, ErrorCode::RequestTimeout);
-        self.lose_server(id);
-    }
-
-    /// Opens a new session for a client of the workload whose session has expired.
-    pub(super) fn replace_session(&mut self, id: RequestId) {
-        let Some(client) = self.programs.get_mut(id) else {
-            return;
-        };
-        if let User::Worker(_) = client.state.user {
-            let old = &mut client.state.session;
-            let new = Session {
-                place: old.place,
-                attempt: old.attempt,
-                seen: old.seen,
-                last_xid: old.last_xid,
-                request: old.request.take(),
-                ..Session::new(old.servers.clone(), TIMEOUT_MS)
-            };
-            client.state.session = new;
-            let socket = Socket {
-                client: id,
-                attempt: client.state.session.attempt,
-            };
-            let connect = ScheduledEvent::Client(ClientTimer::Connect(socket));
-            self.schedule_after(0, connect);
-        }
+        let connect = ScheduledEvent::Client(ClientTimer::Connect(socket));
+        environment.schedule_after(0, connect);
     }
 }
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::etcd_api::{Error, Key, Revision, Version};
+use crate::systems::etcd::catalog::quota::version_cost_bytes;
 
 use super::Catalog;
 use super::snapshot::MAX_REVISION;
@@ -83,7 +84,7 @@ impl Catalog {
             self.by_key.remove(&key);
         }
         for old in &removed {
-            self.cost_bytes -= old.cost_bytes();
+            self.cost_bytes -= version_cost_bytes(&old);
             if old.kv.mod_revision <= self.compacted {
                 self.retained.remove(&old.revision());
             }

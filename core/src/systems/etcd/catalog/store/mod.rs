@@ -27,6 +27,7 @@ use bytes::Bytes;
 use imbl::{OrdMap, Vector};
 
 use crate::etcd_api::{Error, Key, KeyRange, Revision, Version};
+use crate::systems::etcd::catalog::quota::version_cost_bytes;
 
 use metadata::Metadata;
 use version_chain::{VersionChain, partition_point};
@@ -72,6 +73,12 @@ impl Catalog {
             cost_bytes: 0,
             metadata: Arc::default(),
         }
+    }
+
+    /// The size of the store: all versions kept, and all leases.
+    #[must_use]
+    pub fn cost_bytes(&self) -> u64 {
+        self.cost_bytes
     }
 
     /// The revision of the newest transaction.
@@ -187,7 +194,7 @@ impl Catalog {
                 (version, None)
             }
         };
-        self.cost_bytes += version.cost_bytes();
+        self.cost_bytes += version_cost_bytes(&version);
         self.recent.push_back(Arc::clone(&version));
         Ok((version, previous))
     }
@@ -202,7 +209,7 @@ impl Catalog {
                 self.by_key.insert(key, Arc::new(history));
             }
         }
-        self.cost_bytes += version.cost_bytes();
+        self.cost_bytes += version_cost_bytes(&version);
         if version.kv.mod_revision <= self.compacted {
             self.retained.insert(version.revision(), version);
         } else {

@@ -15,10 +15,16 @@
 
 mod actions;
 mod lease_keepalive;
+mod responses;
 mod state;
 mod watchers;
 
 pub use lease_keepalive::{ClientLease, ClientLeases};
 pub use watchers::{ClientWatcher, ClientWatchers};
 
+pub(crate) use actions::{
+    check_close_stream, check_external, check_open_stream, check_send_on_stream, check_token,
+    close_stream, disconnect_streams, on_stream_timer, open_stream, pause_stream, send_on_stream,
+};
+pub(crate) use responses::{on_keepalive_response, on_stream_response};
 pub(super) use state::ClientStreams;

@@ -6,6 +6,7 @@ use crate::etcd_api::{
     MoveLeaderRequest, Response, SnapshotResponse, StatusResponse, VERSION,
 };
 use crate::systems::etcd::Host;
+use crate::systems::etcd::clients::respond;
 
 use super::Server;
 
@@ -124,7 +125,7 @@ impl Server {
             return Err(Error::BadLeaderTransferee);
         };
         if to == self.identity.node {
-            host.respond(id, Ok(Self::transferred()));
+            respond(host, id, Ok(Self::transferred()));
             return Ok(());
         }
         self.requests.check_limit()?;

@@ -28,8 +28,9 @@ use crate::etcd_api::{Error, HashKvResponse, MemberInfo, Response, ResponseHeade
 use crate::raft_log::campaign_as_only_voter;
 use crate::systems::etcd::Host;
 use crate::systems::etcd::catalog::Catalog;
+use crate::systems::etcd::clients::respond;
 use crate::systems::etcd::member::database::{DataDir, Database, Stored, before_last_write};
-use crate::world::NodeEvent;
+use crate::world::{LEASE_REQUEST, LEASE_RESPONSE, NodeEvent};
 
 use super::MemberView;
 use super::identity::Identity;
@@ -43,7 +44,6 @@ use snapshots::Snapshots;
 use watches::WatchStreams;
 
 pub(crate) use conf_change::HEALTH_INTERVAL_US;
-pub use leases::{LEASE_REQUEST, LEASE_RESPONSE};
 pub(crate) use requests::IncomingRequest;
 
 /// A running node. A crash loses all of it but the log.
@@ -414,11 +414,11 @@ impl Server {
             self.reported.leader_elected_at = host.now();
             self.cluster.publish_through_new_leader();
             for request in self.requests.fail_read_index_batch() {
-                host.respond(request, Err(Error::LeaderChanged));
+                respond(host, request, Err(Error::LeaderChanged));
             }
         }
         for request in self.requests.end_transfers(leader) {
-            host.respond(request, Ok(Self::transferred()));
+            respond(host, request, Ok(Self::transferred()));
         }
     }
 

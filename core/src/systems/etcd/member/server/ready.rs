@@ -11,6 +11,7 @@ use crate::base::BrokenRule;
 use crate::etcd_api::Changes;
 use crate::raft_log::LogEntry;
 use crate::systems::etcd::Host;
+use crate::systems::etcd::message::send_message;
 use crate::world::NodeEvent;
 
 use super::Server;
@@ -179,14 +180,14 @@ impl Server {
     pub(super) fn send_all(messages: &mut [Message], host: &mut Host<'_>) {
         if messages.is_sorted_by_key(|message| message.to) {
             for message in messages {
-                host.send_message(message);
+                send_message(host, message);
             }
             return;
         }
         let mut order: SmallVec<[usize; 16]> = (0..messages.len()).collect();
         order.sort_by_key(|index| messages[*index].to);
         for index in order {
-            host.send_message(&mut messages[index]);
+            send_message(host, &mut messages[index]);
         }
     }
 }

@@ -18,6 +18,7 @@ use crate::etcd_api::{
 };
 use crate::systems::etcd::Host;
 use crate::systems::etcd::catalog::AuthInfo;
+use crate::systems::etcd::clients::respond;
 use crate::systems::etcd::member::identity::mix;
 
 pub(crate) use tokens::Tokens;
@@ -134,7 +135,7 @@ impl Server {
             .check_password(&request.name, &request.password);
         let revision = match checked {
             Ok(revision) => revision,
-            Err(error) => return host.respond(id, Err(error)),
+            Err(error) => return respond(host, id, Err(error)),
         };
         let request_id = self.requests.next_id();
         let operation = Operation::Authenticate(InternalAuthenticateRequest {

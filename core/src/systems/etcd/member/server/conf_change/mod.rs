@@ -25,6 +25,7 @@ use crate::etcd_api::{
 use crate::raft_log::LogEntry;
 use crate::systems::etcd::Host;
 use crate::systems::etcd::member::membership::{MemberChange, MemberChangeKind};
+use crate::systems::etcd::message::send_message;
 use crate::world::NodeEvent;
 
 pub(crate) use cluster::Cluster;
@@ -221,7 +222,7 @@ impl Server {
             ..Message::default()
         };
         response.set_msg_type(MessageType::MsgPropose);
-        host.send_message(&mut response);
+        send_message(host, &mut response);
         true
     }
 

@@ -12,12 +12,6 @@ use raft::eraftpb::{Message, MessageType};
 use crate::base::{Micros, RequestId};
 use crate::etcd_api::{Request, ResponseHeader};
 
-/// The type of a message that forwards a call about a lease to the leader.
-pub const LEASE_REQUEST: MessageType = MessageType::MsgUnreachable;
-
-/// The type of a message with the leader's response to such a call.
-pub const LEASE_RESPONSE: MessageType = MessageType::MsgSnapStatus;
-
 /// The pause before an unanswered call is sent again, in µs. (In etcd, TCP retransmits it.)
 pub(crate) const RETRY_US: Micros = 500_000;
 

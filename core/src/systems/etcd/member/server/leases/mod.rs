@@ -16,10 +16,12 @@ use crate::etcd_api::{
 };
 use crate::systems::etcd::Host;
 use crate::systems::etcd::catalog::Lease;
-use crate::world::{LeaseDeadline, NodeEvent};
+use crate::systems::etcd::clients::respond;
+use crate::systems::etcd::message::send_message;
+use crate::world::{LEASE_REQUEST, LEASE_RESPONSE, LeaseDeadline, NodeEvent};
 
 pub(crate) use calls::LeaseCalls;
-pub use calls::{LEASE_REQUEST, LEASE_RESPONSE};
+
 pub(crate) use lessor::Lessor;
 
 use super::Server;
@@ -86,7 +88,10 @@ impl Server {
             REFUSED_RETRY_US
         } else {
             let request = LeaseRequest::new(call, &client.request);
-            host.send_message(&mut lease_message(own, leader, LEASE_REQUEST, &request));
+            send_message(
+                host,
+                &mut lease_message(own, leader, LEASE_REQUEST, &request),
+            );
             RETRY_US
         };
         let retry_at = host.now() + pause_us;
@@ -104,7 +109,7 @@ impl Server {
                     } else {
                         Error::NoLeader
                     };
-                    host.respond(client.id, Err(error));
+                    respond(host, client.id, Err(error));
                 }
                 // This node has become the leader since.
                 DueLeaseCall::Send(call) if self.lessor.is_primary() => {
@@ -199,7 +204,7 @@ impl Server {
                 let own = self.raft.raw.raft.id;
                 let mut message = lease_message(own, node, LEASE_RESPONSE, &response);
                 message.reject = outcome != LeaseOutcome::Found;
-                host.send_message(&mut message);
+                send_message(host, &mut message);
                 return;
             }
         };
@@ -222,7 +227,7 @@ impl Server {
                 ttl: response.ttl,
             }),
         };
-        host.respond(client.id, Ok(response));
+        respond(host, client.id, Ok(response));
     }
 
     fn renew_lease(&mut self, lease: i64, ttl: i64, host: &mut Host<'_>) {

@@ -16,6 +16,7 @@ use crate::etcd_api::{
 };
 use crate::systems::etcd::Host;
 use crate::systems::etcd::catalog::{hash_password, request_cost_bytes};
+use crate::systems::etcd::clients::respond;
 use crate::world::NodeEvent;
 
 pub(crate) use open::{IncomingRequest, OpenRequests, Proposal, READ_INDEX_RETRY_US, Waiter};
@@ -36,7 +37,7 @@ impl Server {
     fn start_request(&mut self, request: IncomingRequest, host: &mut Host<'_>) {
         let id = request.id;
         if let Err(error) = self.try_start_request(request, host) {
-            host.respond(id, Err(error));
+            respond(host, id, Err(error));
         }
     }
 
@@ -74,7 +75,7 @@ impl Server {
         let IncomingRequest { id, request, token } = incoming;
         self.check_permission(&request, &token, host.now())?;
         if let Some(result) = self.serve_read(&request) {
-            host.respond(id, Ok(result?));
+            respond(host, id, Ok(result?));
             return Ok(());
         }
         let response = match &*request {
@@ -94,7 +95,7 @@ impl Server {
             Request::Snapshot(_) => self.snapshot(),
             write => return self.propose(id, write, &token, host),
         };
-        host.respond(id, Ok(response));
+        respond(host, id, Ok(response));
         Ok(())
     }
 
@@ -155,7 +156,7 @@ impl Server {
         if self.breaks(BrokenRule::AnswerEarly)
             && let Some(result) = self.execute_speculatively(&entry, host)
         {
-            host.respond(id, result);
+            respond(host, id, result);
             self.raft.propose(encoded);
             return Ok(());
         }
@@ -263,9 +264,9 @@ impl Server {
             if let Request::Authenticate(request) = &*request {
                 self.authenticate(id, request.clone(), host);
             } else if let Err(error) = self.check_permission(&request, &token, host.now()) {
-                host.respond(id, Err(error));
+                respond(host, id, Err(error));
             } else if let Some(result) = self.serve_read(&request) {
-                host.respond(id, result);
+                respond(host, id, result);
             }
         }
         for request in self.requests.take_with_known_token(self.applied) {

@@ -8,6 +8,7 @@ use raft::eraftpb::ConfChange;
 use crate::base::{Micros, NodeId, RequestId};
 use crate::etcd_api::{AuthenticateRequest, Error, Request, Response};
 use crate::systems::etcd::Host;
+use crate::systems::etcd::clients::respond;
 use crate::systems::etcd::member::server::leases::LeaseCalls;
 
 /// The maximum number of requests that wait at one member; more are refused with etcd's "too many
@@ -55,7 +56,7 @@ impl Waiter {
     }
 
     pub(crate) fn respond(self, result: Result<Response, Error>, host: &mut Host<'_>) {
-        host.respond(self.request, self.error.map_or(result, Err));
+        respond(host, self.request, self.error.map_or(result, Err));
     }
 }
 

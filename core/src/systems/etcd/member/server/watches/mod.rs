@@ -16,6 +16,7 @@ use crate::etcd_api::{
 };
 use crate::systems::etcd::Host;
 use crate::systems::etcd::catalog::WatchStream;
+use crate::systems::etcd::clients::respond_on_stream;
 
 pub(crate) use streams::WatchStreams;
 
@@ -33,14 +34,14 @@ impl Server {
         host: &mut Host<'_>,
     ) {
         if self.is_learner() {
-            host.respond_on_stream(stream, Err(Error::NotSupportedForLearner));
+            respond_on_stream(host, stream, Err(Error::NotSupportedForLearner));
             return;
         }
         match request {
             StreamRequest::Watch(request) => {
                 match self.refuse_watch(request, token, host.now()) {
                     Some(refusal) => {
-                        host.respond_on_stream(stream, Ok(StreamResponse::Watch(refusal)));
+                        respond_on_stream(host, stream, Ok(StreamResponse::Watch(refusal)));
                     }
                     None => self.watch_request(stream, request, host),
                 }
@@ -84,7 +85,7 @@ impl Server {
         }
         let response = stream.stream.request(request, &self.catalog, &header);
         if let Some(response) = response {
-            host.respond_on_stream(id, Ok(StreamResponse::Watch(response)));
+            respond_on_stream(host, id, Ok(StreamResponse::Watch(response)));
         }
         self.watches.schedule_sync(now, self.clock.tick_at(0));
     }

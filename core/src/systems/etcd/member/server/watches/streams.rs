@@ -6,6 +6,7 @@ use crate::base::{Micros, NodeOptions, RequestId};
 use crate::etcd_api::{StreamResponse, WatchResponse};
 use crate::systems::etcd::Host;
 use crate::systems::etcd::catalog::WatchStream;
+use crate::systems::etcd::clients::respond_on_stream;
 
 /// How often unsynced watchers are sent past events, in µs (`mvcc/watchable_store.go`,
 /// `syncWatchersLoop`).
@@ -121,7 +122,7 @@ impl WatchStreams {
     ) {
         for (id, stream) in &mut self.by_id {
             notify(stream, &mut |response| {
-                host.respond_on_stream(*id, Ok(StreamResponse::Watch(response)));
+                respond_on_stream(host, *id, Ok(StreamResponse::Watch(response)));
             });
         }
     }

@@ -4,7 +4,10 @@
 //! event, and each event names its cause. The state to show ([`trace::Frame`]) is folded from the
 //! events and nothing else.
 //!
-//! The modules are layers. Each imports only lower ones. From the lowest to the highest:
+//! This crate is the API of the simulation. It only re-exports items of the crates below `core/`, and it does so by
+//! name, because whatever else is public in those crates is meant for their siblings and may change at any time.
+//!
+//! The modules, from the lowest layer to the highest:
 //!
 //! - [`base`]: nodes, roles, clocks: the words that all layers share;
 //! - [`stdio`]: what commands print, and their files;
@@ -14,7 +17,7 @@
 //! - [`raft_log`]: the log of a node, on a disk that syncs late;
 //! - [`world`]: virtual time, network, disks and faults;
 //! - [`promises`]: what systems promise, and the verdicts;
-//! - [`systems`]: etcd, Redis, ZooKeeper and Consul, a folder for each;
+//! - [`systems`]: etcd, Redis, ZooKeeper, Consul and students' programs;
 //! - [`trace`]: the events of a run, and frames folded from them;
 //! - [`check`]: observers that judge a run by its events;
 //! - [`soak`]: random runs that search for broken promises;

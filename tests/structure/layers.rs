@@ -1,4 +1,6 @@
-//! The layers of `core/` and `web/`. A layer uses only lower ones, and has no circle inside.
+//! The layers of `web/`, each of which uses only lower ones, and circles between the files of any crate.
+//!
+//! The layers of `core/` are crates, so the compiler keeps them in order.
 //!
 //! A module is a file. It *uses* another module if its code or its tests name an item of that
 //! module, in an import, a path or the arguments of a macro. Links in documentation do not count.
@@ -10,27 +12,6 @@
 
 use crate::sources::{Mention, Module, ModulePath, Sources};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The layers of `core/`, lowest first.
-pub(crate) const CORE: &[&str] = &[
-    "base",
-    "stdio",
-    "bbolt",
-    "etcd_api",
-    "kubernetes",
-    "raft_log",
-    "world",
-    "promises",
-    "systems",
-    "trace",
-    "check",
-    "soak",
-    "share",
-    "console",
-    "narration",
-    "scene",
-    "task",
-];
 
 /// The layers of `web/`, lowest first.
 pub(crate) const WEB: &[&str] = &[
@@ -77,60 +58,26 @@ pub(crate) fn upward_uses(sources: &Sources, layers: &[&str]) -> Vec<String> {
     complaints.into_iter().collect()
 }
 
-/// Complaints about systems that use another one: a folder of `systems/` must be readable, and removable, alone.
-pub(crate) fn uses_of_other_systems(sources: &Sources) -> Vec<String> {
-    let modules = sources.modules();
-    let all: ModulePath = vec!["systems".to_owned()];
-    let systems = &modules[&all].declares;
-    let mut complaints = BTreeSet::new();
-    for (path, module) in &modules {
-        let Some(own) = path.strip_prefix(&all[..]).and_then(<[_]>::first) else {
-            continue;
-        };
-        for mention in &module.mentions {
-            let resolved = resolve(&modules, path, mention);
-            let used = resolved
-                .as_deref()
-                .and_then(|used| used.strip_prefix(&all[..])?.first());
-            if let Some(used) = used.filter(|used| *used != own && systems.contains(used)) {
-                let (file, line) = (&module.file, mention.line);
-                complaints.insert(format!(
-                    "{file}:{line}: {own} must not use {used}, another system"
-                ));
-            }
-        }
-    }
-    complaints.into_iter().collect()
-}
-
 /// The modules that each module uses, with the line of the first use.
 type Edges = BTreeMap<ModulePath, BTreeMap<ModulePath, String>>;
 
-/// Complaints about circles between the files of a layer, at most one per layer.
-pub(crate) fn circles(sources: &Sources, layers: &[&str]) -> Vec<String> {
+/// A complaint about the first circle between the files of a crate.
+pub(crate) fn circles(sources: &Sources) -> Vec<String> {
     let modules = sources.modules();
     let mut edges = Edges::new();
     for (path, module) in &modules {
         let uses = edges.entry(path.clone()).or_default();
         for mention in &module.mentions {
             let used = resolve(&modules, path, mention);
-            if let Some(used) = used.filter(|used| used != path && used.first() == path.first()) {
+            if let Some(used) = used.filter(|used| used != path) {
                 let place = || format!("{}:{}", module.file, mention.line);
                 uses.entry(used).or_insert_with(place);
             }
         }
     }
-    let circle = |layer: &&str| {
-        let mut paths = edges
-            .keys()
-            .filter(|path| path.first().is_some_and(|name| name == *layer));
-        paths.find_map(|start| shortest_path(&edges, start, start))
-    };
-    layers
-        .iter()
-        .filter_map(circle)
-        .map(|path| show(&edges, &path))
-        .collect()
+    let mut starts = edges.keys();
+    let circle = starts.find_map(|start| shortest_path(&edges, start, start));
+    Vec::from_iter(circle.map(|path| show(&edges, &path)))
 }
 
 fn show(edges: &Edges, circle: &[ModulePath]) -> String {
@@ -250,6 +197,8 @@ fn split(modules: &Modules, path: &ModulePath) -> (ModulePath, Vec<String>) {
 mod tests {
     use super::*;
 
+    const LAYERS: &[&str] = &["etcd_api", "raft_log", "world"];
+
     fn core(files: &[(&str, &str)]) -> Sources {
         let named: Vec<_> = files
             .iter()
@@ -278,7 +227,7 @@ mod tests {
             ("raft_log/mod.rs", "mod store;"),
             ("raft_log/store.rs", text),
         ]);
-        upward_uses(&sources, CORE)
+        upward_uses(&sources, LAYERS)
     }
 
     #[test]
@@ -318,30 +267,9 @@ mod tests {
     }
 
     #[test]
-    fn a_system_that_uses_another_is_found() {
-        let said = |text: &str| {
-            uses_of_other_systems(&core(&[
-                ("lib.rs", "pub mod systems;"),
-                (
-                    "systems/mod.rs",
-                    "pub mod etcd; pub mod redis; use redis::Redis;",
-                ),
-                ("systems/etcd.rs", "pub struct Etcd;"),
-                ("systems/redis/mod.rs", "mod server; pub struct Redis;"),
-                ("systems/redis/server.rs", text),
-            ]))
-        };
-        assert_eq!(said("use super::Redis;"), [""; 0]);
-        assert_eq!(
-            said("use crate::systems::etcd::Etcd;"),
-            ["core/src/systems/redis/server.rs:1: redis must not use etcd, another system"]
-        );
-    }
-
-    #[test]
     fn a_module_without_a_layer_is_found() {
         let sources = core(&[("lib.rs", "mod etcd_api; mod util;")]);
-        assert_eq!(upward_uses(&sources, CORE).len(), 1);
+        assert_eq!(upward_uses(&sources, LAYERS).len(), 1);
     }
 
     /// The circles in a layer of three files.
@@ -352,7 +280,7 @@ mod tests {
             ("world/first.rs", first),
             ("world/second.rs", second),
         ]);
-        circles(&sources, CORE)
+        circles(&sources)
     }
 
     #[test]
@@ -387,6 +315,16 @@ mod tests {
         );
         let circle = "a circle:\n  world::first uses world::second, at core/src/world/first.rs:1\n  world::second uses world::first, at core/src/world/second.rs:1";
         assert_eq!(said, [circle]);
+    }
+
+    #[test]
+    fn a_circle_between_modules_at_the_top_of_a_crate_is_found() {
+        let sources = core(&[
+            ("main.rs", "mod first; mod second;"),
+            ("first.rs", "use crate::second::B; pub struct A;"),
+            ("second.rs", "use crate::first::A; pub struct B;"),
+        ]);
+        assert_eq!(circles(&sources).len(), 1);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Rules about the project's own files.
 //!
-//! - [`layers`]: a module of `core/` or `web/` uses only lower layers, and no layer has a circle;
+//! - [`layers`]: a module of `web/` uses only lower layers, and no crate has a circle;
 //! - [`documents`]: paths in documents exist;
 //! - [`items`]: public items of `core/` are documented;
 //! - [`names`]: a name keeps its meaning within a block;
@@ -26,19 +26,19 @@ fn expect_none(complaints: &[String]) {
     assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));
 }
 
-#[test]
-fn a_layer_of_the_core_uses_only_lower_ones() {
-    expect_none(&layers::upward_uses(&Sources::of("core"), layers::CORE));
+/// The complaints of a rule about each crate in `core/`.
+fn in_core(rule: fn(&Sources) -> Vec<String>) -> Vec<String> {
+    Sources::of_core().values().flat_map(rule).collect()
 }
 
 #[test]
-fn no_layer_of_the_core_has_a_circle() {
-    expect_none(&layers::circles(&Sources::of("core"), layers::CORE));
+fn no_crate_of_the_core_has_a_circle() {
+    expect_none(&in_core(layers::circles));
 }
 
 #[test]
-fn no_system_uses_another() {
-    expect_none(&layers::uses_of_other_systems(&Sources::of("core")));
+fn the_command_line_has_no_circle() {
+    expect_none(&layers::circles(&Sources::of("cli")));
 }
 
 #[test]
@@ -47,18 +47,25 @@ fn a_layer_of_the_page_uses_only_lower_ones() {
 }
 
 #[test]
-fn no_layer_of_the_page_has_a_circle() {
-    expect_none(&layers::circles(&Sources::of("web"), layers::WEB));
+fn the_page_has_no_circle() {
+    expect_none(&layers::circles(&Sources::of("web")));
 }
 
 #[test]
 fn the_core_names_no_clock_thread_file_or_socket() {
-    expect_none(&tidy::forbidden_in_core(&Sources::of("core")));
+    expect_none(&in_core(tidy::forbidden_in_core));
 }
 
 #[test]
 fn public_items_of_the_core_are_documented() {
-    expect_none(&items::undocumented(&Sources::of("core")));
+    // These two stand in for generated code of other projects.
+    let is_own = |folder: &String| !["core/protobuf", "core/raft-proto"].contains(&folder.as_str());
+    for (_, sources) in Sources::of_core()
+        .iter()
+        .filter(|(folder, _)| is_own(folder))
+    {
+        expect_none(&items::undocumented(sources));
+    }
 }
 
 #[test]

@@ -9,6 +9,7 @@ use syn::spanned::Spanned as _;
 use syn::visit::{self, Visit};
 
 /// Texts by their paths from the root of the repository, with slashes.
+#[derive(Default)]
 pub(crate) struct Sources(BTreeMap<String, String>);
 
 impl Sources {
@@ -43,6 +44,22 @@ impl Sources {
         let sources = format!("{folder}/src/");
         all.0.retain(|name, _| name.starts_with(&sources));
         all
+    }
+
+    /// The sources of each crate in `core/`, by its folder. Together they are all Rust files there.
+    pub(crate) fn of_core() -> BTreeMap<String, Self> {
+        let mut crates: BTreeMap<String, Self> = BTreeMap::new();
+        for (name, text) in Self::tracked().rust() {
+            if name.starts_with("core/") {
+                let (folder, _) = name
+                    .split_once("/src/")
+                    .unwrap_or_else(|| panic!("{name} is not among the sources of a crate"));
+                let sources = crates.entry(folder.to_owned()).or_default();
+                sources.0.insert(name.to_owned(), text.to_owned());
+            }
+        }
+        assert!(crates.contains_key("core/etcd"), "{:?}", crates.keys());
+        crates
     }
 
     /// Sources for tests of the rules.

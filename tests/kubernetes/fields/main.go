@@ -1,5 +1,5 @@
 // Command fields prints the fields of the objects that kube-apiserver keeps in etcd: their numbers in protobuf and
-// their names in JSON. The core reads objects by this table (core/src/kubernetes/fields.txt).
+// their names in JSON. The core reads objects by this table (core/base/src/kubernetes/fields.txt).
 //
 // A line is a type and its fields. A field is `number name type`, with these marks before its type: `[]` for a list,
 // `{}` for a map from names, `?` if JSON leaves out the field's zero value. Types in small letters are scalars. The

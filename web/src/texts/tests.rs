@@ -103,7 +103,7 @@ fn stale(language: &Language, of_core: &BTreeSet<String>) -> BTreeSet<String> {
 /// Who changes an English text renews its translations, or lists them for others: `GLASSRAFT_ACCEPT=1`.
 #[test]
 fn each_stale_text_is_listed() {
-    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src");
+    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core");
     let of_core = templates(&sources, &Regex::new(r#"wording!\(\s*"([^"]*)""#).unwrap());
     assert!(of_core.contains("no node leads"), "{of_core:?}");
     let translated = languages().into_iter().filter(|it| it.tag != ENGLISH);

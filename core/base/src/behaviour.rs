@@ -1,0 +1,121 @@
+//! How the simulation behaves, by version.
+
+use std::fmt;
+
+/// The version of the simulation's behaviour under which a run was recorded.
+///
+/// A run keeps it, so that links, files, sessions and recordings show what they showed. New runs have
+/// [`Self::PRESENT`].
+///
+/// 1. etcd as of version 3.4.
+/// 2. etcd as of version 3.7: other checks of members, users and roles; other answers about revisions that are
+///    compacted, about the progress of watches, and to a few transactions with several errors.
+/// 3. Programs of students can leave out fields of a report. Their clients have the timeouts that were set, and tell a
+///    refusal from an open outcome as Maelstrom does.
+/// 4. The changes that `Change` lists for it. So has each later one.
+///
+/// The first two are no longer simulated: their runs are played with the third.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Behaviour(pub u32);
+
+/// A change after which some recording would give another trace: more or fewer events, another order, time, cause or
+/// number. Runs that were recorded before keep the old behaviour: the changed code asks [`Behaviour::has`].
+#[derive(Clone, Copy, Debug)]
+pub enum Change {
+    /// A node that is the only voter leads once its own vote is on its disk.
+    DurableOwnVote,
+    /// Votes and requests for them carry no commit index, so no candidate commits by them.
+    PlainVotes,
+    /// A new leader keeps the reads that come before it has committed an entry of its term, and answers them then.
+    KeptReads,
+    /// A restarted member of etcd has its database, and serves clients once it has published itself.
+    KeptDatabase,
+    /// A member of etcd with an empty disk asks the others before it starts: it takes the place of a member that was
+    /// added, and does not start as one that has lost its data.
+    CheckedBootstrap,
+    /// A learner of etcd sends snapshots.
+    SnapshotOfLearner,
+    /// Consul's only server leads once its own vote is on its disk, and votes carry no committed index.
+    ConsulVotes,
+    /// A server of Consul that has just started leaves stale reads to the leader until it has heard from one or has
+    /// voted. If it becomes the leader, it answers reads once it has applied its log.
+    ConsulFirstReads,
+    /// Redis saves its data after some changes and some time.
+    RedisSavePoints,
+    /// A server of Redis that begins to follow another keeps its own replicas until it has another history.
+    RedisKeptReplicas,
+    /// Sentinels replace a primary that has long said that it is a replica.
+    SentinelPrimaryRole,
+    /// Sentinels correct a replica that follows the wrong server after `failover-timeout`.
+    SentinelPatience,
+    /// `SENTINEL FAILOVER` refuses without a good replica, and accepts one whose last report is older while the primary
+    /// is up.
+    SentinelGoodReplica,
+    /// The election of a sentinel takes no longer than `failover-timeout`.
+    SentinelElectionTime,
+    /// etcd's clients repeat after every error after which the real one does, and at the next node if they know
+    /// several.
+    ClientRetries,
+    /// A machine that replaces a removed member refuses messages that were meant for that one.
+    MessagesForMembers,
+    /// Programs of students have Maelstrom's services, may send bodies without a type, and get hints. Their clients send
+    /// Maelstrom's mix of requests, wait for the answers to `topology`, and refuse replies without content.
+    WholeMaelstrom,
+    /// Consul reads fields in any case, and refuses those that it would pass over. Redis publishes only the classes of
+    /// events that are asked for, and `FLUSHALL` empties its disk.
+    NothingIgnored,
+}
+
+impl Change {
+    /// The first behaviour with this change. Raise [`Behaviour::PRESENT`] for the first change after a release.
+    fn since(self) -> Behaviour {
+        match self {
+            Self::DurableOwnVote
+            | Self::PlainVotes
+            | Self::KeptReads
+            | Self::KeptDatabase
+            | Self::CheckedBootstrap
+            | Self::SnapshotOfLearner
+            | Self::ConsulVotes
+            | Self::ConsulFirstReads
+            | Self::RedisSavePoints
+            | Self::RedisKeptReplicas
+            | Self::SentinelPrimaryRole
+            | Self::SentinelPatience
+            | Self::SentinelGoodReplica
+            | Self::SentinelElectionTime
+            | Self::ClientRetries => Behaviour(4),
+            Self::MessagesForMembers => Behaviour(5),
+            Self::WholeMaelstrom => Behaviour(6),
+            Self::NothingIgnored => Behaviour(7),
+        }
+    }
+}
+
+impl Behaviour {
+    /// The behaviour of new runs.
+    pub const PRESENT: Self = Self(7);
+
+    /// The first behaviour that is still simulated as it was.
+    pub const FIRST_EXACT: Self = Self(3);
+
+    /// Whether a run has a change.
+    #[must_use]
+    #[inline]
+    #[doc(hidden)]
+    pub fn has(self, change: Change) -> bool {
+        self >= change.since()
+    }
+}
+
+impl Default for Behaviour {
+    fn default() -> Self {
+        Self::PRESENT
+    }
+}
+
+impl fmt::Display for Behaviour {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}

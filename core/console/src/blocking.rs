@@ -1,0 +1,189 @@
+//! A console that runs one line to its end before it takes the next.
+//!
+//! `glassraft exec` and the test scripts use it. It owns the run, and advances virtual time by
+//! as much as each command needs.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use glassraft_base::stdio::{CommandOutput, Files, OutputLine};
+use glassraft_base::{MAX_TIME_US, Micros, NodeId};
+use glassraft_run::check::RunObserver;
+use glassraft_run::{Frame, NodeFrame, NodeState, Run};
+use glassraft_world::{Setup, SetupError};
+
+use super::entries::{EntryId, OutputLimits};
+use super::shell::script::{CommandReader, TextCommand};
+use super::terminal::Console;
+
+/// How long a new cluster may take to elect a leader, in µs.
+const MAX_START_US: Micros = 60_000_000;
+
+/// A run with a console, driven line by line.
+pub struct BlockingConsole {
+    run: Run,
+    console: Console,
+    /// The background jobs, each with the number of lines that were returned so far.
+    jobs: BTreeMap<EntryId, usize>,
+    reader: CommandReader,
+}
+
+impl BlockingConsole {
+    /// Starts a cluster and waits until every node is part of it, for a minute at most: a member of
+    /// etcd has applied the first entry of a leader then.
+    ///
+    /// # Errors
+    /// The setup is invalid.
+    pub fn new(setup: Setup, seed: u64) -> Result<Self, SetupError> {
+        let mut run = Run::new(setup, seed)?;
+        while !is_ready(run.frame()) && run.step_until(MAX_START_US).is_some() {}
+        Ok(Self::with_run(run))
+    }
+
+    /// A console for an existing run.
+    #[must_use]
+    pub fn with_run(run: Run) -> Self {
+        Self {
+            reader: CommandReader::new(run.setup().system),
+            run,
+            console: Console::with_limits(OutputLimits::PROGRAM),
+            jobs: BTreeMap::new(),
+        }
+    }
+
+    /// The run.
+    #[must_use]
+    pub fn run(&self) -> &Run {
+        &self.run
+    }
+
+    /// The checks of the run.
+    #[must_use]
+    pub fn observer(&self) -> &RunObserver {
+        self.console.observer()
+    }
+
+    /// The files that commands have written, such as snapshots.
+    #[must_use]
+    pub fn files(&self) -> &Files {
+        self.console.files()
+    }
+
+    /// The files that commands can read.
+    pub fn files_mut(&mut self) -> &mut Files {
+        self.console.files_mut()
+    }
+
+    /// Whether the next line belongs to the last command.
+    #[must_use]
+    pub fn is_command_open(&self) -> bool {
+        self.reader.is_open()
+    }
+
+    /// Runs a line and returns `$ LINE`, the output of its command and of all jobs, and
+    /// `[exit N]`. Returns `None` if the command continues on the next line.
+    pub fn run_line(&mut self, line: &str) -> Option<String> {
+        let command = self.reader.read_line(line)?;
+        Some(self.execute(&command))
+    }
+
+    /// Ends the input. Returns the output of an incomplete command.
+    pub fn finish(&mut self) -> Option<String> {
+        let commands = self.reader.finish();
+        let output: String = commands
+            .iter()
+            .map(|command| self.execute(command))
+            .collect();
+        (!output.is_empty()).then_some(output)
+    }
+
+    fn execute(&mut self, command: &TextCommand) -> String {
+        let mut text = format!("$ {}\n", &command.text[..command.command_len]);
+        let node = command.node_or(prompt_node(self.run.frame()));
+        let id = self.console.submit(&mut self.run, node, &command.text);
+        let entry = self.console.entry(id);
+        let is_job = entry.is_some_and(|entry| entry.job.is_some());
+        let exit = if is_job {
+            self.jobs.insert(id, 0);
+            0
+        } else {
+            self.wait_for(id, &mut text)
+        };
+        self.append_job_output(&mut text);
+        text.push_str(&format!("[exit {exit}]\n"));
+        text
+    }
+
+    /// Advances the run until a command has ended. Returns its exit status.
+    fn wait_for(&mut self, id: EntryId, text: &mut String) -> i32 {
+        let deadline = self.run.now() + MAX_TIME_US;
+        let mut returned = 0;
+        loop {
+            self.console.poll(&mut self.run);
+            self.append_job_output(text);
+            // `clear` removes its own entry.
+            let Some(entry) = self.console.entry(id) else {
+                return 0;
+            };
+            append(text, &entry.output[returned..]);
+            returned = entry.output.len();
+            if let Some(exit) = entry.exit {
+                return exit;
+            }
+            if self.run.now() >= deadline {
+                let message = "bash: stopped: still running after a simulated day";
+                let output = CommandOutput::failure(message, 137);
+                self.console.kill(&mut self.run, id, output);
+                continue;
+            }
+            let next = self.console.next_deadline().unwrap_or(deadline);
+            self.run.step_until(next.min(deadline));
+        }
+    }
+
+    /// Appends what the background jobs have printed since the last call.
+    fn append_job_output(&mut self, text: &mut String) {
+        let console = &self.console;
+        self.jobs.retain(|id, returned| {
+            let Some(entry) = console.entry(*id) else {
+                return false;
+            };
+            append(text, &entry.output[*returned..]);
+            *returned = entry.output.len();
+            entry.is_running()
+        });
+    }
+}
+
+/// The node that a line without a prompt is typed at: the first that runs, or else that is paused.
+///
+/// # Panics
+/// The cluster has no nodes.
+#[must_use]
+pub fn prompt_node(frame: &Frame) -> NodeId {
+    let nodes = &frame.nodes;
+    let running = nodes
+        .iter()
+        .find(|node| matches!(node.state, NodeState::Up(_)));
+    running
+        .or_else(|| nodes.iter().find(|node| node.role().is_some()))
+        .or_else(|| nodes.first())
+        .map(|node| node.node)
+        .expect("a cluster has a node")
+}
+
+/// Whether there is a leader, and every node can serve clients.
+fn is_ready(frame: &Frame) -> bool {
+    let is_ready = |node: &Rc<NodeFrame>| match &node.contents {
+        Some(contents) => contents.is_ready(),
+        None => node.applied > 0,
+    };
+    frame.leader().is_some() && frame.nodes.iter().all(is_ready)
+}
+
+fn append(text: &mut String, lines: &[OutputLine]) {
+    for line in lines {
+        text.push_str(&line.text);
+        text.push('\n');
+    }
+}

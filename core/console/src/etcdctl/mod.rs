@@ -1,0 +1,309 @@
+//! `etcdctl` and `etcdutl` of version 3.7: their flags, texts and exit statuses.
+//!
+//! [`start`] parses a line with the table in `commands.rs` and turns it into a
+//! [`Program`](program::Program). The programs are in `programs/`; `put`, for example, is
+//! [`programs::kv::put`], which makes a `PutRequest` of the arguments. A [`ToolProcess`]
+//! runs the program: its client applies the request to the run, and prints the response as
+//! `print/` formats it.
+//!
+//! Unlike `redis-cli`, `etcdctl` runs on the console and not in the world: it needs the shell's variables, files and
+//! commands (`etcdctl lock NAME COMMAND`). A recording has its requests, not its command lines, so no correction of
+//! `etcdctl` changes an old run.
+//!
+//! Comments name the files and functions of etcd 3.7.4 that a part follows.
+
+mod client;
+mod command_line;
+mod commands;
+mod complete;
+mod exit;
+mod flags;
+mod go;
+mod help;
+mod login;
+mod print;
+mod process;
+mod program;
+mod programs;
+mod stdin;
+
+pub use go::time::parse_duration_us;
+
+use glassraft_base::NodeId;
+use glassraft_base::stdio::{CommandOutput, StdStream, lines};
+
+use super::context::{CommandContext, Started};
+use super::shell::variables::Variables;
+use client::{ClientOptions, ClientState, Endpoint};
+use command_line::{ParsedCommand, bad_args, usage_error};
+use login::{Login, PROMPT};
+use print::Printer;
+use process::ToolProcess;
+use program::ProgramResult;
+use programs::{
+    auth, check_perf, endpoints, files, kv, lease, locks, maintenance, members, snapshot, txn,
+    watch,
+};
+use stdin::Stdin;
+
+pub(crate) use commands::Tool;
+pub(crate) use complete::candidates;
+
+/// Flags that would choose another cluster or user.
+const UNSIMULATED: [&str; 2] = ["discovery-srv", "auth-jwt-token"];
+
+/// Whether etcdctl has a command with this name.
+pub(crate) fn is_command(name: &str) -> bool {
+    let mut commands = Tool::Etcdctl.root().children();
+    commands.any(|command| command.name() == name)
+}
+
+/// Starts the command in the words after the name of the tool. The error is what the tool prints at once: a
+/// help text or an error message.
+pub(crate) fn start(
+    context: &CommandContext<'_>,
+    tool: Tool,
+    words: &[String],
+) -> Result<Started, CommandOutput> {
+    if tool == Tool::Etcdctl {
+        check_api_version(context.variables)?;
+    }
+    let mut command = ParsedCommand::parse(tool, words, context.input)?;
+    let path = command.spec.path;
+    if (tool, command.spec.tool) == (Tool::Etcdctl, Tool::Etcdutl) {
+        // A command that has moved takes the flags of its former tool.
+        command.flags.read_environment(context.variables)?;
+    }
+    // etcdctl reports invalid arguments before invalid global flags.
+    let program = program(&command)?;
+    if command.spec.tool == Tool::Etcdutl {
+        // It has no client.
+        let mut client = ClientState::new(ClientOptions::local(context.node), Stdin::empty());
+        if tool == Tool::Etcdctl {
+            let note = format!("`etcdctl {path}' is `etcdutl {path}' since etcd 3.6");
+            client.printed.extend(lines(StdStream::Stderr, &note));
+        }
+        return Ok(Started::waiting(ToolProcess { program, client }));
+    }
+    command.flags.read_environment(context.variables)?;
+    if let Some(flag) = UNSIMULATED
+        .into_iter()
+        .find(|flag| !command.flags.text(flag).is_empty())
+    {
+        return Err(CommandOutput::failure(
+            format!("Error: the simulation has no --{flag}"),
+            exit::ERROR,
+        ));
+    }
+    let credentials = command.credentials();
+    let endpoints = parse_endpoints(context, &command)?;
+    let printer = Printer::new(&command.flags).map_err(|error| {
+        let asks_password = credentials
+            .as_ref()
+            .is_some_and(|credentials| credentials.password.is_none());
+        // etcdctl asks for the password before it looks at the output format.
+        let mut output = if asks_password {
+            CommandOutput::success(PROMPT)
+        } else {
+            CommandOutput::default()
+        };
+        output.lines.extend(error.lines);
+        output.exit = error.exit;
+        output
+    })?;
+    let options = ClientOptions {
+        endpoints,
+        printer,
+        timeout_us: command.flags.command_timeout_us(),
+    };
+    let program = match path {
+        // These log in later.
+        "del" | "user add" | "user passwd" => program,
+        // The client that reads the member list has credentials of its own.
+        _ if command.flags.is_set("cluster") => Login::asking_twice(program, credentials),
+        _ => Login::before(program, credentials),
+    };
+    let input = context.input.filter(|_| !kv::reads_value(&command));
+    let stdin = Stdin::new(input.unwrap_or_default(), context.input_is_complete);
+    let client = ClientState::new(options, stdin);
+    Ok(Started::waiting(ToolProcess { program, client }))
+}
+
+/// Checks `ETCDCTL_API`, which chooses the version of the API.
+fn check_api_version(variables: &Variables) -> Result<(), CommandOutput> {
+    match variables.exported("ETCDCTL_API") {
+        None | Some("" | "3") => Ok(()),
+        Some("2") => {
+            let message = "ETCDCTL_API=2: the simulation lacks the commands of etcd 2";
+            Err(CommandOutput::failure(message, exit::ERROR))
+        }
+        Some(version) => {
+            let message = format!("unsupported API version {version}");
+            Err(CommandOutput::failure(message, exit::ERROR))
+        }
+    }
+}
+
+/// The program of a command.
+fn program(command: &ParsedCommand<'_>) -> ProgramResult {
+    match command.spec.tool {
+        Tool::Etcdctl => client_program(command),
+        Tool::Etcdutl => file_program(command),
+    }
+}
+
+fn client_program(command: &ParsedCommand<'_>) -> ProgramResult {
+    match command.spec.path {
+        "alarm disarm" => maintenance::alarm_disarm(command),
+        "alarm list" => maintenance::alarm_list(command),
+        "auth disable" => auth::disable(command),
+        "auth enable" => auth::enable(command),
+        "auth status" => auth::status(command),
+        "check perf" => check_perf::check_perf(command),
+        "compaction" => kv::compaction(command),
+        "defrag" => endpoints::defrag(command),
+        "del" => kv::del(command),
+        "elect" => locks::elect(command),
+        "endpoint hashkv" => endpoints::hash_kv(command),
+        "endpoint health" => endpoints::health(command),
+        "endpoint status" => endpoints::status(command),
+        "get" => kv::get(command),
+        "lease grant" => lease::grant(command),
+        "lease keep-alive" => lease::keep_alive(command),
+        "lease list" => lease::list(),
+        "lease revoke" => lease::revoke(command),
+        "lease timetolive" => lease::time_to_live(command),
+        "lock" => locks::lock(command),
+        "member add" => members::add(command),
+        "member list" => members::list(command),
+        "member promote" => members::promote(command),
+        "member remove" => members::remove(command),
+        "member update" => members::update(command),
+        "move-leader" => maintenance::move_leader(command),
+        "put" => kv::put(command),
+        "role add" => auth::role_add(command),
+        "role delete" => auth::role_delete(command),
+        "role get" => auth::role_get(command),
+        "role grant-permission" => auth::role_grant(command),
+        "role list" => auth::role_list(command),
+        "role revoke-permission" => auth::role_revoke(command),
+        "options" => Err(CommandOutput::success(&help::global_options(Tool::Etcdctl))),
+        "snapshot save" => snapshot::save(command),
+        "txn" => txn::txn(command),
+        "user add" => auth::user_add(command),
+        "user delete" => auth::user_delete(command),
+        "user get" => auth::user_get(command),
+        "user grant-role" => auth::user_grant(command),
+        "user list" => auth::user_list(command),
+        "user passwd" => auth::user_password(command),
+        "user revoke-role" => auth::user_revoke(command),
+        "version" => maintenance::version(Tool::Etcdctl),
+        "watch" => watch::watch(command),
+        "completion" => completion(command),
+        "check datascale" => without_use(command, "all nodes share the memory of one process"),
+        "make-mirror" if command.arguments().len() != 1 => {
+            Err(bad_args("make-mirror takes one destination argument"))
+        }
+        "make-mirror" => without_use(command, "there is no second cluster"),
+        "downgrade enable" | "downgrade validate" if command.arguments().is_empty() => {
+            Err(bad_args("TARGET_VERSION not provided"))
+        }
+        _ => without_use(command, "all members have the same version, and keep it"),
+    }
+}
+
+/// The program of a command of etcdutl.
+fn file_program(command: &ParsedCommand<'_>) -> ProgramResult {
+    let required = |flags: &[&str]| {
+        let missing: Vec<String> = flags
+            .iter()
+            .filter(|name| command.flags.text(name).is_empty())
+            .map(|name| format!("{name:?}"))
+            .collect();
+        let error = format!("required flag(s) {} not set", missing.join(", "));
+        if missing.is_empty() {
+            Ok(())
+        } else {
+            Err(usage_error(command.spec, error))
+        }
+    };
+    match command.spec.path {
+        "completion" => completion(command),
+        "defrag" => {
+            required(&["data-dir"])?;
+            without_use(command, "the disk of a stopped node has no free pages")
+        }
+        "hashkv" => files::hash_kv(command),
+        "snapshot restore" => files::restore(command),
+        "snapshot status" => files::status(command),
+        "version" => maintenance::version(Tool::Etcdutl),
+        _ => {
+            required(&["data-dir", "target-version"])?;
+            without_use(command, "a data directory has one format")
+        }
+    }
+}
+
+fn completion(command: &ParsedCommand<'_>) -> ProgramResult {
+    command.exactly_one_argument()?;
+    without_use(
+        command,
+        "the console completes words with Tab, without a script",
+    )
+}
+
+/// The error of a command that has nothing to work on in the simulation.
+fn without_use(command: &ParsedCommand<'_>, why: &str) -> ProgramResult {
+    let (tool, path) = (command.spec.tool.name(), command.spec.path);
+    let message = format!("Error: `{tool} {path}' has nothing to do here: {why}");
+    Err(CommandOutput::failure(message, exit::ERROR))
+}
+
+/// The node that an IP address stands for: 10.0.0.2 is n2, and others are the nodes at their places in the list.
+fn node_at_ip(host: &str, place: usize) -> Option<NodeId> {
+    let parts: Option<Vec<u8>> = host.split('.').map(|part| part.parse().ok()).collect();
+    match parts?[..] {
+        [10, 0, 0, node] => NodeId::new(node),
+        [_, _, _, _] => NodeId::new(u8::try_from(place + 1).ok()?),
+        _ => None,
+    }
+}
+
+/// The node at an address. Examples have the addresses of their own machines: `localhost` is the node of the prompt, and
+/// its ports 22379 and 32379 are those of etcd's `Procfile`.
+fn node_at(address: &str, place: usize, beside: NodeId) -> Option<NodeId> {
+    let address = address.strip_prefix("http://").unwrap_or(address);
+    let (host, port) = address.split_once(':').unwrap_or((address, "2379"));
+    match (host, port) {
+        ("localhost" | "127.0.0.1", "2379") => Some(beside),
+        ("localhost" | "127.0.0.1", "22379") => NodeId::new(2),
+        ("localhost" | "127.0.0.1", "32379") => NodeId::new(3),
+        (_, "2379") => NodeId::parse(host).or_else(|| node_at_ip(host, place)),
+        _ => None,
+    }
+}
+
+/// The endpoints in `--endpoints`. The default is the node of the prompt.
+fn parse_endpoints(
+    context: &CommandContext<'_>,
+    command: &ParsedCommand<'_>,
+) -> Result<Vec<Endpoint>, CommandOutput> {
+    let Some(list) = command.flags.get("endpoints") else {
+        return Ok(vec![Endpoint::of_node(context.node)]);
+    };
+    let count = context.run.frame().nodes.len();
+    let endpoints = list.split(',').enumerate().map(|(place, text)| {
+        let node = node_at(text, place, context.node)
+            .filter(|node| node.index() < count)
+            .ok_or_else(|| {
+                let address = text.strip_prefix("http://").unwrap_or(text);
+                let host = address.strip_suffix(":2379").unwrap_or(address);
+                bad_args(format!(
+                    "there is no endpoint \"{host}\" here; the endpoints are n1 to n{count}"
+                ))
+            })?;
+        let text = text.to_owned();
+        Ok(Endpoint { text, node })
+    });
+    endpoints.collect()
+}

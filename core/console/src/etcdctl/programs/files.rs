@@ -1,0 +1,200 @@
+//! The commands of etcdutl (`etcdutl/snapshot/v3_snapshot.go`, `etcdutl/etcdutl/hashkv_command.go`).
+//!
+//! The files are those of the console. `n1.etcd`, the default data directory of etcd, is the
+//! disk of node n1: it exists while the disk is not empty. A snapshot that is restored into any
+//! other directory becomes a file.
+
+use std::ops::ControlFlow::{self, Break, Continue};
+
+use bytes::Bytes;
+
+use crate::context::CommandContext;
+use crate::etcdctl::client::{Client, ClientEvent};
+use crate::etcdctl::command_line::{ParsedCommand, bad_args};
+use crate::etcdctl::exit::ERROR;
+use crate::etcdctl::print::{Printer, SnapshotStatus};
+use crate::etcdctl::program::{Program, ProgramResult};
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::RestoreConfig;
+use glassraft_base::stdio::CommandOutput;
+use glassraft_catalog::Catalog;
+use glassraft_world::{Action, ActionError};
+
+use super::bootstrap::Bootstrap;
+
+pub(crate) fn status(command: &ParsedCommand<'_>) -> ProgramResult {
+    let file = command.only_argument("snapshot status requires exactly one argument")?;
+    Ok(Box::new(Status {
+        file: file.to_owned(),
+        printer: Printer::new(&command.flags),
+    }))
+}
+
+/// `snapshot status`.
+#[derive(Debug)]
+struct Status {
+    file: String,
+    printer: Result<Printer, CommandOutput>,
+}
+
+impl Program for Status {
+    fn next(&mut self, _: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
+        let (size_bytes, catalog) = read_catalog(&self.file, client)?;
+        let status = SnapshotStatus {
+            hash: catalog.hash(),
+            revision: catalog.revision(),
+            keys: catalog.iter().count() as u64,
+            size_bytes,
+        };
+        match &self.printer {
+            Ok(printer) => client.print_result(printer.snapshot_status(status))?,
+            // The file is read first.
+            Err(output) => return client.exit_with(output.clone()),
+        }
+        Break(0)
+    }
+}
+
+/// Reads a snapshot, with its size in bytes.
+fn read_catalog(file: &str, client: &mut Client<'_>) -> ControlFlow<i32, (i64, Catalog)> {
+    let Some(bytes) = client.context.files.read(file) else {
+        return client.fail(format!("stat {file}: no such file or directory"), ERROR);
+    };
+    let size_bytes = i64::try_from(bytes.len()).unwrap_or(i64::MAX);
+    match Catalog::from_snapshot(bytes) {
+        Some(catalog) => Continue((size_bytes, catalog)),
+        None => client.fail("invalid database", ERROR),
+    }
+}
+
+pub(crate) fn hash_kv(command: &ParsedCommand<'_>) -> ProgramResult {
+    Ok(Box::new(HashKv {
+        file: command.exactly_one_argument()?.to_owned(),
+        revision: command.flags.int("rev"),
+        printer: Printer::new(&command.flags)?,
+    }))
+}
+
+/// `hashkv`.
+#[derive(Debug)]
+struct HashKv {
+    file: String,
+    /// 0 for the newest.
+    revision: i64,
+    printer: Printer,
+}
+
+impl Program for HashKv {
+    fn next(&mut self, _: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
+        let (_, catalog) = read_catalog(&self.file, client)?;
+        match catalog.hash_kv(self.revision) {
+            Ok(response) => client.print_result(self.printer.file_hash(&response))?,
+            // Here it is no error of a server.
+            Err(error) => {
+                let error = error.to_string();
+                return client.fail(error.trim_start_matches("etcdserver: "), ERROR);
+            }
+        }
+        Break(0)
+    }
+}
+
+pub(crate) fn restore(command: &ParsedCommand<'_>) -> ProgramResult {
+    let file = command.only_argument("snapshot restore requires exactly one argument")?;
+    let bump = command.flags.int("bump-revision");
+    if (bump > 0) != command.flags.is_set("mark-compacted") {
+        return Err(bad_args("--mark-compacted required if --revision-bump > 0"));
+    }
+    let bootstrap = Bootstrap::parse(command)?;
+    Ok(Box::new(Restore {
+        file: file.to_owned(),
+        bump,
+        directory: match command.flags.text("data-dir") {
+            "" => format!("{}.etcd", bootstrap.name),
+            directory => directory.to_owned(),
+        },
+        bootstrap,
+    }))
+}
+
+/// `snapshot restore`.
+#[derive(Debug)]
+struct Restore {
+    file: String,
+    /// How much to increase the latest revision. If it is not 0, all revisions up to the new one are compacted.
+    bump: i64,
+    /// The data directory that is created.
+    directory: String,
+    bootstrap: Bootstrap,
+}
+
+impl Program for Restore {
+    fn next(&mut self, _: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
+        match self.restore(&mut client.context) {
+            Ok(()) => Break(0),
+            Err(error) => client.fail(error, ERROR),
+        }
+    }
+}
+
+impl Restore {
+    fn restore(&self, context: &mut CommandContext<'_>) -> Result<(), String> {
+        let Self {
+            file,
+            bump,
+            directory,
+            bootstrap,
+        } = self;
+        let nodes = &context.run.frame().nodes;
+        let node = node_with_directory(directory, nodes.len());
+        let exists = match node {
+            Some(node) => !nodes[node.index()].has_empty_disk(),
+            None => context.files.has_directory(directory),
+        };
+        if exists {
+            return Err(format!(
+                "data-dir \"{directory}\" not empty or could not be read"
+            ));
+        }
+        let saved = context
+            .files
+            .read(file)
+            .cloned()
+            .ok_or_else(|| format!("open {file}: no such file or directory"))?;
+        let mut catalog =
+            Catalog::from_snapshot(&saved).ok_or_else(|| "invalid database".to_owned())?;
+        if *bump > 0 {
+            let bumped = catalog.bump_revision(*bump);
+            bumped.map_err(|error| error.to_string())?;
+        }
+        let snapshot = Bytes::from(catalog.encode());
+        let Some(node) = node else {
+            let path = format!("{directory}/member/snap/db");
+            let written = context.files.write_in_directory(&path, snapshot);
+            return written.map_err(|why| format!("write {path}: {why}"));
+        };
+        if bootstrap.name != node.to_string() {
+            let name = &bootstrap.name;
+            return Err(format!(
+                "\"{directory}\" is the data-dir of {node}, and not of {name}"
+            ));
+        }
+        let config = Box::new(RestoreConfig {
+            members: bootstrap.nodes(context.run.frame().nodes.len())?,
+            token: bootstrap.token.clone(),
+            snapshot,
+        });
+        match context.run.act(Action::Restore { node, config }) {
+            Ok(_) => Ok(()),
+            Err(ActionError::BadSnapshot(_)) => Err("invalid database".to_owned()),
+            Err(error) => Err(error.to_string()),
+        }
+    }
+}
+
+/// The node whose disk is this data directory.
+fn node_with_directory(directory: &str, node_count: usize) -> Option<NodeId> {
+    let name = directory.trim_start_matches("./").trim_end_matches('/');
+    let node = NodeId::parse(name.strip_suffix(".etcd")?)?;
+    (node.index() < node_count).then_some(node)
+}

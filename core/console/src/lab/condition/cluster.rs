@@ -1,0 +1,64 @@
+//! What conditions ask of a whole cluster.
+
+use glassraft_base::{Contents, NodeId};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::raft_log::{LogEntry, Subject};
+
+/// Whether no request is open, and all running nodes have applied the same log.
+pub(super) fn is_quiet(frame: &Frame) -> bool {
+    let Some(leader) = frame.leader() else {
+        return false;
+    };
+    let last = leader.last_index();
+    let term = |node: &NodeFrame| node.entry(last).map(LogEntry::term);
+    // A compacted entry is committed, so it is the same on all nodes.
+    let has_same_entry = |node: &NodeFrame| match (term(node), term(leader)) {
+        (Some(term), Some(of_leader)) => term == of_leader,
+        _ => true,
+    };
+    let is_current = |node: &NodeFrame| {
+        // Other systems do not say what they have applied.
+        let applied = node.contents.as_ref().map_or(node.applied, |_| last);
+        [node.last_index(), node.commit, applied, node.synced] == [last; 4] && has_same_entry(node)
+    };
+    let mut running = frame.nodes.iter().filter(|node| node.role().is_some());
+    let is_ready = |node: &NodeFrame| node.contents.as_ref().is_none_or(Contents::is_ready);
+    frame.requests.is_empty() && running.all(|node| is_current(node) && is_ready(node))
+}
+
+/// Whether two nodes run, are not paused, and have no cut between them in either direction.
+pub(super) fn are_in_touch(frame: &Frame, one: NodeId, other: NodeId) -> bool {
+    let is_active = |id| {
+        let node = frame.node(id);
+        node.is_some_and(|node| matches!(node.state, NodeState::Up(_)))
+    };
+    let is_cut = frame.links.get(one, other).cut || frame.links.get(other, one).cut;
+    is_active(one) && is_active(other) && !is_cut
+}
+
+/// The voters that a node is in touch with, itself among them, and whether they are a majority.
+pub(super) fn reach(frame: &Frame, node: &NodeFrame) -> (Vec<NodeId>, bool) {
+    let configuration = &node.configuration;
+    // In other systems than etcd, all nodes vote.
+    let mut voters = match node.contents {
+        Some(_) => frame.nodes.iter().map(|each| each.node).collect(),
+        None => configuration.voters.clone(),
+    };
+    let is_reached = |other: &NodeId| are_in_touch(frame, node.node, *other);
+    let has_most = |all: &[NodeId]| all.iter().copied().filter(is_reached).count() > all.len() / 2;
+    let is_majority = has_most(&voters)
+        && (configuration.outgoing.is_empty() || has_most(&configuration.outgoing));
+    voters.retain(is_reached);
+    (voters, is_majority)
+}
+
+/// Whether one of the newest entries on the disk of a node gives a key this value.
+pub(super) fn has_logged(node: &NodeFrame, key: &str, value: &str) -> bool {
+    let mut synced = node
+        .newest_entries()
+        .filter(|entry| entry.index() <= node.synced);
+    synced.any(|entry| {
+        let subject = Subject::of_entry(entry);
+        subject.written_key() == Some(key.as_bytes()) && subject.value() == Some(value.as_bytes())
+    })
+}

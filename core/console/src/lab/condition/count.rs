@@ -1,0 +1,239 @@
+//! What conditions count: nodes in a state now, and what has happened.
+
+use std::collections::VecDeque;
+use std::fmt;
+
+use crate::lab::arguments::{Arguments, LabError};
+use glassraft_base::{NodeId, Role};
+use glassraft_redis::RedisContents;
+use glassraft_run::check::{Access, Chronicle};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::EventId;
+
+use super::cluster::is_quiet;
+
+/// The part of a run's past that counts.
+#[derive(Clone, Copy, Debug)]
+pub struct Past<'a> {
+    pub chronicle: &'a Chronicle,
+    /// The first event that counts.
+    pub since: EventId,
+}
+
+impl Past<'_> {
+    pub(super) fn crashes(self) -> Vec<NodeId> {
+        self.nodes_of(&self.chronicle.crashes)
+    }
+
+    pub(super) fn winners(self) -> Vec<NodeId> {
+        self.nodes_of(&self.chronicle.elections)
+    }
+
+    fn nodes_of(self, records: &VecDeque<(EventId, NodeId)>) -> Vec<NodeId> {
+        let recent = records.iter().filter(|(event, _)| *event >= self.since);
+        recent.map(|(_, node)| *node).collect()
+    }
+}
+
+/// Something that has a number.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Counted {
+    Nodes(Group),
+    /// The crashes of one node, or of all.
+    Crashes(Option<NodeId>),
+    /// The elections that a node has won.
+    Elections,
+    Accesses(AccessFilter),
+}
+
+/// The nodes that are in some state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Group {
+    /// Maybe paused.
+    Running,
+    /// Those that take themselves for the leader, and are not paused.
+    Leaders,
+    Candidates,
+    Voters,
+    Learners,
+}
+
+const GROUPS: [(&str, Group); 5] = [
+    ("running", Group::Running),
+    ("leaders", Group::Leaders),
+    ("candidates", Group::Candidates),
+    ("voters", Group::Voters),
+    ("learners", Group::Learners),
+];
+
+/// Some of the reads, or some of the writes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct AccessFilter {
+    pub(super) fate: Option<Fate>,
+    pub(super) is_write: bool,
+    pub(super) value: Option<String>,
+    pub(super) node: Option<NodeId>,
+}
+
+/// What became of a read or a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Fate {
+    Ok,
+    /// The client got an error or no answer. A write may have happened all the same.
+    Failed,
+    /// A write was confirmed, nothing has replaced it, and no node has it or can still apply it.
+    Lost,
+    /// A read has returned a value that a confirmed write had replaced before.
+    Old,
+}
+
+const FATES: [(&str, Fate); 4] = [
+    ("ok", Fate::Ok),
+    ("failed", Fate::Failed),
+    ("lost", Fate::Lost),
+    ("old", Fate::Old),
+];
+
+impl Counted {
+    /// Parses what is counted. Returns `None`, and takes no argument, if the next one begins something else.
+    pub(super) fn parse(args: &mut Arguments<'_>) -> Result<Option<Self>, LabError> {
+        if let Some((_, group)) = GROUPS.iter().find(|(name, _)| args.take(name)) {
+            return Ok(Some(Self::Nodes(*group)));
+        }
+        if args.take("crashes") {
+            let node = args.take("of").then(|| args.node()).transpose()?;
+            return Ok(Some(Self::Crashes(node)));
+        }
+        if args.take("elections") {
+            return Ok(Some(Self::Elections));
+        }
+        Ok(AccessFilter::parse(args)?.map(Self::Accesses))
+    }
+
+    pub(super) fn is_about_past(&self) -> bool {
+        !matches!(self, Self::Nodes(_))
+    }
+
+    pub(super) fn count(&self, frame: &Frame, past: Past<'_>) -> usize {
+        match self {
+            Self::Nodes(group) => group.nodes(frame).len(),
+            Self::Crashes(None) => past.crashes().len(),
+            Self::Crashes(Some(node)) => past.crashes().iter().filter(|of| *of == node).count(),
+            Self::Elections => past.winners().len(),
+            Self::Accesses(filter) => filter.matching(frame, past).len(),
+        }
+    }
+}
+
+impl Group {
+    pub(super) fn nodes(self, frame: &Frame) -> Vec<NodeId> {
+        let all = frame.nodes.iter();
+        let select = |is_wanted: fn(&NodeFrame) -> bool| {
+            let wanted = all.clone().filter(|node| is_wanted(node));
+            wanted.map(|node| node.node).collect()
+        };
+        let best_informed = frame
+            .leader()
+            .or_else(|| all.clone().max_by_key(|node| node.applied));
+        let members = best_informed.map(|node| &node.configuration);
+        match self {
+            Self::Running => select(|node| node.role().is_some()),
+            Self::Leaders => select(|node| node.state == NodeState::Up(Role::Leader)),
+            Self::Candidates => select(|node| node.state == NodeState::Up(Role::Candidate)),
+            Self::Voters => members.map_or_else(Vec::new, |known| known.voters.clone()),
+            Self::Learners => members.map_or_else(Vec::new, |known| known.learners.clone()),
+        }
+    }
+}
+
+impl AccessFilter {
+    /// `[ok|failed|lost|old] writes|reads [of VALUE] [at NODE]`.
+    fn parse(args: &mut Arguments<'_>) -> Result<Option<Self>, LabError> {
+        let named = FATES.iter().find(|(name, _)| args.take(name));
+        let fate = named.map(|(_, fate)| *fate);
+        let is_write = match (fate, args.peek()) {
+            (None | Some(Fate::Ok | Fate::Failed | Fate::Lost), Some("writes")) => true,
+            (None | Some(Fate::Ok | Fate::Failed | Fate::Old), Some("reads")) => false,
+            (None, _) => return Ok(None),
+            (Some(Fate::Lost), _) => return Err(args.expected("`writes', as in `lost writes > 0'")),
+            (Some(Fate::Old), _) => return Err(args.expected("`reads', as in `old reads > 0'")),
+            (Some(_), _) => return Err(args.expected("`writes' or `reads'")),
+        };
+        args.next();
+        let value = args.take("of").then(|| args.word("a value")).transpose()?;
+        Ok(Some(Self {
+            fate,
+            is_write,
+            value: value.map(str::to_owned),
+            node: args.take("at").then(|| args.node()).transpose()?,
+        }))
+    }
+
+    /// The reads or writes that match, whatever became of them. The oldest is first.
+    pub(super) fn attempts<'a>(&self, past: Past<'a>) -> impl Iterator<Item = &'a Access> {
+        past.chronicle.accesses.iter().filter(move |access| {
+            access.started >= past.since
+                && access.is_write == self.is_write
+                && self.node.is_none_or(|node| node == access.node)
+                && (self.value.is_none() || self.value == access.value)
+        })
+    }
+
+    pub(super) fn matching<'a>(&self, frame: &Frame, past: Past<'a>) -> Vec<&'a Access> {
+        let has_fate = |access: &&Access| match self.fate {
+            None => true,
+            Some(Fate::Ok) => access.is_ok(),
+            Some(Fate::Failed) => access.has_failed(),
+            Some(Fate::Lost) => is_lost(access, frame, past.chronicle),
+            Some(Fate::Old) => access.is_old,
+        };
+        self.attempts(past).filter(has_fate).collect()
+    }
+}
+
+fn is_lost(write: &Access, frame: &Frame, chronicle: &Chronicle) -> bool {
+    let (Some(key), Some(value)) = (&write.key, &write.value) else {
+        return false;
+    };
+    // A node that is down can bring the value back.
+    let lacks_it = |node: &NodeFrame| match node.state {
+        NodeState::Down => false,
+        _ => node.value(key).as_deref() != Some(value.as_bytes()),
+    };
+    // Redis has no log from which the write could still be applied.
+    let is_redis = |node: &NodeFrame| {
+        let contents = node.contents.as_ref();
+        contents.is_some_and(|held| held.get::<RedisContents>().is_some())
+    };
+    // A node can report its new contents after its response, within the same step.
+    write.is_ok()
+        && write.ended_at.is_some_and(|end| end < frame.at)
+        && chronicle.rivals(write).next().is_none()
+        && frame.nodes.iter().all(|node| lacks_it(node))
+        && (frame.nodes.iter().all(|node| is_redis(node)) || is_quiet(frame))
+}
+
+/// As it is typed.
+impl fmt::Display for Counted {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Nodes(group) => {
+                let named = GROUPS.iter().find(|(_, known)| known == group);
+                f.write_str(named.map_or("", |(name, _)| name))
+            }
+            Self::Crashes(None) => f.write_str("crashes"),
+            Self::Crashes(Some(node)) => write!(f, "crashes of {node}"),
+            Self::Elections => f.write_str("elections"),
+            Self::Accesses(filter) => {
+                if let Some((name, _)) = FATES.iter().find(|(_, fate)| Some(*fate) == filter.fate) {
+                    write!(f, "{name} ")?;
+                }
+                f.write_str(if filter.is_write { "writes" } else { "reads" })?;
+                if let Some(value) = &filter.value {
+                    write!(f, " of {value}")?;
+                }
+                filter.node.map_or(Ok(()), |node| write!(f, " at {node}"))
+            }
+        }
+    }
+}

@@ -1,0 +1,355 @@
+//! Says in a few plain words what a condition looks at. The words are true whether it holds or not.
+
+use crate::notation::short_seconds;
+use glassraft_base::text::shorten;
+use glassraft_base::{NodeId, Role, Wording, wording};
+use glassraft_run::check::Access;
+use glassraft_run::{Frame, NodeFrame, NodeState};
+
+use super::cluster::{are_in_touch, has_logged, is_quiet, reach};
+use super::count::{AccessFilter, Counted, Fate, Group};
+use super::metric::NodeMetric;
+use super::{Condition, ConditionContext, NodeSelector};
+
+/// The longest key or value in a sentence.
+const MAX_WORD_CHARS: usize = 16;
+
+impl Condition {
+    /// What there is to see. Of several conditions, it describes the first that does not hold. `period` ends a
+    /// sentence about what has not happened: `yet`, or `since then`.
+    pub(super) fn seen(&self, context: ConditionContext<'_>, period: Wording) -> Wording {
+        let frame = context.frame;
+        match self {
+            Self::Leader(_) | Self::NoLeader | Self::LeaderChanged => leader(frame),
+            Self::FollowedLeader => match (frame.leader(), frame.followed_leader()) {
+                (Some(node), None) => wording!("no majority follows {node}", node = node.node),
+                _ => leader(frame),
+            },
+            Self::Metric { metric, on, .. } => numbers(frame, *metric, *on),
+            Self::Event(_, number) if frame.events > *number => {
+                wording!("event {number} has happened", number = *number)
+            }
+            Self::Event(_, number) => wording!("event {number} is still to come", number = *number),
+            Self::Time(_, time) => {
+                let amount = Wording::Amount(short_seconds(*time));
+                if context.at >= *time {
+                    wording!("{time} have passed", time = amount)
+                } else {
+                    wording!("less than {time} have passed", time = amount)
+                }
+            }
+            Self::Role(node, _) | Self::State(node, _) => state(frame, *node),
+            Self::Value { key, value, .. } => holders(frame, key, value.as_deref()),
+            Self::Logged { key, value, .. } => {
+                let logs = nodes_where(frame, |node| has_logged(node, key, value));
+                logged(word(value), &logs)
+            }
+            Self::Majority(node) => majority(frame, *node),
+            Self::Count(counted, ..) => count(counted, context, period),
+            Self::Quiet if is_quiet(frame) => wording!("all running nodes have the same log"),
+            Self::Quiet if frame.leader().is_none() => leader(frame),
+            Self::Quiet if frame.requests.is_empty() => wording!("the nodes do not agree yet"),
+            Self::Quiet => wording!("a request is open"),
+            Self::RequestEnded(_) | Self::PropertyViolated | Self::Finished | Self::Below(..) => {
+                self.describe_actual(context).into()
+            }
+            Self::Not(condition) => condition.seen(context, period),
+            Self::All(all) => {
+                let unmet = all.iter().find(|condition| !condition.holds(context));
+                let shown = unmet.or(all.first());
+                shown.map_or("".into(), |condition| condition.seen(context, period))
+            }
+        }
+    }
+}
+
+fn word(text: &str) -> String {
+    shorten(text, MAX_WORD_CHARS)
+}
+
+fn nodes_where(frame: &Frame, is_wanted: impl Fn(&NodeFrame) -> bool) -> Vec<NodeId> {
+    let wanted = frame.nodes.iter().filter(|node| is_wanted(node));
+    wanted.map(|node| node.node).collect()
+}
+
+/// Nodes as the subject of a sentence.
+fn subject(frame: &Frame, nodes: &[NodeId]) -> Wording {
+    match nodes.len() {
+        all @ 2.. if all == frame.nodes.len() => wording!("all {count} nodes", count = all),
+        _ => nodes.into(),
+    }
+}
+
+fn leader(frame: &Frame) -> Wording {
+    match frame.leader() {
+        None => wording!("no node leads"),
+        Some(node) if node.state == NodeState::Paused(Role::Leader) => {
+            wording!("{node} leads, but is paused", node = node.node)
+        }
+        Some(node) => wording!("{node} leads", node = node.node),
+    }
+}
+
+fn state(frame: &Frame, id: NodeId) -> Wording {
+    match frame.node(id).map(|node| node.state) {
+        None => wording!("there is no {node}", node = id),
+        Some(NodeState::Up(role)) => {
+            let name = match role {
+                Role::Follower => wording!("follower"),
+                Role::PreCandidate => wording!("pre-candidate"),
+                Role::Candidate => wording!("candidate"),
+                Role::Leader => wording!("leader"),
+            };
+            wording!("{node} runs as a {role}", node = id, role = name)
+        }
+        Some(NodeState::Paused(_)) => wording!("{node} is paused", node = id),
+        Some(NodeState::Down) => wording!("{node} is down", node = id),
+        Some(NodeState::Removed) => wording!("{node} is removed", node = id),
+    }
+}
+
+fn numbers(frame: &Frame, metric: NodeMetric, on: Option<NodeSelector>) -> Wording {
+    let is_meant = |node: &NodeFrame| match on {
+        None => true,
+        Some(NodeSelector::Node(id)) => node.node == id,
+        Some(NodeSelector::Leader) => frame.leader().is_some_and(|it| it.node == node.node),
+        Some(NodeSelector::All | NodeSelector::Exactly(_)) => node.role().is_some(),
+    };
+    let meant = frame.nodes.iter().filter(|node| is_meant(node));
+    let values = meant.filter_map(|node| metric.of(node));
+    // The others have the names by which a condition asks for them.
+    let name = match metric {
+        NodeMetric::Term => wording!("term"),
+        _ => metric.name().into(),
+    };
+    match (on, values.clone().min().zip(values.max())) {
+        (Some(NodeSelector::Node(id)), None) => state(frame, id),
+        (Some(NodeSelector::Leader), None) => leader(frame),
+        (_, None) => wording!("no node runs"),
+        (None, Some((_, most))) => wording!(
+            "the highest {metric} is {value}",
+            metric = name,
+            value = most
+        ),
+        (Some(NodeSelector::Node(id)), Some((value, _))) => wording!(
+            "{node} is at {metric} {value}",
+            node = id,
+            metric = name,
+            value = value
+        ),
+        (Some(NodeSelector::Leader), Some((value, _))) => wording!(
+            "the leader is at {metric} {value}",
+            metric = name,
+            value = value
+        ),
+        (_, Some((least, most))) if least == most => wording!(
+            "all running nodes are at {metric} {value}",
+            metric = name,
+            value = most
+        ),
+        (_, Some((least, most))) => wording!(
+            "the nodes are at {metric} {least} to {most}",
+            metric = name,
+            least = least,
+            most = most
+        ),
+    }
+}
+
+fn logged(what: String, nodes: &[NodeId]) -> Wording {
+    match nodes {
+        [] => wording!("{value} is in no log on a disk", value = what),
+        [_] => wording!(
+            "{value} is in the log of {node}",
+            value = what,
+            node = nodes
+        ),
+        _ => wording!(
+            "{value} is in the logs of {nodes}",
+            value = what,
+            nodes = nodes
+        ),
+    }
+}
+
+/// The running nodes that have a value, or that have the key at all.
+fn holders(frame: &Frame, key: &str, value: Option<&str>) -> Wording {
+    let nodes = nodes_where(frame, |node| {
+        let found = node.value(key);
+        found.is_some_and(|found| value.is_none_or(|wanted| *found == *wanted.as_bytes()))
+    });
+    let (who, what) = (subject(frame, &nodes), word(value.unwrap_or(key)));
+    match nodes.len() {
+        0 => wording!("no running node has {value}", value = what),
+        1 => wording!("{node} has {value}", node = who, value = what),
+        _ => wording!("{nodes} have {value}", nodes = who, value = what),
+    }
+}
+
+/// Whom a node reaches; without one, the node that reaches most.
+fn majority(frame: &Frame, wanted: Option<NodeId>) -> Wording {
+    let nodes = frame.nodes.iter().rev();
+    let meant = nodes.filter(|node| wanted.is_none_or(|id| id == node.node));
+    let best = meant
+        .map(|node| (node.node, reach(frame, node)))
+        .max_by_key(|(_, (reached, is_majority))| (*is_majority, reached.len()));
+    let Some((id, (mut reached, is_majority))) = best.filter(|(_, (all, _))| !all.is_empty())
+    else {
+        return wanted.map_or(wording!("no voter is at work"), |id| state(frame, id));
+    };
+    let reaches_all = |one: &NodeId| {
+        reached
+            .iter()
+            .all(|other| are_in_touch(frame, *one, *other))
+    };
+    if wanted.is_none() && reached.len() > 1 && reached.iter().all(reaches_all) {
+        return if is_majority {
+            wording!("{nodes} reach each other", nodes = subject(frame, &reached))
+        } else {
+            wording!("the largest side is {nodes}", nodes = &reached[..])
+        };
+    }
+    reached.retain(|other| *other != id);
+    match (wanted, &reached[..]) {
+        (None, []) => wording!("no node reaches another"),
+        (Some(_), []) => wording!("{node} reaches no other node", node = id),
+        (_, others) => wording!("{node} reaches {nodes}", node = id, nodes = others),
+    }
+}
+
+fn count(counted: &Counted, context: ConditionContext<'_>, period: Wording) -> Wording {
+    let (frame, past) = (context.frame, context.past);
+    match counted {
+        Counted::Nodes(group) => members(frame, *group),
+        Counted::Crashes(Some(node)) if !past.crashes().contains(node) => {
+            wording!(
+                "{node} has not crashed {period}",
+                node = *node,
+                period = period
+            )
+        }
+        Counted::Crashes(_) => crashes(frame, past.crashes(), period),
+        Counted::Elections => match &past.winners()[..] {
+            [] => wording!("no new leader {period}", period = period),
+            [node] => wording!("{node} has won an election", node = *node),
+            winners => wording!("{count} elections had a winner", count = winners.len()),
+        },
+        Counted::Accesses(filter) => accesses(filter, context, period),
+    }
+}
+
+fn members(frame: &Frame, group: Group) -> Wording {
+    let nodes = group.nodes(frame);
+    let who = subject(frame, &nodes);
+    match (group, nodes.len()) {
+        (Group::Running, 0) => wording!("no node runs"),
+        (Group::Running, 1) => wording!("{node} runs", node = who),
+        (Group::Running, _) => wording!("{nodes} run", nodes = who),
+        (Group::Leaders, 0) => leader(frame),
+        (Group::Leaders, 1) => wording!("{node} leads", node = who),
+        (Group::Leaders, _) => wording!("{nodes} lead", nodes = who),
+        (Group::Candidates, 0) => wording!("no node asks for votes"),
+        (Group::Candidates, 1) => wording!("{node} asks for votes", node = who),
+        (Group::Candidates, _) => wording!("{nodes} ask for votes", nodes = who),
+        (Group::Voters, 0) => wording!("no node is a voter"),
+        (Group::Voters, 1) => wording!("{node} is a voter", node = who),
+        (Group::Voters, _) => wording!("{nodes} are voters", nodes = who),
+        (Group::Learners, 0) => wording!("no node is a learner"),
+        (Group::Learners, 1) => wording!("{node} is a learner", node = who),
+        (Group::Learners, _) => wording!("{nodes} are learners", nodes = who),
+    }
+}
+
+fn crashes(frame: &Frame, mut nodes: Vec<NodeId>, period: Wording) -> Wording {
+    let total = nodes.len();
+    nodes.sort_unstable();
+    nodes.dedup();
+    match total {
+        0 => wording!("no crash {period}", period = period),
+        1 => wording!("{node} has crashed", node = &nodes[..]),
+        _ if total == nodes.len() => {
+            wording!("{nodes} have crashed", nodes = subject(frame, &nodes))
+        }
+        _ => wording!(
+            "{count} crashes, of {nodes}",
+            count = total,
+            nodes = &nodes[..]
+        ),
+    }
+}
+
+fn accesses(filter: &AccessFilter, context: ConditionContext<'_>, period: Wording) -> Wording {
+    let of = of_value(filter.value.as_deref());
+    let at = filter.node.map_or("".into(), at_node);
+    let Some(last) = filter.attempts(context.past).last() else {
+        return if filter.is_write {
+            wording!(
+                "no write{of}{at} {period}",
+                of = of,
+                at = at,
+                period = period
+            )
+        } else {
+            // Reads of many keys or of an earlier revision are not counted.
+            wording!(
+                "no plain read{of}{at} {period}",
+                of = of,
+                at = at,
+                period = period
+            )
+        };
+    };
+    let matching = filter.matching(context.frame, context.past);
+    let all = match (filter.is_write, matching.len()) {
+        (true, 1) => wording!("one write{of}{at}", of = of, at = at),
+        (false, 1) => wording!("one read{of}{at}", of = of, at = at),
+        (true, count) => wording!("{count} writes{of}{at}", count = count, of = of, at = at),
+        (false, count) => wording!("{count} reads{of}{at}", count = count, of = of, at = at),
+    };
+    match (filter.fate, &matching[..]) {
+        (_, []) => access(last, true),
+        (None, _) => all,
+        (Some(Fate::Lost), [write]) => {
+            wording!("{outcome}, and is gone", outcome = access(write, false))
+        }
+        (Some(Fate::Old), [read]) => {
+            wording!("{outcome}, which is old", outcome = access(read, false))
+        }
+        (_, [only]) => access(only, false),
+        (Some(Fate::Ok), _) => wording!("{requests} were OK", requests = all),
+        (Some(Fate::Failed), _) => wording!("{requests} failed", requests = all),
+        (Some(Fate::Lost), _) => wording!("{requests} were OK, and are gone", requests = all),
+        (Some(Fate::Old), _) => wording!("{requests} gave old values", requests = all),
+    }
+}
+
+fn of_value(value: Option<&str>) -> Wording {
+    value.map_or("".into(), |text| {
+        wording!(" of {value}", value = word(text))
+    })
+}
+
+fn at_node(id: NodeId) -> Wording {
+    wording!(" at {node}", node = id)
+}
+
+/// `a write of emma was OK`, `the last read at n5 gave dune`.
+fn access(access: &Access, is_last: bool) -> Wording {
+    let value = access.value.as_deref();
+    let request = match (access.is_write, is_last) {
+        (true, true) => wording!("the last write{of}", of = of_value(value)),
+        (true, false) => wording!("a write{of}", of = of_value(value)),
+        (false, true) => wording!("the last read{at}", at = at_node(access.node)),
+        (false, false) => wording!("a read{at}", at = at_node(access.node)),
+    };
+    match value {
+        _ if access.end.is_none() => wording!("{request} has no answer yet", request = request),
+        _ if access.has_failed() => wording!("{request} failed", request = request),
+        Some(read) if !access.is_write => wording!(
+            "{request} gave {value}",
+            request = request,
+            value = word(read)
+        ),
+        _ => wording!("{request} was OK", request = request),
+    }
+}

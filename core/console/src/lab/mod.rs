@@ -1,0 +1,164 @@
+//! The commands of the lab itself: `kill`, `partition`, `until`, `show` and others.
+//!
+//! A command is parsed into a [`LabCommand`], which is plain data, and then executed. The page
+//! parses without executing, to turn its forms into actions ([`parse_actions`]).
+//!
+//! A new command begins as a row of the table in `help.rs`. It defines the [`CommandName`], which
+//! [`parse()`] has to handle. `help` and completion use the row, and the tests run its examples.
+
+pub(crate) mod arguments;
+mod clients;
+mod command;
+pub(crate) mod condition;
+mod execute;
+mod help;
+mod inspect;
+mod members;
+mod network;
+mod nodes;
+pub mod presets;
+mod processes;
+mod time;
+pub(crate) mod wait;
+
+pub use condition::NOT_CERTAIN;
+pub(crate) use help::{CommandName, RUN_ANOTHER};
+pub use help::{command_name, is_client_line};
+
+#[cfg(test)]
+mod tests;
+
+use glassraft_base::stdio::CommandOutput;
+use glassraft_base::{BrokenRule, NodeOptions};
+use glassraft_run::check::RunObserver;
+use glassraft_run::{Frame, Run};
+use glassraft_world::{Action, SystemId};
+
+use super::context::{CommandContext, Started};
+use super::shell::{lexer, words};
+
+use arguments::{Arguments, LabError};
+use command::{LabCommand, LabResult};
+
+/// The names of all commands, with those of the shell.
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+    help::TOPICS.iter().map(|topic| topic.name)
+}
+
+/// The command of the lab or the shell that has this name in the console of a system.
+pub(crate) fn find_command(system: SystemId, name: &str) -> Option<CommandName> {
+    let mut topics = help::topics(system);
+    Some(topics.find(|topic| topic.name == name)?.command)
+}
+
+/// The words that completion offers as arguments of a command.
+pub(crate) fn completions(name: &str) -> Vec<&'static str> {
+    let mut words = help::topic(name).map_or(Vec::new(), |topic| topic.words.to_vec());
+    if name == "set" {
+        words.extend(BrokenRule::ALL.map(BrokenRule::name));
+    }
+    words
+}
+
+/// Starts a command. Returns `None` if the lab has none with this name, or if the shell runs it.
+pub(crate) fn start(
+    context: &mut CommandContext<'_>,
+    name: &str,
+    words: &[String],
+) -> Option<Result<Started, CommandOutput>> {
+    let parsed = parse(context.run, context.observer, name, words)?;
+    Some(match parsed {
+        Ok(command) => execute::execute(context, name, command),
+        Err(error) => Err(error.into_output(name)),
+    })
+}
+
+/// The actions of a line that was typed in a form of the page. They are not applied yet, and may
+/// be impossible ([`Run::check`]). Returns `None` if the line is invalid or has no actions.
+#[must_use]
+pub fn parse_actions(run: &Run, line: &str) -> Option<Vec<Action>> {
+    match parse_line(run, line)? {
+        LabCommand::Act { actions, .. } => Some(actions),
+        _ => None,
+    }
+}
+
+/// Whether a line is a valid command of the lab.
+#[must_use]
+pub fn is_valid_line(run: &Run, line: &str) -> bool {
+    parse_line(run, line).is_some()
+}
+
+/// Changes options by the settings of `set`, for example `pre-vote off check-quorum off`.
+pub fn parse_settings(text: &str, options: &mut NodeOptions) -> Result<(), String> {
+    let words: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
+    let parsed = nodes::set_options(&mut Arguments::new(&words, &Frame::new(0)), options);
+    parsed.map_err(|error| error.message)
+}
+
+fn parse_line(run: &Run, line: &str) -> Option<LabCommand> {
+    let parsed = lexer::split(line).ok()?;
+    let words = words::words_and_symbols(&parsed.tokens).ok()?;
+    let (name, words) = words.split_first()?;
+    parse(run, &RunObserver::new(), name, words)?.ok()
+}
+
+fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Option<LabResult> {
+    let args = &mut Arguments::new(words, run.frame());
+    Some(match find_command(run.setup().system, name)? {
+        CommandName::Kill => nodes::each(args, nodes::is_up, |node| Action::Crash { node }),
+        CommandName::Restart => nodes::each(args, nodes::is_down, |node| Action::Restart { node }),
+        CommandName::Pause if args.take("clients") => nodes::pause_clients(args, true),
+        CommandName::Resume if args.take("clients") => nodes::pause_clients(args, false),
+        CommandName::Pause => nodes::each(args, nodes::is_unpaused, |node| Action::Pause { node }),
+        CommandName::Resume => nodes::each(args, nodes::is_paused, |node| Action::Resume { node }),
+        CommandName::Wipe => nodes::each(args, nodes::is_down, |node| Action::Wipe { node }),
+        CommandName::Campaign => nodes::each(args, nodes::is_up, |node| Action::Campaign { node }),
+        CommandName::Disk => nodes::disk(args),
+        CommandName::Clock => nodes::clock(args),
+        CommandName::ElectionTimeout => nodes::election_timeout(args),
+        CommandName::Transfer => nodes::transfer(args),
+        CommandName::Set => nodes::set(run, args),
+        CommandName::Join => nodes::join(args),
+        CommandName::Restore => nodes::restore(args),
+        CommandName::Reconfigure => nodes::reconfigure(args),
+        CommandName::Member => members::member(args),
+        CommandName::Partition => network::partition(args),
+        CommandName::Cut => network::cut(args),
+        CommandName::Heal => network::heal(args),
+        CommandName::Link => network::link(args),
+        CommandName::Message => network::message(args),
+        CommandName::Clients => clients::clients(run, args),
+        CommandName::Run => time::run(args),
+        CommandName::Step => time::step(args),
+        CommandName::Until => time::until(args),
+        CommandName::Expect => time::expect(args),
+        CommandName::Show => inspect::show(run, observer, args),
+        CommandName::Log => inspect::log(args),
+        CommandName::Messages => inspect::messages(args),
+        CommandName::Trace => inspect::trace(run, args),
+        CommandName::Why => inspect::why(run, args),
+        CommandName::Help => help(run, args),
+        CommandName::Clear => args.end().map(|()| LabCommand::Clear),
+        // The shell runs them.
+        CommandName::Sleep
+        | CommandName::Timeout
+        | CommandName::Retry
+        | CommandName::Wait
+        | CommandName::Jobs
+        | CommandName::Fg => return None,
+    })
+}
+
+/// `help [COMMAND]`.
+fn help(run: &Run, args: &mut Arguments<'_>) -> LabResult {
+    let system = run.setup().system;
+    let Some(name) = args.next() else {
+        return Ok(LabCommand::Print(help::list(system)));
+    };
+    args.end()?;
+    let about = help::about(system, name);
+    about
+        .map(LabCommand::Print)
+        .ok_or_else(|| LabError::usage(format!("there is no command `{name}'; `help' lists them")))
+}

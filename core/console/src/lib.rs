@@ -1,0 +1,47 @@
+//! The console: a small shell for the clients of a cluster and for the commands of the lab.
+//!
+//! A [`BlockingConsole`] owns a run, and returns when a line has ended. Programs and scripts use it.
+//!
+//! The page has a [`Console`], which never blocks, and keeps the run itself. [`Console::submit`]
+//! starts the command of a line, and [`Console::poll`] continues all running commands after the
+//! page has let virtual time pass.
+//!
+//! # The way of a line
+//! `terminal.rs` keeps the lines, their output and the running commands. `shell/` splits a line, and
+//! `shell/start.rs` finds what it names: a command of the shell, a command of the lab (`lab/`) or a
+//! client program of the system. Whatever takes time is a `Process` (`context.rs`), which is polled.
+//!
+//! To add a command of the lab, begin with a row of the table in `lab/help.rs`.
+
+mod advance;
+mod blocking;
+mod client_program;
+mod complete;
+mod context;
+mod entries;
+mod etcdctl;
+mod lab;
+pub mod notation;
+mod player;
+mod shell;
+mod terminal;
+#[cfg(test)]
+mod tests;
+mod unsimulated;
+
+pub use blocking::{BlockingConsole, prompt_node};
+pub use client_program::is_misunderstood;
+pub use complete::complete;
+pub use entries::{ConsoleEntry, EntryId, OutputLimits};
+pub use etcdctl::parse_duration_us;
+pub use lab::condition::{ConditionContext, Course, Past, Progress};
+pub use lab::wait::{ConditionWait, EventOrTime, WaitResult};
+pub use lab::{
+    NOT_CERTAIN, command_name, is_client_line, is_valid_line, parse_actions, parse_settings,
+    presets,
+};
+pub use player::{PlaybackError, PlaybackResult, Player};
+pub use shell::script::{TextCommand, text_commands};
+pub use shell::start::program_name;
+pub use shell::words::words_and_input;
+pub use terminal::{Console, MAX_WAITING};

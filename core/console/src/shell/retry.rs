@@ -1,0 +1,179 @@
+//! `retry`: runs a command again until it succeeds.
+
+use crate::client_program::is_misunderstood;
+use crate::context::{CommandContext, Process, Started};
+use crate::notation::parse_gnu_time_us;
+use glassraft_base::Micros;
+use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream};
+
+use super::lexer::Token;
+use super::signal::Signal;
+use super::timeout::Timeout;
+use super::variables::Variables;
+
+/// The time between a failure and the next try.
+const PAUSE_US: Micros = 100_000;
+
+/// The exit statuses for a mistake in the line, which another try would repeat: those of the lab, `timeout`, the shell
+/// and `etcdctl`.
+const WRONG: [i32; 4] = [2, 125, 127, 128];
+
+/// Starts the command of these tokens, at this depth of nested commands.
+pub(super) type Start =
+    fn(&mut CommandContext<'_>, &[Token], u32) -> Result<Started, CommandOutput>;
+
+/// A command that runs until it succeeds, or until the time is over.
+#[derive(Debug)]
+pub(super) struct Retry {
+    command: Vec<Token>,
+    depth: u32,
+    start: Start,
+    /// The here-document and the variables of the line, for each try.
+    input: Option<String>,
+    variables: Variables,
+    /// `None` between two tries.
+    running: Option<Box<dyn Process>>,
+    advances_time: bool,
+    next_at: Micros,
+    ends_at: Micros,
+}
+
+impl Retry {
+    /// Reads `SECONDS COMMAND`, and starts the command for the first time.
+    pub(super) fn start(
+        context: &mut CommandContext<'_>,
+        arguments: &[Token],
+        depth: u32,
+        start: Start,
+    ) -> Result<Started, CommandOutput> {
+        let seconds = arguments.first();
+        let us = seconds.and_then(|seconds| parse_gnu_time_us(&seconds.text));
+        let (Some(us), Some(command @ [_, ..])) = (us, arguments.get(1..)) else {
+            let what = "expects a number of seconds and a command, as in `retry 5 etcdctl get a'";
+            return Err(CommandOutput::failure(format!("retry: {what}"), 2));
+        };
+        let now = context.run.now();
+        let mut retry = Self {
+            command: command.to_vec(),
+            depth,
+            start,
+            input: context.input.map(str::to_owned),
+            variables: context.variables.clone(),
+            running: None,
+            advances_time: false,
+            next_at: now,
+            ends_at: now.saturating_add(us),
+        };
+        match start(context, command, depth) {
+            Ok(started @ (Started::Clear | Started::Signal(..))) => return Ok(started),
+            started => retry.run(started),
+        }
+        Ok(Started::waiting(retry))
+    }
+
+    fn run(&mut self, started: Result<Started, CommandOutput>) {
+        let process: Box<dyn Process> = match started {
+            Ok(Started::Waiting(process)) => Box::new(Timeout::at(process, self.ends_at)),
+            Ok(Started::Ended(output)) | Err(output) => Box::new(output),
+            Ok(Started::Clear | Started::Signal(..)) => Box::new(CommandOutput::default()),
+        };
+        self.advances_time = process.advances_time();
+        self.running = Some(process);
+    }
+
+    fn try_again(&mut self, context: &mut CommandContext<'_>) {
+        let before = std::mem::replace(context.variables, self.variables.clone());
+        let mut context_of_line = context.with_input(self.input.as_deref());
+        let started = (self.start)(&mut context_of_line, &self.command, self.depth);
+        *context.variables = before;
+        self.run(started);
+    }
+}
+
+impl Process for Retry {
+    fn poll(
+        &mut self,
+        context: &mut CommandContext<'_>,
+        printed: &mut Vec<OutputLine>,
+    ) -> Option<CommandOutput> {
+        let now = context.run.now();
+        if self.running.is_none() {
+            if now < self.next_at {
+                return None;
+            }
+            self.try_again(context);
+        }
+        let mut said = Vec::new();
+        let mut ended = self.running.as_mut()?.poll(context, &mut said);
+        if let Some(output) = &mut ended
+            && output.exit != 0
+        {
+            let is_wrong = WRONG.contains(&output.exit)
+                || said
+                    .iter()
+                    .chain(&output.lines)
+                    .any(|line| is_misunderstood(&line.text));
+            if !is_wrong && now < self.ends_at {
+                self.running = None;
+                self.next_at = now + PAUSE_US;
+                return None;
+            }
+            if said.is_empty() && output.lines.is_empty() {
+                output.print(StdStream::Stderr, "retry: the time is over");
+            }
+        }
+        printed.append(&mut said);
+        ended
+    }
+
+    fn next_deadline(&self) -> Option<Micros> {
+        match &self.running {
+            Some(running) => running.next_deadline(),
+            None => Some(self.next_at),
+        }
+    }
+
+    fn ends_without_input(&self) -> bool {
+        let running = self.running.as_ref();
+        running.is_none_or(|process| process.ends_without_input())
+    }
+
+    /// Also between two tries.
+    fn advances_time(&self) -> bool {
+        self.advances_time
+    }
+
+    fn reads_input(&self) -> bool {
+        let running = self.running.as_ref();
+        running.is_some_and(|process| process.reads_input())
+    }
+
+    fn prompt(&self) -> &str {
+        self.running.as_ref().map_or("", |process| process.prompt())
+    }
+
+    fn type_line(&mut self, line: Option<&str>) {
+        if let Some(running) = &mut self.running {
+            running.type_line(line);
+        }
+    }
+
+    /// Ends the tries, too.
+    fn signal(&mut self, context: &mut CommandContext<'_>, signal: Signal) -> bool {
+        self.ends_at = 0;
+        let running = self.running.as_mut();
+        running.is_some_and(|process| process.signal(context, signal))
+    }
+
+    fn pause(&mut self, context: &mut CommandContext<'_>, pause: bool) {
+        if let Some(running) = &mut self.running {
+            running.pause(context, pause);
+        }
+    }
+
+    fn close(&mut self, context: &mut CommandContext<'_>) {
+        if let Some(running) = &mut self.running {
+            running.close(context);
+        }
+    }
+}

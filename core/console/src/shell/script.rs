@@ -1,0 +1,447 @@
+//! Splits a text into commands, line by line.
+//!
+//! The page's console, `glassraft exec`, `POST /lab` and scenes all read a text in this way. A command ends with its
+//! line, unless a quote, a backslash at the end or a here-document continues it. A line for the session of a client
+//! program, such as `redis-cli`, is always complete, because that program has quotes of its own.
+//!
+//! A pasted example may have a prompt before each command: `$`, or that of a client program. Then lines without one
+//! are what the commands printed, and are left out.
+
+use std::borrow::Cow;
+
+use glassraft_base::stdio::{MAX_LINE_BYTES, clean_text};
+use glassraft_base::{MAX_NODES, NodeId};
+use glassraft_world::SystemId;
+
+use super::lexer::HereDocument;
+use super::start::{is_command, is_session_line};
+
+/// The port of the first sentinel.
+const FIRST_SENTINEL: u16 = 26379;
+
+/// After this number of quotes that nothing closes, the rest of a text is read line by line.
+const MAX_MISTAKES: usize = 8;
+
+/// A command of a text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TextCommand {
+    /// The number of lines before it.
+    pub offset: usize,
+    /// The node whose prompt stood before the command, as in `n2$ etcdctl get /k`. A scene can have a name in braces.
+    pub prompt: Option<String>,
+    /// The command, followed by the lines of its here-document.
+    pub text: String,
+    /// The length of the command without its here-document.
+    pub command_len: usize,
+}
+
+impl TextCommand {
+    /// The node that the prompt names.
+    #[must_use]
+    pub fn prompt_node(&self) -> Option<NodeId> {
+        self.prompt.as_deref().and_then(NodeId::parse)
+    }
+
+    /// The node that the prompt names, or else this one.
+    #[must_use]
+    pub fn node_or(&self, node: NodeId) -> NodeId {
+        self.prompt_node().unwrap_or(node)
+    }
+}
+
+/// Reads commands from the lines of a text.
+#[derive(Debug)]
+pub(crate) struct CommandReader {
+    system: SystemId,
+    lines: usize,
+    open: Option<OpenCommand>,
+    /// Whether a command was pasted with the prompt of a terminal.
+    has_prompts: bool,
+    /// Whether quotes end with their line, because too many were not closed.
+    ends_quotes: bool,
+}
+
+/// A command that continues on the next line.
+#[derive(Debug)]
+struct OpenCommand {
+    command: TextCommand,
+    /// Whether its lines may begin with `> `, which a shell shows before such lines.
+    has_prompt: bool,
+    awaited: Awaited,
+}
+
+/// What the rest of a command needs to have.
+#[derive(Debug)]
+enum Awaited {
+    Quote(char),
+    /// The line after a backslash.
+    Line,
+    Document(HereDocument),
+}
+
+/// The prompt before a command.
+#[derive(Debug, Default)]
+struct Prompt {
+    node: Option<String>,
+    /// Whether it is that of a real terminal, and not of this console.
+    is_pasted: bool,
+}
+
+/// The commands of a text.
+#[must_use]
+pub fn text_commands(system: SystemId, text: &str) -> Vec<TextCommand> {
+    let mut reader = CommandReader::new(system);
+    let mut commands: Vec<_> = clean_text(text)
+        .lines()
+        .filter_map(|line| reader.read_line(line))
+        .collect();
+    commands.extend(reader.finish());
+    commands
+}
+
+impl CommandReader {
+    pub(crate) fn new(system: SystemId) -> Self {
+        Self {
+            system,
+            lines: 0,
+            open: None,
+            has_prompts: false,
+            ends_quotes: false,
+        }
+    }
+
+    /// Whether the next line belongs to the last command.
+    pub(crate) fn is_open(&self) -> bool {
+        self.open.is_some()
+    }
+
+    /// Reads a line. Returns the command that ends with it.
+    pub(crate) fn read_line(&mut self, line: &str) -> Option<TextCommand> {
+        self.lines += 1;
+        let read = match self.open.take() {
+            Some(open) => open.continued(line),
+            None => self.begin(line)?,
+        };
+        let read = match read {
+            Err(OpenCommand {
+                command,
+                has_prompt,
+                awaited: Awaited::Quote(_),
+            }) if self.ends_quotes => OpenCommand::after_line(command, has_prompt, None),
+            read => read,
+        };
+        match read {
+            Ok(command) => Some(command),
+            Err(open) => {
+                self.open = Some(open);
+                None
+            }
+        }
+    }
+
+    /// Begins a command, which may end with its line. Returns `None` for the output of a pasted command.
+    fn begin(&mut self, line: &str) -> Option<Result<TextCommand, OpenCommand>> {
+        let (prompt, text) = split_prompt(self.system, line);
+        let has_prompt = prompt.is_pasted;
+        self.has_prompts |= has_prompt;
+        let is_bare = !has_prompt && prompt.node.is_none();
+        if self.has_prompts && is_bare && !is_command(self.system, &text) {
+            return None;
+        }
+        let command = TextCommand {
+            offset: self.lines - 1,
+            prompt: prompt.node,
+            command_len: text.len(),
+            text: text.clone().into_owned(),
+        };
+        let text = &*text;
+        if is_session_line(self.system, text) {
+            return Some(Ok(command));
+        }
+        let awaited = awaited_after(None, text);
+        Some(OpenCommand::after_line(command, has_prompt, awaited))
+    }
+
+    /// Ends the text. Returns the commands of an incomplete rest: a quote that nothing closes is the mistake of its own
+    /// line, and the lines after it are commands.
+    pub(crate) fn finish(&mut self) -> Vec<TextCommand> {
+        let mut commands = Vec::new();
+        let mut mistakes = 0;
+        while let Some(OpenCommand {
+            mut command,
+            awaited,
+            ..
+        }) = self.open.take()
+        {
+            let end = command.text.find('\n');
+            let (Some(end), Awaited::Quote(_)) = (end, awaited) else {
+                commands.push(command);
+                break;
+            };
+            let rest = command.text.split_off(end);
+            command.command_len = end;
+            self.lines = command.offset + 1;
+            commands.push(command);
+            mistakes += 1;
+            self.ends_quotes = mistakes == MAX_MISTAKES;
+            commands.extend(rest[1..].lines().filter_map(|line| self.read_line(line)));
+        }
+        commands
+    }
+}
+
+impl OpenCommand {
+    /// Adds a line. Returns the command if it ends with it.
+    fn continued(mut self, line: &str) -> Result<TextCommand, Self> {
+        let line = if self.has_prompt {
+            line.strip_prefix("> ").unwrap_or(line)
+        } else {
+            line
+        };
+        self.add(line);
+        match self.awaited {
+            Awaited::Document(ref document) if document.is_ended_by(line) => Ok(self.command),
+            Awaited::Document(_) => Err(self),
+            Awaited::Quote(quote) => {
+                self.command.command_len = self.command.text.len();
+                Self::after_line(
+                    self.command,
+                    self.has_prompt,
+                    awaited_after(Some(quote), line),
+                )
+            }
+            Awaited::Line => {
+                self.command.command_len = self.command.text.len();
+                Self::after_line(self.command, self.has_prompt, awaited_after(None, line))
+            }
+        }
+    }
+
+    fn add(&mut self, line: &str) {
+        let text = &mut self.command.text;
+        if text.len() + line.len() < MAX_LINE_BYTES {
+            text.push('\n');
+            text.push_str(line);
+        } else {
+            // Exceed the limit by one byte, so that the console refuses the whole.
+            let missing = (MAX_LINE_BYTES + 1).saturating_sub(text.len());
+            text.push_str(&"\n".repeat(missing));
+        }
+    }
+
+    /// Ends a command, unless its line leaves something open or asks for a here-document.
+    fn after_line(
+        command: TextCommand,
+        has_prompt: bool,
+        awaited: Option<Awaited>,
+    ) -> Result<TextCommand, Self> {
+        let document = || HereDocument::requested_by(&command.text).map(Awaited::Document);
+        match awaited.or_else(document) {
+            None => Ok(command),
+            Some(awaited) => Err(Self {
+                command,
+                has_prompt,
+                awaited,
+            }),
+        }
+    }
+}
+
+/// What a line leaves open that begins inside a quote or outside.
+fn awaited_after(mut quote: Option<char>, line: &str) -> Option<Awaited> {
+    let mut is_word_start = quote.is_none();
+    let mut characters = line.chars();
+    while let Some(character) = characters.next() {
+        match (quote, character) {
+            (None, '#') if is_word_start => return None,
+            (None | Some('"'), '\\') if characters.next().is_none() => {
+                return Some(quote.map_or(Awaited::Line, Awaited::Quote));
+            }
+            (None, '\'' | '"') => quote = Some(character),
+            (Some(open), _) if open == character => quote = None,
+            _ => {}
+        }
+        is_word_start = quote.is_none() && character.is_whitespace();
+    }
+    quote.map(Awaited::Quote)
+}
+
+/// Splits the prompt from a line.
+fn split_prompt(system: SystemId, line: &str) -> (Prompt, Cow<'_, str>) {
+    let start = line.trim_start();
+    let is_word = |text: &str| !text.contains(char::is_whitespace);
+    let pasted = |node| Prompt {
+        node,
+        is_pasted: true,
+    };
+    if let Some((name, text)) = start.split_once("$ ").filter(|(name, _)| is_word(name)) {
+        let is_node = name.starts_with('{') || NodeId::parse(name).is_some();
+        let prompt = Prompt {
+            node: is_node.then(|| name.to_owned()),
+            is_pasted: !is_node,
+        };
+        return (prompt, text.into());
+    }
+    // `[me@host ~]$ ` and `root@host:/# `, before a command that the console knows.
+    for end in ["$ ", "# ", "% "] {
+        if let Some((before, text)) = start.split_once(end)
+            && before.contains('@')
+            && (before.starts_with('[') || is_word(before))
+            && is_command(system, text)
+        {
+            return (pasted(None), text.into());
+        }
+    }
+    match system {
+        SystemId::Redis => {
+            let split = start.split_once("> ");
+            if let Some((prompt, text)) = split.filter(|(prompt, _)| is_redis_prompt(prompt)) {
+                return match port_of(prompt) {
+                    Some(port @ FIRST_SENTINEL..) => {
+                        let text = format!("redis-cli -p {port} {text}");
+                        (pasted(None), text.into())
+                    }
+                    port => (pasted(node_at(port, 6379)), text.into()),
+                };
+            }
+        }
+        SystemId::ZooKeeper if start.starts_with("[zk") => {
+            if let Some((prompt, text)) = start.split_once("] ") {
+                return (pasted(node_at(port_of(prompt), 2181)), text.into());
+            }
+        }
+        _ => {}
+    }
+    (Prompt::default(), line.into())
+}
+
+/// Whether a text is what `redis-cli` shows before `> `: `127.0.0.1:6379`, maybe with a database or a transaction.
+fn is_redis_prompt(text: &str) -> bool {
+    let has_port = || {
+        let port = text
+            .rsplit_once(':')
+            .map_or("", |(_, port)| port)
+            .trim_end_matches("(TX)");
+        port.starts_with(|first: char| first.is_ascii_digit()) && !text.contains('"')
+    };
+    ["", "redis", "not connected"].contains(&text) || has_port()
+}
+
+/// The port in the address of a prompt.
+fn port_of(prompt: &str) -> Option<u16> {
+    let address = prompt.split_once(':')?.1.trim_start();
+    // `[zk: localhost:2181(CONNECTED) 0`
+    let port = address.split_once(':').map_or(address, |(_, port)| port);
+    let end = port.find(|letter: char| !letter.is_ascii_digit());
+    port[..end.unwrap_or(port.len())].parse().ok()
+}
+
+/// The node whose server has a port. Most examples have the first one, which stands for any server.
+fn node_at(port: Option<u16>, first: u16) -> Option<String> {
+    let place = port?.checked_sub(first)?;
+    (1..u16::from(MAX_NODES))
+        .contains(&place)
+        .then(|| format!("n{}", place + 1))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{TextCommand, text_commands};
+    use glassraft_world::SystemId;
+
+    fn commands(system: SystemId, text: &str) -> Vec<String> {
+        let commands = text_commands(system, text).into_iter();
+        commands.map(|command| command.text).collect()
+    }
+
+    fn etcd(text: &str) -> Vec<String> {
+        commands(SystemId::Etcd, text)
+    }
+
+    #[test]
+    fn a_command_goes_on_as_in_a_shell() {
+        assert_eq!(etcd("a\nb"), ["a", "b"]);
+        assert_eq!(etcd("\u{feff}a\r\nb\rc"), ["a", "b", "c"]);
+        assert_eq!(etcd("a \\\n  b\nc"), ["a \\\n  b", "c"]);
+        assert_eq!(etcd("a 'x\ny' z\nc"), ["a 'x\ny' z", "c"]);
+        assert_eq!(etcd("a \"x\\\"\ny\"\nc"), ["a \"x\\\"\ny\"", "c"]);
+        assert_eq!(etcd("a # it's\nb"), ["a # it's", "b"]);
+        assert_eq!(etcd("a <<E\nit's\nE\nb"), ["a <<E\nit's\nE", "b"]);
+        assert_eq!(etcd("a \\\n <<E\nx\nE\nb"), ["a \\\n <<E\nx\nE", "b"]);
+    }
+
+    #[test]
+    fn a_quote_that_nothing_closes_belongs_to_its_line() {
+        let commands = text_commands(SystemId::Etcd, "a\nb 'c\nd \"e\nf");
+        let found: Vec<_> = commands
+            .iter()
+            .map(|one| (one.offset, &*one.text))
+            .collect();
+        assert_eq!(found, [(0, "a"), (1, "b 'c"), (2, "d \"e"), (3, "f")]);
+    }
+
+    #[test]
+    fn a_pasted_example_has_prompts_and_output() {
+        assert_eq!(
+            etcd("$ etcdctl put foo \\\n> bar\nOK\n\n$ etcdctl get foo\nfoo\nbar\nkill n1"),
+            ["etcdctl put foo \\\nbar", "etcdctl get foo", "kill n1"]
+        );
+        let redis = "127.0.0.1:6379> SET a 1\nOK\n> GET a\n\"1\"";
+        assert_eq!(commands(SystemId::Redis, redis), ["SET a 1", "GET a"]);
+        let zookeeper =
+            "[zk: localhost:2181(CONNECTED) 0] ls /\n[zookeeper]\n[zkshell: 9] get /a\n";
+        assert_eq!(commands(SystemId::ZooKeeper, zookeeper), ["ls /", "get /a"]);
+    }
+
+    #[test]
+    fn the_address_in_a_prompt_is_that_of_a_node() {
+        let found = |system, line: &str| {
+            let command = text_commands(system, line).remove(0);
+            (command.prompt, command.text)
+        };
+        let n2 = Some("n2".to_owned());
+        let redis = |line| found(SystemId::Redis, line);
+        assert_eq!(
+            redis("127.0.0.1:6380> GET a"),
+            (n2.clone(), "GET a".to_owned())
+        );
+        assert_eq!(redis("127.0.0.1:6379(TX)> EXEC"), (None, "EXEC".to_owned()));
+        let sentinel = "redis-cli -p 26379 SENTINEL masters".to_owned();
+        assert_eq!(redis("127.0.0.1:26379> SENTINEL masters"), (None, sentinel));
+        let ls = "[zk: localhost:2182(CONNECTED) 0] ls /";
+        assert_eq!(found(SystemId::ZooKeeper, ls), (n2, "ls /".to_owned()));
+        for line in [
+            "[root@n1 ~]# etcdctl get a",
+            "root@abc:/# etcdctl get a",
+            "[me@n1 ~]$ etcdctl get a",
+            "me@n1:~$ etcdctl get a",
+        ] {
+            assert_eq!(found(SystemId::Etcd, line).1, "etcdctl get a");
+        }
+        // The output of a command is no prompt.
+        assert_eq!(redis("\"a> b\"").1, "\"a> b\"");
+    }
+
+    #[test]
+    fn after_many_open_quotes_each_line_is_a_command() {
+        assert_eq!(etcd(&"a \\''\n".repeat(100_000)).len(), 100_000);
+        assert!(etcd(&"a \\\nb \\''\n".repeat(10_000)).len() > 10_000);
+    }
+
+    #[test]
+    fn a_node_before_a_command_is_kept() {
+        let found = text_commands(SystemId::Etcd, "n2$ etcdctl get a\n{leader}$ show\nshow");
+        let prompts: Vec<_> = found.iter().map(|one| one.prompt.as_deref()).collect();
+        assert_eq!(prompts, [Some("n2"), Some("{leader}"), None]);
+    }
+
+    #[test]
+    fn a_session_has_quotes_of_its_own() {
+        let found = commands(SystemId::ZooKeeper, "create /a it's\nget /a");
+        assert_eq!(found, ["create /a it's", "get /a"]);
+        let [TextCommand { offset: 0, .. }] = &text_commands(SystemId::Redis, "SET a \"b")[..]
+        else {
+            panic!("one command");
+        };
+    }
+}

@@ -1,0 +1,255 @@
+//! Starting a command by its name.
+
+use crate::client_program;
+use crate::context::{CommandContext, Process, Started};
+use crate::etcdctl::{self, Tool};
+use crate::lab::{self, CommandName};
+use glassraft_base::stdio::{CommandOutput, displayed, nearest};
+use glassraft_run::systems;
+use glassraft_world::SystemId;
+
+use super::jobs;
+use super::lexer::Token;
+use super::retry::Retry;
+use super::sleep::{self, Sleep};
+use super::timeout::{TIMEOUT_FAILED, Timeout, TimeoutOptions};
+use super::variables::{self, name_len};
+use super::words;
+
+/// How many commands may run another: `timeout 5 retry 2 …`.
+const MAX_DEPTH: u32 = 8;
+
+/// How many words after `timeout` may be its own.
+const MAX_TIMEOUT_WORDS: usize = 32;
+
+/// The commands for variables and texts. Redis and ZooKeeper have sessions instead of a shell.
+const SHELL_ONLY: [&str; 3] = ["echo", "export", "unset"];
+
+/// The name of a client program without its folder, as first pages write it: `./etcdctl`, `bin/zkCli.sh`. Any other
+/// word stays as it is.
+#[must_use]
+pub fn program_name(system: SystemId, word: &str) -> &str {
+    let file = word.rsplit(['/', '\\']).next().unwrap_or(word);
+    let name = file.strip_suffix(".exe").unwrap_or(file);
+    let is_tool = system == SystemId::Etcd && Tool::parse(name).is_some();
+    if is_tool || systems::info(system).programs.contains(&name) {
+        name
+    } else {
+        word
+    }
+}
+
+/// Whether a line is for the session that a client program has at each node.
+pub(crate) fn is_session_line(system: SystemId, line: &str) -> bool {
+    let info = systems::info(system);
+    let name = program_name(system, line.split_whitespace().next().unwrap_or("#"));
+    let is_shell = name.starts_with('#')
+        || info.programs.contains(&name)
+        || lab::find_command(system, name).is_some();
+    info.split_line.is_some() && !is_shell
+}
+
+/// Whether a line begins with a command that the console of a system knows, so that it is not the output of one.
+pub(crate) fn is_command(system: SystemId, line: &str) -> bool {
+    let is_assignment = |word: &&str| name_len(word) > 0 && word[name_len(word)..].starts_with('=');
+    let mut words = line.split_whitespace().peekable();
+    let has_shell = systems::info(system).split_line.is_none();
+    if has_shell && words.peek().is_some_and(is_assignment) {
+        return true;
+    }
+    let name = program_name(system, words.next().unwrap_or_default());
+    lab::find_command(system, name).is_some()
+        || systems::info(system).programs.contains(&name)
+        || system == SystemId::Etcd && Tool::parse(name).is_some()
+        || has_shell && SHELL_ONLY.contains(&name)
+}
+
+/// Starts the command of a line.
+pub(crate) fn start(context: &mut CommandContext<'_>, tokens: &[Token]) -> Started {
+    let assignments = tokens.iter().take_while(|token| token.is_assignment);
+    let (assignments, command) = tokens.split_at(assignments.count());
+    // Before a command, an assignment is for this command only.
+    let is_temporary = !assignments.is_empty() && !command.is_empty();
+    let before = is_temporary.then(|| context.variables.clone());
+    for assignment in assignments {
+        if let Err(output) = context.variables.assign(&assignment.text, is_temporary) {
+            return Started::Ended(output);
+        }
+    }
+    let started = start_at_depth(context, command, 0).unwrap_or_else(Started::Ended);
+    if let Some(before) = before {
+        *context.variables = before;
+    }
+    started
+}
+
+/// Starts a line for the session that a client program has at a node. A final `&` makes it a job.
+pub(crate) fn start_session_line(context: &mut CommandContext<'_>, line: &str) -> Started {
+    let split = systems::info(context.run.setup().system).split_line;
+    let words = split.map_or_else(|| Ok(Vec::new()), |split| split(line));
+    let started = words
+        .map_err(|error| CommandOutput::failure(error, 1))
+        .and_then(|words| client_program::run_line(context, &words));
+    started.unwrap_or_else(Started::Ended)
+}
+
+/// Starts a command that another command runs.
+pub(crate) fn start_nested(context: &mut CommandContext<'_>, words: &[String]) -> Box<dyn Process> {
+    let tokens: Vec<Token> = words.iter().map(|word| Token::word(word)).collect();
+    match start(context, &tokens) {
+        Started::Ended(output) => Box::new(output),
+        Started::Waiting(process) => process,
+        Started::Clear | Started::Signal(..) => Box::new(CommandOutput::default()),
+    }
+}
+
+fn start_at_depth(
+    context: &mut CommandContext<'_>,
+    tokens: &[Token],
+    depth: u32,
+) -> Result<Started, CommandOutput> {
+    let Some((first, arguments)) = tokens.split_first() else {
+        return Ok(Started::Ended(CommandOutput::default()));
+    };
+    words::words(std::slice::from_ref(first))?;
+    let system = context.run.setup().system;
+    let name = program_name(system, &first.text);
+    if let Some(command) = lab::find_command(system, name) {
+        return start_command(context, command, name, arguments, depth);
+    }
+    let words = words::words(arguments)?;
+    let has_shell = systems::info(system).split_line.is_none();
+    if system == SystemId::Etcd
+        && let Some(tool) = Tool::parse(name)
+    {
+        return etcdctl::start(context, tool, &words);
+    }
+    Ok(match name {
+        _ if client_program::is_known(context.run, name) => {
+            client_program::start(context, name, &words)?
+        }
+        "echo" if has_shell => {
+            // Every output here ends with a line break.
+            let words = words.strip_prefix(&["-n".to_owned()]).unwrap_or(&words);
+            Started::Ended(CommandOutput::success(&words.join(" ")))
+        }
+        "export" if has_shell => Started::Ended(variables::export(context.variables, &words)),
+        "unset" if has_shell => Started::Ended(variables::unset(context.variables, &words)),
+        "etcd" if system == SystemId::Etcd => {
+            let message = "etcd: the nodes run already; `restart n1' starts a crashed one again";
+            return Err(CommandOutput::failure(message, 1));
+        }
+        _ if systems::info(system).programs.is_empty() => return Err(not_found(name)),
+        _ => client_program::run_line(context, &[&[name.to_owned()], &words[..]].concat())?,
+    })
+}
+
+/// Starts a command of the shell or the lab.
+fn start_command(
+    context: &mut CommandContext<'_>,
+    command: CommandName,
+    name: &str,
+    arguments: &[Token],
+    depth: u32,
+) -> Result<Started, CommandOutput> {
+    let words = match command {
+        CommandName::Timeout | CommandName::Retry if depth == MAX_DEPTH => {
+            let message = format!("{name}: nested more than {MAX_DEPTH} deep");
+            return Err(CommandOutput::failure(message, TIMEOUT_FAILED));
+        }
+        CommandName::Timeout => return start_timeout(context, arguments, depth),
+        CommandName::Retry => {
+            return Retry::start(context, arguments, depth + 1, start_at_depth);
+        }
+        _ if command.takes_symbols() => words::words_and_symbols(arguments)?,
+        _ => words::words(arguments)?,
+    };
+    Ok(match command {
+        CommandName::Sleep => {
+            let until = context.run.now() + sleep::duration_us(&words)?;
+            Started::waiting(Sleep::until(until))
+        }
+        CommandName::Wait => Started::waiting(jobs::wait(context.entries, &words)?),
+        CommandName::Fg => Started::waiting(jobs::foreground(context.entries, &words)?),
+        CommandName::Jobs => Started::Ended(jobs::list(context.entries, &words)),
+        CommandName::Kill if jobs::is_about_jobs(&words) => {
+            let (jobs, signal) = jobs::kill(context.entries, &words)?;
+            Started::Signal(jobs, signal)
+        }
+        _ => lab::start(context, name, &words).unwrap_or_else(|| Err(not_found(name)))?,
+    })
+}
+
+fn start_timeout(
+    context: &mut CommandContext<'_>,
+    arguments: &[Token],
+    depth: u32,
+) -> Result<Started, CommandOutput> {
+    // The command after the options may contain symbols.
+    let words: Vec<String> = arguments
+        .iter()
+        .take(MAX_TIMEOUT_WORDS)
+        .map(|token| token.text.clone())
+        .collect();
+    let options = TimeoutOptions::parse(&words)?;
+    let command = &arguments[options.words..];
+    let word = command.first().map_or("", |token| token.text.as_str());
+    let name = program_name(context.run.setup().system, word);
+    let is_program = Tool::parse(name).is_some() || client_program::is_known(context.run, name);
+    if !is_program && !lab::names().any(|known| known == name) {
+        let name = displayed(name);
+        let message = format!("timeout: failed to run command ‘{name}’: No such file or directory");
+        return Err(CommandOutput::failure(message, 127));
+    }
+    let now = context.run.now();
+    let started = start_at_depth(context, command, depth + 1)?;
+    Ok(match (started, options.after_us) {
+        (Started::Waiting(process), Some(after_us)) => {
+            Started::waiting(Timeout::new(process, options, now.saturating_add(after_us)))
+        }
+        (started, _) => started,
+    })
+}
+
+/// Programs that examples use, and that no machine of the simulation has.
+const OTHER_PROGRAMS: [&str; 21] = [
+    "apt",
+    "apt-get",
+    "awk",
+    "bash",
+    "brew",
+    "cat",
+    "cd",
+    "curl",
+    "docker",
+    "go",
+    "grep",
+    "jq",
+    "kubectl",
+    "ls",
+    "sh",
+    "ssh",
+    "sudo",
+    "systemctl",
+    "tar",
+    "wget",
+    "xargs",
+];
+
+fn not_found(name: &str) -> CommandOutput {
+    if OTHER_PROGRAMS.contains(&name) {
+        let message =
+            format!("bash: {name}: the simulation has no such program; `help' lists its commands");
+        return CommandOutput::failure(message, 127);
+    }
+    let known = lab::names()
+        .chain(Tool::ALL.map(Tool::name))
+        .chain(SHELL_ONLY);
+    let help = match nearest(name, known) {
+        _ if etcdctl::is_command(name) => format!("Did you mean `etcdctl {name}'?"),
+        Some(known) => format!("Did you mean `{known}'?"),
+        None => "`help' lists the commands.".to_owned(),
+    };
+    let name = displayed(name);
+    CommandOutput::failure(format!("bash: {name}: command not found\n{help}"), 127)
+}

@@ -1,0 +1,452 @@
+//! The console: runs typed lines and keeps their output.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+use glassraft_base::stdio::{
+    CommandOutput, Files, MAX_DISPLAYED_CHARS, MAX_LINE_BYTES, OutputLine, StdStream, displayed,
+};
+use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_run::Run;
+use glassraft_run::check::{MissedEvents, RunObserver};
+
+use super::context::{CommandContext, Process, Started};
+use super::entries::{ConsoleEntry, Entries, EntryId, MAX_ENTRIES, OutputLimits};
+use super::shell::lexer;
+use super::shell::script::text_commands;
+use super::shell::signal::Signal;
+use super::shell::start::{is_session_line, start, start_nested, start_session_line};
+use super::shell::variables::Variables;
+
+/// The maximum number of commands that run at once.
+const MAX_RUNNING: usize = 100;
+
+const _: () = assert!(
+    MAX_RUNNING < MAX_ENTRIES,
+    "no running command loses its entry"
+);
+
+/// The maximum number of lines in the history.
+const MAX_HISTORY: usize = 200;
+
+/// The maximum number of lines that wait for the end of those before.
+pub const MAX_WAITING: usize = 1_000;
+
+/// A console with its history.
+#[derive(Debug, Default)]
+pub struct Console {
+    state: SharedState,
+    /// Oldest first: `wait` sees the end of an older command in the same poll.
+    running: Vec<RunningCommand>,
+    /// The lines of a text that wait for the end of those before.
+    waiting: VecDeque<(NodeId, String)>,
+    /// The last of these lines that was started.
+    started: Option<EntryId>,
+    history: VecDeque<String>,
+}
+
+/// The parts of a console that its commands use.
+#[derive(Debug, Default)]
+struct SharedState {
+    entries: Entries,
+    files: Files,
+    sessions: BTreeMap<NodeId, RequestId>,
+    variables: Variables,
+    observer: RunObserver,
+    /// Whether the user can type standard input for a running command.
+    interactive: bool,
+}
+
+#[derive(Debug)]
+struct RunningCommand {
+    entry: EntryId,
+    node: NodeId,
+    process: Box<dyn Process>,
+}
+
+impl SharedState {
+    fn is_paused(&self, id: EntryId) -> bool {
+        self.entries.get(id).is_some_and(|entry| entry.is_paused)
+    }
+
+    fn context<'a>(
+        &'a mut self,
+        run: &'a mut Run,
+        node: NodeId,
+        input: Option<&'a str>,
+    ) -> CommandContext<'a> {
+        CommandContext {
+            run,
+            node,
+            input,
+            input_is_complete: input.is_some() || !self.interactive,
+            observer: &self.observer,
+            entries: &self.entries,
+            files: &mut self.files,
+            sessions: &mut self.sessions,
+            variables: &mut self.variables,
+            start_nested,
+        }
+    }
+}
+
+impl Console {
+    /// An empty console.
+    #[must_use]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// An empty console with limits for the output of each command.
+    #[must_use]
+    pub fn with_limits(limits: OutputLimits) -> Self {
+        let mut console = Self::default();
+        console.state.entries = Entries::with_limits(limits);
+        console
+    }
+
+    /// Lets the user type standard input for running commands
+    /// ([`Console::entry_reading_input`], [`Console::type_line`]). Otherwise standard input is
+    /// the here-document of the line.
+    #[must_use]
+    pub fn interactive(mut self) -> Self {
+        self.state.interactive = true;
+        self
+    }
+
+    /// The typed lines with their output, oldest first.
+    pub fn entries(&self) -> impl DoubleEndedIterator<Item = &Rc<ConsoleEntry>> {
+        self.state.entries.iter()
+    }
+
+    /// A typed line, unless it was dropped.
+    #[must_use]
+    pub fn entry(&self, id: EntryId) -> Option<&Rc<ConsoleEntry>> {
+        self.state.entries.get(id)
+    }
+
+    /// The lines typed before, oldest first, without adjacent duplicates.
+    #[must_use]
+    pub fn history(&self) -> &VecDeque<String> {
+        &self.history
+    }
+
+    /// Runs the lines of a text one after the other, as a terminal does with a pasted text. A command that reads
+    /// input gets the lines after its own.
+    pub fn submit_text(&mut self, run: &mut Run, node: NodeId, text: &str) {
+        let commands = text_commands(run.setup().system, text);
+        if let [command] = &commands[..] {
+            self.submit(run, command.node_or(node), &command.text);
+            return;
+        }
+        if self.waiting.len() + commands.len() > MAX_WAITING {
+            let id = self.state.entries.add(node, &commands[0].text);
+            let message = format!("bash: more than {MAX_WAITING} lines wait, which is the maximum");
+            self.state
+                .entries
+                .finish(id, CommandOutput::failure(message, 1));
+            return;
+        }
+        if self.waiting.is_empty() {
+            // Commands of earlier texts go on beside these.
+            self.started = None;
+        }
+        let lines = commands
+            .into_iter()
+            .map(|command| (command.node_or(node), command.text));
+        self.waiting.extend(lines);
+        self.poll(run);
+    }
+
+    /// Starts the next lines, up to one that takes time.
+    fn start_waiting(&mut self, run: &mut Run) {
+        while let Some((node, line)) = self.waiting.front().cloned() {
+            let last = self.started;
+            let mut running = self.running.iter();
+            if let Some(command) = running.find(|command| Some(command.entry) == last) {
+                if !command.process.reads_input() {
+                    return;
+                }
+                let id = command.entry;
+                self.type_without_poll(id, Some(&line));
+            } else if !line.trim().is_empty() {
+                let id = self.start_line(run, node, &line);
+                let is_job = self.entry(id).is_some_and(|entry| entry.job.is_some());
+                self.started = (!is_job).then_some(id);
+            }
+            self.waiting.pop_front();
+            self.poll_running(run);
+        }
+    }
+
+    /// Starts the command of a line that the user typed at a node's prompt. The lines of its
+    /// here-document follow the first.
+    pub fn submit(&mut self, run: &mut Run, node: NodeId, line: &str) -> EntryId {
+        let id = self.start_line(run, node, line);
+        self.poll(run);
+        id
+    }
+
+    fn start_line(&mut self, run: &mut Run, node: NodeId, line: &str) -> EntryId {
+        // `show` and `expect` report the checks of all events up to now.
+        let _reported_by_show = self.observe(run);
+        self.add_to_history(line);
+        let id = self.state.entries.add(node, line);
+        match self.start(run, id, node, line) {
+            Started::Ended(output) => self.state.entries.finish(id, output),
+            Started::Waiting(process) => self.running.push(RunningCommand {
+                entry: id,
+                node,
+                process,
+            }),
+            Started::Clear => self.state.entries.clear(id),
+            Started::Signal(targets, signal) => {
+                for target in targets {
+                    self.signal(run, target, signal);
+                }
+                self.state.entries.finish(id, CommandOutput::default());
+            }
+        }
+        id
+    }
+
+    fn start(&mut self, run: &mut Run, id: EntryId, node: NodeId, line: &str) -> Started {
+        let refuse = |message: String, exit| Started::Ended(CommandOutput::failure(message, exit));
+        if line.len() > MAX_LINE_BYTES {
+            let bytes = line.len();
+            let message =
+                format!("a line of {bytes} bytes is too long; the limit is {MAX_LINE_BYTES} bytes");
+            return refuse(message, 2);
+        }
+        if self.running.len() >= MAX_RUNNING {
+            let message = format!("bash: {MAX_RUNNING} commands run, which is the maximum");
+            return refuse(message, 1);
+        }
+        if is_session_line(run.setup().system, line) {
+            let job = line
+                .trim_end()
+                .strip_suffix('&')
+                .filter(|line| line.ends_with(char::is_whitespace));
+            if job.is_some() {
+                self.state.entries.make_job(id);
+            }
+            let mut context = self.state.context(run, node, None);
+            return start_session_line(&mut context, job.unwrap_or(line));
+        }
+        let parsed = match lexer::split_with(line, &self.state.variables) {
+            Ok(parsed) => parsed,
+            Err(error) => return Started::Ended(error.into()),
+        };
+        if parsed.background {
+            self.state.entries.make_job(id);
+        }
+        let mut context = self.state.context(run, node, parsed.input.as_deref());
+        start(&mut context, &parsed.tokens)
+    }
+
+    /// Continues the running commands, which print and act on the run, and starts the lines that waited for them.
+    pub fn poll(&mut self, run: &mut Run) {
+        self.poll_running(run);
+        self.start_waiting(run);
+    }
+
+    fn poll_running(&mut self, run: &mut Run) {
+        let _reported_by_show = self.observe(run);
+        let mut index = 0;
+        while let Some(command) = self.running.get_mut(index) {
+            if self.state.is_paused(command.entry) {
+                index += 1;
+                continue;
+            }
+            let id = command.entry;
+            let mut printed = Vec::new();
+            let mut context = self.state.context(run, command.node, None);
+            let ended = command.process.poll(&mut context, &mut printed);
+            self.state.entries.print(id, printed);
+            match ended {
+                Some(output) => {
+                    self.running.remove(index);
+                    self.state.entries.finish(id, output);
+                }
+                None => index += 1,
+            }
+        }
+    }
+
+    /// The checks of the run, up to the last call of [`Console::observe`].
+    #[must_use]
+    pub fn observer(&self) -> &RunObserver {
+        &self.state.observer
+    }
+
+    /// Keeps fewer operations of clients ([`ClientHistory::limit`]), for a program that does not show them.
+    ///
+    /// [`ClientHistory::limit`]: glassraft_run::check::ClientHistory::limit
+    pub fn limit_history(&mut self, bytes: u64) {
+        self.state.observer.history.limit(bytes);
+    }
+
+    /// Checks the new events of the run. Call it before the trace drops events, if the run
+    /// advances without the console.
+    ///
+    /// # Errors
+    /// The trace has already dropped events that were not checked. No later event is checked.
+    pub fn observe(&mut self, run: &Run) -> Result<(), MissedEvents> {
+        self.state.observer.catch_up(run.trace())
+    }
+
+    /// Whether a command runs whose purpose is to let time pass: `run`, `step` or `until`.
+    #[must_use]
+    pub fn advances_time(&self) -> bool {
+        self.time_advancing_entry().is_some()
+    }
+
+    pub(crate) fn is_idle(&self) -> bool {
+        self.running.is_empty() && self.waiting.is_empty()
+    }
+
+    /// The next time at which a command continues even if no event happens.
+    #[must_use]
+    pub fn next_deadline(&self) -> Option<Micros> {
+        let deadlines = self
+            .polled()
+            .filter_map(|command| command.process.next_deadline());
+        deadlines.min()
+    }
+
+    /// The oldest running `run`, `step` or `until`.
+    #[must_use]
+    pub fn time_advancing_entry(&self) -> Option<&Rc<ConsoleEntry>> {
+        self.find_running(|process| process.advances_time())
+    }
+
+    /// The oldest running command that ends if time passes.
+    #[must_use]
+    pub fn waiting_entry(&self) -> Option<&Rc<ConsoleEntry>> {
+        self.find_running(|process| process.ends_without_input())
+    }
+
+    /// The running commands that are not paused.
+    fn polled(&self) -> impl Iterator<Item = &RunningCommand> {
+        let running = self.running.iter();
+        running.filter(|command| !self.state.is_paused(command.entry))
+    }
+
+    fn find_running(&self, is_wanted: impl Fn(&dyn Process) -> bool) -> Option<&Rc<ConsoleEntry>> {
+        let found = self.polled().find(|command| is_wanted(&*command.process))?;
+        self.entry(found.entry)
+    }
+
+    /// Ends every running `run`, `step` and `until`, as Ctrl-C does.
+    pub fn interrupt(&mut self, run: &mut Run) {
+        self.waiting.clear();
+        while let Some(id) = self.time_advancing_entry().map(|entry| entry.id) {
+            self.kill(run, id, CommandOutput::failure("interrupted", 130));
+        }
+    }
+
+    /// Ends all running commands because the console continues with another run.
+    pub fn abort_all(&mut self) {
+        self.state.observer = RunObserver::new();
+        self.state.sessions.clear();
+        self.state.variables = Variables::default();
+        self.waiting.clear();
+        for command in self.running.drain(..) {
+            let message = "left behind: this is another branch of the run";
+            let output = CommandOutput::failure(message, 130);
+            self.state.entries.finish(command.entry, output);
+        }
+    }
+
+    /// Ends a running command without letting it clean up.
+    pub(crate) fn kill(&mut self, run: &mut Run, id: EntryId, output: CommandOutput) {
+        if let Some(index) = self.index_of(id) {
+            let mut command = self.running.remove(index);
+            let mut context = self.state.context(run, command.node, None);
+            command.process.close(&mut context);
+        }
+        self.state.entries.finish(id, output);
+    }
+
+    fn signal(&mut self, run: &mut Run, id: EntryId, signal: Signal) {
+        let Some(index) = self.index_of(id) else {
+            return;
+        };
+        let command = &mut self.running[index];
+        let mut context = self.state.context(run, command.node, None);
+        if let Signal::Stop | Signal::Continue = signal {
+            let pause = signal == Signal::Stop;
+            command.process.pause(&mut context, pause);
+            self.state.entries.pause(id, pause);
+            return;
+        }
+        if !command.process.signal(&mut context, signal) {
+            self.running.remove(index);
+            let output = CommandOutput::silent(signal.exit_status());
+            self.state.entries.finish(id, output);
+        }
+    }
+
+    fn index_of(&self, id: EntryId) -> Option<usize> {
+        self.running.iter().position(|command| command.entry == id)
+    }
+
+    /// The files that commands have written, such as snapshots.
+    #[must_use]
+    pub fn files(&self) -> &Files {
+        &self.state.files
+    }
+
+    /// The files that commands can read.
+    pub fn files_mut(&mut self) -> &mut Files {
+        &mut self.state.files
+    }
+
+    /// The newest command that waits for a line of standard input.
+    #[must_use]
+    pub fn entry_reading_input(&self) -> Option<EntryId> {
+        let mut running = self.running.iter();
+        let reader = running.rfind(|command| command.process.reads_input());
+        reader.map(|command| command.entry)
+    }
+
+    /// Types a line of standard input for a command. `None` ends its input, as Ctrl-D does.
+    pub fn type_line(&mut self, run: &mut Run, id: EntryId, line: Option<&str>) {
+        self.type_without_poll(id, line);
+        self.poll(run);
+    }
+
+    fn type_without_poll(&mut self, id: EntryId, line: Option<&str>) {
+        let mut running = self.running.iter_mut();
+        let reader = running.find(|command| command.entry == id && command.process.reads_input());
+        if let Some(command) = reader {
+            let prompt = command.process.prompt().to_owned();
+            command.process.type_line(line);
+            let echo = line.map(|line| OutputLine {
+                stream: StdStream::Stdin,
+                text: prompt + &displayed(line),
+            });
+            self.state.entries.print(id, echo.into_iter().collect());
+        }
+    }
+
+    /// Interrupts a command, as Ctrl-C does. `etcdctl lock` releases its lock first. The lines that wait are dropped.
+    pub fn stop(&mut self, run: &mut Run, id: EntryId) {
+        self.waiting.clear();
+        self.signal(run, id, Signal::Interrupt);
+        self.poll(run);
+    }
+
+    /// Adds a line to the history, unless it is too long to display.
+    pub fn add_to_history(&mut self, line: &str) {
+        let line = line.trim();
+        let is_repeated = self.history.back().is_some_and(|last| last == line);
+        if line.is_empty() || is_repeated || line.len() > MAX_DISPLAYED_CHARS {
+            return;
+        }
+        if self.history.len() == MAX_HISTORY {
+            self.history.pop_front();
+        }
+        self.history.push_back(line.to_owned());
+    }
+}

@@ -1,0 +1,23 @@
+//! Lines that a client program of the simulation would take, and then not do. The console refuses them, so that no run
+//! records one. Runs that have one already play as they did.
+
+use glassraft_base::stdio::CommandOutput;
+
+use glassraft_world::SystemId;
+
+/// Checks the words of a program that starts, or those of a line for its session.
+pub(super) fn check(system: SystemId, words: &[String]) -> Result<(), CommandOutput> {
+    let texts: Vec<&str> = words.iter().map(String::as_str).collect();
+    let has = |word| texts.contains(&word);
+    let refusal = match (system, &texts[..]) {
+        (SystemId::Consul, ["consul", ..]) => glassraft_consul::refusal(&words[1..]),
+        (SystemId::Redis, ["redis-server", _, ..]) => {
+            Some("here, redis-server takes no arguments: it starts the server of this node again. CONFIG SET changes its settings".to_owned())
+        }
+        (SystemId::ZooKeeper, _) if has("ls") && has("-R") && has("-w") => {
+            Some("here, ls -R sets no watches: use `addWatch PATH'".to_owned())
+        }
+        _ => None,
+    };
+    refusal.map_or(Ok(()), |message| Err(CommandOutput::failure(message, 1)))
+}

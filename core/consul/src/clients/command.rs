@@ -1,0 +1,85 @@
+//! Commands that make one request and print its response.
+
+use std::fmt;
+
+use crate::http::Request;
+use glassraft_base::NodeId;
+use glassraft_world::Outcome;
+
+use super::task::{CallResult, Purpose, Steps, Task, outcome};
+
+/// What a command prints, and whether it has failed.
+pub(super) type Printed = Result<String, String>;
+
+/// Makes the output from the response.
+type Print = Box<dyn Fn(&Request, CallResult) -> Printed>;
+
+/// A command with one request.
+pub(super) struct Command {
+    pub(super) node: NodeId,
+    request: Request,
+    print: Print,
+    /// The exit status for an error that it prints.
+    status: fn(&str) -> i32,
+    /// Whether it only sets the status.
+    hides_errors: bool,
+}
+
+impl Command {
+    pub(super) fn new(
+        node: NodeId,
+        request: Request,
+        print: impl Fn(&Request, CallResult) -> Printed + 'static,
+    ) -> Self {
+        Self {
+            node,
+            request,
+            print: Box::new(print),
+            status: |_| 1,
+            hides_errors: false,
+        }
+    }
+
+    pub(super) fn with_status(self, status: fn(&str) -> i32, hides_errors: bool) -> Self {
+        Self {
+            status,
+            hides_errors,
+            ..self
+        }
+    }
+}
+
+impl fmt::Debug for Command {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Command").field(&self.request).finish()
+    }
+}
+
+impl Task for Command {
+    fn start(&mut self, steps: &mut Steps) {
+        steps.call(Purpose::Command, self.request.clone());
+    }
+
+    fn on_response(&mut self, _: Purpose, result: CallResult, steps: &mut Steps) {
+        let has_no_effect = matches!(&result, Ok(response) if response.body == "false");
+        let outcome = if has_no_effect {
+            Outcome::Refused
+        } else {
+            outcome(&result)
+        };
+        let (text, status) = match (self.print)(&self.request, result) {
+            Ok(text) => (text, 0),
+            Err(text) => {
+                let status = (self.status)(&text);
+                let shown = if self.hides_errors {
+                    String::new()
+                } else {
+                    text
+                };
+                (shown, status)
+            }
+        };
+        steps.print_response(text, outcome);
+        steps.exit(status);
+    }
+}

@@ -1,0 +1,141 @@
+//! `curl`, as far as Consul's HTTP interface needs it.
+
+mod options;
+mod page;
+
+use crate::address;
+use crate::http::{Method, Request};
+use glassraft_base::NodeId;
+use glassraft_world::KeyAccess;
+
+use super::command::{Command, Printed};
+use super::input::Stop;
+use super::task::{Broken, CallResult};
+
+use options::Options;
+use page::{Printer, failed};
+
+impl<'a> Options<'a> {
+    /// The request and the address of its agent.
+    fn request(&self) -> Result<(&'a str, Request), Stop> {
+        let method = self.method.unwrap_or(match &self.body {
+            Some(_) => "POST",
+            None => "GET",
+        });
+        let method = match method {
+            "GET" => Method::Get,
+            "PUT" => Method::Put,
+            "DELETE" => Method::Delete,
+            // The agent says so, and that is no error of `curl` unless it is asked to fail.
+            method => {
+                let problem = format!("method {method} not allowed");
+                return Err(if self.fails {
+                    Stop::new(failed(405), 22)
+                } else {
+                    Stop::new(problem, 0)
+                });
+            }
+        };
+        let url = self.url.strip_prefix("http://").unwrap_or(self.url);
+        let (host, path) = url.split_at(url.find('/').unwrap_or(url.len()));
+        let (path, query) = path.split_once('?').unwrap_or((path, ""));
+        let mut request = Request::new(method, decoded(path));
+        request.body = self.body.clone().unwrap_or_default();
+        let parameters = query
+            .split('&')
+            .filter(|parameter| !parameter.is_empty())
+            .map(|text| text.split_once('=').unwrap_or((text, "")));
+        request.parameters = parameters
+            .map(|(name, value)| (name.to_owned(), decoded(value)))
+            .collect();
+        Ok((host, request))
+    }
+}
+
+/// Replaces `%20` and the like.
+fn decoded(text: &str) -> String {
+    let mut bytes = Vec::new();
+    let mut rest = text.as_bytes();
+    while let Some((first, after)) = rest.split_first() {
+        let digits = after.get(..2).filter(|_| *first == b'%');
+        let code = digits.and_then(|code| std::str::from_utf8(code).ok());
+        match code.and_then(|code| u8::from_str_radix(code, 16).ok()) {
+            Some(byte) => {
+                bytes.push(byte);
+                rest = &after[2..];
+            }
+            None => {
+                bytes.push(*first);
+                rest = after;
+            }
+        }
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+/// Starts `curl` with the words after its name. `input` is what it reads, if it has to.
+pub(super) fn parse(words: &[String], input: Option<&str>) -> Result<Command, Stop> {
+    let options = Options::parse(words, input)?;
+    let (host, request) = options.request()?;
+    let hides_errors = options.hides_errors;
+    let refused = move |address: &str| {
+        let (name, port) = address.split_once(':').unwrap_or((address, "80"));
+        format!(
+            "curl: (7) Failed to connect to {name} port {port} after 0 ms: Couldn't connect to server"
+        )
+    };
+    let node: NodeId = address::at_http(host).ok_or_else(|| {
+        let problem = if hides_errors {
+            String::new()
+        } else {
+            refused(host)
+        };
+        Stop::new(problem, 7)
+    })?;
+    let printer = Printer {
+        host: host.to_owned(),
+        target: match options.url.split_once(host) {
+            Some((_, "")) | None => "/".to_owned(),
+            Some((_, target)) => target.to_owned(),
+        },
+        shows_headers: options.shows_headers,
+        shows_connection: options.shows_connection,
+        hides_body: options.hides_body,
+        fails: options.fails,
+        write_out: options.write_out.to_owned(),
+        warning: options.warning.clone(),
+    };
+    let print = move |sent: &Request, result: CallResult| -> Printed {
+        match result {
+            Ok(response) => printer.print(sent, &response),
+            Err(Broken::Refused) => Err(refused(&address::http(node))),
+            Err(Broken::Closed) => Err("curl: (52) Empty reply from server".to_owned()),
+        }
+    };
+    let command = Command::new(node, request, print);
+    Ok(command.with_status(status, hides_errors))
+}
+
+/// The exit status, which is the number in an error.
+fn status(error: &str) -> i32 {
+    let number = error
+        .split_once("curl: (")
+        .and_then(|(_, rest)| rest.split_once(')'));
+    number
+        .and_then(|(number, _)| number.parse().ok())
+        .unwrap_or(1)
+}
+
+/// What a command does with keys. Of the reads, those of a bare value with a majority's consent are judged.
+pub(super) fn key_access(words: &[String]) -> Option<KeyAccess> {
+    let (_, request) = Options::parse(words, None).ok()?.request().ok()?;
+    let key = request.path.strip_prefix("/v1/kv/");
+    if request.method != Method::Get {
+        let is_write = key.is_some() || request.path.starts_with("/v1/txn");
+        let key = key.filter(|_| request.parameter("recurse").is_none());
+        return is_write.then(|| KeyAccess::OtherWrite(key.map(str::to_owned)));
+    }
+    let is_judged = request.parameter("consistent").is_some() && request.parameter("raw").is_some();
+    let read_key = key.filter(|_| is_judged)?;
+    Some(KeyAccess::Read(read_key.to_owned()))
+}

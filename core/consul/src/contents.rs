@@ -1,0 +1,148 @@
+//! What frames show of a node.
+
+use glassraft_base::text::tenths;
+use glassraft_base::{Fact, Micros, NodeContents, NodeId, Wording, wording};
+
+use super::message::Liveness;
+use super::state::State;
+
+/// What an agent with its server holds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ConsulContents {
+    /// The replicated state, as far as the server has applied the log.
+    pub state: State,
+    /// The leader that the server knows.
+    pub leader: Option<NodeId>,
+    /// Whether the server itself leads.
+    pub is_leader: bool,
+    /// When a follower last heard from a leader.
+    pub last_contact_at: Option<Micros>,
+    /// Of a leader: when each session with a TTL ends, unless it is renewed.
+    pub sessions_end_at: Vec<(String, Micros)>,
+    /// The keys that cannot be locked yet, and until when.
+    pub lock_delays: Vec<(String, Micros)>,
+    /// Whether each node lives, as far as the agent knows.
+    pub members: Vec<(NodeId, Liveness)>,
+    /// The number of blocking queries that wait at this server.
+    pub blocked_queries: usize,
+}
+
+impl ConsulContents {
+    /// Whether frames would show the same. The state is the same if its index is.
+    pub(super) fn is_same_as(&self, other: &Self) -> bool {
+        let parts = |contents: &Self| {
+            (
+                contents.state.index,
+                contents.leader,
+                contents.is_leader,
+                contents.last_contact_at,
+                contents.blocked_queries,
+            )
+        };
+        parts(self) == parts(other)
+            && self.sessions_end_at == other.sessions_end_at
+            && self.lock_delays == other.lock_delays
+            && self.members == other.members
+    }
+}
+
+impl NodeContents for ConsulContents {
+    fn summary(&self) -> String {
+        let role = if self.is_leader {
+            "leader".to_owned()
+        } else if let Some(leader) = self.leader {
+            format!("follower of={leader}")
+        } else {
+            "no leader".to_owned()
+        };
+        let state = &self.state;
+        format!(
+            "{role} index={} keys={} sessions={}",
+            state.index,
+            state.keys.len(),
+            state.sessions.len()
+        )
+    }
+
+    fn facts(&self, max: usize) -> Vec<Fact> {
+        let State {
+            keys,
+            sessions,
+            catalog,
+            ..
+        } = &self.state;
+        let time = |at: Micros| Wording::Amount(tenths(at));
+        let mut facts: Vec<Fact> = keys
+            .iter()
+            .take(max)
+            .map(|(key, entry)| {
+                let value = match entry.session {
+                    Some(_) => wording!("{value} (locked)", value = entry.value.to_string()),
+                    None => entry.value.to_string().into(),
+                };
+                Fact::new(wording!("Keys"), &**key, value)
+            })
+            .collect();
+        let delays = self.lock_delays.iter().take(max);
+        facts.extend(delays.map(|(key, at)| {
+            let value = wording!("until {time}", time = time(*at));
+            Fact::new(wording!("Lock delays"), &**key, value)
+        }));
+        facts.extend(sessions.values().take(max).map(|session| {
+            let (mut ends, node) = (self.sessions_end_at.iter(), session.node.to_string());
+            let value = match ends.find(|(id, _)| *id == session.id) {
+                Some((_, at)) => wording!("of {node} until {time}", node = node, time = time(*at)),
+                None => wording!("of {node}", node = node),
+            };
+            Fact::new(wording!("Sessions"), &session.id[..8], value)
+        }));
+        let services = catalog.services.iter().take(max);
+        facts.extend(services.map(|((node, id), service)| {
+            let port = service.port.to_string();
+            Fact::new(
+                wording!("Services"),
+                wording!(
+                    "{name} on {node}",
+                    name = id.to_string(),
+                    node = node.to_string()
+                ),
+                wording!("port {port}", port = port),
+            )
+        }));
+        let checks = catalog.checks.iter().take(max);
+        facts.extend(checks.map(|((node, id), check)| {
+            let name = wording!(
+                "{name} on {node}",
+                name = id.to_string(),
+                node = node.to_string()
+            );
+            Fact::new(wording!("Checks"), name, check.status.name())
+        }));
+        let leader = self.leader.map_or(wording!("none"), Wording::from);
+        let contact = self.last_contact_at.map_or("-".into(), time);
+        facts.extend([
+            Fact::new(wording!("Server"), wording!("leader"), leader),
+            Fact::new(
+                wording!("Server"),
+                wording!("index"),
+                self.state.index.to_string(),
+            ),
+            Fact::new(wording!("Server"), wording!("last contact"), contact),
+        ]);
+        facts
+    }
+
+    fn value(&self, key: &str) -> Option<String> {
+        Some(self.state.keys.get(key)?.value.to_string())
+    }
+
+    /// The leader has registered all nodes, and the server has applied that.
+    fn is_ready(&self) -> bool {
+        self.leader.is_some() && self.state.catalog.nodes.len() == self.members.len()
+    }
+
+    fn equals(&self, other: &dyn NodeContents) -> bool {
+        let other: &dyn std::any::Any = other;
+        other.downcast_ref() == Some(self)
+    }
+}

@@ -1,0 +1,111 @@
+//! What a request asks for that [`parse`](super::parse()) would pass over: it works, or it is refused.
+
+use serde_json::{Value, json};
+
+use crate::duration;
+
+use super::request::Request;
+use super::response::Response;
+
+/// The only data centre.
+pub(crate) const DATACENTER: &str = "dc1";
+
+/// The paths whose body is JSON.
+const REGISTER: &str = "/v1/agent/service/register";
+const CREATE_SESSION: &str = "/v1/session/create";
+const TRANSACTION: &str = "/v1/txn";
+
+/// The fields of these bodies. Go reads their names in any case.
+const FIELDS: &str = "ID Name Tags Address Port Check Checks CheckID TTL Status DeregisterCriticalServiceAfter Node \
+                      LockDelay Behavior NodeChecks ServiceChecks KV Verb Key Value Flags Index Session";
+
+/// The same request in the words that the simulation reads.
+pub(crate) fn strict(typed: &Request) -> Result<Request, Response> {
+    if typed
+        .parameter("dc")
+        .is_some_and(|name| !["", DATACENTER].contains(&name))
+    {
+        return Err(Response::error("No path to datacenter"));
+    }
+    if let Some(name) = ["filter", "node-meta"]
+        .into_iter()
+        .find(|name| typed.parameter(name).is_some_and(|value| !value.is_empty()))
+    {
+        return Err(lacks(&format!("?{name}")));
+    }
+    if typed
+        .parameters
+        .iter()
+        .filter(|(name, _)| name == "tag")
+        .count()
+        > 1
+    {
+        return Err(lacks("second ?tag"));
+    }
+    let mut request = typed.clone();
+    request
+        .parameters
+        .retain(|(name, value)| name != "passing" || !["false", "0"].contains(&value.as_str()));
+    let has_json = [REGISTER, CREATE_SESSION, TRANSACTION].contains(&request.path.as_str());
+    let Some(mut body) = serde_json::from_str(&request.body)
+        .ok()
+        .filter(|_| has_json)
+        .map(with_known_names)
+    else {
+        return Ok(request);
+    };
+    let is_given = |field: &Value| ![Value::Null, json!([]), json!({}), json!("")].contains(field);
+    let check = &body["Check"];
+    let has_ttl = check["TTL"]
+        .as_str()
+        .is_some_and(|ttl| duration::parse_ms(ttl).is_ok());
+    let unknown = [
+        (
+            request.path == REGISTER && is_given(&body["Checks"]),
+            "Checks of a service, only one Check",
+        ),
+        (is_given(check) && !has_ttl, "check without a TTL"),
+        (
+            is_given(&check["CheckID"]),
+            "CheckID: a check is called service:ID",
+        ),
+        (
+            is_given(&check["DeregisterCriticalServiceAfter"]),
+            "DeregisterCriticalServiceAfter",
+        ),
+        (
+            is_given(&body["ServiceChecks"]),
+            "ServiceChecks: name them in Checks",
+        ),
+    ];
+    if let Some((_, what)) = unknown.into_iter().find(|(is_asked, _)| *is_asked) {
+        return Err(lacks(what));
+    }
+    // An empty list differs from a missing one.
+    if body["NodeChecks"].is_array() && body["Checks"].is_null() {
+        body["Checks"] = body["NodeChecks"].clone();
+    }
+    request.body = body.to_string();
+    Ok(request)
+}
+
+fn lacks(what: &str) -> Response {
+    Response::new(400, format!("the simulation has no {what}"))
+}
+
+/// Its depth is limited, because it was read as JSON.
+fn with_known_names(value: Value) -> Value {
+    match value {
+        Value::Array(list) => list.into_iter().map(with_known_names).collect(),
+        Value::Object(fields) => {
+            let named = fields.into_iter().map(|(name, field)| {
+                let known = FIELDS
+                    .split_whitespace()
+                    .find(|known| known.eq_ignore_ascii_case(&name));
+                (known.map_or(name, str::to_owned), with_known_names(field))
+            });
+            Value::Object(named.collect())
+        }
+        other => other,
+    }
+}

@@ -1,0 +1,111 @@
+//! The promises of Consul.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use glassraft_base::{Micros, NodeId, Role, text};
+use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter};
+use glassraft_world::{Event, EventKind, NodeEvent};
+
+use super::{ConsulContents, State};
+
+/// How many terms are remembered, and how many states.
+const MAX_REMEMBERED: usize = 1_000;
+
+/// Checks the promises of Consul at every event.
+#[derive(Clone, Debug, Default)]
+pub struct ConsulChecker {
+    /// The leader of each term.
+    leaders: FirstSeen<u64, NodeId, MAX_REMEMBERED>,
+    /// The state after an entry of the log.
+    states: FirstSeen<u64, State, MAX_REMEMBERED>,
+    /// The index of each node's last state.
+    indexes: BTreeMap<NodeId, u64>,
+    /// The state after the newest entry.
+    newest: State,
+    /// The keys whose holders were invalidated, and when their lock delay ends.
+    delayed: BTreeMap<Rc<str>, Micros>,
+}
+
+impl Checker for ConsulChecker {
+    fn observe(&mut self, event: &Event, report: &mut Reporter<'_>) {
+        let EventKind::Node { node, event: inner } = &event.kind else {
+            return;
+        };
+        match inner {
+            NodeEvent::Became {
+                role: Role::Leader,
+                term,
+                ..
+            } => {
+                if let Some(first) = self.leaders.other(term, node, *node, report.event) {
+                    report.two_leaders(*term, first, *node);
+                }
+            }
+            NodeEvent::Updated(contents) => {
+                if let Some(contents) = contents.get::<ConsulContents>() {
+                    self.compare(*node, &contents.state, report);
+                    self.check_locks(&contents.state, event.at, report);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn copy(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+}
+
+impl ConsulChecker {
+    /// Servers that have applied the same entries have the same state.
+    fn compare(&mut self, node: NodeId, state: &State, report: &mut Reporter<'_>) {
+        if self.indexes.insert(node, state.index) == Some(state.index) {
+            return;
+        }
+        let index = state.index;
+        if let Some((first, at)) = self.states.other(&index, state, node, report.event) {
+            let evidence = format!(
+                "{node} has another state at index {index} than {first} (event {})",
+                at.0
+            );
+            report.violation(Promise::StateMachineSafety, evidence);
+        }
+    }
+
+    /// A lock belongs to a live session. Once that is invalidated, nobody gets the lock during the lock delay.
+    fn check_locks(&mut self, state: &State, now: Micros, report: &mut Reporter<'_>) {
+        if state.index <= self.newest.index {
+            return;
+        }
+        for (key, entry) in state.keys.changed_since(&self.newest.keys) {
+            let Some(session) = &entry.session else {
+                continue;
+            };
+            if !state.sessions.contains_key(session) {
+                let evidence =
+                    format!("{key} is locked by session {session}, which does not exist");
+                report.violation(Promise::LockDelay, evidence);
+            }
+            let free_at = self.delayed.remove(key);
+            if let Some(free_at) = free_at.filter(|free_at| *free_at > now) {
+                let evidence = format!(
+                    "{key} is locked again before its lock delay ends at {}",
+                    text::tenths(free_at)
+                );
+                report.violation(Promise::LockDelay, evidence);
+            }
+        }
+        let sessions = self.newest.sessions.values();
+        let ended = sessions.filter(|session| !state.sessions.contains_key(session.id.as_str()));
+        for session in ended {
+            let free_at = now + session.lock_delay_ms() * 1_000;
+            let keys = self.newest.keys.iter();
+            let held = keys.filter(|(_, entry)| entry.session.as_deref() == Some(&session.id));
+            self.delayed
+                .extend(held.map(|(key, _)| (Rc::clone(key), free_at)));
+        }
+        self.delayed.retain(|_, free_at| *free_at > now);
+        self.newest = state.clone();
+    }
+}

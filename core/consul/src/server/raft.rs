@@ -1,0 +1,546 @@
+//! How a server drives the Raft library: timers, messages, log and snapshots.
+//!
+//! The timers are those of `hashicorp/raft`. A follower's timer runs freely, and asks only when it fires
+//! whether the leader was silent for the heartbeat timeout. A follower that knows a leader refuses its
+//! vote to all others until then (`raft.go`, `requestVote`). So the first election after the death of a
+//! leader mostly fails, and a new one leads after two rounds: 10 to 25 s. A leader steps down by itself
+//! without contact to a majority. A server that was cut off returns with a newer term, which ends the
+//! leadership of another once more: there is no pre-vote in this version.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+use raft::eraftpb::{Message, MessageType};
+use raft::{Config, INVALID_ID, RawNode, StateRole};
+
+use crate::address;
+use crate::agent::Agent;
+use crate::effects::Effects;
+use crate::gossip::Membership;
+use crate::message::Body;
+use crate::snapshot::Snapshot;
+use crate::state::{Command, State};
+use glassraft_base::etcd_api::Changes;
+use glassraft_base::{Behaviour, Change, Configuration, NodeId, Role, TimerKind};
+use glassraft_world::raft_log::{
+    Entries, LogEntry, LogSnapshot as _, LogStorage, OwnSnapshot, campaign_as_only_voter,
+};
+use glassraft_world::{DurableState, NodeEvent};
+
+use super::state::{Calls, Leadership, Reported, Server};
+
+/// The time limits, as `raft_multiplier` 5 makes them.
+const HEARTBEAT_TIMEOUT_MS: u64 = 5_000;
+const ELECTION_TIMEOUT_MS: u64 = 5_000;
+const LEADER_LEASE_MS: u64 = 2_500;
+
+/// The shortest time between two heartbeats.
+const HEARTBEAT_MS: u64 = 500;
+
+/// The number of entries between two snapshots, and of those that stay before one.
+const SNAPSHOT_ENTRIES: u64 = 16_384;
+const TRAILING_ENTRIES: u64 = 10_240;
+
+/// An entry of the log, as events show it.
+fn shown(entry: &LogEntry) -> LogEntry {
+    let command = Command::decode(entry.data());
+    let text = command.map_or_else(|| "noop".to_owned(), |command| command.to_string());
+    LogEntry::command(entry.index(), entry.term(), text)
+}
+
+fn report_start(reported: &Reported, nodes: u8, effects: &mut Effects<'_>) {
+    effects.event(NodeEvent::Started {
+        term: reported.term,
+        vote: reported.vote,
+        commit: reported.commit,
+    });
+    effects.event(NodeEvent::Configured {
+        configuration: Rc::new(Configuration::of_first(nodes)),
+    });
+}
+
+impl Server {
+    /// Starts a server with its durable log and the files of its agent.
+    pub(crate) fn start(
+        (node, nodes): (NodeId, u8),
+        (seed, behaviour): (u64, Behaviour),
+        log: LogStorage<Snapshot>,
+        agent: Agent,
+        effects: &mut Effects<'_>,
+    ) -> Self {
+        let hard_state = log.hard_state().clone();
+        let snapshot = log.snapshot_state().cloned();
+        let config = Config {
+            id: node.raft_id(),
+            // Followers keep their leader until their own timer fires.
+            check_quorum: true,
+            applied: log.snapshot_index(),
+            max_size_per_msg: 1 << 20,
+            ..Config::default()
+        };
+        let logger = slog::Logger::root(slog::Discard, slog::o!());
+        let raw = RawNode::new(&config, log, &logger)
+            .expect("a constant configuration and a log written by the library itself");
+        let reported = Reported {
+            role: Role::Follower,
+            term: hard_state.term,
+            leader: None,
+            vote: NodeId::from_raft(hard_state.vote),
+            commit: hard_state.commit,
+        };
+        report_start(&reported, nodes, effects);
+        let mut server = Self {
+            node,
+            nodes,
+            seed,
+            behaviour,
+            raw,
+            snapshot_index: snapshot.as_ref().map_or(0, |snapshot| snapshot.index()),
+            state: snapshot.map_or_else(State::default, |snapshot| snapshot.state.clone()),
+            reported,
+            first_commit: reported.commit,
+            election_at_ms: 0,
+            last_contact_ms: None,
+            writes: VecDeque::new(),
+            last_update: 0,
+            received: None,
+            lock_delays: BTreeMap::new(),
+            leadership: None,
+            unreachable: None,
+            calls: Calls {
+                // Numbers never repeat, not even after a restart.
+                sent: effects.now_ms << 20,
+                ..Calls::default()
+            },
+            membership: Membership::start(node, nodes, effects),
+            agent,
+            last_input_ms: effects.now_ms,
+            raft_resumes_at_ms: None,
+            inbox: Vec::new(),
+        };
+        server.reset_election_timer(HEARTBEAT_TIMEOUT_MS, effects);
+        server.settle(effects);
+        server
+    }
+
+    /// Stops the server without warning. Returns its log with what is durable of it.
+    pub(crate) fn crash(mut self, synced: usize) -> (LogStorage<Snapshot>, Agent, DurableState) {
+        let mut log = std::mem::take(self.raw.mut_store());
+        if synced > 0 {
+            log.sync(synced, false);
+        }
+        let rollback = log.crash();
+        let hard_state = log.hard_state();
+        let durable = DurableState {
+            term: hard_state.term,
+            vote: NodeId::from_raft(hard_state.vote),
+            commit: hard_state.commit,
+            from: rollback.from,
+            restored: rollback.entries.iter().map(shown).collect(),
+            first: log.first(),
+            snapshot: log.snapshot_index(),
+            database: None,
+        };
+        (log, self.agent, durable)
+    }
+
+    fn reset_election_timer(&mut self, min_ms: u64, effects: &mut Effects<'_>) {
+        self.election_at_ms = effects.random_timeout(min_ms);
+        effects.event(NodeEvent::TimerReset {
+            expires_at: effects.virtual_time(self.election_at_ms),
+        });
+    }
+
+    /// The next time at which Raft has something to do.
+    pub(super) fn next_raft_deadline_ms(&self) -> u64 {
+        match &self.leadership {
+            None => self.election_at_ms,
+            Some(leadership) => leadership.heartbeat_at_ms.min(self.lease_ends_at_ms()),
+        }
+    }
+
+    /// When a leader steps down, unless it hears from its followers.
+    fn lease_ends_at_ms(&self) -> u64 {
+        let leadership = self.leadership.as_ref();
+        let mut contacts: Vec<u64> = leadership
+            .into_iter()
+            .flat_map(|leadership| leadership.contacts.values())
+            .copied()
+            .collect();
+        contacts.sort_unstable_by(|one, other| other.cmp(one));
+        // With the leader itself, these are a majority.
+        let needed = usize::from(self.nodes) / 2;
+        let oldest = needed.checked_sub(1).and_then(|last| contacts.get(last));
+        oldest.map_or(u64::MAX, |at| at + LEADER_LEASE_MS + 1)
+    }
+
+    /// Handles the timers of Raft that have fired.
+    pub(super) fn tick_raft(&mut self, effects: &mut Effects<'_>) {
+        let now_ms = effects.now_ms;
+        if !self.is_leader() {
+            if now_ms >= self.election_at_ms {
+                self.on_election_timer(effects);
+            }
+            return;
+        }
+        if now_ms >= self.lease_ends_at_ms() {
+            effects.event(NodeEvent::TimedOut(TimerKind::CheckQuorum));
+            effects.log("agent.server.raft: failed to contact quorum of nodes, stepping down");
+            let term = self.raw.raft.term;
+            self.raw.raft.become_follower(term, INVALID_ID);
+            return;
+        }
+        if let Some(leadership) = &mut self.leadership
+            && now_ms >= leadership.heartbeat_at_ms
+        {
+            leadership.heartbeat_at_ms = effects.random_timeout(HEARTBEAT_MS);
+            self.raw.ping();
+        }
+    }
+
+    /// Starts an election, unless the leader was heard within the heartbeat timeout.
+    fn on_election_timer(&mut self, effects: &mut Effects<'_>) {
+        let log = &self.raw.raft.raft_log;
+        if self.nodes == 1 && log.persisted < log.last_index() {
+            // The only voter needs no other, and the library relies on a durable log of a winner.
+            self.election_at_ms = effects.now_ms + HEARTBEAT_MS;
+            return;
+        }
+        let is_candidate = self.reported.role == Role::Candidate;
+        if is_candidate {
+            effects.log("agent.server.raft: Election timeout reached, restarting election");
+        } else {
+            let is_silent = self
+                .last_contact_ms
+                .is_none_or(|at| effects.now_ms >= at + HEARTBEAT_TIMEOUT_MS);
+            if !is_silent {
+                self.reset_election_timer(HEARTBEAT_TIMEOUT_MS, effects);
+                return;
+            }
+            let leader = self.reported.leader.map(address::rpc).unwrap_or_default();
+            effects.log(format!(
+                "agent.server.raft: heartbeat timeout reached, starting election: last-leader-addr={leader}"
+            ));
+        }
+        effects.event(NodeEvent::TimedOut(TimerKind::Election));
+        if self.nodes == 1 && self.behaviour.has(Change::ConsulVotes) {
+            campaign_as_only_voter(&mut self.raw.raft);
+        } else {
+            // It cannot fail: the configuration never changes.
+            let _started = self.raw.campaign();
+        }
+        self.reset_election_timer(ELECTION_TIMEOUT_MS, effects);
+    }
+
+    /// Handles a message of the Raft library.
+    pub(super) fn step(
+        &mut self,
+        from: NodeId,
+        mut message: Message,
+        snapshot: Option<Rc<Snapshot>>,
+        effects: &mut Effects<'_>,
+    ) {
+        let kind = message.get_msg_type();
+        let is_from_leader = matches!(
+            kind,
+            MessageType::MsgHeartbeat | MessageType::MsgAppend | MessageType::MsgSnapshot
+        );
+        if let Some(leadership) = &mut self.leadership {
+            if message.term == self.raw.raft.term {
+                leadership.contacts.insert(from, effects.now_ms);
+            }
+        } else if kind == MessageType::MsgRequestVote
+            && let Some(leader) = self.reported.leader
+        {
+            let (from, leader) = (address::rpc(from), address::rpc(leader));
+            effects.log(format!(
+                "agent.server.raft: rejecting vote request since we have a leader: from={from} leader={leader}"
+            ));
+        }
+        if !self.adapt_to_lost_log(&mut message) {
+            return;
+        }
+        let vote = self.raw.raft.vote;
+        self.received = snapshot;
+        // The library refuses messages that make no sense any more.
+        let _refused = self.raw.step(message);
+        let raft = &self.raw.raft;
+        let has_voted = raft.vote != vote && raft.vote == from.raft_id();
+        if has_voted || is_from_leader && raft.leader_id == from.raft_id() {
+            self.last_contact_ms = Some(effects.now_ms);
+        }
+        self.settle(effects);
+        self.received = None;
+    }
+
+    /// Adapts a message to a log that a lost disk has shortened. Returns whether the library can handle it.
+    ///
+    /// After such a loss, the servers know entries of each other that are not there any more. The library
+    /// panics then, where `hashicorp/raft` sends them again.
+    fn adapt_to_lost_log(&mut self, message: &mut Message) -> bool {
+        let raft = &mut self.raw.raft;
+        let last = raft.raft_log.last_index();
+        match message.get_msg_type() {
+            MessageType::MsgHeartbeat => message.commit = message.commit.min(last),
+            // An entry that both have lost would count as the same.
+            MessageType::MsgAppend => return message.log_term > 0 || message.index <= last,
+            MessageType::MsgAppendResponse if message.reject => {
+                let progress = raft.mut_prs().get_mut(message.from);
+                if let Some(progress) = progress
+                    && message.reject_hint < progress.matched
+                {
+                    progress.matched = 0;
+                    progress.become_probe();
+                    progress.next_idx = message.reject_hint + 1;
+                }
+            }
+            MessageType::MsgAppendResponse => return message.index <= last,
+            _ => {}
+        }
+        true
+    }
+
+    /// Another server has stopped. A snapshot for it is lost, and it may return with less than it had, so
+    /// the leader has to find out again what its log contains.
+    pub(super) fn on_peer_closed(&mut self, from: NodeId) {
+        if !self.is_leader() {
+            return;
+        }
+        if let Some(progress) = self.raw.raft.mut_prs().get_mut(from.raft_id()) {
+            let next = progress.matched + 1;
+            progress.matched = 0;
+            progress.become_probe();
+            progress.next_idx = next;
+        }
+    }
+
+    /// The oldest `writes` of the pending disk writes are durable, or the disk says so.
+    pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool, effects: &mut Effects<'_>) {
+        let Some(synced) = self.raw.mut_store().sync(writes, is_lie) else {
+            return;
+        };
+        let through = self.raw.store().synced_through();
+        effects.event(NodeEvent::Synced { through });
+        if let Some((snapshot, first)) = synced.compacted {
+            effects.event(NodeEvent::Compacted { snapshot, first });
+        }
+        let mut own_vote = None;
+        for mut messages in synced.messages {
+            let own = messages.extract_if(.., |message| message.to == self.node.raft_id());
+            own_vote = own.last().or(own_vote);
+            self.send_all(messages, effects);
+        }
+        let count = writes.min(self.writes.len());
+        let newest = self.writes.drain(..count).next_back();
+        let newest = if self.writes.is_empty() {
+            Some(self.last_update)
+        } else {
+            newest
+        };
+        if let Some(number) = newest {
+            self.raw.on_persist_ready(number);
+        }
+        if let Some(vote) = own_vote {
+            // The library ignores the vote of an earlier term.
+            let _refused = self.raw.step(vote);
+        }
+        self.settle(effects);
+    }
+
+    /// Handles everything that has become ready.
+    pub(super) fn settle(&mut self, effects: &mut Effects<'_>) {
+        self.report_role(effects);
+        while self.raw.has_ready() {
+            self.handle_update(effects);
+            self.report_role(effects);
+        }
+        self.reconcile(effects);
+        while self.raw.has_ready() {
+            self.handle_update(effects);
+        }
+    }
+
+    /// Handles an update of the Raft library: messages to send, entries to write and to apply.
+    fn handle_update(&mut self, effects: &mut Effects<'_>) {
+        let mut ready = self.raw.ready();
+        let number = ready.number();
+        self.last_update = number;
+        self.send_all(ready.take_messages(), effects);
+        let log = self.raw.mut_store();
+        if let Some(hard_state) = ready.hs() {
+            log.set_hard_state(hard_state.clone());
+        }
+        let has_snapshot = ready.snapshot().get_metadata().index > 0;
+        let installed = self.received.take_if(|_| has_snapshot);
+        let waiting = ready.take_persisted_messages();
+        if ready.must_sync() {
+            let mut entries = ready.take_entries();
+            let entries = log.write(installed.clone(), &mut entries, waiting, effects.pool);
+            self.writes.push_back(number);
+            if !entries.is_empty() {
+                let entries: Entries = entries.iter().map(shown).collect();
+                effects.event(NodeEvent::Appended { entries });
+            }
+            effects.write();
+        } else if let Some(messages) = log.wait_for_write(waiting) {
+            self.send_all(messages, effects);
+        }
+        let committed = ready.take_committed_entries();
+        let reads = ready.take_read_states();
+        self.raw.advance_append_async(ready);
+        if self.writes.is_empty() {
+            self.raw.on_persist_ready(number);
+        }
+        if let Some(snapshot) = installed {
+            self.install(&snapshot, effects);
+        }
+        self.report_commit(effects);
+        if let Some(last) = committed.last() {
+            let last = last.index;
+            for entry in &committed {
+                self.apply(entry.index, effects);
+            }
+            effects.event(NodeEvent::Applied {
+                index: last,
+                changes: Changes::new(),
+            });
+            self.raw.advance_apply_to(last);
+            self.take_snapshot_if_due(effects);
+            self.wake_blocked(effects);
+        }
+        for read in reads {
+            let check = read.request_ctx.try_into().map(u64::from_be_bytes);
+            self.on_leader_checked(check.unwrap_or_default(), effects);
+        }
+    }
+
+    /// Sends messages by ascending receiver. The library visits its peers in hash order, which differs
+    /// between 32 and 64 bits.
+    fn send_all(&mut self, mut messages: Vec<Message>, effects: &mut Effects<'_>) {
+        messages.sort_by_key(|message| message.to);
+        for mut message in messages {
+            let is_about_vote = matches!(
+                message.get_msg_type(),
+                MessageType::MsgRequestVote | MessageType::MsgRequestVoteResponse
+            );
+            if is_about_vote && self.behaviour.has(Change::ConsulVotes) {
+                // Candidates of `hashicorp/raft` learn nothing about committed entries.
+                (message.commit, message.commit_term) = (0, 0);
+            }
+            let is_snapshot = message.get_msg_type() == MessageType::MsgSnapshot;
+            let snapshot = self
+                .raw
+                .store()
+                .snapshot_state()
+                .filter(|_| is_snapshot)
+                .cloned();
+            if let Some(to) = NodeId::from_raft(message.to) {
+                effects.send(to, Body::Raft(Box::new(message), snapshot));
+            }
+        }
+    }
+
+    /// Replaces the state by that of the leader's snapshot.
+    fn install(&mut self, snapshot: &Snapshot, effects: &mut Effects<'_>) {
+        let index = snapshot.index();
+        self.state = snapshot.state.clone();
+        self.snapshot_index = index;
+        // The library would set it only once the snapshot is durable, and looks for unapplied entries
+        // before an election.
+        self.raw.raft.raft_log.applied = index;
+        effects.event(NodeEvent::LogReset { before: index });
+        effects.log("agent.server.raft: Installed remote snapshot");
+        self.wake_blocked(effects);
+    }
+
+    fn take_snapshot_if_due(&mut self, effects: &mut Effects<'_>) {
+        let index = self.state.index;
+        if index - self.snapshot_index < SNAPSHOT_ENTRIES {
+            return;
+        }
+        self.snapshot_index = index;
+        let log = self.raw.mut_store();
+        let snapshot = Snapshot {
+            state: self.state.clone(),
+            term: log.term_at(index).unwrap_or(0),
+            conf_state: log.conf_state().clone(),
+        };
+        let first_kept = log.first().max(index.saturating_sub(TRAILING_ENTRIES) + 1);
+        log.save_snapshot(OwnSnapshot {
+            state: Rc::new(snapshot),
+            first_kept,
+        });
+        self.writes.push_back(self.last_update);
+        effects.write();
+        effects.log(format!(
+            "agent.server.raft: snapshot complete up to: index={index}"
+        ));
+    }
+
+    fn report_commit(&mut self, effects: &mut Effects<'_>) {
+        let index = self.raw.raft.raft_log.committed;
+        if index != self.reported.commit {
+            self.reported.commit = index;
+            effects.event(NodeEvent::Committed { index });
+        }
+    }
+
+    /// Reports changes of role, term, leader and vote, and starts or ends a leadership.
+    fn report_role(&mut self, effects: &mut Effects<'_>) {
+        let raft = &self.raw.raft;
+        let now = Reported {
+            role: match raft.state {
+                StateRole::Leader => Role::Leader,
+                StateRole::Candidate | StateRole::PreCandidate => Role::Candidate,
+                StateRole::Follower => Role::Follower,
+            },
+            term: raft.term,
+            leader: NodeId::from_raft(raft.leader_id),
+            vote: NodeId::from_raft(raft.vote),
+            commit: self.reported.commit,
+        };
+        let last = std::mem::replace(&mut self.reported, now);
+        let Reported {
+            role, term, leader, ..
+        } = now;
+        if (role, term, leader) != (last.role, last.term, last.leader) {
+            effects.event(NodeEvent::Became { role, term, leader });
+        }
+        if let Some(candidate) = now.vote
+            && (term, now.vote) != (last.term, last.vote)
+        {
+            effects.event(NodeEvent::Voted { term, candidate });
+        }
+        if role == Role::Candidate && term != last.term {
+            let address = address::rpc(self.node);
+            effects.log(format!(
+                "agent.server.raft: entering candidate state: node=\"Node at {address} [Candidate]\" term={term}"
+            ));
+        }
+        if role == Role::Leader && (last.role != Role::Leader || term != last.term) {
+            self.lose_leadership(effects);
+            effects.log("agent.server.raft: election won");
+            let others = NodeId::first(self.nodes).filter(|node| *node != self.node);
+            self.leadership = Some(Leadership {
+                heartbeat_at_ms: effects.now_ms,
+                contacts: others.map(|node| (node, effects.now_ms)).collect(),
+                ..Leadership::default()
+            });
+        }
+        if role != Role::Leader && last.role == Role::Leader {
+            self.last_contact_ms = Some(effects.now_ms);
+            self.lose_leadership(effects);
+        }
+        if role == Role::Follower && last.role != Role::Follower {
+            self.reset_election_timer(HEARTBEAT_TIMEOUT_MS, effects);
+        }
+        if leader != last.leader {
+            if let Some(leader) = leader {
+                effects.log(format!(
+                    "agent.server: New leader elected: payload={leader}"
+                ));
+            }
+            self.retry_held(effects);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! The state of all clients.
+
+use std::rc::Rc;
+
+use glassraft_base::RequestId;
+use glassraft_base::etcd_api::{Request, StreamRequest};
+
+use super::pending::{Caller, ClientRequests};
+use super::streams::ClientStreams;
+
+/// The clients of an etcd cluster.
+#[derive(Debug, Default)]
+pub(crate) struct Clients {
+    pub(crate) requests: ClientRequests,
+    pub(crate) streams: ClientStreams,
+    /// The client of the request or stream that is being started.
+    pub(crate) caller: Caller,
+}
+
+/// What a client does at a later time.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum ClientTimer {
+    /// It sends its request again.
+    Retry(RequestId),
+    /// It gives its request up.
+    Deadline(RequestId),
+    /// It connects a stream again, keeps leases alive, or gives the stream up.
+    Stream(RequestId),
+}
+
+/// What a client sends to its node. Requests come with the client's auth token.
+#[derive(Debug)]
+pub(crate) enum ClientMessage {
+    /// A request.
+    Request(RequestId, Rc<Request>, Option<Rc<str>>),
+    /// The client of a request gave up.
+    Cancel(RequestId),
+    /// A request on a stream.
+    StreamRequest(RequestId, Rc<StreamRequest>, Option<Rc<str>>),
+    /// The client of a stream closed it.
+    CloseStream(RequestId),
+}

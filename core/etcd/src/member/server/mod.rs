@@ -1,0 +1,514 @@
+//! A running node: the raft crate, the catalog and the service for clients (etcd's `EtcdServer`).
+//!
+//! Every input takes the same path: it steps the raft crate or queues a proposal, and then
+//! [`Server::drain_ready`] handles everything that has become ready. Each folder covers one subject
+//! of the server: its `mod.rs` has the methods of [`Server`], the other files hold the state.
+
+mod apply;
+mod auth;
+mod conf_change;
+mod leases;
+mod maintenance;
+mod raft_node;
+mod ready;
+mod requests;
+mod snapshots;
+mod storage;
+mod watches;
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use raft::eraftpb::{Message, MessageType};
+
+use crate::Host;
+use crate::clients::respond;
+use crate::member::database::{DataDir, Database, Stored, before_last_write};
+use glassraft_base::etcd_api::{Error, HashKvResponse, MemberInfo, Response, ResponseHeader};
+use glassraft_base::{
+    BrokenRule, Change, Clock, Configuration, HaltReason, Micros, NodeId, Role, TimerKind,
+};
+use glassraft_catalog::Catalog;
+use glassraft_world::raft_log::campaign_as_only_voter;
+use glassraft_world::{LEASE_REQUEST, LEASE_RESPONSE, NodeEvent};
+
+use super::MemberView;
+use super::identity::Identity;
+
+use auth::Tokens;
+use conf_change::Cluster;
+use leases::Lessor;
+use raft_node::RaftNode;
+use requests::OpenRequests;
+use snapshots::Snapshots;
+use watches::WatchStreams;
+
+pub use conf_change::HEALTH_INTERVAL_US;
+pub(crate) use requests::IncomingRequest;
+
+/// A running node. A crash loses all of it but the log.
+pub(crate) struct Server {
+    identity: Rc<Identity>,
+    raft: RaftNode,
+    catalog: Catalog,
+    /// The index of the last applied entry.
+    applied: u64,
+    /// The size of the database, as the quota counts it. Only defragmentation shrinks it.
+    db_size_bytes: u64,
+    database: Database,
+    /// The hashes of the last compacted revisions, oldest first.
+    compaction_hashes: VecDeque<HashKvResponse>,
+    cluster: Cluster,
+    snapshots: Snapshots,
+    requests: OpenRequests,
+    tokens: Tokens,
+    lessor: Lessor,
+    /// Whether the next entry with changes is applied twice ([`BrokenRule::ApplyTwice`]).
+    applies_next_twice: bool,
+    watches: WatchStreams,
+    reported: ReportedState,
+    /// When the node's clock ticks.
+    clock: Clock,
+    /// The earliest pending [`Host::wake_at`].
+    wake_at: Option<Micros>,
+    /// Why the node has to stop after the present call, and when that was requested.
+    pending_halt: Option<(HaltReason, Micros)>,
+}
+
+/// The state as of the last events, so that only changes are reported.
+#[derive(Debug)]
+struct ReportedState {
+    role: Role,
+    term: u64,
+    leader: Option<NodeId>,
+    /// When `leader` last changed to a node.
+    leader_elected_at: Micros,
+    vote: Option<NodeId>,
+    commit: u64,
+    /// When the election timer expires; `None` while it does not run.
+    election_timeout_at: Option<Micros>,
+}
+
+impl Server {
+    /// Starts a node with its durable state.
+    pub(crate) fn start(
+        identity: Rc<Identity>,
+        data_dir: DataDir,
+        clock: Clock,
+        host: &mut Host<'_>,
+    ) -> Self {
+        let DataDir { mut log, database } = data_dir;
+        if let Some(Stored { state, .. }) = database.as_deref() {
+            log.continue_after(state.index, (*state.conf_state).clone());
+        }
+        let hard_state = log.hard_state().clone();
+        let vote = NodeId::from_raft(hard_state.vote);
+        let conf_state = log.conf_state().clone();
+        let snapshot = log.snapshot_state().cloned();
+        let last_index = log.last();
+        let applies_twice = identity.starts > 0 && identity.options.breaks(BrokenRule::ApplyTwice);
+        let stored_index = database.as_ref().map(|stored| stored.state.index);
+        let repeats_from =
+            stored_index.and_then(|index| before_last_write(&log, index).filter(|_| applies_twice));
+        let applied = repeats_from
+            .or(stored_index)
+            .unwrap_or(log.snapshot_index());
+        let raft = RaftNode::new(&identity, log, applied);
+        host.emit(NodeEvent::Started {
+            term: hard_state.term,
+            vote,
+            commit: hard_state.commit,
+        });
+        let mut server = Self {
+            raft,
+            catalog: Catalog::new(),
+            applied: 0,
+            db_size_bytes: 0,
+            database: Database::open(database.as_deref(), host.now()),
+            compaction_hashes: VecDeque::new(),
+            cluster: Cluster::new(&identity, conf_state),
+            snapshots: Snapshots::default(),
+            requests: OpenRequests::new(identity.first_request_id()),
+            tokens: Tokens::new(last_index),
+            lessor: Lessor::new(&clock),
+            applies_next_twice: applies_twice && repeats_from.is_none(),
+            watches: WatchStreams::default(),
+            reported: ReportedState {
+                role: Role::Follower,
+                term: hard_state.term,
+                leader: None,
+                leader_elected_at: 0,
+                vote,
+                commit: hard_state.commit,
+                election_timeout_at: None,
+            },
+            clock,
+            wake_at: None,
+            pending_halt: None,
+            identity,
+        };
+        match (database, snapshot) {
+            (Some(stored), _) => server.load(&stored, applied, host),
+            (None, Some(snapshot)) => server.install_snapshot(&snapshot, host),
+            (None, None) => server.report_configuration(host),
+        }
+        if !server.serves_clients() {
+            host.emit(NodeEvent::ServesClients(false));
+        }
+        server.drain_ready(host);
+        server
+    }
+
+    pub(crate) fn pending_halt(&self) -> Option<(HaltReason, Micros)> {
+        self.pending_halt
+    }
+
+    pub(crate) fn tick(&mut self, clock: Clock, host: &mut Host<'_>) {
+        self.clock = clock;
+        self.snapshots.check_transfers(&mut self.raft, host.now());
+        self.write_database_if_due(host);
+        if !self.may_start_election() {
+            return;
+        }
+        let was_leader = self.raft.is_leader();
+        let has_expired = if self.wins_by_itself() {
+            self.raft.tick_only_voter()
+        } else {
+            self.raft.raw.tick()
+        };
+        if !has_expired {
+            return;
+        }
+        let raft = &self.raft.raw.raft;
+        // The crate resets the tick count of a timer that has expired.
+        let timer = match (was_leader, self.raft.is_leader()) {
+            (true, true) => (raft.heartbeat_elapsed() == 0).then_some(TimerKind::Heartbeat),
+            (true, false) => Some(TimerKind::CheckQuorum),
+            (false, _) => (raft.election_elapsed == 0).then_some(TimerKind::Election),
+        };
+        if let Some(timer) = timer {
+            host.emit(NodeEvent::TimedOut(timer));
+        }
+        self.drain_ready(host);
+    }
+
+    /// Changes the rate of the clock, or takes note of a jump.
+    pub(crate) fn set_clock(&mut self, clock: Clock, host: &mut Host<'_>) {
+        self.clock = clock;
+        self.report_election_timer(host);
+        if self.lessor.set_clock(host.now(), &clock) {
+            self.report_lease_deadlines(host);
+            self.schedule_wake(host);
+        }
+    }
+
+    pub(crate) fn jump_clock(&mut self, span_us: Micros) {
+        self.lessor.jump(span_us);
+    }
+
+    pub(crate) fn deliver(&mut self, message: &mut Message, host: &mut Host<'_>) {
+        if self.raft.reveals_log_loss(message) {
+            self.pending_halt = Some((HaltReason::LogLost, host.now()));
+            return;
+        }
+        let is_for_raft = match message.get_msg_type() {
+            MessageType::MsgSnapshot => self.snapshots.receive(message),
+            MessageType::MsgPropose => !self.intercept_proposal(message, host),
+            MessageType::MsgReadIndex => !self.raft.keep_early_read(message),
+            // The only voter needs no help of a former leader.
+            MessageType::MsgTimeoutNow => self.may_start_election() && !self.wins_by_itself(),
+            LEASE_REQUEST => {
+                self.handle_lease_request(message, host);
+                false
+            }
+            LEASE_RESPONSE => {
+                self.handle_lease_response(message, host);
+                false
+            }
+            _ => true,
+        };
+        if is_for_raft {
+            self.raft.step(message);
+            self.drain_ready(host);
+        } else {
+            self.schedule_wake(host);
+        }
+    }
+
+    pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool, host: &mut Host<'_>) {
+        let Some(synced) = self.raft.log_mut().sync(writes, is_lie) else {
+            return;
+        };
+        host.emit(NodeEvent::Synced {
+            through: self.raft.log().synced_through(),
+        });
+        if let Some((snapshot, first)) = synced.compacted {
+            host.emit(NodeEvent::Compacted { snapshot, first });
+        }
+        let mut own_vote = None;
+        for mut messages in synced.messages {
+            if let Some(first) = messages.first_mut()
+                && first.to == first.from
+            {
+                own_vote = Some(std::mem::take(first));
+                continue;
+            }
+            Self::send_all(&mut messages, host);
+            self.raft.recycle(messages);
+        }
+        if let Some(index) = synced.installed {
+            self.raft.raw.raft.on_persist_snap(index);
+        }
+        if let Some((index, term)) = synced.last {
+            self.raft.raw.raft.on_persist_entries(index, term);
+        }
+        if let Some(mut vote) = own_vote {
+            self.raft.step(&mut vote);
+        }
+        self.drain_ready(host);
+    }
+
+    /// Handles all deadlines that have passed.
+    pub(crate) fn wake(&mut self, host: &mut Host<'_>) {
+        self.handle_overdue_requests(host);
+        self.drive_lease_calls(host);
+        self.revoke_expired_leases(host.now());
+        self.drive_watchers(host);
+        if self.wake_at.is_some_and(|at| at <= host.now()) {
+            self.wake_at = None;
+        }
+        self.drain_ready(host);
+    }
+
+    /// Starts an election, if the node may.
+    pub(crate) fn campaign(&mut self, host: &mut Host<'_>) {
+        if self.may_campaign() {
+            if self.wins_by_itself() {
+                campaign_as_only_voter(&mut self.raft.raw.raft);
+            } else {
+                // The crate refuses while a committed configuration change is not applied.
+                let _ = self.raft.raw.campaign();
+            }
+        }
+        self.drain_ready(host);
+    }
+
+    pub(crate) fn set_election_timeout(&mut self, ticks: u32, host: &mut Host<'_>) {
+        self.raft.set_election_timeout(ticks);
+        self.drain_ready(host);
+    }
+
+    pub(crate) fn transfer_leader(&mut self, to: NodeId, host: &mut Host<'_>) {
+        self.raft.raw.transfer_leader(to.raft_id());
+        self.drain_ready(host);
+    }
+
+    /// Whether the node may start an election now. (The raft crate itself would let a learner
+    /// campaign.)
+    pub(crate) fn may_campaign(&self) -> bool {
+        self.raft.raw.raft.promotable() && self.may_start_election()
+    }
+
+    /// Whether the election timer may run. It does not run
+    /// - before the node knows that it is a member;
+    /// - for the only voter until its log is durable. It wins at once, and the raft crate relies on
+    ///   a durable log then.
+    fn may_start_election(&self) -> bool {
+        if !self.cluster.is_admitted() {
+            return false;
+        }
+        let log = &self.raft.raw.raft.raft_log;
+        log.persisted == log.last_index() || self.raft.is_leader() || !self.is_only_voter()
+    }
+
+    fn is_only_voter(&self) -> bool {
+        let configuration = self.cluster.configuration();
+        let mut voters = configuration.voters.iter().chain(&configuration.outgoing);
+        voters.all(|voter| *voter == self.identity.node)
+    }
+
+    /// Whether the node needs no vote but its own to be elected.
+    fn wins_by_itself(&self) -> bool {
+        self.identity.behaviour.has(Change::DurableOwnVote)
+            && !self.raft.is_leader()
+            && self.is_only_voter()
+    }
+
+    #[inline]
+    fn breaks(&self, rule: BrokenRule) -> bool {
+        self.identity.options.breaks(rule)
+    }
+
+    /// Handles everything that the raft crate has ready, and starts the queued proposals and reads
+    /// that have become possible.
+    fn drain_ready(&mut self, host: &mut Host<'_>) {
+        self.raft.pin_election_timeout(&self.identity);
+        self.raft.answer_early_reads();
+        if self.breaks(BrokenRule::CommitByCounting) {
+            self.raft.commit_by_counting();
+        }
+        // Handling what is ready changes neither role, term, vote nor leader.
+        self.report_state(host);
+        if self.requests.has_queued_proposals() {
+            self.propose_queued(host);
+        }
+        if self.cluster.is_publish_due(host.now()) {
+            self.publish(host.now());
+        }
+        loop {
+            if self.raft.has_more_than_messages() {
+                self.handle_ready(host);
+                if self.pending_halt.is_some() {
+                    return;
+                }
+                continue;
+            }
+            self.send_messages(host);
+            if self.requests.has_queued_proposals() && self.raft.has_leader() {
+                self.propose_queued(host);
+            } else if !self.request_read_index(host.now()) {
+                break;
+            }
+        }
+        self.snapshots.drop_received();
+        self.report_election_timer(host);
+        self.schedule_wake(host);
+    }
+
+    /// Reports changes of role, term, leader and vote. A new leader ends some requests.
+    fn report_state(&mut self, host: &mut Host<'_>) {
+        let role = self.raft.role();
+        let raft = &self.raft.raw.raft;
+        let leader = NodeId::from_raft(raft.leader_id);
+        let vote = NodeId::from_raft(raft.vote);
+        let term = raft.term;
+        let last = &self.reported;
+        if (role, term, leader, vote) == (last.role, last.term, last.leader, last.vote) {
+            return;
+        }
+        let has_voted = vote != last.vote || term != last.term;
+        if (role, term, leader) != (last.role, last.term, last.leader) {
+            host.emit(NodeEvent::Became { role, term, leader });
+            if let Some(leader) = leader {
+                self.on_leader(leader, host);
+            }
+            if role != Role::Leader && self.lessor.is_primary() {
+                self.demote_lessor(host);
+            }
+        }
+        if let (true, Some(candidate)) = (has_voted, vote) {
+            host.emit(NodeEvent::Voted { term, candidate });
+        }
+        self.reported.role = role;
+        self.reported.term = term;
+        self.reported.leader = leader;
+        self.reported.vote = vote;
+    }
+
+    /// Fails the reads that wait for a former leader, and completes transfers to the new one.
+    fn on_leader(&mut self, leader: NodeId, host: &mut Host<'_>) {
+        if self.reported.leader != Some(leader) {
+            if self.breaks(BrokenRule::DropWatchEvent) {
+                self.watches.drop_next_change();
+            }
+            self.reported.leader_elected_at = host.now();
+            self.cluster.publish_through_new_leader();
+            for request in self.requests.fail_read_index_batch() {
+                respond(host, request, Err(Error::LeaderChanged));
+            }
+        }
+        for request in self.requests.end_transfers(leader) {
+            respond(host, request, Ok(Self::transferred()));
+        }
+    }
+
+    fn report_commit(&mut self, host: &mut Host<'_>) {
+        let index = self.raft.raw.raft.raft_log.committed;
+        if index != self.reported.commit {
+            self.reported.commit = index;
+            host.emit(NodeEvent::Committed { index });
+        }
+    }
+
+    fn report_election_timer(&mut self, host: &mut Host<'_>) {
+        let raft = &self.raft.raw.raft;
+        let runs = !self.raft.is_leader() && raft.promotable() && self.cluster.is_admitted();
+        let expires_at = runs.then(|| {
+            let ticks_left = raft
+                .randomized_election_timeout()
+                .saturating_sub(raft.election_elapsed + 1);
+            self.clock.tick_at(ticks_left as u64)
+        });
+        if expires_at == self.reported.election_timeout_at {
+            return;
+        }
+        self.reported.election_timeout_at = expires_at;
+        if let Some(expires_at) = expires_at {
+            host.emit(NodeEvent::TimerReset { expires_at });
+        }
+    }
+
+    /// The header of a response about the store.
+    fn header(&self, revision: i64) -> ResponseHeader {
+        ResponseHeader {
+            cluster_id: self.identity.cluster_id,
+            member_id: self.cluster.member_id(),
+            revision,
+            raft_term: self.raft.raw.raft.term,
+        }
+    }
+
+    /// Completes the header of a response. The catalog sets the revision of some responses itself.
+    fn with_header(&self, mut response: Response) -> Response {
+        let revision = response
+            .header()
+            .map_or(self.catalog.revision(), |header| header.revision);
+        response.set_header(self.header(revision));
+        response
+    }
+
+    /// The role and the known leader.
+    pub(crate) fn role(&self) -> (Role, Option<NodeId>) {
+        (self.reported.role, self.reported.leader)
+    }
+
+    /// Whether clients can connect.
+    pub(crate) fn serves_clients(&self) -> bool {
+        self.cluster.serves_clients()
+    }
+
+    /// The node's own identifier.
+    pub(crate) fn member_id(&self) -> u64 {
+        self.cluster.member_id()
+    }
+
+    /// The member on a node, as of the last applied entry.
+    pub(crate) fn known_member(&self, node: NodeId) -> Option<&MemberInfo> {
+        self.cluster.membership().member_on(node.raft_id())
+    }
+
+    pub(crate) fn configuration(&self) -> &Configuration {
+        self.cluster.configuration()
+    }
+
+    pub(crate) fn view(&self) -> MemberView<'_> {
+        let raft = &self.raft.raw.raft;
+        let log = self.raft.log();
+        MemberView {
+            role: Some(self.reported.role),
+            term: raft.term,
+            vote: NodeId::from_raft(raft.vote),
+            leader: NodeId::from_raft(raft.leader_id),
+            commit: raft.raft_log.committed,
+            applied: self.applied,
+            synced: log.synced_through(),
+            first_index: log.first(),
+            entries: log.entries(),
+            snapshot_index: log.snapshot_index(),
+            configuration: Some(self.configuration()),
+            is_removed: false,
+            catalog: Some(&self.catalog),
+            election_timeout_at: self.reported.election_timeout_at,
+        }
+    }
+}

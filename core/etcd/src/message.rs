@@ -1,0 +1,21 @@
+//! How a member sends a message to another.
+
+use raft::eraftpb::Message;
+
+use glassraft_base::{Change, MAX_NODES, NodeId};
+
+use super::Host;
+
+/// Sends a message of the raft crate. Its content is moved out. No node is at the address of a member with a
+/// higher number, so nothing is sent there.
+pub(super) fn send_message(host: &mut Host<'_>, message: &mut Message) {
+    // The raft crate lets a candidate commit by the index in votes, which neither the paper nor etcd does.
+    if message.commit_term > 0 && host.environment.behaviour.has(Change::PlainVotes) {
+        message.commit = 0;
+        message.commit_term = 0;
+    }
+    let to = NodeId::from_raft(message.to).filter(|to| to.number() <= MAX_NODES);
+    if let Some(to) = to {
+        host.send(to, message);
+    }
+}

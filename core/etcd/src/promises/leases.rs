@@ -1,0 +1,230 @@
+//! The leases of a cluster: whether each lasts as long as its client was told.
+//!
+//! Only the leader knows when a lease expires, and only by its own clock. So this judges a leader by
+//! the entries that it appends: it must not revoke a lease before its time, nor append anything else
+//! long after it. Leaders whose clocks were changed are not judged, nor is a run after an
+//! election timeout above etcd's default was set.
+
+use std::collections::BTreeMap;
+
+use glassraft_base::etcd_api::{Operation, Request, Response, StreamRequest, StreamResponse};
+use glassraft_base::{Micros, NodeId, text};
+use glassraft_world::StreamEvent;
+use glassraft_world::promises::{Promise, Reporter};
+use glassraft_world::raft_log::LogEntry;
+
+use super::log::ObservedLog;
+
+/// The maximum number of leases. With more, etcd may revoke them late, and none is judged.
+const MAX_LEASES: usize = 500;
+
+/// How late a leader may revoke a lease, in µs, besides the delays that depend on the time to live. It
+/// looks for expired leases every 0.5 s, and repeats a dropped proposal after 3 s.
+const GRACE_US: Micros = 5_000_000;
+
+/// A leader as the leases depend on it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LeaseLeader<'a> {
+    pub(super) node: NodeId,
+    /// When it last renewed all leases, or continued after a pause.
+    pub(super) since: Micros,
+    pub(super) log: &'a ObservedLog,
+}
+
+#[derive(Clone, Debug, Default)]
+struct ObservedLease {
+    /// 0 until its client knows the lease.
+    ttl_us: Micros,
+    /// The last renewal was not before this time.
+    renewed_after: Micros,
+    /// The last renewal was not after this time.
+    renewed_before: Micros,
+    /// When the client sent the oldest request to renew it that has no response.
+    asked_at: Option<Micros>,
+    /// Whether a client has asked to revoke it.
+    is_given_up: bool,
+    /// Index and term of each entry that revokes it.
+    revoked_by: Vec<(u64, u64)>,
+}
+
+impl ObservedLease {
+    /// The longest time between a renewal and the expiry. A time to live is at least one and a half
+    /// election timeouts, and a new leader extends it by one.
+    fn longest_us(&self) -> Micros {
+        self.ttl_us * 5 / 3
+    }
+}
+
+/// What is known of a node's sense of time.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct LeaderClock {
+    /// Whether it cannot be judged, because its clock or the election timeouts were changed.
+    pub(super) is_changed: bool,
+    /// When the node last continued after a pause.
+    pub(super) resumed_at: Micros,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct LeaseChecker {
+    leases: BTreeMap<i64, ObservedLease>,
+    /// No lease can be overdue before this time.
+    next_check: Micros,
+    is_off: bool,
+}
+
+impl LeaseChecker {
+    /// A client sent a request.
+    pub(super) fn request(&mut self, request: &Request, now: Micros) {
+        match request {
+            Request::LeaseKeepAlive(renewal) => self.ask(renewal.id, now),
+            Request::LeaseRevoke(revoke) => {
+                if let Some(lease) = self.leases.get_mut(&revoke.id) {
+                    lease.is_given_up = true;
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// A client, which sent its request at the time `sent`, got a response. `led_since` is the time from
+    /// which one node alone has led.
+    pub(super) fn respond(
+        &mut self,
+        response: &Response,
+        sent: Micros,
+        now: Micros,
+        led_since: Option<Micros>,
+    ) {
+        match response {
+            Response::LeaseGrant(granted) => {
+                let ttl_s = Micros::try_from(granted.ttl).unwrap_or(0);
+                if let Some(lease) = self.leases.get_mut(&granted.id) {
+                    lease.ttl_us = ttl_s.saturating_mul(1_000_000);
+                    lease.renewed_after = sent;
+                    lease.renewed_before = now;
+                    self.next_check = 0;
+                }
+            }
+            Response::LeaseKeepAlive(renewed) => {
+                self.renew(renewed.id, renewed.ttl, now, led_since);
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn observe_stream(
+        &mut self,
+        event: &StreamEvent,
+        now: Micros,
+        led_since: Option<Micros>,
+    ) {
+        match event {
+            StreamEvent::Opened(request) | StreamEvent::Sent(request) => {
+                if let StreamRequest::LeaseKeepAlive(renewal) = &**request {
+                    self.ask(renewal.id, now);
+                }
+            }
+            StreamEvent::Received(response) => {
+                if let StreamResponse::LeaseKeepAlive(renewed) = &**response {
+                    self.renew(renewed.id, renewed.ttl, now, led_since);
+                }
+            }
+            StreamEvent::Broke(_) | StreamEvent::Closed(_) => {}
+        }
+    }
+
+    fn ask(&mut self, id: i64, now: Micros) {
+        if let Some(lease) = self.leases.get_mut(&id) {
+            lease.asked_at.get_or_insert(now);
+            // A member repeats the request for 5 s and two election timeouts.
+            lease.renewed_before = now + GRACE_US + lease.ttl_us * 4 / 3;
+        }
+    }
+
+    fn renew(&mut self, id: i64, ttl_s: i64, now: Micros, led_since: Option<Micros>) {
+        let Some(lease) = self.leases.get_mut(&id) else {
+            return;
+        };
+        let Some(asked_at) = lease.asked_at.take() else {
+            return;
+        };
+        lease.renewed_before = now;
+        // A former leader may have renewed it without the knowledge of the new one.
+        if ttl_s > 0 && led_since.is_some_and(|since| since < asked_at) {
+            lease.renewed_after = asked_at;
+        }
+    }
+
+    /// A leader appended an entry of its term. `leader` is `None` if it is not to be judged: it is not the
+    /// newest one, has not applied an entry of its term yet, or has another clock.
+    pub(super) fn append(
+        &mut self,
+        leader: Option<LeaseLeader<'_>>,
+        entry: &LogEntry,
+        now: Micros,
+        report: &mut Reporter<'_>,
+    ) {
+        let request = entry.request();
+        let operation = request.and_then(|request| request.operation.as_ref());
+        if let Some(Operation::LeaseGrant(grant)) = operation {
+            self.leases.entry(grant.id).or_default();
+            self.is_off |= self.leases.len() > MAX_LEASES;
+        }
+        if self.leases.is_empty() || self.is_off {
+            return;
+        }
+        if let Some(Operation::LeaseRevoke(revoke)) = operation
+            && let Some(lease) = self.leases.get_mut(&revoke.id)
+        {
+            let is_early = now < lease.renewed_after + lease.ttl_us;
+            if let Some(leader) = leader
+                && is_early
+                && !lease.is_given_up
+                && lease.revoked_by.is_empty()
+            {
+                let evidence = format!(
+                    "{} revokes the lease {:x}, which was renewed at {} for {} s",
+                    leader.node,
+                    revoke.id,
+                    text::tenths(lease.renewed_after),
+                    lease.ttl_us / 1_000_000
+                );
+                report.violation(Promise::LeaseLifetime, evidence);
+            }
+            lease.revoked_by.push((entry.index(), entry.term()));
+        }
+        if let Some(leader) = leader.filter(|_| now >= self.next_check) {
+            self.check_overdue(leader, now, report);
+        }
+    }
+
+    /// Reports the leases that the leader should have revoked.
+    fn check_overdue(&mut self, leader: LeaseLeader<'_>, now: Micros, report: &mut Reporter<'_>) {
+        let mut next_check = Micros::MAX;
+        let log = leader.log;
+        self.leases.retain(|id, lease| {
+            if lease.ttl_us == 0 {
+                return lease.revoked_by.is_empty();
+            }
+            let latest = leader.since.max(lease.renewed_before) + lease.longest_us() + GRACE_US;
+            if now <= latest {
+                next_check = next_check.min(latest);
+                return true;
+            }
+            let is_revoked = lease.revoked_by.iter().any(|(index, term)| {
+                let found = log.entry(*index).map(LogEntry::term);
+                found.map_or(*index <= log.base(), |found| found == *term)
+            });
+            if !is_revoked {
+                let evidence = format!(
+                    "{} has not revoked the lease {id:x}, which expired before {}",
+                    leader.node,
+                    text::tenths(latest)
+                );
+                report.violation(Promise::LeaseLifetime, evidence);
+            }
+            false
+        });
+        self.next_check = next_check;
+    }
+}

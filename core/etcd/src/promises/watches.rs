@@ -1,0 +1,235 @@
+//! What watchers get, compared with the changes of their keys.
+//!
+//! etcd promises that events are ordered, unique, complete and atomic, that a watch can be resumed after a revision,
+//! and that a notification of progress means "no change up to here is missing". Here the next response of a watcher has
+//! to have exactly the changes that follow, with their previous values, and a notification none that is missing.
+//!
+//! A watcher is judged from the response that creates it to the end of its connection. The client
+//! then creates it again, with the revision after the last one that it has received, and it is judged from there.
+
+use std::collections::BTreeMap;
+
+use glassraft_base::etcd_api::{
+    ALL_WATCHERS, Event, EventType, FilterType, KeyRange, KeyValue, StreamRequest, StreamResponse,
+    Version, WatchCreateRequest, WatchRequestUnion, WatchResponse,
+};
+use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_world::StreamEvent;
+use glassraft_world::promises::{Promise, Reporter};
+
+use super::revisions::RevisionLog;
+
+/// A watcher that its node has created.
+#[derive(Clone, Debug)]
+struct Watcher {
+    create: WatchCreateRequest,
+    /// The next revision.
+    next: i64,
+    /// The number of changes of this revision that have arrived in fragments.
+    received: usize,
+}
+
+/// The watchers of one stream.
+#[derive(Clone, Debug, Default)]
+struct Stream {
+    /// The requests for watchers without a response, with their times. While the connection is broken they are lost,
+    /// and the client repeats them.
+    requested: Vec<(Micros, WatchCreateRequest)>,
+    /// By watch ID.
+    watchers: BTreeMap<i64, Watcher>,
+}
+
+/// The watchers of all clients.
+#[derive(Clone, Debug, Default)]
+pub(super) struct WatchChecker {
+    streams: BTreeMap<RequestId, Stream>,
+}
+
+impl WatchChecker {
+    pub(super) fn observe(
+        &mut self,
+        id: RequestId,
+        (now, node): (Micros, NodeId),
+        resumed_at: Micros,
+        event: &StreamEvent,
+        revisions: &RevisionLog,
+        report: &mut Reporter<'_>,
+    ) {
+        match event {
+            StreamEvent::Opened(request) | StreamEvent::Sent(request) => {
+                if let StreamRequest::Watch(request) = &**request
+                    && let Some(WatchRequestUnion::Create(create)) = &request.request
+                {
+                    let stream = self.streams.entry(id).or_default();
+                    stream.requested.push((now, create.clone()));
+                }
+            }
+            StreamEvent::Received(response) => {
+                if let StreamResponse::Watch(response) = &**response
+                    && let Some(stream) = self.streams.get_mut(&id)
+                    && let Some(revision) = stream.receive((now, resumed_at), response, revisions)
+                {
+                    let evidence = format!(
+                        "the events that {node} sent to a watcher differ from the changes at \
+                         revision {revision}"
+                    );
+                    report.violation(Promise::ReliableWatch, evidence);
+                }
+            }
+            StreamEvent::Broke(_) | StreamEvent::Closed(_) => {
+                self.streams.remove(&id);
+            }
+        }
+    }
+}
+
+impl Stream {
+    /// Returns the revision at which a watcher got something else than the changes of its keys.
+    fn receive(
+        &mut self,
+        (now, resumed_at): (Micros, Micros),
+        response: &WatchResponse,
+        revisions: &RevisionLog,
+    ) -> Option<i64> {
+        let header = response.header.as_ref()?;
+        if response.created
+            && !response.canceled
+            && let Some(create) = self.created(now, resumed_at)
+        {
+            let next = match create.start_revision {
+                0 => header.revision + 1,
+                revision => revision,
+            };
+            let watcher = Watcher {
+                create,
+                next,
+                received: 0,
+            };
+            self.watchers.insert(response.watch_id, watcher);
+        }
+        if response.canceled {
+            self.watchers.remove(&response.watch_id);
+            return None;
+        }
+        // A client can choose this identifier for one of its watchers.
+        if response.watch_id == ALL_WATCHERS && !self.watchers.contains_key(&ALL_WATCHERS) {
+            let watchers = self.watchers.values_mut();
+            return watchers
+                .filter_map(|watcher| watcher.receive_progress(header.revision, revisions))
+                .min();
+        }
+        let watcher = self.watchers.get_mut(&response.watch_id)?;
+        if response.events.is_empty() && !response.created {
+            return watcher.receive_progress(header.revision, revisions);
+        }
+        watcher.receive(response, revisions)
+    }
+
+    /// The request of a watcher that the node has created now. `None` if it is not known: then the watcher is not
+    /// judged.
+    fn created(&mut self, now: Micros, resumed_at: Micros) -> Option<WatchCreateRequest> {
+        let (at, _) = self.requested.last()?;
+        if (*at == now && resumed_at != now) || self.requested.len() == 1 {
+            // A node that runs answers at once, so earlier requests were lost.
+            let (_, create) = self.requested.pop()?;
+            self.requested.clear();
+            return Some(create);
+        }
+        // A node that was paused answers several requests in their order, and some before them may be lost.
+        self.requested.remove(0);
+        None
+    }
+}
+
+impl Watcher {
+    /// A notification of progress: the watcher has got all changes up to this revision.
+    fn receive_progress(&mut self, revision: i64, revisions: &RevisionLog) -> Option<i64> {
+        let first = self.next;
+        self.next = first.max(revision + 1);
+        let mut changes = self.changes(first, revision, revisions)?;
+        changes.next().map(|change| change.kv.mod_revision)
+    }
+
+    /// The changes that the watcher is to get; `None` if some are not remembered.
+    fn changes<'a>(
+        &'a self,
+        first: i64,
+        last: i64,
+        revisions: &'a RevisionLog,
+    ) -> Option<impl Iterator<Item = &'a Version>> {
+        let span = KeyRange::new(&self.create.key, &self.create.range_end);
+        let changes = revisions.changes(first, last)?;
+        Some(changes.filter(move |change| span.contains(&change.kv.key) && self.wants(change)))
+    }
+
+    fn receive(&mut self, response: &WatchResponse, revisions: &RevisionLog) -> Option<i64> {
+        let revision = |event: &Event| event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
+        let last = response.events.last().map(revision)?;
+        let (first, already_received) = (self.next, self.received);
+        let in_response = response
+            .events
+            .iter()
+            .filter(|event| revision(event) == last)
+            .count();
+        let of_last = in_response + if last == first { already_received } else { 0 };
+        (self.next, self.received) = if response.fragment {
+            (last, of_last)
+        } else {
+            (last + 1, 0)
+        };
+        if last < first {
+            return Some(last);
+        }
+        let mut changes = self.changes(first, last, revisions)?.skip(already_received);
+        for event in &response.events {
+            match changes.next() {
+                Some(change)
+                    if is_same(event, change) && has_right_previous(event, change, revisions) => {}
+                Some(change) => return Some(change.kv.mod_revision.min(revision(event))),
+                None => return Some(revision(event)),
+            }
+        }
+        // All changes of a revision arrive together, unless the response is a fragment.
+        let missing = changes.next().filter(|_| !response.fragment);
+        missing.map(|change| change.kv.mod_revision)
+    }
+
+    fn wants(&self, change: &Version) -> bool {
+        let unwanted = if change.deleted {
+            FilterType::NoDelete
+        } else {
+            FilterType::NoPut
+        };
+        !self.create.filters.contains(&unwanted.into())
+    }
+}
+
+/// Whether the previous pair in an event was the one before the change. Without one, the event is right: the member may
+/// have compacted it.
+fn has_right_previous(event: &Event, change: &Version, revisions: &RevisionLog) -> bool {
+    event.prev_kv.as_ref().is_none_or(|previous| {
+        let follows = if change.deleted {
+            is_last_before(previous, change, revisions)
+        } else {
+            previous.create_revision == change.kv.create_revision
+                && previous.version + 1 == change.kv.version
+        };
+        follows && previous.key == change.kv.key && revisions.had(previous)
+    })
+}
+
+/// Whether the key did not change between a pair and its deletion. Forgotten changes count as correct.
+fn is_last_before(previous: &KeyValue, deletion: &Version, revisions: &RevisionLog) -> bool {
+    let (first, last) = (previous.mod_revision + 1, deletion.kv.mod_revision - 1);
+    let changes = revisions.changes(first, last);
+    changes.is_none_or(|mut changes| changes.all(|change| change.kv.key != deletion.kv.key))
+}
+
+fn is_same(event: &Event, change: &Version) -> bool {
+    let kind = if change.deleted {
+        EventType::Delete
+    } else {
+        EventType::Put
+    };
+    event.r#type() == kind && event.kv.as_ref() == Some(&change.kv)
+}

@@ -1,0 +1,9 @@
+//! What teaches with a run: its narration, scenes and tasks.
+//!
+//! - [`narration`] chooses the events that are worth a sentence;
+//! - [`scene`] plays lessons in Markdown on a run, and proves what they say;
+//! - [`task`] judges whether a student has reached a goal, and checks the homework of a class.
+
+pub mod narration;
+pub mod scene;
+pub mod task;

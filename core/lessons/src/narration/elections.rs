@@ -1,0 +1,121 @@
+//! Which events of an election are worth a sentence.
+
+use glassraft_base::{Micros, NodeId, Role};
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{MessageKind, Packet};
+
+use super::{Refusal, Sentence, Tally};
+
+/// Whether a node runs etcd. The servers of other systems report what they hold.
+pub(super) fn is_etcd(node: &NodeFrame) -> bool {
+    node.contents.is_none()
+}
+
+/// `heard` is the last message that has arrived.
+pub(super) fn narrate_role(
+    was: &NodeFrame,
+    role: Role,
+    term: u64,
+    heard: Option<(Micros, Packet)>,
+    before: &Frame,
+) -> Option<Sentence> {
+    let node = was.node;
+    match (was.role()?, role) {
+        (Role::Leader, Role::Leader) => None,
+        (_, Role::Leader) => Some(Sentence::Elected { node, term }),
+        (previous @ (Role::Leader | Role::Candidate), Role::Follower) => {
+            let told_by = heard.filter(|(_, packet)| {
+                packet.to == node && u64::from(packet.term) == term && term > was.term
+            });
+            let followed = before.followed_leader();
+            Some(Sentence::SteppedDown {
+                node,
+                led: previous == Role::Leader,
+                term,
+                told_by: told_by.map(|(_, packet)| packet.from),
+                was_followed: followed.is_some_and(|leader| leader.node == node),
+            })
+        }
+        (_, Role::Candidate) if is_etcd(was) => {
+            let timer = was.election_timer;
+            Some(Sentence::StartedElection {
+                node,
+                term,
+                timed_out: timer.is_some_and(|timer| timer.expires_at <= before.at),
+            })
+        }
+        (_, Role::PreCandidate) => Some(Sentence::StartedPreVote {
+            node,
+            term: was.term + 1,
+        }),
+        _ => None,
+    }
+}
+
+pub(super) fn narrate_vote(
+    node: NodeId,
+    candidate: NodeId,
+    term: u64,
+    after: &Frame,
+) -> Option<Sentence> {
+    if node == candidate {
+        return None;
+    }
+    let configuration = &after.node(candidate)?.configuration;
+    let has_voted = |voter: NodeId| {
+        let voter = after.node(voter);
+        voter.is_some_and(|voter| voter.term == term && voter.vote == Some(candidate))
+    };
+    let outgoing = &configuration.outgoing;
+    Some(Sentence::Voted {
+        node,
+        candidate,
+        term,
+        votes: Tally::of(&configuration.voters, has_voted),
+        outgoing: (!outgoing.is_empty()).then(|| Tally::of(outgoing, has_voted)),
+    })
+}
+
+/// A vote that arrives at a candidate.
+pub(super) fn narrate_vote_arrival(
+    packet: &Packet,
+    before: &Frame,
+    after: &Frame,
+) -> Option<Sentence> {
+    let (was, is) = (before.node(packet.to)?, after.node(packet.to)?);
+    if packet.kind != MessageKind::VoteResponse || was.votes.len() == is.votes.len() {
+        return None;
+    }
+    let configuration = &is.configuration;
+    let has_voted = |voter: NodeId| is.votes.contains(&voter);
+    Some(Sentence::GotVote {
+        node: packet.to,
+        from: packet.from,
+        votes: configuration
+            .outgoing
+            .is_empty()
+            .then(|| Tally::of(&configuration.voters, has_voted)),
+        under_way: after.votes(packet.to).under_way.len(),
+    })
+}
+
+/// Why a node will refuse its vote to the candidate that sends this request. `None` if it may vote for it.
+pub(super) fn refusal(voter: &NodeFrame, request: &Packet) -> Option<Refusal> {
+    if voter.term == u64::from(request.term) {
+        if let Some(other) = voter.vote.filter(|other| *other != request.from) {
+            return Some(Refusal::Voted(other));
+        }
+        if let Some(leader) = voter.leader {
+            return Some(Refusal::Follows(leader));
+        }
+    }
+    let last = voter.last_index();
+    let own = voter.entry(last).map(LogEntry::term)?;
+    let candidate = u64::from(request.log_term);
+    if own > candidate {
+        return Some(Refusal::LaterTerm { own, candidate });
+    }
+    let more = last.saturating_sub(request.index.into());
+    (own == candidate && more > 0).then_some(Refusal::MoreEntries(more))
+}

@@ -1,0 +1,83 @@
+//! Which keys are worth showing, if there is room for a few.
+
+use std::cmp::Reverse;
+
+use bytes::Bytes;
+
+use glassraft_base::etcd_api::KeyValue;
+use glassraft_base::kubernetes::{self, Head};
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
+
+use super::Subject;
+
+/// How many keys of a catalog are compared, if the log does not name enough.
+const MAX_SEARCHED_KEYS: usize = 1_000;
+
+/// The keys that were written last, the newest first. While simulated clients write all the time, these
+/// are the first keys of the catalog, so that they stay the same.
+#[must_use]
+pub fn recent_keys(frame: &Frame, max: usize) -> Vec<Bytes> {
+    let mut keys: Vec<Bytes> = Vec::new();
+    let is_busy = frame.workload.clients > 0;
+    let newest = frame
+        .nodes
+        .iter()
+        .max_by_key(|node| last_term_and_index(node));
+    if let Some(node) = newest.filter(|_| !is_busy) {
+        for entry in node.newest_entries() {
+            if keys.len() >= max {
+                return keys;
+            }
+            let subject = Subject::of_entry(entry);
+            // Pods would bury their deployment.
+            if frame.is_background(&subject) || frame.is_about_owned_object(&subject) {
+                continue;
+            }
+            if let Some(key) = subject
+                .written_key()
+                .filter(|key| !keys.iter().any(|known| known == key))
+            {
+                keys.push(Bytes::copy_from_slice(key));
+            }
+        }
+    }
+    let fullest = frame.nodes.iter().max_by_key(|node| node.applied_index());
+    for key in fullest.iter().flat_map(|node| newest_keys(node, is_busy)) {
+        if keys.len() >= max {
+            break;
+        }
+        if !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
+    keys
+}
+
+fn last_term_and_index(node: &NodeFrame) -> (u64, u64) {
+    let last = node.last_index();
+    (node.entry(last).map_or(0, LogEntry::term), last)
+}
+
+/// Keys of a catalog, the newest first if their age is known and wanted.
+fn newest_keys(node: &NodeFrame, by_name: bool) -> Vec<Bytes> {
+    if let Some(contents) = &node.contents {
+        let keys = contents.keys(MAX_SEARCHED_KEYS);
+        return keys.into_iter().map(Bytes::from).collect();
+    }
+    let versions = node.keyspace.iter().take(MAX_SEARCHED_KEYS);
+    let mut kvs: Vec<_> = versions.map(|(_, version)| &version.kv).collect();
+    if !by_name {
+        kvs.sort_by_key(|kv| Reverse(kv.mod_revision));
+    }
+    if node.has_kubernetes() {
+        // What Kubernetes writes for itself is worth showing only while there is nothing else.
+        let is_background = |kv: &&KeyValue| kubernetes::is_background(&kv.key, &kv.value);
+        let (background, users): (Vec<_>, Vec<_>) = kvs.into_iter().partition(is_background);
+        kvs = if users.is_empty() { background } else { users };
+        let is_owned =
+            |kv: &&KeyValue| Head::read(&kv.key, &kv.value).is_some_and(|head| head.is_owned);
+        kvs.sort_by_cached_key(is_owned);
+    }
+    kvs.into_iter().map(|kv| kv.key.clone()).collect()
+}

@@ -1,0 +1,23 @@
+//! Which events are worth a sentence.
+//!
+//! A [`Narrator`] follows a run and picks the events that a user should notice. A [`Sentence`]
+//! is data: the page puts it into words. [`describe()`] has a sentence for every event, for the
+//! event list. A [`Situation`] is the state of the cluster in a few words.
+
+mod background;
+mod describe;
+mod elections;
+mod entries;
+mod keys;
+mod narrator;
+mod sentence;
+mod situation;
+mod tally;
+
+pub use describe::{describe, describe_message_step};
+pub use glassraft_world::raft_log::Subject;
+pub use keys::recent_keys;
+pub use narrator::Narrator;
+pub use sentence::{ReadValue, Refusal, Sentence};
+pub use situation::{Situation, has_terms};
+pub use tally::Tally;

@@ -1,0 +1,347 @@
+//! Picks the important events of a run.
+
+use std::rc::Rc;
+
+use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId, TimerKind};
+use glassraft_redis::RedisContents;
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::{
+    Action, Event, EventKind, LossReason, MessageFault, MessageKind, NodeEvent, Packet,
+    ProgramEvent,
+};
+
+use super::background::is_background;
+use super::describe::describe;
+use super::elections::{is_etcd, narrate_role, narrate_vote, narrate_vote_arrival, refusal};
+use super::entries::{last_written, lost_entries, narrate_append, narrate_sync};
+use super::{Refusal, Sentence, Subject};
+
+/// A node that lacks more than this many entries has restarted, or was cut off. Others lack the last ones
+/// until they hear that these are committed.
+const FAR_BEHIND: u64 = 3;
+
+/// Narrates the events of one run in their order.
+#[derive(Clone, Debug, Default)]
+pub struct Narrator {
+    /// The highest commit index of the cluster.
+    commit: u64,
+    /// Whether each node has restarted and not caught up yet, by the index of the node.
+    behind: [bool; MAX_PROGRAM_NODES as usize],
+    /// The applied index of the last membership change.
+    configured_at: u64,
+    /// The last message that has arrived, and when.
+    heard: Option<(Micros, Packet)>,
+    /// Why a node will refuse its vote to a candidate that has asked. It answers once its disk has the term.
+    refusals: Vec<([NodeId; 2], u32, Refusal)>,
+    /// The term that began because a leader has handed over.
+    handed_over: u64,
+}
+
+impl Narrator {
+    /// A narrator that starts at a frame in the middle of a run.
+    #[must_use]
+    pub fn at(frame: &Frame) -> Self {
+        let commit = frame.max_commit();
+        let mut narrator = Self {
+            commit,
+            configured_at: commit,
+            ..Self::default()
+        };
+        for node in &frame.nodes {
+            let is_behind = node.role().is_some() && node.applied + FAR_BEHIND < commit;
+            narrator.behind[node.node.index()] = is_behind;
+        }
+        narrator
+    }
+
+    /// Returns a sentence if the event is important. `before` and `after` are the frames around
+    /// the event.
+    pub fn narrate(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Sentence> {
+        let sentence = self.narrate_any(event, before, after)?;
+        (!is_background(event, &sentence, before)).then_some(sentence)
+    }
+
+    fn narrate_any(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Sentence> {
+        match &event.kind {
+            EventKind::Node {
+                node,
+                event: node_event,
+            } => self.narrate_node_event(*node, node_event, event, before, after),
+            EventKind::Requested { node, request, .. } => Some(Sentence::Requested {
+                node: *node,
+                subject: Subject::of_request(request),
+                down: after.node(*node)?.role().is_none(),
+            }),
+            // Messages to a crashed node and heartbeats are lost all the time.
+            EventKind::Lost { packet, reason, .. }
+                if packet.kind == MessageKind::Heartbeat || *reason == LossReason::ReceiverDown =>
+            {
+                None
+            }
+            EventKind::Sent { packet, .. } => {
+                if packet.kind == MessageKind::TimeoutNow {
+                    self.handed_over = u64::from(packet.term) + 1;
+                }
+                let is_refusal = packet.kind == MessageKind::VoteResponse && packet.reject;
+                is_refusal.then(|| Sentence::RejectedVote {
+                    node: packet.from,
+                    candidate: packet.to,
+                    term: packet.term.into(),
+                    reason: self.refusal_of(packet, before),
+                })
+            }
+            EventKind::Acted { action, .. } => {
+                if let Action::Restore { node, config } = &**action {
+                    // The new cluster starts at the index of the snapshot.
+                    self.commit = config.index();
+                    self.configured_at = 0;
+                    self.behind[node.index()] = false;
+                }
+                (!has_own_event(action)).then(|| describe(event))
+            }
+            EventKind::Delivered { packet, .. } => {
+                self.heard = Some((event.at, *packet));
+                if packet.kind == MessageKind::VoteRequest {
+                    let asked = [packet.to, packet.from];
+                    self.refusals.retain(|(of, ..)| *of != asked);
+                    let reason = refusal(before.node(packet.to)?, packet);
+                    self.refusals
+                        .extend(reason.map(|reason| (asked, packet.term, reason)));
+                }
+                narrate_vote_arrival(packet, before, after)
+            }
+            // A client that waits for a line, or ends after its response, is no news.
+            EventKind::Rerouted { .. }
+            | EventKind::Program {
+                event: ProgramEvent::Prompted(_) | ProgramEvent::Ended(_),
+                ..
+            } => None,
+            EventKind::Responded { .. }
+            | EventKind::Lost { .. }
+            | EventKind::Stream { .. }
+            | EventKind::Program { .. } => {
+                let sentence = describe(event);
+                (!matches!(sentence, Sentence::Routine(_))).then_some(sentence)
+            }
+        }
+    }
+
+    fn refusal_of(&self, vote: &Packet, before: &Frame) -> Option<Refusal> {
+        let mut refusals = self.refusals.iter();
+        let asked = ([vote.from, vote.to], vote.term);
+        let found = refusals.find(|(of, term, _)| (*of, *term) == asked);
+        let known = found.map(|(.., reason)| *reason);
+        // The request may have arrived before the narrator began.
+        known.or_else(|| {
+            let voter = before.node(vote.from)?;
+            let voted = voter
+                .vote
+                .filter(|other| *other != vote.to)
+                .filter(|_| voter.term == u64::from(vote.term));
+            voted.map(Refusal::Voted)
+        })
+    }
+
+    fn narrate_node_event(
+        &mut self,
+        node: NodeId,
+        node_event: &NodeEvent,
+        event: &Event,
+        before: &Frame,
+        after: &Frame,
+    ) -> Option<Sentence> {
+        let was = before.node(node)?;
+        let is = after.node(node)?;
+        match node_event {
+            NodeEvent::Started { .. } => self.narrate_start(is, before, after),
+            // A node that has stopped by itself has a sentence already.
+            NodeEvent::Crashed(_) => was.role().map(|_| Sentence::Crashed {
+                node,
+                led: before.leader().is_some_and(|leader| leader.node == node),
+                lost_entries: lost_entries(was, is),
+            }),
+            // The servers of other systems report their new role later, or not at all.
+            NodeEvent::TimedOut(TimerKind::Election) if !is_etcd(is) => {
+                Some(Sentence::StartedElection {
+                    node,
+                    term: was.term + 1,
+                    timed_out: true,
+                })
+            }
+            NodeEvent::Became { term, .. }
+                if is_first_start(before) || is_configured(was, *term) =>
+            {
+                None
+            }
+            NodeEvent::Became { role, term, .. } => {
+                let mut sentence = narrate_role(was, *role, *term, self.heard, before);
+                if let Some(Sentence::SteppedDown { was_followed, .. }) = &mut sentence {
+                    *was_followed &= *term != self.handed_over;
+                }
+                sentence
+            }
+            NodeEvent::Voted { term, candidate } => narrate_vote(node, *candidate, *term, after),
+            NodeEvent::Appended { entries } => narrate_append(entries.first()?, was, is, after.at),
+            NodeEvent::Synced { through } if *through > was.synced => {
+                narrate_sync(is, *through, after)
+            }
+            NodeEvent::Committed { index } if *index > self.commit => {
+                self.narrate_commit(was, is, *index)
+            }
+            NodeEvent::Applied { index, .. } if self.behind[node.index()] => {
+                self.narrate_catch_up(node, *index, before)
+            }
+            NodeEvent::Applied { index, changes } => {
+                self.narrate_applied(is, *index, changes.is_empty(), event.at)
+            }
+            NodeEvent::Configured { configuration } => {
+                // The first node that applies a change is narrated. Other nodes follow, and a
+                // restarted node applies the old changes again.
+                let mut others = before.nodes.iter();
+                let is_known = others.any(|other| other.configuration == *configuration);
+                if is_known || is.applied < self.configured_at || is_first_start(before) {
+                    return None;
+                }
+                self.configured_at = is.applied;
+                Some(describe(event))
+            }
+            NodeEvent::Restored(restored) => Some(Sentence::RestoredSnapshot {
+                node,
+                index: restored.index,
+                own: restored.index <= was.snapshot_index,
+                is_needed: after
+                    .leader()
+                    .is_some_and(|leader| leader.first_index > was.last_index() + 1),
+            }),
+            NodeEvent::Service(message) if message.stale.is_some() => Some(describe(event)),
+            NodeEvent::TimedOut(TimerKind::CheckQuorum)
+            | NodeEvent::Compacted { .. }
+            | NodeEvent::ServesClients(true)
+            | NodeEvent::Logged(_)
+            | NodeEvent::Halted { .. } => Some(describe(event)),
+            NodeEvent::TimedOut(TimerKind::Heartbeat | TimerKind::Election)
+            | NodeEvent::TimerReset { .. }
+            | NodeEvent::LeasesTimed { .. }
+            | NodeEvent::Synced { .. }
+            | NodeEvent::Committed { .. }
+            | NodeEvent::LogReset { .. }
+            | NodeEvent::ServesClients(false)
+            | NodeEvent::Heard(_)
+            | NodeEvent::Service(_)
+            | NodeEvent::Updated(_) => None,
+        }
+    }
+
+    /// Narrates a restart. Of the first start, only that of the last node is narrated.
+    fn narrate_start(&mut self, is: &NodeFrame, before: &Frame, after: &Frame) -> Option<Sentence> {
+        if is_first_start(before) {
+            let have_started = after.nodes.iter().all(|other| other.role().is_some());
+            return have_started.then_some(Sentence::ClusterStarted {
+                nodes: after.nodes.len(),
+            });
+        }
+        self.behind[is.node.index()] |= is.commit < self.commit;
+        Some(Sentence::Restarted {
+            node: is.node,
+            last: is.last_index(),
+            has_catalog: is.has_database,
+        })
+    }
+
+    /// Narrates that the commit index of the cluster has risen to `index`.
+    fn narrate_commit(&mut self, was: &NodeFrame, is: &NodeFrame, index: u64) -> Option<Sentence> {
+        self.commit = index;
+        let named = last_written(is, was.commit + 1, index)?;
+        let newest = is.entry(index)?.term();
+        Some(Sentence::Committed {
+            node: is.node,
+            subject: Subject::of_entry(named),
+            with: (named.term() < newest).then_some(newest),
+            by: Vec::new(),
+        })
+    }
+
+    /// Narrates that a node that was behind has all that others have applied.
+    fn narrate_catch_up(&mut self, node: NodeId, index: u64, before: &Frame) -> Option<Sentence> {
+        let is_current = index >= self.commit;
+        self.behind[node.index()] = !is_current;
+        let mut others = before.nodes.iter().filter(|other| other.node != node);
+        let is_known =
+            |other: &Rc<NodeFrame>| other.role().is_some() && other.applied_index() >= index;
+        (is_current && others.any(is_known)).then_some(Sentence::CaughtUp { node })
+    }
+
+    fn narrate_applied(
+        &self,
+        is: &NodeFrame,
+        index: u64,
+        changes_nothing: bool,
+        at: Micros,
+    ) -> Option<Sentence> {
+        let node = is.node;
+        let subject = Subject::of_entry(is.entry(index)?);
+        subject.written_key()?;
+        Some(match subject {
+            // There was nothing to delete, a comparison has failed, or an alarm has refused the write.
+            Subject::Delete(_) | Subject::Put { .. } | Subject::Txn(_) if changes_nothing => {
+                return None;
+            }
+            // Kubernetes has read an older object.
+            Subject::Object(object) if changes_nothing => {
+                let found = is.keyspace.get(&object.key);
+                let revision = found.map_or(0, |version| version.kv.mod_revision);
+                if revision == object.revision {
+                    // An alarm has refused the write.
+                    return None;
+                }
+                Sentence::Conflict { node, object }
+            }
+            subject => Sentence::Applied {
+                node,
+                subject,
+                hears: self.heard.is_some_and(|(heard_at, packet)| {
+                    (heard_at, packet.to) == (at, node) && packet.kind.is_from_leader()
+                }),
+            },
+        })
+    }
+}
+
+/// Whether the effect of an action has an event of its own, which is narrated instead.
+fn has_own_event(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Request { .. }
+            | Action::WithToken { .. }
+            | Action::External { .. }
+            | Action::CancelRequest { .. }
+            | Action::OpenStream { .. }
+            | Action::SendOnStream { .. }
+            | Action::CloseStream { .. }
+            | Action::StartProgram { .. }
+            | Action::Program { .. }
+            | Action::Output { .. }
+            | Action::Crash { .. }
+            | Action::Restart { .. }
+            | Action::Message {
+                fault: MessageFault::Drop,
+                ..
+            }
+    )
+}
+
+/// Whether the nodes start for the first time. Each has three events then, and up to ten in other systems
+/// than etcd.
+fn is_first_start(before: &Frame) -> bool {
+    let is_etcd = before.nodes.iter().all(|node| is_etcd(node));
+    let events = if is_etcd { 3 } else { 10 };
+    before.events < events * before.nodes.len() as u64 && before.at == 0
+}
+
+/// Whether a server of Redis has its role from its configuration, or from a client. The sentinels promote a primary in a
+/// new epoch.
+fn is_configured(was: &NodeFrame, term: u64) -> bool {
+    let contents = was.contents.as_ref();
+    let is_redis = contents.is_some_and(|contents| contents.get::<RedisContents>().is_some());
+    is_redis && term == was.term
+}

@@ -1,0 +1,123 @@
+//! The scenes that come with the program: the files of `docs/scenes/`.
+
+use std::ops::RangeInclusive;
+
+/// The seeds with which each built-in scene is known to hold, besides its own.
+pub const CHECKED_SEEDS: RangeInclusive<u64> = 1..=20;
+
+/// A scene that comes with the program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BuiltInScene {
+    /// The name of its file without `.md`, for links and the command line.
+    pub name: &'static str,
+    /// The text of its file.
+    pub source: &'static str,
+}
+
+impl BuiltInScene {
+    /// Whether the nodes break a rule of Raft or etcd.
+    #[must_use]
+    pub fn breaks_rule(&self) -> bool {
+        self.name.starts_with("break-")
+    }
+}
+
+macro_rules! scenes {
+    ($folder:literal: $($name:literal),+ $(,)?) => {
+        &[$(BuiltInScene {
+            name: $name,
+            source: include_str!(concat!("../../../../docs/", $folder, "/", $name, ".md")),
+        }),+]
+    };
+}
+
+const ETCD: &[BuiltInScene] = scenes!["scenes":
+    "one-value-then-five-copies",
+    "parts-of-a-cluster",
+    "an-election",
+    "a-split-vote",
+    "a-write-becomes-durable",
+    "the-leader-dies",
+    "minority-cannot-write",
+    "why-a-majority",
+    "three-four-five-nodes",
+    "which-log-is-newer",
+    "what-is-lost-when-a-leader-dies",
+    "an-entry-is-overwritten",
+    "counting-copies-is-not-enough",
+    "a-stale-read",
+    "a-node-asks-first",
+    "a-slow-follower",
+    "a-node-joins",
+    "a-timeout-is-not-a-no",
+    "a-watch-survives-a-crash",
+    "a-lock-outlives-its-holder",
+    "two-transactions-race",
+    "a-rolling-upgrade",
+    "the-majority-is-lost",
+    "what-kubernetes-keeps",
+    "kubernetes-without-a-majority",
+    "break-forget-vote",
+    "break-acknowledge-unsynced",
+    "break-answer-early",
+    "break-commit-by-counting",
+    "break-read-locally",
+    "break-read-by-lease",
+    "break-change-at-once",
+    "break-apply-twice",
+    "break-drop-watch-event",
+    "break-forget-leases",
+];
+
+/// The scenes of other systems, and those that compare all four.
+const OTHERS: &[BuiltInScene] = scenes!["scenes":
+    "ok-then-a-crash",
+    "cut-off-with-a-client",
+    "a-leader-returns",
+    "who-reads-the-new-value",
+    "a-paused-lock-holder",
+    "a-watch-and-a-crash",
+    "which-system",
+    "redis-wait-is-no-promise",
+    "redis-an-old-primary-returns",
+    "zookeeper-a-session-expires",
+    "zookeeper-an-old-read",
+    "consul-a-service-fails",
+    "consul-three-kinds-of-reads",
+];
+
+const EXERCISES: &[BuiltInScene] = scenes!["exercises":
+    "exercise-1",
+    "exercise-2",
+    "exercise-3",
+    "exercise-4",
+    "exercise-5",
+    "exercise-6",
+    "exercise-7",
+    "exercise-8",
+    "challenge-1",
+    "challenge-2",
+    "challenge-3a",
+    "challenge-3b",
+    "challenge-3c",
+    "challenge-3d",
+    "challenge-3e",
+    "challenge-4",
+    "challenge-5a",
+    "challenge-5b",
+    "challenge-5c",
+    "challenge-6a",
+    "challenge-6b",
+    "challenge-6c",
+];
+
+/// The exercises for students, which test a program of their own: first ours, then those that follow the challenges
+/// of Fly.io (`fly.io/dist-sys`).
+pub fn exercises() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
+    EXERCISES.iter()
+}
+
+/// The built-in scenes, in the order in which a course would show them.
+pub fn built_in_scenes() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
+    ETCD.iter().chain(OTHERS)
+}

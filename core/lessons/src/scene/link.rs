@@ -1,0 +1,82 @@
+//! Links to scenes: `scene=NAME&pause=3` for a built-in one, and with the whole text in place of
+//! the name for any other.
+
+use glassraft_share::link;
+
+use super::Scene;
+use super::built_in::{BuiltInScene, built_in_scenes};
+
+const SCENE: &str = "scene=";
+const PAUSE: &str = "&pause=";
+
+/// The text of a scene, and where it comes from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SceneSource {
+    /// A scene that comes with the program.
+    BuiltIn(&'static BuiltInScene),
+    /// The text of any other scene. It is untrusted.
+    Text(String),
+}
+
+impl SceneSource {
+    /// The built-in scene of this name.
+    #[must_use]
+    pub fn built_in(name: &str) -> Option<Self> {
+        let mut scenes = built_in_scenes();
+        scenes.find(|scene| scene.name == name).map(Self::BuiltIn)
+    }
+
+    /// Whether the scene plays on several systems.
+    #[must_use]
+    pub fn is_for_several(&self) -> bool {
+        Scene::parse(self.text()).is_ok_and(|scene| scene.systems().len() > 1)
+    }
+
+    /// The Markdown text.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        match self {
+            Self::BuiltIn(scene) => scene.source,
+            Self::Text(text) => text,
+        }
+    }
+
+    /// The fragment of a URL that opens the scene. `None` if the text is too long for a link.
+    #[must_use]
+    pub fn to_fragment(&self) -> Option<String> {
+        let scene = match self {
+            Self::BuiltIn(scene) => scene.name.to_owned(),
+            Self::Text(text) => link::encode_text(text).ok()?,
+        };
+        Some(format!("{SCENE}{scene}"))
+    }
+
+    /// Adds a pause, counted from 0, to a fragment.
+    #[must_use]
+    pub fn with_pause(fragment: &str, pause: usize) -> String {
+        format!("{fragment}{PAUSE}{}", pause + 1)
+    }
+
+    /// Reads a fragment: the scene, and the pause at which it opens, if one is named. `None` if
+    /// the fragment is no link to a scene.
+    ///
+    /// # Errors
+    /// There is no such scene, or the link is damaged.
+    pub fn from_fragment(fragment: &str) -> Option<Result<(Self, Option<usize>), String>> {
+        let rest = fragment.strip_prefix(SCENE)?;
+        let (scene, number) = rest.split_once(PAUSE).unwrap_or((rest, ""));
+        let pause = number
+            .parse()
+            .ok()
+            .and_then(|pause: usize| pause.checked_sub(1));
+        // A packed text has a dot behind its version, and a name has none.
+        let source = if scene.contains('.') {
+            link::decode_text(scene)
+                .map(Self::Text)
+                .map_err(|error| error.to_string())
+        } else {
+            Self::built_in(scene).ok_or_else(|| format!("there is no scene `{scene}'"))
+        };
+        Some(source.map(|source| (source, pause)))
+    }
+}

@@ -1,0 +1,561 @@
+//! Reads a scene from its Markdown file.
+
+use std::borrow::Cow;
+
+use pulldown_cmark::HeadingLevel;
+
+use glassraft_base::MAX_PROGRAM_NODES;
+use glassraft_base::stdio::clean_text;
+use glassraft_console::notation;
+use glassraft_run::systems;
+use glassraft_world::{DurationRange, MAX_NODES, Setup, SystemId};
+
+use super::SceneError;
+use super::markdown::{self, Answer, Block, BlockKind, LocatedText};
+use super::text::Text;
+
+/// The longest scene, in bytes.
+pub const MAX_SCENE_BYTES: usize = 64 * 1024;
+
+/// The maximum number of steps in a scene.
+pub(super) const MAX_STEPS: usize = 40;
+
+/// The maximum number of answers to a question: A to H.
+const MAX_ANSWERS: usize = 8;
+
+/// A lesson that was read, but not played.
+#[derive(Debug)]
+pub struct Scene {
+    pub(super) title: String,
+    pub(super) minutes: u32,
+    /// The systems that it can play on.
+    systems: Vec<SystemId>,
+    /// The systems that the part being read is about; `None` for all.
+    only: Option<Vec<SystemId>>,
+    pub(super) setup: Setup,
+    pub(super) seed: u64,
+    /// The latency of all links, if it is not that of the system.
+    latency: Option<DurationRange>,
+    /// Whether the programs know their nodes as n0, n1 …, as with Maelstrom's `--node-count`.
+    pub counts_from_zero: bool,
+    /// The text before the first step.
+    pub(super) intro: Vec<LocatedText>,
+    /// What is played before the scene begins.
+    pub(super) preparation: Vec<Command>,
+    pub(super) steps: Vec<Step>,
+    /// The sentence to remember.
+    pub(super) remember: Option<LocatedText>,
+}
+
+/// A step: what is shown and run up to its pause, and maybe a question.
+#[derive(Debug)]
+pub(super) struct Step {
+    pub(super) heading: LocatedText,
+    /// The setup of the new run, if the run begins anew for this step.
+    pub(super) again: Option<Setup>,
+    pub(super) part: Part,
+    pub(super) question: Option<Question>,
+}
+
+/// Texts, and the console lines that the run executes for them.
+#[derive(Debug, Default)]
+pub(super) struct Part {
+    pub(super) text: Vec<LocatedText>,
+    pub(super) commands: Vec<Command>,
+}
+
+/// A question at the pause of a step.
+#[derive(Debug)]
+pub(super) struct Question {
+    pub(super) text: LocatedText,
+    pub(super) answers: Vec<LocatedText>,
+    /// Why each answer is wrong, if the scene says so.
+    pub(super) reasons: Vec<Option<LocatedText>>,
+    /// The index of the right answer.
+    pub(super) right: usize,
+    /// The part after the class has answered, which explains the answer.
+    pub(super) reveal: Part,
+}
+
+/// A console line with its here-document.
+#[derive(Clone, Debug)]
+pub(crate) struct Command {
+    pub(super) line: usize,
+    /// The node before `$`, which may be a `{name}`; `None` without a prompt.
+    pub(super) prompt: Option<String>,
+    pub(super) text: String,
+}
+
+impl Scene {
+    /// Reads a scene, to play it on its first system.
+    ///
+    /// # Errors
+    /// The first line that a scene cannot have, or what is missing.
+    pub fn parse(source: &str) -> Result<Self, SceneError> {
+        Self::parse_for(source, None)
+    }
+
+    /// Reads a scene, to play it on one of its systems.
+    ///
+    /// # Errors
+    /// The first line that a scene cannot have, or what is missing.
+    pub fn parse_for(source: &str, system: Option<SystemId>) -> Result<Self, SceneError> {
+        if source.len() > MAX_SCENE_BYTES {
+            let reason = format!("a scene can have {MAX_SCENE_BYTES} bytes, and this has more");
+            return Err(SceneError::new(1, reason));
+        }
+        let source = clean_text(source);
+        let source = &*with_plain_blanks(&source);
+        let mut scene = Self::of_lines(Vec::new());
+        let is_settings = |block: &Block| matches!(block.kind, BlockKind::Settings(_));
+        let blocks = markdown::blocks(source);
+        let has_settings = match &blocks {
+            Ok(blocks) => blocks.iter().any(is_settings),
+            // Without a second line of `---', the first one is the error.
+            Err(error) => source.starts_with("---") && error.line > 1,
+        };
+        if !has_settings {
+            return Err(SceneError::new(1, NO_SETTINGS));
+        }
+        for block in blocks? {
+            let is_settings = is_settings(&block);
+            scene.add(block)?;
+            if is_settings {
+                let system = system.unwrap_or(scene.systems[0]);
+                scene.setup = scene.setup_of(system);
+            }
+        }
+        if scene.title.is_empty() {
+            return Err(SceneError::new(1, NO_TITLE));
+        }
+        if scene.steps.is_empty() {
+            return Err(SceneError::new(1, "a scene needs a step: `## Heading'"));
+        }
+        scene.steps.iter().try_for_each(Step::check)?;
+        scene.read_restarts()?;
+        match (system, scene.setup.system) {
+            (Some(SystemId::Maelstrom), _) if !scene.systems.contains(&SystemId::Maelstrom) => {
+                Err(SceneError::new(1, NOT_FOR_PROGRAMS))
+            }
+            (None, SystemId::Maelstrom) => Err(SceneError::new(1, NEEDS_PROGRAM)),
+            _ => Ok(scene),
+        }
+    }
+
+    /// A scene that has nothing but a preparation.
+    pub(super) fn of_lines(preparation: Vec<Command>) -> Self {
+        Self {
+            title: String::new(),
+            minutes: 0,
+            systems: vec![SystemId::Etcd],
+            only: None,
+            setup: Setup::default(),
+            seed: 1,
+            latency: None,
+            counts_from_zero: false,
+            intro: Vec::new(),
+            preparation,
+            steps: Vec::new(),
+            remember: None,
+        }
+    }
+
+    /// The title.
+    #[must_use]
+    pub fn title(&self) -> &str {
+        &self.title
+    }
+
+    /// The systems that it can play on.
+    #[must_use]
+    pub fn systems(&self) -> &[SystemId] {
+        &self.systems
+    }
+
+    /// How long a class needs for the scene, in minutes.
+    #[must_use]
+    pub fn minutes(&self) -> u32 {
+        self.minutes
+    }
+
+    /// The number of its steps.
+    #[must_use]
+    pub fn step_count(&self) -> usize {
+        self.steps.len()
+    }
+
+    /// The indices of the steps that ask a question.
+    pub fn steps_with_question(&self) -> impl Iterator<Item = usize> {
+        let steps = self.steps.iter().enumerate();
+        steps.filter_map(|(index, step)| step.question.is_some().then_some(index))
+    }
+
+    /// The seed of its random numbers.
+    #[must_use]
+    pub fn seed(&self) -> u64 {
+        self.seed
+    }
+
+    /// The same scene with other random numbers.
+    #[must_use]
+    pub fn with_seed(self, seed: u64) -> Self {
+        Self { seed, ..self }
+    }
+
+    /// The setup on one of the systems. Beside each other, all have the same network and disks:
+    /// else a difference could come from these.
+    fn setup_of(&self, system: SystemId) -> Setup {
+        let mut setup = Setup {
+            nodes: self.setup.nodes,
+            options: self.setup.options.clone(),
+            ..Setup::of(system)
+        };
+        if self.systems.len() > 1 {
+            let shared = Setup::default();
+            setup.network = shared.network;
+            setup.disk = shared.disk;
+        }
+        if let Some(range) = self.latency {
+            let latency = &mut setup.network.latency;
+            (latency.min_us, latency.max_us) = (range.min_us, range.max_us);
+        }
+        setup
+    }
+
+    fn add(&mut self, block: Block) -> Result<(), SceneError> {
+        let Block { line, kind } = block;
+        let is_heading = matches!(kind, BlockKind::Heading(..));
+        let system = self.setup.system;
+        if !is_heading
+            && self
+                .only
+                .as_ref()
+                .is_some_and(|only| !only.contains(&system))
+        {
+            return Ok(());
+        }
+        match (kind, self.steps.last_mut()) {
+            (BlockKind::Settings(settings), None) => return self.read_settings(line, &settings),
+            (BlockKind::Heading(HeadingLevel::H2, heading), _) => {
+                if self.steps.len() == MAX_STEPS {
+                    let reason = format!("a scene can have {MAX_STEPS} steps");
+                    return Err(SceneError::new(line, reason));
+                }
+                self.only = None;
+                self.steps.push(Step {
+                    heading,
+                    again: None,
+                    part: Part::default(),
+                    question: None,
+                });
+            }
+            (BlockKind::Heading(HeadingLevel::H3, names), _) => {
+                let names = names.text.to_string();
+                self.only = match &*names {
+                    "All" => None,
+                    names => Some(read_systems(line, names, &self.systems)?),
+                };
+            }
+            (BlockKind::Heading(..), _) => {
+                return Err(SceneError::new(line, "a step begins with `## Heading'"));
+            }
+            (BlockKind::Paragraph(text), None) => self.intro.push(text),
+            (BlockKind::Paragraph(text), Some(step)) => step.last_part().text.push(text),
+            (BlockKind::Console(lines), Some(step)) => {
+                step.last_part()
+                    .commands
+                    .extend(commands(system, line + 1, &lines));
+            }
+            (BlockKind::Console(lines), None) => {
+                self.preparation.extend(commands(system, line + 1, &lines));
+            }
+            (BlockKind::Answers(answers), Some(step)) => step.ask(line, answers)?,
+            (BlockKind::Settings(_), Some(_)) => {
+                return Err(SceneError::new(
+                    line,
+                    "settings belong at the start of the file",
+                ));
+            }
+            (BlockKind::Answers(_), None) => {
+                return Err(SceneError::new(
+                    line,
+                    "a question belongs in a step: `## Heading'",
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads the lines with which a step begins the run anew.
+    fn read_restarts(&mut self) -> Result<(), SceneError> {
+        let can_restart = self.systems.len() == 1 && self.systems[0] != SystemId::Maelstrom;
+        for (index, step) in self.steps.iter_mut().enumerate() {
+            let reveal = step
+                .question
+                .iter()
+                .flat_map(|question| &question.reveal.commands);
+            let mut commands = step.part.commands.iter().chain(reveal).enumerate();
+            let found = commands.find_map(|(at, command)| Some((at, command, command.again()?)));
+            let Some((at, command, settings)) = found else {
+                continue;
+            };
+            let error = |reason: String| SceneError::new(command.line, reason);
+            if index == 0 || at > 0 {
+                return Err(error(AGAIN_COMES_FIRST.to_owned()));
+            }
+            if !can_restart {
+                return Err(error(AGAIN_NEEDS_ONE_SYSTEM.to_owned()));
+            }
+            let mut setup = self.setup.clone();
+            change_setup(&mut setup, settings).map_err(error)?;
+            step.again = Some(setup);
+            step.part.commands.remove(0);
+        }
+        Ok(())
+    }
+
+    /// Reads the `name: value` lines at the start of the file.
+    fn read_settings(&mut self, first: usize, settings: &str) -> Result<(), SceneError> {
+        let names_programs =
+            |line: &str| line.starts_with("system") && line.contains(SystemId::Maelstrom.name());
+        let is_for_programs = settings.lines().any(names_programs);
+        for (line, setting) in (first + 1..).zip(settings.lines()) {
+            let (name, after_colon) = setting.split_once(':').unwrap_or((setting, ""));
+            let value = after_colon.trim();
+            let error =
+                |expected: &str| SceneError::new(line, format!("`{value}' is not {expected}"));
+            match name.trim() {
+                "title" => value.clone_into(&mut self.title),
+                "minutes" => {
+                    let minutes = value.parse().ok();
+                    self.minutes = minutes.ok_or_else(|| error("a number of minutes"))?;
+                }
+                key @ ("nodes" | "node-count") if is_for_programs => {
+                    let nodes = value
+                        .parse()
+                        .ok()
+                        .filter(|count| (1..=MAX_PROGRAM_NODES).contains(count));
+                    self.setup.nodes = nodes.ok_or_else(|| error("a number from 1 to 25"))?;
+                    self.counts_from_zero = key == "node-count";
+                }
+                "latency" if is_for_programs => {
+                    let range = notation::parse_range(value);
+                    self.latency =
+                        Some(range.ok_or_else(|| error("a time, such as 100ms or 40ms..120ms"))?);
+                }
+                "nodes" => {
+                    let nodes = number_of_nodes(value);
+                    self.setup.nodes = nodes.ok_or_else(|| error(NUMBER_OF_NODES))?;
+                }
+                "system" => {
+                    let known: Vec<SystemId> = systems::with_programs().collect();
+                    self.systems = read_systems(line, value, &known)?;
+                    if self.systems.len() > 1 && self.systems.contains(&SystemId::Maelstrom) {
+                        let reason = format!("`{}' stands alone", SystemId::Maelstrom.name());
+                        return Err(SceneError::new(line, reason));
+                    }
+                }
+                "seed" => {
+                    let seed = value.parse().ok();
+                    self.seed = seed.ok_or_else(|| error("a whole number below 2^64"))?;
+                }
+                "settings" => glassraft_console::parse_settings(value, &mut self.setup.options)
+                    .map_err(|reason| SceneError::new(line, reason))?,
+                "remember" => {
+                    let text = Text::plain(value);
+                    self.remember = (!value.is_empty()).then_some(LocatedText { line, text });
+                }
+                "" => {}
+                other => {
+                    let known = "title, minutes, system, nodes, seed, settings and remember";
+                    let reason = format!("`{other}' is no setting of a scene; those are {known}");
+                    return Err(SceneError::new(line, reason));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+pub(crate) const NUMBER_OF_NODES: &str = "a number from 1 to 15";
+
+pub(crate) fn number_of_nodes(text: &str) -> Option<u8> {
+    let nodes = text.parse().ok();
+    nodes.filter(|nodes| (1..=MAX_NODES).contains(nodes))
+}
+
+/// Changes a setup by what follows `again`: `nodes 4`, then the settings of the nodes.
+fn change_setup(setup: &mut Setup, settings: &str) -> Result<(), String> {
+    let mut settings = settings;
+    if let Some(nodes) = settings.strip_prefix("nodes ") {
+        let (number, rest) = nodes.split_once(' ').unwrap_or((nodes, ""));
+        setup.nodes = number_of_nodes(number)
+            .ok_or_else(|| format!("`{number}' is not {NUMBER_OF_NODES}"))?;
+        settings = rest.trim_start();
+    }
+    match settings {
+        "" => Ok(()),
+        settings => glassraft_console::parse_settings(settings, &mut setup.options),
+    }
+}
+
+/// The source with a blank for each no-break space in the marks at the start of a line. Some keyboards type one
+/// after `##`, and Markdown would take the heading for a paragraph.
+pub(crate) fn with_plain_blanks(source: &str) -> Cow<'_, str> {
+    const NO_BREAK_SPACE: char = '\u{a0}';
+    if !source.contains(NO_BREAK_SPACE) {
+        return source.into();
+    }
+    let is_mark = |sign: char| sign == NO_BREAK_SPACE || "#>-[x] \t".contains(sign);
+    let mut is_code = false;
+    let lines = source.split_inclusive('\n').map(|line| {
+        is_code ^= line.trim_start().starts_with("```");
+        let text = line.trim_start_matches(is_mark);
+        match line.strip_suffix(text) {
+            Some(marks) if !is_code => marks.replace(NO_BREAK_SPACE, " ") + text,
+            _ => line.to_owned(),
+        }
+    });
+    lines.collect::<String>().into()
+}
+
+/// Reads names of systems, with commas between them.
+pub(crate) fn read_systems(
+    line: usize,
+    names: &str,
+    known: &[SystemId],
+) -> Result<Vec<SystemId>, SceneError> {
+    let system = |name: &str| {
+        let is_named = |system: &&SystemId| system.name() == name;
+        known.iter().find(is_named).copied().ok_or_else(|| {
+            let known = known
+                .iter()
+                .map(|system| system.name())
+                .collect::<Vec<_>>()
+                .join(", ");
+            SceneError::new(line, format!("`{name}' is none of the systems: {known}"))
+        })
+    };
+    let mut systems = Vec::new();
+    for name in names.split(',').map(str::trim) {
+        let system = system(name)?;
+        if systems.contains(&system) {
+            return Err(SceneError::new(line, format!("`{name}' occurs twice")));
+        }
+        systems.push(system);
+    }
+    Ok(systems)
+}
+
+const NO_SETTINGS: &str =
+    "the settings are missing: a scene begins with a line `---', then `title: …', then `---'";
+
+const NEEDS_PROGRAM: &str =
+    "this scene tests a program of yours: `glassraft scene --program COMMAND'";
+
+const NOT_FOR_PROGRAMS: &str =
+    "this scene has no `system: your program', so a program of yours cannot play it";
+
+const AGAIN_COMES_FIRST: &str =
+    "`again' begins the run anew, so it has to be the first line of the second or a later step";
+
+const AGAIN_NEEDS_ONE_SYSTEM: &str =
+    "`again' works in scenes with one system, and not with a program of yours";
+
+const NO_TITLE: &str =
+    "the title is missing: write `title: …' between the two lines of `---' at the start";
+
+impl Step {
+    /// The part that is being read: what follows a question belongs to its answer.
+    fn last_part(&mut self) -> &mut Part {
+        match &mut self.question {
+            Some(question) => &mut question.reveal,
+            None => &mut self.part,
+        }
+    }
+
+    /// Turns the last paragraph into a question with these answers.
+    fn ask(&mut self, line: usize, answers: Vec<Answer>) -> Result<(), SceneError> {
+        if self.question.is_some() {
+            return Err(SceneError::new(line, "a step can ask one question"));
+        }
+        if !(2..=MAX_ANSWERS).contains(&answers.len()) {
+            let reason = format!("a question needs 2 to {MAX_ANSWERS} answers");
+            return Err(SceneError::new(line, reason));
+        }
+        let marked: Vec<usize> = (0..)
+            .zip(&answers)
+            .filter(|(_, answer)| answer.is_right)
+            .map(|(index, _)| index)
+            .collect();
+        let [right] = marked[..] else {
+            let reason = match marked.len() {
+                0 => "mark one answer as right, with [x]",
+                2 => "two answers are marked as right",
+                _ => "several answers are marked as right",
+            };
+            return Err(SceneError::new(line, reason));
+        };
+        let Some(text) = self.part.text.pop() else {
+            return Err(SceneError::new(
+                line,
+                "the question is missing before its answers",
+            ));
+        };
+        let (answers, reasons) = answers
+            .into_iter()
+            .map(|answer| (answer.text, answer.reason))
+            .unzip();
+        self.question = Some(Question {
+            text,
+            answers,
+            reasons,
+            right,
+            reveal: Part::default(),
+        });
+        Ok(())
+    }
+
+    /// Every step has to prove what it says.
+    fn check(&self) -> Result<(), SceneError> {
+        let reveal = self
+            .question
+            .iter()
+            .flat_map(|question| &question.reveal.commands);
+        let mut commands = self.part.commands.iter().chain(reveal);
+        if commands.any(|command| command.name() == "expect") {
+            Ok(())
+        } else {
+            let reason = "the step proves nothing: it needs an `expect' line";
+            Err(SceneError::new(self.heading.line, reason))
+        }
+    }
+}
+
+impl Command {
+    /// The name of the command, also if `timeout` or `retry` runs it.
+    pub(super) fn name(&self) -> &str {
+        glassraft_console::command_name(&self.text)
+    }
+
+    /// The settings after `again`, which begins the run anew; `None` for other lines.
+    fn again(&self) -> Option<&str> {
+        let settings = self.text.strip_prefix("again")?;
+        let is_word = settings.is_empty() || settings.starts_with(char::is_whitespace);
+        (is_word && self.prompt.is_none()).then(|| settings.trim())
+    }
+}
+
+/// The commands of a console block whose first line is `line`.
+pub(crate) fn commands(system: SystemId, line: usize, lines: &str) -> Vec<Command> {
+    let commands = glassraft_console::text_commands(system, lines)
+        .into_iter()
+        .filter(|found| !found.text.is_empty() && !found.text.starts_with('#'));
+    commands
+        .map(|found| Command {
+            line: line + found.offset,
+            prompt: found.prompt,
+            text: found.text,
+        })
+        .collect()
+}

@@ -1,0 +1,571 @@
+//! Plays a scene on a cluster of its own.
+
+use std::rc::Rc;
+
+use glassraft_base::Micros;
+use glassraft_console::{Console, ConsoleEntry, EntryId, notation};
+use glassraft_run::check::RunObserver;
+use glassraft_run::{Run, RunPosition};
+use glassraft_world::{Action, ActionError, Setup};
+
+use super::markdown::LocatedText;
+use super::parse::{Command, Part, Scene, Step};
+use super::text::Text;
+use super::{Names, SceneError};
+
+/// The maximum virtual time that a scene can take, in µs.
+const MAX_TIME_US: Micros = 600_000_000;
+
+/// The status of an unknown command, as in a shell.
+const NOT_FOUND: i32 = 127;
+
+/// The status of a command that was used in a wrong way.
+const FAILED: i32 = 1;
+
+/// Commands that only let time pass or check something. The page does not show them.
+const UNSHOWN: [&str; 7] = ["until", "expect", "run", "step", "sleep", "wait", "fg"];
+
+/// A moment at which a scene waits for the class.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pause {
+    /// The index of the step.
+    pub step: usize,
+    /// Whether the step's question has been answered.
+    pub answered: bool,
+    /// The number of the run, from 0: a step can begin the run anew.
+    pub run: usize,
+    /// The moment in the run.
+    pub position: RunPosition,
+}
+
+/// A scene whose texts have the facts of its run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlayedScene {
+    pub title: Text,
+    /// The text before the first step.
+    pub intro: Vec<Text>,
+    /// The moment at which the scene begins: after its preparation, if it has one.
+    pub start: RunPosition,
+    /// The steps, in their order.
+    pub steps: Vec<PlayedStep>,
+    /// The sentence to remember, for the end.
+    pub remember: Option<Text>,
+}
+
+impl PlayedScene {
+    /// All pauses, in their order: one a step, and another one after the answer to a question.
+    #[must_use]
+    pub fn pauses(&self) -> Vec<Pause> {
+        let mut pauses = Vec::new();
+        let mut run = 0;
+        for (step, played) in self.steps.iter().enumerate() {
+            run += usize::from(played.again.is_some());
+            let reveal = played.question.as_ref().map(|question| &question.reveal);
+            let parts = [(false, Some(&played.part)), (true, reveal)]
+                .into_iter()
+                .filter_map(|(answered, part)| Some((answered, part?)));
+            pauses.extend(parts.map(|(answered, part)| Pause {
+                step,
+                answered,
+                run,
+                position: part.end,
+            }));
+        }
+        pauses
+    }
+
+    /// The moment at which a run of the scene begins, after its preparation.
+    #[must_use]
+    pub fn start_of(&self, run: usize) -> RunPosition {
+        let again = self.steps.iter().filter_map(|step| step.again);
+        let mut starts = [self.start].into_iter().chain(again);
+        starts.nth(run).unwrap_or(self.start)
+    }
+}
+
+/// A step that was played.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlayedStep {
+    pub heading: Text,
+    /// Where the step begins in a run of its own, after its preparation; `None` if it continues the run before.
+    pub again: Option<RunPosition>,
+    /// The part up to the pause.
+    pub part: PlayedPart,
+    /// The question that is asked there.
+    pub question: Option<PlayedQuestion>,
+}
+
+impl PlayedStep {
+    /// The moment at which the step ends.
+    #[must_use]
+    pub fn end(&self) -> RunPosition {
+        let question = self.question.as_ref();
+        question.map_or(self.part.end, |question| question.reveal.end)
+    }
+}
+
+/// A part of a step, up to a pause.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlayedPart {
+    pub text: Vec<Text>,
+    /// The commands of the step so far, with what they had printed at the pause. Commands that
+    /// only let time pass or check something are left out.
+    pub entries: Vec<Rc<ConsoleEntry>>,
+    /// The moment of the pause.
+    pub end: RunPosition,
+    /// The number of actions so far. A copy of the run with only these does not show what comes next.
+    pub actions: usize,
+    /// The key that the scene calls `{key}`. Beside other systems, the page shows its values.
+    pub key: Option<String>,
+}
+
+/// A question that was played to its answer.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlayedQuestion {
+    /// The question.
+    pub text: Text,
+    /// The possible answers.
+    pub answers: Vec<Text>,
+    /// For each answer, why it is wrong; `None` if the scene gives no reason.
+    pub reasons: Vec<Option<Text>>,
+    /// The index of the right answer.
+    pub right: usize,
+    /// The part after the class has answered.
+    pub reveal: PlayedPart,
+}
+
+/// Plays a scene step by step.
+#[derive(Debug)]
+pub struct ScenePlayer {
+    scene: Rc<Scene>,
+    run: Run,
+    /// The runs before the last step that began the run anew.
+    earlier: Vec<Run>,
+    /// Where the step being played began the run anew.
+    again: Option<RunPosition>,
+    /// The maximum virtual time that the run can take, in µs.
+    limit: Micros,
+    console: Console,
+    names: Names,
+    intro: Vec<Text>,
+    start: RunPosition,
+    steps: Vec<PlayedStep>,
+    remember: Option<Text>,
+    /// What is being played.
+    stage: Stage,
+    /// How many commands of the present part were started.
+    started: usize,
+    /// The command that has to end before the next one starts.
+    waiting: Option<(usize, EntryId)>,
+    /// The commands of the present step that are shown.
+    shown: Vec<EntryId>,
+    /// The first client command of the present part that its program did not understand.
+    mistake: Option<SceneError>,
+}
+
+/// A part of a scene that is played without a pause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    Preparation,
+    /// The step after those that were played, up to its pause.
+    Step,
+    /// The answer to the question of the last step that was played.
+    Reveal,
+}
+
+impl ScenePlayer {
+    /// Starts the scene's cluster.
+    ///
+    /// # Errors
+    /// The settings are impossible.
+    pub fn new(scene: Scene) -> Result<Self, SceneError> {
+        let run = Run::new(scene.setup.clone(), scene.seed)
+            .map_err(|error| SceneError::new(1, error.to_string()))?;
+        let mut player = Self::on(run, Names::default(), scene);
+        if player.scene.preparation.is_empty() {
+            player.end_preparation()?;
+        }
+        Ok(player)
+    }
+
+    /// Plays nothing but console lines, on a run that has begun and with a new console.
+    pub(crate) fn of_lines(run: Run, names: Names, lines: Vec<Command>) -> Self {
+        Self::on(run, names, Scene::of_lines(lines))
+    }
+
+    /// The run, and the names that were defined.
+    pub(crate) fn into_parts(self) -> (Run, Names) {
+        (self.run, self.names)
+    }
+
+    fn on(run: Run, names: Names, scene: Scene) -> Self {
+        Self {
+            scene: Rc::new(scene),
+            start: RunPosition::of(&run),
+            run,
+            earlier: Vec::new(),
+            again: None,
+            limit: MAX_TIME_US,
+            console: Console::new(),
+            names,
+            intro: Vec::new(),
+            steps: Vec::new(),
+            remember: None,
+            stage: Stage::Preparation,
+            started: 0,
+            waiting: None,
+            shown: Vec::new(),
+            mistake: None,
+        }
+    }
+
+    /// The run so far.
+    #[must_use]
+    pub fn run(&self) -> &Run {
+        &self.run
+    }
+
+    /// The checks of the run.
+    #[must_use]
+    pub fn observer(&self) -> &RunObserver {
+        self.console.observer()
+    }
+
+    /// The steps played so far.
+    #[must_use]
+    pub fn steps(&self) -> &[PlayedStep] {
+        &self.steps
+    }
+
+    /// The number of the step that is being played, from 1; 0 for the preparation.
+    #[must_use]
+    pub fn step_number(&self) -> usize {
+        match self.stage {
+            Stage::Preparation if self.steps.is_empty() => 0,
+            Stage::Preparation | Stage::Step => self.steps.len() + 1,
+            Stage::Reveal => self.steps.len(),
+        }
+    }
+
+    /// Whether the last step has asked its question, and its answer is being played.
+    #[must_use]
+    pub fn is_at_question(&self) -> bool {
+        self.stage == Stage::Reveal
+    }
+
+    /// The first run, and the scene as far as it was played.
+    #[must_use]
+    pub fn into_played(self) -> (Run, PlayedScene) {
+        let (mut runs, scene) = self.into_runs();
+        (runs.swap_remove(0), scene)
+    }
+
+    /// All runs, and the scene as far as it was played. There is more than one if a step began the run anew.
+    #[must_use]
+    pub fn into_runs(mut self) -> (Vec<Run>, PlayedScene) {
+        let scene = PlayedScene {
+            title: Text::plain(&self.scene.title),
+            intro: self.intro,
+            start: self.start,
+            steps: self.steps,
+            remember: self.remember,
+        };
+        self.earlier.push(self.run);
+        (self.earlier, scene)
+    }
+
+    /// Plays on until `over_budget` returns true. Returns whether the scene has ended.
+    ///
+    /// # Errors
+    /// A condition does not hold, a command fails, or a name is not defined.
+    pub fn advance(&mut self, over_budget: impl FnMut() -> bool) -> Result<bool, SceneError> {
+        self.advance_to(MAX_TIME_US, over_budget)
+    }
+
+    /// Plays on up to a time of the run, or until `over_budget` returns true. Returns whether the scene has ended.
+    ///
+    /// # Errors
+    /// A condition does not hold, a command fails, or a name is not defined.
+    pub fn advance_to(
+        &mut self,
+        at: Micros,
+        over_budget: impl FnMut() -> bool,
+    ) -> Result<bool, SceneError> {
+        let result = self.play(at.min(self.limit), over_budget);
+        // What failed after a client command with a typo did so because of it.
+        result.map_err(|error| self.mistake.take().unwrap_or(error))
+    }
+
+    /// Takes an action in the run: what a program on a node has done.
+    ///
+    /// # Errors
+    /// The action is impossible now.
+    pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
+        self.run.act(action).map(drop)
+    }
+
+    /// Lets time pass before the scene begins.
+    pub fn wait(&mut self, at: Micros) {
+        self.console.advance_to(&mut self.run, at, || false);
+    }
+
+    /// Skips the rest of the current step, or of the preparation.
+    pub fn skip_step(&mut self) {
+        self.waiting = None;
+        if self.stage == Stage::Step
+            && let Some(step) = self.scene.steps.get(self.steps.len())
+        {
+            self.steps.push(PlayedStep {
+                heading: step.heading.text.clone(),
+                again: self.again.take(),
+                part: PlayedPart {
+                    text: Vec::new(),
+                    entries: Vec::new(),
+                    end: RunPosition::of(&self.run),
+                    actions: self.run.recording().actions.len(),
+                    key: None,
+                },
+                question: None,
+            });
+        }
+        self.end_part(Stage::Step);
+    }
+
+    fn play(
+        &mut self,
+        at: Micros,
+        mut over_budget: impl FnMut() -> bool,
+    ) -> Result<bool, SceneError> {
+        let scene = Rc::clone(&self.scene);
+        loop {
+            if let Some((line, id)) = self.waiting {
+                let (console, run) = (&mut self.console, &mut self.run);
+                if !console.advance_until_ended(run, id, at, &mut over_budget) {
+                    return if self.run.now() < self.limit {
+                        Ok(false)
+                    } else {
+                        Err(SceneError::new(
+                            line,
+                            "the scene takes more than 10 minutes",
+                        ))
+                    };
+                }
+                self.waiting = None;
+                self.check_status(line, id)?;
+            }
+            let played = self.steps.len();
+            match self.stage {
+                Stage::Preparation => match scene.preparation.get(self.started) {
+                    Some(command) => self.start(command)?,
+                    None => self.end_preparation()?,
+                },
+                Stage::Step => match scene.steps.get(played) {
+                    Some(Step {
+                        again: Some(setup), ..
+                    }) if self.again.is_none() => self.begin_again(setup)?,
+                    Some(step) => match step.part.commands.get(self.started) {
+                        Some(command) => self.start(command)?,
+                        None => self.end_step(step)?,
+                    },
+                    None => {
+                        let sentence = scene.remember.as_ref();
+                        self.remember = sentence.map(|text| self.fill(text)).transpose()?;
+                        return Ok(true);
+                    }
+                },
+                Stage::Reveal => match &scene.steps[played - 1].question {
+                    Some(question) => match question.reveal.commands.get(self.started) {
+                        Some(command) => self.start(command)?,
+                        None => self.end_reveal(&question.reveal)?,
+                    },
+                    None => self.end_part(Stage::Step),
+                },
+            }
+        }
+    }
+
+    fn start(&mut self, command: &Command) -> Result<(), SceneError> {
+        self.started += 1;
+        let error = |reason: String| SceneError::new(command.line, reason);
+        let frame = self.run.frame();
+        let drawn = self
+            .names
+            .draw(&command.text, (self.scene.seed, command.line));
+        let text = self.names.fill(&drawn, frame).map_err(error)?;
+        if let Some(definition) = text.strip_prefix("let ") {
+            return self.names.define(definition).map_err(error);
+        }
+        let node = match &command.prompt {
+            Some(prompt) => {
+                let name = self.names.fill(prompt, frame).map_err(error)?;
+                let node = frame
+                    .nodes
+                    .iter()
+                    .find(|node| node.node.to_string() == name);
+                node.ok_or_else(|| error(format!("there is no node `{name}'")))?
+                    .node
+            }
+            None => glassraft_console::prompt_node(frame),
+        };
+        let id = self.console.submit(&mut self.run, node, &text);
+        if !UNSHOWN.contains(&command.name()) {
+            self.shown.push(id);
+        }
+        let is_job = self
+            .console
+            .entry(id)
+            .is_some_and(|entry| entry.job.is_some());
+        if !is_job {
+            self.waiting = Some((command.line, id));
+        }
+        Ok(())
+    }
+
+    /// Fails if a command failed that has to succeed.
+    fn check_status(&mut self, line: usize, id: EntryId) -> Result<(), SceneError> {
+        let Some(entry) = self.console.entry(id) else {
+            return Ok(());
+        };
+        // A client may fail: its status is part of what the scene shows. All other commands have to succeed.
+        let name = entry.line.split_whitespace().next().unwrap_or_default();
+        let system = self.run.setup().system;
+        let is_client = glassraft_console::is_client_line(system, &entry.line)
+            || ["wait", "fg"].contains(&name);
+        if name == "wait"
+            && let Some(hint) = sleep_instead(entry)
+        {
+            return Err(SceneError::new(line, hint));
+        }
+        if is_client && self.mistake.is_none() {
+            let mut output = entry.output.iter().map(|printed| &printed.text);
+            let mistake = output.find(|text| glassraft_console::is_misunderstood(text));
+            self.mistake = mistake.map(|text| SceneError::new(line, text));
+        }
+        if entry.exit == Some(0) || is_client && entry.exit != Some(NOT_FOUND) {
+            return Ok(());
+        }
+        Err(SceneError::new(line, messages(entry)))
+    }
+
+    /// Begins the run anew, with the same random numbers, for the next step.
+    fn begin_again(&mut self, setup: &Setup) -> Result<(), SceneError> {
+        let run = Run::new(setup.clone(), self.scene.seed)
+            .map_err(|error| SceneError::new(1, error.to_string()))?;
+        let earlier = std::mem::replace(&mut self.run, run);
+        // All runs together take no longer than one.
+        self.limit = self.limit.saturating_sub(earlier.now());
+        self.earlier.push(earlier);
+        self.console = Console::new();
+        self.end_part(Stage::Preparation);
+        Ok(())
+    }
+
+    fn end_preparation(&mut self) -> Result<(), SceneError> {
+        let start = RunPosition::of(&self.run);
+        if self.earlier.is_empty() {
+            self.start = start;
+            self.intro = self.fill_all(&self.scene.intro)?;
+        } else {
+            self.again = Some(start);
+        }
+        self.end_part(Stage::Step);
+        Ok(())
+    }
+
+    fn end_step(&mut self, step: &Step) -> Result<(), SceneError> {
+        let part = self.played_part(&step.part)?;
+        let question = match &step.question {
+            None => None,
+            Some(question) => Some(PlayedQuestion {
+                text: self.fill(&question.text)?,
+                answers: self.fill_all(&question.answers)?,
+                reasons: self.fill_reasons(&question.reasons)?,
+                right: question.right,
+                // Until the answer was played.
+                reveal: part.clone(),
+            }),
+        };
+        let next = match &question {
+            Some(_) => Stage::Reveal,
+            None => Stage::Step,
+        };
+        self.steps.push(PlayedStep {
+            heading: self.fill(&step.heading)?,
+            again: self.again.take(),
+            part,
+            question,
+        });
+        self.end_part(next);
+        Ok(())
+    }
+
+    fn end_reveal(&mut self, part: &Part) -> Result<(), SceneError> {
+        let reveal = self.played_part(part)?;
+        let step = self.steps.last_mut();
+        if let Some(question) = step.and_then(|step| step.question.as_mut()) {
+            question.reveal = reveal;
+        }
+        self.end_part(Stage::Step);
+        Ok(())
+    }
+
+    fn end_part(&mut self, next: Stage) {
+        self.stage = next;
+        self.mistake = None;
+        self.started = 0;
+        if next != Stage::Reveal {
+            self.shown.clear();
+        }
+    }
+
+    fn played_part(&self, part: &Part) -> Result<PlayedPart, SceneError> {
+        let entries = self.shown.iter().filter_map(|id| self.console.entry(*id));
+        Ok(PlayedPart {
+            text: self.fill_all(&part.text)?,
+            entries: entries.cloned().collect(),
+            end: RunPosition::of(&self.run),
+            actions: self.run.recording().actions.len(),
+            key: self.names.get("key").map(str::to_owned),
+        })
+    }
+
+    fn fill_all(&self, texts: &[LocatedText]) -> Result<Vec<Text>, SceneError> {
+        texts.iter().map(|text| self.fill(text)).collect()
+    }
+
+    fn fill_reasons(
+        &self,
+        reasons: &[Option<LocatedText>],
+    ) -> Result<Vec<Option<Text>>, SceneError> {
+        let reasons = reasons.iter().map(Option::as_ref);
+        let fill = |reason: Option<&LocatedText>| reason.map(|text| self.fill(text)).transpose();
+        reasons.map(fill).collect()
+    }
+
+    /// A text with the facts of the present moment.
+    fn fill(&self, text: &LocatedText) -> Result<Text, SceneError> {
+        self.names.fill_located(text, self.run.frame())
+    }
+}
+
+/// What a command printed, without repetitions.
+fn messages(entry: &ConsoleEntry) -> String {
+    let mut messages: Vec<&str> = Vec::new();
+    for line in &entry.output {
+        let text = line.text.trim();
+        if !text.is_empty() && !messages.contains(&text) {
+            messages.push(text);
+        }
+    }
+    messages.join("; ")
+}
+
+/// The hint for `wait 2s`, which waits for no job.
+fn sleep_instead(entry: &ConsoleEntry) -> Option<String> {
+    let time = entry.line.split_whitespace().nth(1)?;
+    let us = notation::parse_time_us(time).filter(|_| entry.exit == Some(FAILED))?;
+    let seconds = us as f64 / 1e6;
+    Some(format!(
+        "`wait' waits for background jobs; write `sleep {seconds}' to let {time} pass"
+    ))
+}

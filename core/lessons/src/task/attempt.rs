@@ -1,0 +1,72 @@
+//! Plays console lines on a task, as a student would: its solution, for example.
+
+use crate::scene::{self, Command, SceneError, ScenePlayer};
+use glassraft_base::Micros;
+use glassraft_run::Run;
+
+use super::judge::Judge;
+use super::parse::{Task, about_task};
+
+/// How long a run continues after its last action, in µs. The slowest system needs about a minute for a failover.
+pub(super) const AFTERMATH_US: Micros = 120_000_000;
+
+/// A run of a task, with its verdict.
+#[derive(Debug)]
+pub struct Attempt {
+    /// The run, up to about the moment at which the task was solved, or two minutes after the last line.
+    pub run: Run,
+    pub judge: Judge,
+}
+
+impl Task {
+    /// Prepares the task, and types console lines. They can use the names of the preparation.
+    ///
+    /// # Errors
+    /// The task cannot be prepared, or a line fails that is not a client's.
+    pub fn attempt(&self, lines: &str) -> Result<Attempt, SceneError> {
+        self.play(scene::commands(self.system(), 1, lines))
+    }
+
+    /// Checks that doing nothing does not solve the task, and that its solution does. Returns the run of the solution.
+    ///
+    /// # Errors
+    /// One of the two is not so, or the task cannot be played.
+    pub fn check(&self) -> Result<Attempt, SceneError> {
+        if self.play(Vec::new())?.judge.solved().is_some() {
+            let line = self.goals.first().map_or(1, |goal| goal.label.line);
+            return Err(SceneError::new(line, "doing nothing solves the task"));
+        }
+        if self.solution.is_empty() {
+            let reason = "the solution is missing: write console lines below `## Solution'";
+            return Err(SceneError::new(self.solution_line.max(1), reason));
+        }
+        let attempt = self.play(self.solution.clone())?;
+        if attempt.judge.solved().is_none() {
+            let reason = format!(
+                "the solution does not solve the task; {}",
+                attempt.judge.missing()
+            );
+            return Err(SceneError::new(self.solution_line, reason));
+        }
+        attempt.judge.unknown_fact.clone().map_or(Ok(attempt), Err)
+    }
+
+    fn play(&self, lines: Vec<Command>) -> Result<Attempt, SceneError> {
+        let (start, prepared) = self.prepare()?;
+        let mut player = ScenePlayer::of_lines(start, prepared.names.clone(), lines);
+        let mut judge = Judge::new(prepared.into());
+        while !player.advance(|| true).map_err(about_task)? {
+            judge.observe(player.run());
+        }
+        let (mut run, _) = player.into_parts();
+        let end = run.now() + AFTERMATH_US;
+        let mut has_ended = false;
+        loop {
+            judge.observe(&run);
+            if has_ended || judge.solved().is_some() || judge.has_given_up() {
+                return Ok(Attempt { run, judge });
+            }
+            has_ended = run.advance_to(end, || true);
+        }
+    }
+}

@@ -1,0 +1,380 @@
+//! Follows a run, and says which goals of a task hold.
+
+use std::rc::Rc;
+
+use crate::scene::{SceneError, Text};
+use glassraft_base::{Micros, RequestId, Wording, wording};
+use glassraft_console::{ConditionContext, Course, Past, Progress};
+use glassraft_run::check::{Chronicle, RunObserver};
+use glassraft_run::{Frame, Receipt, RecordedAction, Run};
+use glassraft_share::Position;
+use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent};
+
+use super::deeds::{Deed, Teller, outcome_of_command, outcome_of_request};
+use super::parse::about_task;
+use super::prepare::PreparedTask;
+
+/// The maximum number of events that are judged: more than six hours of five idle nodes.
+const MAX_EVENTS: u64 = 5_000_000;
+
+/// The maximum number of deeds. A [`Chronicle`] remembers as many reads and writes.
+const MAX_DEEDS: usize = 1_000;
+
+/// The maximum number of actions: a deed can have one for each link.
+const MAX_ACTIONS: usize = 10_000;
+
+/// The maximum number of moments at which the state of a goal changes.
+const MAX_CHANGES: usize = 50_000;
+
+/// How a goal stands at a moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GoalState {
+    pub holds: bool,
+    /// What there is to see, in a few words: `n1, n2 and n3 reach each other`.
+    pub seen: Wording,
+    /// When it began to hold; `None` if it does not.
+    pub since: Option<Position>,
+}
+
+/// The first moment at which all goals of a task held.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Solved {
+    pub moment: Position,
+    /// The number of deeds up to then.
+    pub actions: usize,
+    /// Why it worked. A paragraph is left out if it names a fact that the run did not have then.
+    pub why: Vec<Text>,
+}
+
+/// Judges one run of a task. It looks at each event by itself, so it does not matter how often it is called.
+#[derive(Clone, Debug)]
+pub struct Judge {
+    task: Rc<PreparedTask>,
+    /// The state after the events that were read.
+    frame: Frame,
+    /// The frame at the start of the task, once that is reached.
+    before: Option<Frame>,
+    chronicle: Chronicle,
+    /// Only if a goal asks for promises, because their checks take time.
+    observer: Option<RunObserver>,
+    /// For each course of each goal.
+    progress: Vec<Vec<Progress>>,
+    /// When a goal can change even if no event happens.
+    next_check_at: Option<Micros>,
+    /// The states of all goals from each moment on at which one has changed, the oldest first.
+    changes: Vec<(Position, Vec<GoalState>)>,
+    /// The number of actions that were read, with those of the preparation.
+    actions: usize,
+    teller: Teller,
+    deeds: Vec<Deed>,
+    /// The requests and programs that owe a deed its outcome, with the index of the deed.
+    open: Vec<(RequestId, usize)>,
+    /// The first deed that the task does not allow. From then on no goal holds.
+    foul: Option<String>,
+    solved: Option<Solved>,
+    /// Why a paragraph is missing in [`Solved::why`].
+    pub(super) unknown_fact: Option<SceneError>,
+    has_given_up: bool,
+}
+
+/// Judges are equal if they have found the same.
+impl PartialEq for Judge {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.task, &self.changes, &self.deeds) == (&other.task, &other.changes, &other.deeds)
+            && (&self.solved, self.has_given_up) == (&other.solved, other.has_given_up)
+    }
+}
+
+impl Judge {
+    /// A judge that has read no event yet.
+    #[must_use]
+    pub fn new(task: Rc<PreparedTask>) -> Self {
+        let setup = &task.preparation.setup;
+        let needs_observer = task.courses.iter().flatten().any(Course::is_about_promises);
+        let untouched = |courses: &Vec<Course>| vec![Progress::default(); courses.len()];
+        Self {
+            frame: Frame::new(setup.nodes),
+            before: None,
+            chronicle: Chronicle::default(),
+            observer: needs_observer.then(RunObserver::new),
+            progress: task.courses.iter().map(untouched).collect(),
+            next_check_at: None,
+            changes: Vec::new(),
+            actions: 0,
+            teller: Teller::new(setup.system),
+            deeds: Vec::new(),
+            open: Vec::new(),
+            foul: None,
+            solved: None,
+            unknown_fact: None,
+            has_given_up: false,
+            task,
+        }
+    }
+
+    /// The task.
+    #[must_use]
+    pub fn task(&self) -> &Rc<PreparedTask> {
+        &self.task
+    }
+
+    /// Reads what is new in a run: actions, events and time. Call it before the trace drops events.
+    pub fn observe(&mut self, run: &Run) {
+        self.has_given_up |= run.trace().dropped() > self.frame.events;
+        if self.has_given_up {
+            return;
+        }
+        if let Some(observer) = &mut self.observer {
+            self.has_given_up = observer.catch_up(run.trace()).is_err();
+        }
+        for (id, event) in run.trace().since(EventId(self.frame.events)) {
+            self.read_actions(run);
+            self.pass_time(event.at);
+            self.has_given_up |= id.0 >= MAX_EVENTS;
+            if self.has_given_up {
+                return;
+            }
+            self.read_event(id, event);
+        }
+        self.read_actions(run);
+        self.pass_time(run.now());
+    }
+
+    /// The goals after a number of events and at a time, up to the moment that was observed last.
+    #[must_use]
+    pub fn goals_at(&self, events: u64, at: Micros) -> Vec<GoalState> {
+        let is_past = |(moment, _): &(Position, _)| moment.events <= events && moment.at <= at;
+        let past = &self.changes[..self.changes.partition_point(is_past)];
+        match past.last() {
+            Some((_, states)) => states.clone(),
+            None => self.none_holds(wording!("the task has not begun")),
+        }
+    }
+
+    /// The first moment at which all goals held.
+    #[must_use]
+    pub fn solved(&self) -> Option<&Solved> {
+        self.solved.as_ref()
+    }
+
+    /// What the student has done, the oldest first.
+    #[must_use]
+    pub fn deeds(&self) -> &[Deed] {
+        &self.deeds
+    }
+
+    /// Whether the run is beyond the limits of a task, or has dropped events that were not read. What was found
+    /// before stays valid.
+    #[must_use]
+    pub fn has_given_up(&self) -> bool {
+        self.has_given_up
+    }
+
+    /// What keeps the task from being solved at the moment that was observed last.
+    #[must_use]
+    pub fn missing(&self) -> String {
+        if let Some(foul) = &self.foul {
+            return not_allowed(foul).to_string();
+        }
+        let states = self.goals_at(u64::MAX, Micros::MAX);
+        let goals = self.task.goals.iter().zip(states);
+        let unmet = goals.filter(|(_, state)| !state.holds);
+        let texts = unmet.map(|(label, state)| format!("{label} ({})", state.seen));
+        format!("missing: {}", texts.collect::<Vec<_>>().join("; "))
+    }
+
+    /// Reads the actions that come before the next event.
+    fn read_actions(&mut self, run: &Run) {
+        while let Some((recorded, receipt)) = run.action(self.actions)
+            && receipt.events.start <= self.frame.events
+            && !self.has_given_up
+        {
+            if self.actions < self.task.preparation.actions.len() {
+                self.teller.tell(recorded);
+            } else {
+                self.pass_time(recorded.at);
+                self.read_deed(recorded, receipt);
+            }
+            self.actions += 1;
+            self.has_given_up |= self.actions > MAX_ACTIONS || self.deeds.len() > MAX_DEEDS;
+        }
+    }
+
+    fn read_deed(&mut self, recorded: &RecordedAction, receipt: &Receipt) {
+        if let Some(told) = self.teller.tell(recorded) {
+            if told.extends_last {
+                self.deeds.pop();
+            }
+            let answerer = match &recorded.action {
+                Action::Program {
+                    program,
+                    input: ProgramAction::Line(_),
+                } => Some(*program),
+                _ => receipt.started,
+            };
+            self.open.extend(answerer.map(|id| (id, self.deeds.len())));
+            self.deeds.push(Deed {
+                moment: Position {
+                    events: receipt.events.end,
+                    at: recorded.at,
+                },
+                text: told.text,
+                outcome: None,
+            });
+        }
+        let setup = &self.task.preparation.setup;
+        if self.foul.is_none() && !self.task.allowed.has(&recorded.action, setup) {
+            let last = self.deeds.last().map(|deed| deed.text.clone());
+            self.foul = Some(last.unwrap_or_default());
+        }
+    }
+
+    fn read_event(&mut self, id: EventId, event: &Event) {
+        self.frame.apply(event);
+        if is_routine(event) {
+            return;
+        }
+        let system = self.task.preparation.setup.system;
+        self.chronicle.observe(system, id, event);
+        self.read_outcome(event);
+        if self.before.is_some() {
+            self.judge(event.at);
+        }
+    }
+
+    fn read_outcome(&mut self, event: &Event) {
+        let (id, outcome) = match &event.kind {
+            EventKind::Responded { id, result, .. } => (id, Some(outcome_of_request(result))),
+            EventKind::Program {
+                id,
+                event: ProgramEvent::Printed(output),
+                ..
+            } => (id, outcome_of_command(output)),
+            _ => return,
+        };
+        let waiting = self.open.iter().position(|(open, _)| open == id);
+        if let Some(place) = waiting.filter(|_| outcome.is_some()) {
+            let (_, deed) = self.open.remove(place);
+            self.deeds[deed].outcome = outcome;
+        }
+    }
+
+    /// Judges the moments up to a time at which no event happens. They come before the events of that time.
+    fn pass_time(&mut self, to: Micros) {
+        let start = self.task.start;
+        if self.before.is_none() && self.frame.events >= start.events && to >= start.at {
+            self.before = Some(self.frame.clone());
+            self.judge(start.at);
+        }
+        while let Some(at) = self
+            .next_check_at
+            .filter(|at| *at <= to && !self.has_given_up)
+        {
+            self.judge(at);
+        }
+    }
+
+    /// Judges the present frame at a time.
+    fn judge(&mut self, at: Micros) {
+        let moment = Position {
+            events: self.frame.events,
+            at,
+        };
+        self.next_check_at = None;
+        let mut states = match &self.foul {
+            Some(foul) => self.none_holds(not_allowed(foul)),
+            None => self.advance_goals(at),
+        };
+        let earlier = self.changes.last().map_or(&[][..], |(_, known)| known);
+        for (index, state) in states.iter_mut().enumerate() {
+            let since = earlier.get(index).and_then(|known| known.since);
+            state.since = state.holds.then(|| since.unwrap_or(moment));
+        }
+        if states == earlier {
+            return;
+        }
+        if self.solved.is_none() && states.iter().all(|state| state.holds) {
+            self.solve(moment);
+        }
+        self.changes.push((moment, states));
+        self.has_given_up |= self.changes.len() >= MAX_CHANGES;
+    }
+
+    fn advance_goals(&mut self, at: Micros) -> Vec<GoalState> {
+        let observer = self.observer.as_ref();
+        // The observer has read all events of the run.
+        let violation = observer.and_then(RunObserver::first_violation);
+        let context = ConditionContext {
+            before: self.before.as_ref().unwrap_or(&self.frame),
+            frame: &self.frame,
+            at,
+            first_violation: violation.filter(|(_, id)| id.0 < self.frame.events),
+            figures: None,
+            past: Past {
+                chronicle: &self.chronicle,
+                since: EventId(self.task.start.events),
+            },
+        };
+        let mut states = Vec::new();
+        for (courses, progress) in self.task.courses.iter().zip(&mut self.progress) {
+            let mut first_unmet = None;
+            for (index, (course, reached)) in courses.iter().zip(&mut *progress).enumerate() {
+                if !course.advance(reached, context) {
+                    first_unmet.get_or_insert(index);
+                }
+                let next = course.next_check_at(reached, at);
+                self.next_check_at = self.next_check_at.into_iter().chain(next).min();
+            }
+            let shown = first_unmet.unwrap_or(courses.len() - 1);
+            states.push(GoalState {
+                holds: first_unmet.is_none(),
+                seen: courses[shown].seen(&progress[shown], context),
+                since: None,
+            });
+        }
+        states
+    }
+
+    fn solve(&mut self, moment: Position) {
+        let mut why = Vec::new();
+        for paragraph in &self.task.why {
+            match self.task.names.fill_located(paragraph, &self.frame) {
+                Ok(text) => why.push(text),
+                Err(error) => self.unknown_fact = Some(about_task(error)),
+            }
+        }
+        self.solved = Some(Solved {
+            moment,
+            actions: self.deeds.len(),
+            why,
+        });
+    }
+
+    fn none_holds(&self, seen: Wording) -> Vec<GoalState> {
+        let state = GoalState {
+            holds: false,
+            seen,
+            since: None,
+        };
+        vec![state; self.task.goals.len()]
+    }
+}
+
+fn not_allowed(deed: &str) -> Wording {
+    wording!("not allowed here: {command}", command = deed)
+}
+
+/// Whether an event changes nothing that a goal can ask for. Nearly all are such.
+fn is_routine(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::Sent { .. }
+        | EventKind::Delivered { .. }
+        | EventKind::Lost { .. }
+        | EventKind::Rerouted { .. } => true,
+        EventKind::Node { event: inner, .. } => matches!(
+            inner,
+            NodeEvent::TimerReset { .. } | NodeEvent::TimedOut(_) | NodeEvent::Logged(_)
+        ),
+        _ => false,
+    }
+}

@@ -1,0 +1,26 @@
+//! Tasks: goals that a student reaches by acting on a run.
+//!
+//! A task is a Markdown file (`docs/tasks/README.md` describes the format). [`Task::parse`] reads it, and
+//! [`Task::prepare`] plays the run up to the moment at which the student takes over. From then on a [`Judge`] reads
+//! the events, and says which goals hold.
+//!
+//! The verdict is a function of the task and the recording. So [`homework`] needs nothing but the links of a class,
+//! and believes none of them.
+
+mod attempt;
+mod built_in;
+mod deeds;
+pub mod homework;
+mod judge;
+mod link;
+mod means;
+mod parse;
+mod prepare;
+
+pub use attempt::Attempt;
+pub use built_in::{BuiltInTask, built_in_tasks};
+pub use deeds::{Deed, deeds_of};
+pub use judge::{GoalState, Judge, Solved};
+pub use link::TaskSource;
+pub use parse::{Task, is_task};
+pub use prepare::PreparedTask;

@@ -1,0 +1,298 @@
+//! Reads a task from its Markdown file.
+
+use pulldown_cmark::HeadingLevel;
+
+use crate::scene::{
+    self, Block, BlockKind, Command, LocatedText, MAX_SCENE_BYTES, NUMBER_OF_NODES, Scene,
+    SceneError, Text,
+};
+use glassraft_base::stdio::clean_text;
+use glassraft_run::systems;
+use glassraft_world::{Setup, SystemId};
+
+use super::means::Allowed;
+
+/// The maximum number of goals, of conditions in a goal, and of hints.
+const MAX_PARTS: usize = 8;
+
+const GOAL: &str = "goal";
+const DECISIVE_GOAL: &str = "decisive goal";
+const WHY: &str = "why it worked";
+
+const HEADINGS: &str = "the headings of a task are `## Goal: LABEL', `## Decisive goal: LABEL', `## Hint', \
+                        `## Why it worked', `## Remark' and `## Solution'";
+
+const NO_SETTINGS: &str =
+    "the settings are missing: a task begins with a line `---', then `title: …', then `---'";
+
+/// A task that was read, but not prepared.
+#[derive(Clone, Debug, Default)]
+pub struct Task {
+    pub(super) title: String,
+    pub(super) setup: Setup,
+    pub(super) seed: u64,
+    pub(super) allowed: Allowed,
+    pub(super) intro: Vec<LocatedText>,
+    /// What is played before the student takes over.
+    pub(super) preparation: Vec<Command>,
+    pub(super) goals: Vec<Goal>,
+    pub(super) hints: Vec<LocatedText>,
+    pub(super) why: Vec<LocatedText>,
+    pub(super) remark: Option<LocatedText>,
+    pub(super) solution: Vec<Command>,
+    /// The line of the solution's heading.
+    pub(super) solution_line: usize,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Goal {
+    pub(super) label: LocatedText,
+    pub(super) is_decisive: bool,
+    /// All have to hold. Each has its line, and can have `{names}`.
+    pub(super) conditions: Vec<(usize, String)>,
+}
+
+/// The part of the file that is being read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Section {
+    Intro,
+    Goal,
+    Hint,
+    Why,
+    Remark,
+    Solution,
+}
+
+/// Whether a text is meant as a task and not as a scene. It can have errors.
+#[must_use]
+pub fn is_task(text: &str) -> bool {
+    let has_heading = |name: &str| {
+        let mut headings = text
+            .split(['\n', '\r'])
+            .filter_map(|line| line.strip_prefix('#'));
+        headings.any(|heading| section_name(heading.trim_start_matches('#')) == name)
+    };
+    has_heading(DECISIVE_GOAL)
+        || (has_heading(GOAL) || has_heading(WHY)) && Scene::parse(text).is_err()
+}
+
+/// What a heading says before its colon, in small letters.
+fn section_name(heading: &str) -> String {
+    let (name, _) = heading.split_once(':').unwrap_or((heading, ""));
+    name.trim().to_lowercase()
+}
+
+/// An error of the reader or the player of scenes, in the words of a task.
+pub(super) fn about_task(mut error: SceneError) -> SceneError {
+    for article in ["a ", "the ", "every "] {
+        let (old, new) = (format!("{article}scene "), format!("{article}task "));
+        error.reason = error.reason.replace(&old, &new);
+    }
+    error
+}
+
+impl Task {
+    /// Reads a task. Its conditions are read by [`Self::prepare`], because they can use facts of the run.
+    ///
+    /// # Errors
+    /// The first line that a task cannot have, or what is missing.
+    pub fn parse(source: &str) -> Result<Self, SceneError> {
+        if source.len() > MAX_SCENE_BYTES {
+            let reason = format!("a task can have {MAX_SCENE_BYTES} bytes, and this has more");
+            return Err(SceneError::new(1, reason));
+        }
+        let read = scene::blocks(&scene::with_plain_blanks(&clean_text(source)));
+        let mut blocks = read.map_err(about_task)?.into_iter();
+        let mut task = match blocks.next() {
+            Some(Block {
+                line,
+                kind: BlockKind::Settings(settings),
+            }) => Self::with_settings(line, &settings)?,
+            _ => return Err(SceneError::new(1, NO_SETTINGS)),
+        };
+        let mut section = Section::Intro;
+        for Block { line, kind } in blocks {
+            let added = match kind {
+                BlockKind::Heading(HeadingLevel::H2, heading) => {
+                    task.begin(heading).map(|next| section = next)
+                }
+                BlockKind::Heading(..) => Err(HEADINGS.to_owned()),
+                BlockKind::Paragraph(text) => task.add_text(section, text),
+                BlockKind::Console(lines) => task.add_lines(section, line + 1, &lines),
+                BlockKind::Settings(_) => Err("settings belong at the start of the file".into()),
+                BlockKind::Answers(_) => Err("a task cannot ask questions".into()),
+            };
+            added.map_err(|reason| SceneError::new(line, reason))?;
+        }
+        task.check_parts()?;
+        Ok(task)
+    }
+
+    /// The title.
+    #[must_use]
+    pub fn title(&self) -> &str {
+        &self.title
+    }
+
+    /// All that a translation can replace.
+    #[must_use]
+    pub fn texts(&self) -> Vec<Text> {
+        let labels = self.goals.iter().map(|goal| &goal.label);
+        let later = self.hints.iter().chain(&self.why).chain(&self.remark);
+        let all = self.intro.iter().chain(labels).chain(later);
+        let texts = all.map(|located| located.text.clone());
+        [Text::plain(&self.title)]
+            .into_iter()
+            .chain(texts)
+            .collect()
+    }
+
+    /// The system that it plays on.
+    #[must_use]
+    pub fn system(&self) -> SystemId {
+        self.setup.system
+    }
+
+    /// Reads the `name: value` lines at the start of the file.
+    fn with_settings(first: usize, settings: &str) -> Result<Self, SceneError> {
+        let mut named: Vec<(usize, &str, &str)> = Vec::new();
+        for (line, setting) in (first + 1..).zip(settings.lines()) {
+            let (name, value) = setting.split_once(':').unwrap_or((setting, ""));
+            named.push((line, name.trim(), value.trim()));
+        }
+        // The system brings the defaults for the others.
+        named.sort_by_key(|(_, name, _)| *name != "system");
+        let mut task = Self {
+            seed: 1,
+            ..Self::default()
+        };
+        for (line, name, value) in named {
+            task.set(name, value)
+                .map_err(|reason| SceneError::new(line, reason))?;
+        }
+        Ok(task)
+    }
+
+    fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+        let is_not = |expected: &str| format!("`{value}' is not {expected}");
+        match name {
+            "title" => value.clone_into(&mut self.title),
+            "system" => match scene::read_systems(1, value, &systems::ALL).as_deref() {
+                Ok([system]) => self.setup = Setup::of(*system),
+                Ok(_) => return Err("a task has one system".to_owned()),
+                Err(error) => return Err(error.reason.clone()),
+            },
+            "nodes" => {
+                let nodes = scene::number_of_nodes(value);
+                self.setup.nodes = nodes.ok_or_else(|| is_not(NUMBER_OF_NODES))?;
+            }
+            "seed" => {
+                let seed = value.parse().ok();
+                self.seed = seed.ok_or_else(|| is_not("a whole number below 2^64"))?;
+            }
+            "settings" => glassraft_console::parse_settings(value, &mut self.setup.options)?,
+            "allow" => self.allowed.change(value, true)?,
+            "forbid" => self.allowed.change(value, false)?,
+            "" => {}
+            _ => {
+                let known = "title, system, nodes, seed, settings, allow and forbid";
+                return Err(format!(
+                    "`{name}' is no setting of a task; those are {known}"
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    fn begin(&mut self, heading: LocatedText) -> Result<Section, String> {
+        Ok(match &*section_name(&heading.text.to_string()) {
+            name @ (GOAL | DECISIVE_GOAL) => {
+                let is_decisive = name == DECISIVE_GOAL;
+                if is_decisive && self.goals.iter().any(|goal| goal.is_decisive) {
+                    return Err("only one goal can be decisive".to_owned());
+                }
+                let goal = Goal {
+                    label: label(heading).ok_or("a goal needs a label: `## Goal: LABEL'")?,
+                    is_decisive,
+                    conditions: Vec::new(),
+                };
+                push(&mut self.goals, goal, "a task", "goals")?;
+                Section::Goal
+            }
+            "hint" | "hints" => Section::Hint,
+            WHY => Section::Why,
+            "remark" => Section::Remark,
+            "solution" => {
+                self.solution_line = heading.line;
+                Section::Solution
+            }
+            _ => return Err(HEADINGS.to_owned()),
+        })
+    }
+
+    fn add_text(&mut self, section: Section, text: LocatedText) -> Result<(), String> {
+        match section {
+            Section::Intro => self.intro.push(text),
+            Section::Hint => push(&mut self.hints, text, "a task", "hints")?,
+            Section::Why => self.why.push(text),
+            Section::Remark if self.remark.is_none() => self.remark = Some(text),
+            Section::Remark => return Err("the remark is one paragraph".to_owned()),
+            Section::Goal => return Err("the conditions of a goal belong in ```console".to_owned()),
+            // It is for those who read the file.
+            Section::Solution => {}
+        }
+        Ok(())
+    }
+
+    fn add_lines(&mut self, section: Section, first: usize, lines: &str) -> Result<(), String> {
+        let commands = || scene::commands(self.setup.system, first, lines);
+        match (section, self.goals.last_mut()) {
+            (Section::Intro, _) => self.preparation.extend(commands()),
+            (Section::Solution, _) => self.solution.extend(commands()),
+            (Section::Goal, Some(goal)) => {
+                for (line, text) in (first..).zip(lines.lines().map(str::trim)) {
+                    if !text.is_empty() && !text.starts_with('#') {
+                        let condition = (line, text.to_owned());
+                        push(&mut goal.conditions, condition, "a goal", "lines")?;
+                    }
+                }
+            }
+            _ => return Err("only preparation, goals and solution have console lines".to_owned()),
+        }
+        Ok(())
+    }
+
+    fn check_parts(&self) -> Result<(), SceneError> {
+        if let Some(goal) = self.goals.iter().find(|goal| goal.conditions.is_empty()) {
+            let reason = "the goal needs a condition, in a block of ```console";
+            return Err(SceneError::new(goal.label.line, reason));
+        }
+        let missing = if self.title.is_empty() {
+            "the title is missing: write `title: …' between the two lines of `---' at the start"
+        } else if !self.goals.iter().any(|goal| goal.is_decisive) {
+            "a task needs one decisive goal: `## Decisive goal: LABEL'"
+        } else if self.why.is_empty() {
+            "a task needs a paragraph below `## Why it worked'"
+        } else {
+            return Ok(());
+        };
+        Err(SceneError::new(1, missing))
+    }
+}
+
+fn push<T>(parts: &mut Vec<T>, part: T, whole: &str, name: &str) -> Result<(), String> {
+    if parts.len() == MAX_PARTS {
+        return Err(format!("{whole} can have {MAX_PARTS} {name}"));
+    }
+    parts.push(part);
+    Ok(())
+}
+
+/// What a heading says after its colon; `None` if that is nothing.
+fn label(mut heading: LocatedText) -> Option<LocatedText> {
+    let spans = &mut heading.text.spans;
+    let first = spans.first_mut()?;
+    first.text = first.text.split_once(':')?.1.trim_start().to_owned();
+    spans.retain(|span| !span.text.is_empty());
+    (!spans.is_empty()).then_some(heading)
+}

@@ -1,0 +1,134 @@
+//! Plays a task up to the moment at which the student takes over.
+
+use crate::scene::{LocatedText, Names, SceneError, ScenePlayer, Text, Translation};
+use glassraft_base::{Behaviour, MAX_NODES};
+use glassraft_console::Course;
+use glassraft_run::{Frame, Recording, Run, RunPosition};
+use glassraft_world::Setup;
+
+use super::means::Allowed;
+use super::parse::{Goal, Task, about_task};
+
+/// A task whose texts and conditions have the facts of its run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PreparedTask {
+    pub title: Text,
+    /// What the student is asked to do.
+    pub intro: Vec<Text>,
+    /// The labels of the goals.
+    pub goals: Vec<Text>,
+    /// The index of the goal that the task is about.
+    pub decisive: usize,
+    pub hints: Vec<Text>,
+    /// What else there is to say once the task is solved.
+    pub remark: Option<Text>,
+    /// The moment at which the student takes over.
+    pub start: RunPosition,
+    /// The run up to `start`.
+    pub(super) preparation: Recording,
+    /// For each goal, all that has to hold.
+    pub(super) courses: Vec<Vec<Course>>,
+    pub(super) allowed: Allowed,
+    /// It gets its facts when the task is solved.
+    pub(super) why: Vec<LocatedText>,
+    pub(super) names: Names,
+}
+
+impl PreparedTask {
+    /// Translates its texts. Why it worked is a part of the solution.
+    pub fn translate(&mut self, translation: &Translation) {
+        let lists = [&mut self.intro, &mut self.goals, &mut self.hints];
+        let listed = lists.into_iter().flatten();
+        for text in listed.chain(&mut self.remark).chain([&mut self.title]) {
+            translation.apply(text);
+        }
+    }
+}
+
+impl Task {
+    /// Plays the preparation. Returns the run at the moment at which the student takes over.
+    ///
+    /// # Errors
+    /// A line of the preparation fails, a condition is invalid, or a name is not defined.
+    pub fn prepare(&self) -> Result<(Run, PreparedTask), SceneError> {
+        self.prepare_under(Behaviour::PRESENT)
+    }
+
+    /// Prepares the task for a run that exists, and under the behaviour of that run.
+    ///
+    /// # Errors
+    /// As [`Self::prepare`]. Or the run does not begin with the setup, the seed and the preparation of the task.
+    pub fn prepare_for(&self, recording: &Recording) -> Result<PreparedTask, SceneError> {
+        let (_, prepared) = self.prepare_under(recording.setup.behaviour)?;
+        let (own, start) = (&prepared.preparation, prepared.start);
+        let first_deed = recording.actions.get(own.actions.len());
+        let is_same = (&recording.setup, recording.seed) == (&own.setup, own.seed)
+            && recording.actions.starts_with(&own.actions)
+            && first_deed.is_none_or(|deed| deed.step >= start.step && deed.at >= start.at);
+        if is_same {
+            Ok(prepared)
+        } else {
+            Err(SceneError::new(
+                1,
+                "the run does not begin as the task does",
+            ))
+        }
+    }
+
+    fn prepare_under(&self, behaviour: Behaviour) -> Result<(Run, PreparedTask), SceneError> {
+        let (run, names) = self.play_preparation(behaviour)?;
+        let frame = run.frame();
+        let fill = |text: &LocatedText| names.fill_located(text, frame).map_err(about_task);
+        let labels = self.goals.iter().map(|goal| fill(&goal.label));
+        let courses = self.goals.iter().map(|goal| courses(goal, &names, frame));
+        let decisive = self.goals.iter().position(|goal| goal.is_decisive);
+        let prepared = PreparedTask {
+            title: Text::plain(&self.title),
+            intro: self.intro.iter().map(fill).collect::<Result<_, _>>()?,
+            goals: labels.collect::<Result<_, _>>()?,
+            courses: courses.collect::<Result<_, _>>()?,
+            decisive: decisive.unwrap_or_default(),
+            hints: self.hints.iter().map(fill).collect::<Result<_, _>>()?,
+            remark: self.remark.as_ref().map(fill).transpose()?,
+            start: RunPosition::of(&run),
+            preparation: run.recording().clone(),
+            allowed: self.allowed.clone(),
+            why: self.why.clone(),
+            names,
+        };
+        Ok((run, prepared))
+    }
+
+    fn play_preparation(&self, behaviour: Behaviour) -> Result<(Run, Names), SceneError> {
+        let setup = Setup {
+            behaviour,
+            ..self.setup.clone()
+        };
+        let run =
+            Run::new(setup, self.seed).map_err(|error| SceneError::new(1, error.to_string()))?;
+        let mut player = ScenePlayer::of_lines(run, Names::default(), self.preparation.clone());
+        loop {
+            let has_ended = player.advance(|| true).map_err(about_task)?;
+            // A judge begins with the first event.
+            if player.run().trace().dropped() > 0 {
+                let most = player.run().trace().limits().max_events;
+                let reason = format!("the preparation can have {most} events");
+                return Err(SceneError::new(1, reason));
+            }
+            if has_ended {
+                return Ok(player.into_parts());
+            }
+        }
+    }
+}
+
+fn courses(goal: &Goal, names: &Names, frame: &Frame) -> Result<Vec<Course>, SceneError> {
+    // A goal can name a node that has yet to join.
+    let all_nodes = Frame::new(MAX_NODES);
+    let parsed = goal.conditions.iter().map(|(line, text)| {
+        let filled = names.fill(text, frame);
+        let course = filled.and_then(|words| Course::parse_line(&words, &all_nodes));
+        course.map_err(|reason| about_task(SceneError::new(*line, reason)))
+    });
+    parsed.collect()
+}

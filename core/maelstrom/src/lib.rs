@@ -1,0 +1,96 @@
+//! Nodes that run programs of students, which speak the protocol of Maelstrom: lines of JSON.
+//!
+//! A node is a process outside of the simulation, which `glassraft live --program` starts. Its messages travel through
+//! the simulated network. The world knows of a program only what it prints ([`Action::Output`]), and reports what it
+//! hears ([`NodeEvent::Heard`]). So a recorded run needs no program, and a page repeats it.
+//!
+//! What runs:
+//! - `message.rs`: the lines that a program writes and reads, and `line.rs`: their sender and type, for those who watch;
+//! - `node.rs`: a node, which passes lines on, and `hints.rs`: what it says about usual mistakes;
+//! - `report.rs`: what a program says of itself on standard error;
+//! - `services.rs`: messages to and from services, and `stores.rs`: what these answer;
+//! - `clients.rs`: the clients of a node, with `request.rs`, `reply.rs`, and `mix.rs`: what workloads ask;
+//! - `state.rs`: what the world keeps of clients and services.
+//!
+//! What judges:
+//! - `promises.rs`: what Raft promises, judged by the reports. It calls the other checks;
+//! - `answers.rs`: the simple workloads, and `calm.rs`: since when no fault hinders them;
+//! - `operations.rs`: requests with their answers, the end of a test, and its availability;
+//! - `kafka.rs`: logs and offsets;
+//! - `transactions/`: isolation;
+//! - `figures.rs`: messages and latencies.
+//!
+//! [`Action::Output`]: glassraft_world::Action::Output
+//! [`NodeEvent::Heard`]: glassraft_world::NodeEvent::Heard
+
+mod answers;
+mod calm;
+mod clients;
+pub mod figures;
+mod hints;
+pub mod kafka;
+pub mod line;
+mod message;
+mod mix;
+mod node;
+mod operations;
+mod promises;
+mod reply;
+mod report;
+mod request;
+mod services;
+mod state;
+mod stores;
+pub mod transactions;
+
+pub use calm::{MESSAGES_LEFT_OUT, RECOVERY_US};
+pub use hints::HINT;
+pub use node::NO_SUCH_NODE;
+pub use promises::ProgramChecker;
+pub use report::{Report, ReportShortener};
+pub use request::{is_request, is_worker};
+
+use glassraft_world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
+
+/// Nodes that run programs of students.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Maelstrom {}
+
+/// Starts the cluster of a setup, and appends its first events to `events`.
+///
+/// # Errors
+/// A field of the setup is out of bounds.
+pub fn start(
+    setup: Setup,
+    seed: u64,
+    events: &mut Vec<Event>,
+) -> Result<Box<dyn Simulation>, SetupError> {
+    Ok(Box::new(World::<Maelstrom>::new(setup, seed, events)?))
+}
+
+/// How the line on standard error begins that says that a program has ended by itself.
+pub const ENDED: &str = "the program has ended";
+
+/// What the list of systems says about such nodes.
+pub const INFO: SystemInfo = SystemInfo {
+    programs: clients::PROGRAMS,
+    split_line: Some(request::split_line),
+    help: "\
+read KEY                    read a key
+write KEY VALUE             write a key
+cas KEY FROM TO             write a key if it still has a value
+echo TEXT                   hear the same text
+generate                    get a new identifier
+broadcast NUMBER, read      tell all nodes a number, and read all numbers
+add NUMBER, read            add to a counter, and read it
+insert ELEMENT, read        add to a set, and read it
+send KEY MESSAGE            append to a log
+poll KEY OFFSET …           read logs from these offsets on
+commit KEY OFFSET …         commit offsets; `committed KEY …' lists them
+txn r KEY w KEY VALUE …     a transaction; `append KEY VALUE' is possible, too
+{\"type\": …}                 send this body, whatever it says
+",
+    operation: request::operation,
+    value: request::value,
+    messages: message::TYPES,
+};

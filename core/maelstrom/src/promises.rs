@@ -1,0 +1,219 @@
+//! What Raft promises, judged by what the programs report. A program that does not report something is not judged by it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use glassraft_base::{NodeId, Role};
+use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Event, EventId, EventKind, NodeEvent};
+
+use super::answers::AnswerChecker;
+use super::figures::Figures;
+use super::kafka::Logs;
+use super::operations::{Operations, Step};
+use super::report::Report;
+use super::transactions::Transactions;
+
+/// How many terms and committed entries are remembered.
+const MAX_REMEMBERED: usize = 65_536;
+
+/// Checks the reports of all programs, and what they answer.
+#[derive(Clone, Debug, Default)]
+pub struct ProgramChecker {
+    /// The leader of each term.
+    leaders: FirstSeen<u64, NodeId, MAX_REMEMBERED>,
+    /// The committed entries, from the first one on.
+    committed: Vec<Committed>,
+    logs: BTreeMap<NodeId, ReportedLog>,
+    answers: AnswerChecker,
+    operations: Operations,
+    /// The logs of the workload `kafka`.
+    pub kafka: Logs,
+    pub transactions: Transactions,
+    pub figures: Figures,
+    judged: BTreeSet<Promise>,
+}
+
+/// The log of a node.
+#[derive(Clone, Debug, Default)]
+struct ReportedLog {
+    entries: Vec<LogEntry>,
+    /// How many entries are the committed ones.
+    checked: usize,
+}
+
+impl ReportedLog {
+    /// Replaces the end of the log from the first of these entries on.
+    fn append(&mut self, new: &[LogEntry]) {
+        let before = new.first().map_or(0, |first| first.index() - 1);
+        self.truncate(before);
+        self.entries.extend(new.iter().cloned());
+    }
+
+    fn truncate(&mut self, length: u64) {
+        let length = usize::try_from(length).unwrap_or(usize::MAX);
+        self.entries.truncate(length);
+        self.checked = self.checked.min(length);
+    }
+}
+
+/// An entry, as the first node had it that called it committed.
+#[derive(Clone, Debug)]
+struct Committed {
+    entry: LogEntry,
+    /// The term of that node. The entry was committed in this term, or earlier. If the node does not report its
+    /// term, no leader can be said to be later.
+    term: u64,
+    node: NodeId,
+    at: EventId,
+}
+
+impl Checker for ProgramChecker {
+    fn observe(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
+        self.answers.observe(reporter.event, event);
+        self.figures.observe(event);
+        self.judge_operations(event, reporter);
+        match &event.kind {
+            EventKind::Node {
+                node,
+                event: NodeEvent::Updated(contents),
+            } => {
+                if let Some(report) = contents.get::<Report>() {
+                    self.check_leader(*node, report, reporter);
+                    self.check_log(*node, report, reporter);
+                }
+            }
+            EventKind::Node {
+                node,
+                event: NodeEvent::Appended { entries },
+            } => self.logs.entry(*node).or_default().append(entries),
+            EventKind::Node {
+                node,
+                event: NodeEvent::LogReset { before },
+            } => self.logs.entry(*node).or_default().truncate(*before),
+            _ => {}
+        }
+    }
+
+    fn judges(&self, promise: Promise) -> bool {
+        promise == Promise::Linearizability
+            || self.judged.contains(&promise)
+            || self.answers.judges(promise)
+            || promise == Promise::OrderedLogs && self.kafka.judged() > 0
+            || promise == Promise::Isolation && self.transactions.judged() > 0
+    }
+
+    fn judged_answers(&self) -> u64 {
+        self.answers.judged() + self.kafka.judged() + self.transactions.judged()
+    }
+
+    fn copy(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+}
+
+impl ProgramChecker {
+    /// Passes what clients do to the checks of answers.
+    fn judge_operations(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
+        match self.operations.observe(reporter.event, event) {
+            Some(Step::Started(workload)) => {
+                self.answers.begin_test(workload);
+                self.transactions.analyse(reporter);
+                self.transactions.begin_test(workload);
+                self.kafka.begin_test(workload);
+                self.figures.begin_test(workload);
+            }
+            Some(Step::Asked(asked)) => {
+                self.answers.ask(&asked);
+                self.kafka.ask(&asked);
+                self.transactions.ask(&asked);
+                self.figures.ask(&asked);
+            }
+            Some(Step::Answered(asked, answer)) => {
+                self.answers.hear(&asked, &answer, reporter);
+                self.kafka.hear(&asked, &answer, reporter);
+                self.transactions.hear(&asked, &answer, reporter);
+                self.figures.hear(&asked, &answer);
+            }
+            None => {}
+        }
+        if let Some(shortfall) = self.operations.take_end() {
+            self.figures.is_finished = true;
+            self.judged.insert(Promise::Availability);
+            self.transactions.analyse(reporter);
+            match shortfall.0 {
+                Some(evidence) => reporter.violation(Promise::Availability, evidence),
+                None => self.kafka.finish(reporter),
+            }
+        }
+    }
+
+    fn check_leader(&mut self, node: NodeId, report: &Report, reporter: &mut Reporter<'_>) {
+        let Some(term) = report.term.filter(|_| report.role.is_some()) else {
+            return;
+        };
+        self.judged.insert(Promise::ElectionSafety);
+        if report.raft_role() == Some(Role::Leader)
+            && let Some(first) = self.leaders.other(&term, &node, node, reporter.event)
+        {
+            reporter.two_leaders(term, first, node);
+        }
+    }
+
+    /// Compares the log of a node with the committed entries.
+    fn check_log(&mut self, node: NodeId, report: &Report, reporter: &mut Reporter<'_>) {
+        let (Some(commit), Some(_)) = (report.commit, report.entries) else {
+            return;
+        };
+        let is_leader = report.raft_role() == Some(Role::Leader);
+        self.judged.insert(Promise::StateMachineSafety);
+        if is_leader {
+            self.judged.insert(Promise::LeaderCompleteness);
+        }
+        let log = self.logs.entry(node).or_default();
+        let entries = log.entries[log.checked..].iter();
+        let pairs = entries.zip(&self.committed[log.checked.min(self.committed.len())..]);
+        log.checked += pairs
+            .take_while(|(entry, known)| **entry == known.entry)
+            .count();
+        let commit = usize::try_from(commit).unwrap_or(usize::MAX);
+        let term = report.term.unwrap_or(0);
+        if let Some(known) = self.committed.get(log.checked) {
+            let index = log.checked + 1;
+            let found = log
+                .entries
+                .get(log.checked)
+                .map_or("nothing".to_owned(), describe);
+            let entry = describe(&known.entry);
+            let since = format!("{} had committed it (event {})", known.node, known.at.0);
+            if is_leader && known.term < term {
+                let evidence = format!(
+                    "{node} leads in term {term} without {entry} at index {index}: {since}. It has {found} there"
+                );
+                reporter.violation(Promise::LeaderCompleteness, evidence);
+            } else if index <= commit {
+                let evidence = format!(
+                    "{node} has committed {found} at index {index}, and not {entry}: {since}"
+                );
+                reporter.violation(Promise::StateMachineSafety, evidence);
+            }
+            return;
+        }
+        let end = commit.min(log.entries.len()).min(MAX_REMEMBERED);
+        let new = log.entries.iter().take(end).skip(self.committed.len());
+        self.committed.extend(new.map(|entry| Committed {
+            entry: entry.clone(),
+            term: report.term.unwrap_or(u64::MAX),
+            node,
+            at: reporter.event,
+        }));
+    }
+}
+
+fn describe(entry: &LogEntry) -> String {
+    let text = entry
+        .as_command()
+        .unwrap_or_default()
+        .replace('\u{a0}', " ");
+    format!("`{text}' of term {}", entry.term())
+}

@@ -1,0 +1,81 @@
+//! The messages between nodes and services. Each takes as long as one from its node to the next node. As in Maelstrom,
+//! no fault of the network reaches them.
+
+use std::rc::Rc;
+
+use serde_json::{Value, json};
+
+use glassraft_base::NodeId;
+use glassraft_world::{
+    Environment, EventId, EventKind, NodeEvent, ScheduledEvent, Service, ServiceMessage, Staleness,
+    World,
+};
+
+use super::Maelstrom;
+use super::state::ClientTimer;
+
+/// The maximum number of such messages that are under way. Further ones are lost.
+const MAX_UNDER_WAY: usize = 65_536;
+
+/// Sends a request to a service.
+pub(super) fn ask_service(
+    environment: &mut Environment<Maelstrom>,
+    node: NodeId,
+    service: Service,
+    line: &str,
+) {
+    send_service_message(environment, node, (service, line.into()), None);
+}
+
+/// `reply` is `None` for a request.
+fn send_service_message(
+    environment: &mut Environment<Maelstrom>,
+    node: NodeId,
+    (service, line): (Service, Rc<str>),
+    reply: Option<Served>,
+) {
+    if environment.clients.under_way.len() == MAX_UNDER_WAY {
+        return;
+    }
+    let next = NodeId::new(node.number() % environment.clients.nodes + 1).unwrap_or(node);
+    let latency = environment.network.links.latency(node, next);
+    let delay_us = environment.clients.random.draw_latency(latency);
+    let message = Rc::new(ServiceMessage {
+        service,
+        line,
+        is_reply: reply.is_some(),
+        arrives_at: environment.now + delay_us,
+        stale: reply.and_then(|served| served.0),
+    });
+    let event = NodeEvent::Service(Rc::clone(&message));
+    let sent = environment.emit(EventKind::Node { node, event });
+    environment.clients.under_way.insert(sent, (node, message));
+    environment.schedule_after(delay_us, ScheduledEvent::Client(ClientTimer::Service(sent)));
+}
+
+/// That a service has executed a request, perhaps on an old state.
+struct Served(Option<Staleness>);
+
+/// Lets the message arrive that an event has sent.
+pub(super) fn on_service_arrival(world: &mut World<Maelstrom>, sent: EventId) {
+    let environment = &mut world.environment;
+    let Some((node, message)) = environment.clients.under_way.remove(&sent) else {
+        return;
+    };
+    environment.begin_step(Some(sent));
+    if message.is_reply {
+        let is_up = world.members[node.index()].is_up();
+        let _was_taken = is_up && world.send_input(node, Rc::clone(&message.line));
+        return;
+    }
+    let (service, state) = (message.service, &mut environment.clients);
+    let envelope: Value = serde_json::from_str(&message.line).unwrap_or_default();
+    let request = &envelope["body"];
+    let (mut body, stale) = state
+        .stores
+        .serve((service, node), request, &mut state.random);
+    body["in_reply_to"] = request["msg_id"].clone();
+    let reply = json!({"src": service.name(), "dest": node.to_string(), "body": body});
+    let line = reply.to_string().into();
+    send_service_message(environment, node, (service, line), Some(Served(stale)));
+}

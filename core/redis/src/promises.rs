@@ -1,0 +1,71 @@
+//! The promises of Redis.
+
+use glassraft_base::{NodeId, Role};
+use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter};
+use glassraft_world::{Event, EventKind, NodeEvent};
+
+use super::{Keyspace, LongId, RedisContents};
+
+/// How many epochs, and how many positions in the histories, are remembered.
+const MAX_REMEMBERED: usize = 1_000;
+
+/// Checks the promises of Redis at every event.
+#[derive(Clone, Debug, Default)]
+pub struct RedisChecker {
+    /// The primary of each epoch.
+    primaries: FirstSeen<u64, NodeId, MAX_REMEMBERED>,
+    /// The keys at a position in a history.
+    positions: FirstSeen<(u64, LongId), Keyspace, MAX_REMEMBERED>,
+}
+
+impl Checker for RedisChecker {
+    fn observe(&mut self, event: &Event, report: &mut Reporter<'_>) {
+        let EventKind::Node { node, event } = &event.kind else {
+            return;
+        };
+        match event {
+            // Epoch 0 is the configuration of the first start, which a restarted server returns to.
+            NodeEvent::Became {
+                role: Role::Leader,
+                term,
+                ..
+            } if *term > 0 => {
+                if let Some((first, at)) = self.primaries.other(term, node, *node, report.event) {
+                    let evidence = format!(
+                        "{node} becomes the primary of epoch {term}, and {first} was it before \
+                         (event {})",
+                        at.0
+                    );
+                    report.violation(Promise::OnePrimary, evidence);
+                }
+            }
+            NodeEvent::Updated(contents) => {
+                if let Some(contents) = contents.get::<RedisContents>() {
+                    self.compare(*node, contents, report);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn copy(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+}
+
+impl RedisChecker {
+    fn compare(&mut self, node: NodeId, contents: &RedisContents, report: &mut Reporter<'_>) {
+        let Some(server) = &contents.server else {
+            return;
+        };
+        let position = (server.offset, server.history);
+        let data = &server.data;
+        if let Some((first, at)) = self.positions.other(&position, data, node, report.event) {
+            let evidence = format!(
+                "{node} has other keys at offset {} than {first} (event {})",
+                server.offset, at.0
+            );
+            report.violation(Promise::SameHistory, evidence);
+        }
+    }
+}

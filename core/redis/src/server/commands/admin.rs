@@ -1,0 +1,158 @@
+//! Commands about the server and its replication.
+
+use crate::address::{HOST, Process};
+use crate::reply::Reply;
+use crate::server::session::Waiting;
+use glassraft_base::NodeId;
+
+use super::call::{
+    Call, CommandResult, not_an_integer, now, syntax_error, unknown_subcommand, word, wrong_arity,
+};
+
+/// How often the server looks for clients that have waited long enough: `hz` is 10.
+pub(super) const TIMEOUT_STEP_MS: u64 = 100;
+
+pub(super) fn role(call: &mut Call<'_>) -> CommandResult {
+    now(call.server.role())
+}
+
+pub(super) fn info(call: &mut Call<'_>) -> CommandResult {
+    let sections: Vec<String> = call.arguments[1..]
+        .iter()
+        .map(|name| String::from_utf8_lossy(name).to_lowercase())
+        .collect();
+    now(Reply::Text(call.server.info(&sections, call.now_ms)))
+}
+
+/// The time of the server's clock, in seconds and in µs behind them.
+pub(super) fn time(call: &mut Call<'_>) -> CommandResult {
+    let (seconds, rest_us) = (call.now_ms / 1_000, call.now_ms % 1_000 * 1_000);
+    let numbers = [seconds, rest_us].map(|number| Reply::text(number.to_string()));
+    now(Reply::Array(numbers.to_vec()))
+}
+
+pub(super) fn config(call: &mut Call<'_>) -> CommandResult {
+    let text = |place: usize| String::from_utf8_lossy(&call.arguments[place]).into_owned();
+    let action = text(1).to_lowercase();
+    match (&*action, call.arguments.len()) {
+        ("get", 3..) => {
+            let patterns = (2..call.arguments.len()).map(text);
+            let mut rows: Vec<(String, String)> = patterns
+                .flat_map(|pattern| call.server.config.matching(&pattern))
+                .collect();
+            if (2..call.arguments.len()).any(|place| call.is(place, "port")) {
+                let port = Process::Server.port(call.server.node);
+                rows.push(("port".to_owned(), port.to_string()));
+            }
+            now(Reply::table(rows))
+        }
+        ("set", 4..) if call.arguments.len().is_multiple_of(2) => {
+            for place in (2..call.arguments.len()).step_by(2) {
+                let set = call.server.config.set(&text(place), &text(place + 1));
+                set.map_err(Reply::error)?;
+            }
+            now(Reply::OK)
+        }
+        ("get" | "set", _) => Err(wrong_arity(&format!("config|{action}"))),
+        ("rewrite" | "resetstat", 2) => now(Reply::OK),
+        _ => Err(unknown_subcommand(call)),
+    }
+}
+
+pub(super) fn replicaof(call: &mut Call<'_>) -> CommandResult {
+    let [_, host, port] = call.arguments else {
+        return Err(syntax_error());
+    };
+    let primary = if host.eq_ignore_ascii_case(b"no") && port.eq_ignore_ascii_case(b"one") {
+        None
+    } else {
+        Some(server_at(host, port).ok_or_else(|| {
+            Reply::error(format!(
+                "the simulation has no server at {HOST}:{}",
+                show(port)
+            ))
+        })?)
+    };
+    let epoch = call.server.epoch;
+    let (now_ms, effects) = (call.now_ms, &mut *call.effects);
+    call.server
+        .set_primary(primary, epoch, "a client", now_ms, effects);
+    now(Reply::OK)
+}
+
+fn show(text: &[u8]) -> String {
+    String::from_utf8_lossy(text).into_owned()
+}
+
+/// The node of a server; a node that does not exist for a port without one.
+fn server_at(host: &[u8], port: &[u8]) -> Option<NodeId> {
+    let port: u16 = std::str::from_utf8(port).ok()?.parse().ok()?;
+    if host != HOST.as_bytes() {
+        return None;
+    }
+    match Process::at_port(port) {
+        Some((Process::Server, node)) => Some(node),
+        // Where nothing listens, the connection is refused.
+        _ => NodeId::new(u8::MAX),
+    }
+}
+
+/// `WAIT`: waits until enough replicas have acknowledged the writes of this client.
+pub(super) fn wait(call: &mut Call<'_>) -> CommandResult {
+    if call.server.is_replica() {
+        return Err(Reply::error(
+            "WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a \
+             replica is configured to be writable (which is not the default) writes to replicas are \
+             just local and are not propagated.",
+        ));
+    }
+    let (replicas, timeout_ms) = (call.integer(1)?, call.integer(2)?);
+    let replicas = usize::try_from(replicas).map_err(|_| not_an_integer())?;
+    let Ok(timeout_ms) = u64::try_from(timeout_ms) else {
+        return Err(Reply::error("timeout is negative"));
+    };
+    let session = call.server.sessions.entry(call.session).or_default();
+    let offset = session.written;
+    let count = call.server.replication.count_acknowledged(offset);
+    if count >= replicas || !call.may_wait {
+        return now(Reply::count(count));
+    }
+    session.waiting = Some(Waiting {
+        replicas,
+        offset,
+        until_ms: (timeout_ms > 0)
+            .then(|| (call.now_ms + timeout_ms + 1).next_multiple_of(TIMEOUT_STEP_MS)),
+    });
+    call.server
+        .feed(["REPLCONF", "GETACK", "*"].map(word).to_vec());
+    Ok(None)
+}
+
+pub(super) fn save(call: &mut Call<'_>) -> CommandResult {
+    call.server.save_to_disk(call.now_ms);
+    now(if call.name().starts_with("bg") {
+        Reply::Status("Background saving started")
+    } else {
+        Reply::OK
+    })
+}
+
+/// Ends the program. There is no reply: the connection closes.
+pub(super) fn shutdown(call: &mut Call<'_>) -> CommandResult {
+    let saves = match call.arguments.get(1) {
+        None => true,
+        Some(option) if option.eq_ignore_ascii_case(b"SAVE") => true,
+        Some(option) if option.eq_ignore_ascii_case(b"NOSAVE") => false,
+        Some(_) => return Err(syntax_error()),
+    };
+    call.effects.log("User requested shutdown...");
+    if saves {
+        call.effects
+            .log("Saving the final RDB snapshot before exiting.");
+        call.server.save_to_disk(call.now_ms);
+        call.effects.log("DB saved on disk");
+    }
+    call.effects.log("Redis is now ready to exit, bye bye...");
+    call.server.is_shut_down = true;
+    Ok(None)
+}

@@ -1,0 +1,274 @@
+//! Lists.
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+
+use crate::reply::Reply;
+
+use super::call::{Call, CommandResult, bulks, not_an_integer, now, syntax_error, wrong_arity};
+use super::slices::{place, range};
+
+/// An end of a list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum End {
+    Left,
+    Right,
+}
+
+impl End {
+    /// The end that the name of a command begins with.
+    fn of(call: &Call<'_>) -> Self {
+        if call.name().starts_with('l') {
+            Self::Left
+        } else {
+            Self::Right
+        }
+    }
+
+    /// The end that an argument names.
+    fn at(call: &Call<'_>, place: usize) -> Result<Self, Reply> {
+        if call.is(place, "LEFT") {
+            Ok(Self::Left)
+        } else if call.is(place, "RIGHT") {
+            Ok(Self::Right)
+        } else {
+            Err(syntax_error())
+        }
+    }
+
+    pub(super) fn add(self, list: &mut Vec<Bytes>, item: Bytes) {
+        match self {
+            Self::Left => list.insert(0, item),
+            Self::Right => list.push(item),
+        }
+    }
+
+    /// Takes items, the outermost first.
+    pub(super) fn take(self, list: &mut Vec<Bytes>, count: usize) -> Vec<Bytes> {
+        let count = count.min(list.len());
+        match self {
+            Self::Left => list.drain(..count).collect(),
+            Self::Right => list.drain(list.len() - count..).rev().collect(),
+        }
+    }
+
+    fn event(self, action: &str) -> String {
+        let letter = if self == Self::Left { 'l' } else { 'r' };
+        format!("{letter}{action}")
+    }
+}
+
+pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
+    let (key, items) = (&call.arguments[1], &call.arguments[2..]);
+    let end = End::of(call);
+    let is_missing = call.server.data.list(key, call.now_ms)?.is_empty();
+    if call.name().ends_with('x') && is_missing {
+        return now(Reply::Integer(0));
+    }
+    let length = call.server.data.edit_list(key, |list| {
+        match end {
+            End::Left => drop(list.splice(..0, items.iter().rev().cloned())),
+            End::Right => list.extend_from_slice(items),
+        }
+        list.len()
+    })?;
+    call.edited(&end.event("push"), key);
+    now(Reply::count(length))
+}
+
+pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
+    let (key, end) = (&call.arguments[1], End::of(call));
+    if call.arguments.len() > 3 {
+        return Err(wrong_arity(&call.name()));
+    }
+    let count = call.count(2)?;
+    if call.server.data.list(key, call.now_ms)?.is_empty() {
+        return now(Reply::Nil);
+    }
+    let take = |list: &mut Vec<Bytes>| end.take(list, count.unwrap_or(1));
+    let items = call.server.data.edit_list(key, take)?;
+    if !items.is_empty() {
+        call.edited(&end.event("pop"), key);
+    }
+    now(match (count, items.first()) {
+        (None, Some(item)) => Reply::Bulk(item.clone()),
+        _ => bulks(&items),
+    })
+}
+
+pub(super) fn llen(call: &mut Call<'_>) -> CommandResult {
+    let list = call.server.data.list(&call.arguments[1], call.now_ms)?;
+    now(Reply::count(list.len()))
+}
+
+pub(super) fn lrange(call: &mut Call<'_>) -> CommandResult {
+    let (first, last) = (call.integer(2)?, call.integer(3)?);
+    let list = call.server.data.list(&call.arguments[1], call.now_ms)?;
+    now(bulks(&list[range(list.len(), first, last)]))
+}
+
+pub(super) fn lindex(call: &mut Call<'_>) -> CommandResult {
+    let list = call.server.data.list(&call.arguments[1], call.now_ms)?;
+    if list.is_empty() {
+        return now(Reply::Nil);
+    }
+    let item = place(list.len(), call.integer(2)?).map(|place| list[place].clone());
+    now(item.map_or(Reply::Nil, Reply::Bulk))
+}
+
+pub(super) fn lset(call: &mut Call<'_>) -> CommandResult {
+    let [_, key, _, item] = call.arguments else {
+        return Err(syntax_error());
+    };
+    let length = call.server.data.list(key, call.now_ms)?.len();
+    if length == 0 {
+        return Err(Reply::error("no such key"));
+    }
+    let place =
+        place(length, call.integer(2)?).ok_or_else(|| Reply::error("index out of range"))?;
+    let set = |list: &mut Vec<Bytes>| list[place] = item.clone();
+    call.server.data.edit_list(key, set)?;
+    call.edited("lset", key);
+    now(Reply::OK)
+}
+
+/// Removes equal items: all of them, the first ones, or with a negative count the last ones.
+pub(super) fn lrem(call: &mut Call<'_>) -> CommandResult {
+    let (key, item) = (&call.arguments[1], &call.arguments[3]);
+    let wanted = call.integer(2)?;
+    let most = match usize::try_from(wanted.unsigned_abs()) {
+        Ok(0) | Err(_) => usize::MAX,
+        Ok(count) => count,
+    };
+    let removed = call.server.data.edit_list(key, |list| {
+        let places = (0..list.len()).filter(|place| list[*place] == *item);
+        let found: Vec<usize> = if wanted < 0 {
+            places.rev().take(most).collect()
+        } else {
+            places.take(most).collect()
+        };
+        let removed: BTreeSet<usize> = found.into_iter().collect();
+        let mut place = 0..;
+        list.retain(|_| place.next().is_none_or(|place| !removed.contains(&place)));
+        removed.len()
+    })?;
+    if removed > 0 {
+        call.edited("lrem", key);
+    }
+    now(Reply::count(removed))
+}
+
+pub(super) fn ltrim(call: &mut Call<'_>) -> CommandResult {
+    let key = &call.arguments[1];
+    let (first, last) = (call.integer(2)?, call.integer(3)?);
+    if call.server.data.list(key, call.now_ms)?.is_empty() {
+        return now(Reply::OK);
+    }
+    call.server.data.edit_list(key, |list| {
+        let kept = range(list.len(), first, last);
+        list.truncate(kept.end);
+        list.drain(..kept.start);
+    })?;
+    call.edited("ltrim", key);
+    now(Reply::OK)
+}
+
+pub(super) fn linsert(call: &mut Call<'_>) -> CommandResult {
+    let [_, key, _, pivot, item] = call.arguments else {
+        return Err(syntax_error());
+    };
+    let behind = if call.is(2, "BEFORE") {
+        0
+    } else if call.is(2, "AFTER") {
+        1
+    } else {
+        return Err(syntax_error());
+    };
+    let list = call.server.data.list(key, call.now_ms)?;
+    if list.is_empty() {
+        return now(Reply::Integer(0));
+    }
+    let Some(place) = list.iter().position(|known| known == pivot) else {
+        return now(Reply::Integer(-1));
+    };
+    let length = call.server.data.edit_list(key, |items| {
+        items.insert(place + behind, item.clone());
+        items.len()
+    })?;
+    call.edited("linsert", key);
+    now(Reply::count(length))
+}
+
+/// `LPOS KEY ITEM [RANK r] [COUNT n]`: the places of equal items.
+pub(super) fn lpos(call: &mut Call<'_>) -> CommandResult {
+    let (mut rank, mut count) = (1, None);
+    for option in (3..call.arguments.len()).step_by(2) {
+        if call.arguments.len() == option + 1 {
+            return Err(syntax_error());
+        }
+        let number = call.integer(option + 1)?;
+        if call.is(option, "RANK") {
+            rank = number;
+        } else if call.is(option, "COUNT") {
+            let number = usize::try_from(number);
+            count = Some(number.map_err(|_| Reply::error("COUNT can't be negative"))?);
+        } else {
+            return Err(syntax_error());
+        }
+    }
+    if rank == 0 {
+        return Err(Reply::error(
+            "RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use \
+             negative to start from the end of the list",
+        ));
+    }
+    let list = call.server.data.list(&call.arguments[1], call.now_ms)?;
+    let mut places: Vec<usize> = (0..list.len())
+        .filter(|place| list[*place] == call.arguments[2])
+        .collect();
+    if rank < 0 {
+        places.reverse();
+    }
+    let skipped = usize::try_from(rank.unsigned_abs() - 1).map_err(|_| not_an_integer())?;
+    let mut replies = places.into_iter().skip(skipped).map(Reply::count);
+    now(match count {
+        None => replies.next().unwrap_or(Reply::Nil),
+        Some(0) => Reply::Array(replies.collect()),
+        Some(count) => Reply::Array(replies.take(count).collect()),
+    })
+}
+
+/// `RPOPLPUSH`, `LMOVE` and their forms that wait: takes an item from one list and adds it to another.
+pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
+    let (from, to) = (&call.arguments[1], &call.arguments[2]);
+    let (taken_at, added_at) = if call.name().ends_with("move") {
+        (End::at(call, 3)?, End::at(call, 4)?)
+    } else {
+        (End::Right, End::Left)
+    };
+    if call.server.data.list(from, call.now_ms)?.is_empty() {
+        return now(Reply::Nil);
+    }
+    // Nothing is taken if the other key holds something else.
+    call.server.data.list(to, call.now_ms)?;
+    let take = |list: &mut Vec<Bytes>| taken_at.take(list, 1);
+    let items = call.server.data.edit_list(from, take)?;
+    let Some(item) = items.into_iter().next() else {
+        return now(Reply::Nil);
+    };
+    let add = |list: &mut Vec<Bytes>| added_at.add(list, item.clone());
+    call.server.data.edit_list(to, add)?;
+    // Replicas repeat the form that does not wait.
+    let mut words: Vec<Bytes> = call.arguments.iter().take(5).cloned().collect();
+    if call.name().ends_with("move") {
+        words[0] = Bytes::from_static(b"LMOVE");
+    } else {
+        words.truncate(3);
+        words[0] = Bytes::from_static(b"RPOPLPUSH");
+    }
+    call.changed(words);
+    call.notify(&added_at.event("push"), to);
+    call.notify_edited(&taken_at.event("pop"), from);
+    now(Reply::Bulk(item))
+}

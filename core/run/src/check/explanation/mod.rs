@@ -1,0 +1,379 @@
+//! The few moments that explain why a student's program has broken a promise.
+//!
+//! Most often a client has heard that its write succeeded, and a later read misses the value. Then [`explain`] follows
+//! the value through what the nodes have reported: which logs had it, which node dropped it, and who led afterwards.
+//! What nobody has reported is left out. Of any other broken promise, the moments are those that the evidence names.
+//!
+//! - `moment.rs`: the moments, and what happens in them;
+//! - `reported.rs`: what the nodes have reported of a write.
+
+mod moment;
+mod reported;
+
+pub use moment::{Client, Heard, Moment, What};
+
+use bytes::Bytes;
+
+use crate::{Run, Trace};
+use glassraft_base::etcd_api::{Request, RequestUnion};
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::{EventId, EventKind, SystemId};
+
+use super::history::{ClientHistory, ClientOperation, EventTime, OperationOutcome};
+use super::observer::RunObserver;
+use reported::{Candidate, Reported};
+
+/// The maximum number of moments in an explanation.
+const MAX_MOMENTS: usize = 12;
+
+/// Why a promise was broken.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Explanation {
+    pub promise: Promise,
+    /// When it was broken.
+    pub at: EventTime,
+    /// `None` if it was not a write that a later read misses.
+    pub lost: Option<LostWrite>,
+    /// In the order of time.
+    pub moments: Vec<Moment>,
+    /// The index of the moment that matters most, if one does.
+    pub decisive: Option<usize>,
+}
+
+/// A write that its client believes in, and the read that misses it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostWrite {
+    pub writer: Client,
+    pub written: Bytes,
+    pub reader: Client,
+    /// `None` if there was no such key.
+    pub read: Option<Bytes>,
+    /// Whether a majority of the logs still had the write at the time of the read, so that only the reader missed it.
+    pub is_kept: bool,
+}
+
+/// The broken promise of a student's program that [`explain`] explains, and the event that broke it. `None` if all are
+/// kept, and for other systems.
+#[must_use]
+pub fn to_explain(observer: &RunObserver) -> Option<(Promise, EventId)> {
+    if observer.system() != SystemId::Maelstrom {
+        return None;
+    }
+    // What the clients have seen says most to a reader.
+    match observer.verdict(Promise::Linearizability) {
+        Verdict::Violated { at, .. } => Some((Promise::Linearizability, *at)),
+        Verdict::Held => observer.first_violation(),
+    }
+}
+
+/// Explains the promise that [`to_explain`] names. `None` if the event that broke it is no longer recorded.
+#[must_use]
+pub fn explain(run: &Run, observer: &RunObserver) -> Option<Explanation> {
+    let (promise, at) = to_explain(observer)?;
+    let trace = run.trace();
+    let broken = EventTime {
+        event: at,
+        at: trace.get(at)?.at,
+    };
+    if promise != Promise::Linearizability {
+        let Verdict::Violated { evidence, .. } = observer.verdict(promise) else {
+            return None;
+        };
+        return Some(Explanation::of_evidence(trace, promise, broken, evidence));
+    }
+    let history = &observer.history;
+    let conflict = observer.linearizability.find_conflict(history, at);
+    let found = find_lost(history, &conflict, at);
+    Some(match found {
+        Some((write, read)) => explain_lost(run, observer, (write, read), broken),
+        None => Explanation {
+            promise,
+            at: broken,
+            lost: None,
+            moments: operations(trace, &conflict, at),
+            decisive: None,
+        },
+    })
+}
+
+impl Explanation {
+    /// The events that the evidence names, and the one that broke the promise.
+    fn of_evidence(trace: &Trace, promise: Promise, at: EventTime, evidence: &str) -> Self {
+        let mut events: Vec<EventId> = events_in(evidence)
+            .filter(|event| *event < at.event)
+            .collect();
+        events.sort_unstable();
+        events.dedup();
+        events.truncate(MAX_MOMENTS - 1);
+        let named = events.into_iter().filter_map(|id| {
+            let event = trace.get(id)?;
+            let when = EventTime {
+                event: id,
+                at: event.at,
+            };
+            let what = reported::state(event, promise).unwrap_or(What::Event);
+            Some(Moment { when, what })
+        });
+        let broke = Moment {
+            when: at,
+            what: What::Broke(without_events(evidence)),
+        };
+        let moments: Vec<Moment> = named.chain([broke]).collect();
+        Self {
+            promise,
+            at,
+            lost: None,
+            decisive: moments.len().checked_sub(1),
+            moments,
+        }
+    }
+}
+
+/// Evidence without the numbers of events, which a reader of the moments does not need.
+#[must_use]
+pub fn without_events(evidence: &str) -> String {
+    let mut parts = evidence.split(" (event ");
+    let first = parts.next().unwrap_or_default().to_owned();
+    parts.fold(first, |text, part| {
+        text + part.split_once(')').map_or("", |(_, rest)| rest)
+    })
+}
+
+/// The numbers of the events that evidence names, such as "(event 123)".
+fn events_in(evidence: &str) -> impl Iterator<Item = EventId> {
+    let named = evidence.split("event ").skip(1);
+    named.filter_map(|rest| {
+        let end = rest.find(|letter: char| !letter.is_ascii_digit());
+        let number = rest.get(..end.unwrap_or(rest.len()))?;
+        number.parse().ok().map(EventId)
+    })
+}
+
+/// The operations that have no order, each with the moment of its response.
+fn operations(trace: &Trace, conflict: &[&ClientOperation], at: EventId) -> Vec<Moment> {
+    let ended = conflict.iter().filter_map(|operation| {
+        let end = end_until(operation, at)?;
+        let client = client_of(trace, operation);
+        Some(Moment {
+            when: end,
+            what: What::Operation(client, Box::new((*operation).clone())),
+        })
+    });
+    let mut moments: Vec<Moment> = ended.collect();
+    moments.sort_by_key(|moment| moment.when.event);
+    let left_out = moments.len().saturating_sub(MAX_MOMENTS);
+    moments.split_off(left_out)
+}
+
+fn client_of(trace: &Trace, operation: &ClientOperation) -> Client {
+    let id = trace.get(operation.start.event).and_then(|event| {
+        let EventKind::Program { id, .. } = &event.kind else {
+            return None;
+        };
+        Some(*id)
+    });
+    Client {
+        id,
+        node: operation.node,
+    }
+}
+
+/// When a client heard that its operation had succeeded; `None` if that was not before the end of the event `at`.
+fn end_until(operation: &ClientOperation, at: EventId) -> Option<EventTime> {
+    let end = operation.end.as_ref()?;
+    (end.outcome == OperationOutcome::Ok && end.when.event <= at).then_some(end.when)
+}
+
+/// The key and the value that an operation writes.
+fn written(operation: &ClientOperation) -> Option<(&Bytes, &Bytes)> {
+    let put = match &*operation.request {
+        Request::Put(put) => put,
+        // A write that depends on the present value.
+        Request::Txn(txn) => match &txn.success.first()?.request {
+            Some(RequestUnion::Put(put)) => put,
+            _ => return None,
+        },
+        _ => return None,
+    };
+    Some((&put.key, &put.value))
+}
+
+/// A read, and the last write before it that it contradicts: every write of the value that was read had ended before
+/// that one began.
+fn find_lost<'a>(
+    history: &'a ClientHistory,
+    conflict: &[&'a ClientOperation],
+    at: EventId,
+) -> Option<(&'a ClientOperation, &'a ClientOperation)> {
+    let reads = conflict.iter().rev().filter_map(|operation| {
+        let Request::Range(range) = &*operation.request else {
+            return None;
+        };
+        end_until(operation, at)?;
+        Some((*operation, &range.key, value_read(operation)))
+    });
+    let mut found = reads.filter_map(|(read, key, value)| {
+        let writes = || {
+            let all = history.operations();
+            all.filter_map(|operation| Some((operation, written(operation)?)))
+                .filter(move |(_, (written_to, _))| *written_to == key)
+        };
+        let is_after = |operation: &ClientOperation, moment: EventId| match &operation.end {
+            Some(end) if end.outcome == OperationOutcome::Failed => false,
+            Some(end) if end.outcome == OperationOutcome::Ok => end.when.event > moment,
+            _ => true,
+        };
+        let sources: Vec<&ClientOperation> = writes()
+            .filter(|(operation, (_, written))| {
+                operation.start.event < at && Some(*written) == value
+            })
+            .map(|(source, _)| source)
+            .collect();
+        let contradicted = writes().filter(|(write, (_, written))| {
+            let is_before = end_until(write, at).is_some_and(|end| end.event < read.start.event);
+            is_before
+                && Some(*written) != value
+                && sources
+                    .iter()
+                    .all(|source| !is_after(source, write.start.event))
+        });
+        let last = contradicted.max_by_key(|(write, _)| end_until(write, at).map(|end| end.event));
+        last.map(|(write, _)| (write, read))
+    });
+    found.next()
+}
+
+fn value_read(operation: &ClientOperation) -> Option<&Bytes> {
+    operation.kvs()?.first().map(|kv| &kv.value)
+}
+
+fn explain_lost(
+    run: &Run,
+    observer: &RunObserver,
+    (write, read): (&ClientOperation, &ClientOperation),
+    at: EventTime,
+) -> Explanation {
+    let trace = run.trace();
+    let (writer, reader) = (client_of(trace, write), client_of(trace, read));
+    let value = written(write).map_or_else(Bytes::new, |(_, value)| value.clone());
+    let seen = value_read(read).cloned();
+    let ended = |operation| end_until(operation, at.event).unwrap_or(write.start);
+    let (confirmed, contradicted) = (ended(write), ended(read));
+    let candidate = candidate(&observer.history, write, &value, contradicted.event);
+    let nodes = usize::from(run.setup().nodes);
+    let reported = Reported::read(trace, &candidate, contradicted.event, nodes);
+    let is_kept = reported.copies() > nodes / 2;
+    let mut moments = reported.moments(write.start.event);
+    let between = write.start.event..contradicted.event;
+    if let Some(broke) =
+        first_broken(trace, observer).filter(|moment| between.contains(&moment.when.event))
+    {
+        // It says more than who led.
+        moments.retain(|moment| !matches!(moment.what, What::Led { .. }));
+        moments.push(broke);
+    }
+    moments.push(Moment {
+        when: confirmed,
+        what: What::Confirmed(writer),
+    });
+    moments.push(Moment {
+        when: contradicted,
+        what: What::Read {
+            client: reader,
+            value: seen.clone(),
+        },
+    });
+    moments.sort_by_key(|moment| moment.when.event);
+    let place =
+        |is_one: &dyn Fn(&What) -> bool| moments.iter().position(|moment| is_one(&moment.what));
+    let decisive = place(&|what| matches!(what, What::Dropped { .. })).or_else(|| {
+        place(&|what| match what {
+            What::Led { leaders, without } => without.is_some() || leaders.len() > 1,
+            what => matches!(what, What::Broke(_)),
+        })
+    });
+    Explanation {
+        promise: Promise::Linearizability,
+        at,
+        lost: Some(LostWrite {
+            writer,
+            written: value,
+            reader,
+            read: seen,
+            is_kept,
+        }),
+        moments,
+        decisive,
+    }
+}
+
+/// Where the entry of a write can be found.
+fn candidate<'a>(
+    history: &ClientHistory,
+    write: &ClientOperation,
+    value: &'a Bytes,
+    until: EventId,
+) -> Candidate<'a> {
+    let same = history.operations().filter(|other| {
+        other.id != write.id && written(other).is_some_and(|(_, other)| other == value)
+    });
+    let (mut is_unique, mut until) = (true, until);
+    for other in same {
+        let has_ended = other
+            .end
+            .as_ref()
+            .is_some_and(|end| end.when.event < write.start.event);
+        if end_until(write, until).is_some_and(|end| other.start.event > end.event) {
+            until = until.min(other.start.event);
+        } else if !has_ended {
+            // Two writes of the same value at the same time have entries that cannot be told apart.
+            is_unique = false;
+        }
+    }
+    Candidate {
+        value: is_unique.then_some(value),
+        from: write.start.event,
+        until,
+    }
+}
+
+/// The moment in which a promise of the nodes was broken first.
+fn first_broken(trace: &Trace, observer: &RunObserver) -> Option<Moment> {
+    let (promise, event) = observer.first_violation()?;
+    let Verdict::Violated { evidence, .. } = observer.verdict(promise) else {
+        return None;
+    };
+    let at = trace.get(event)?.at;
+    // The other moments say the rest. An entry in the claim can have a colon, too.
+    let since = evidence.find(" had committed it (event ");
+    let end = match since {
+        Some(since) => evidence[..since].rfind(": "),
+        None => evidence.find(": "),
+    };
+    let claim = &evidence[..end.unwrap_or(evidence.len())];
+    (promise != Promise::Linearizability).then(|| Moment {
+        when: EventTime { event, at },
+        what: What::Broke(without_events(claim)),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn evidence_names_events() {
+        let events = |text| events_in(text).map(|event| event.0).collect::<Vec<u64>>();
+        assert_eq!(
+            events("n2 leads in term 3, which n1 led before (event 41)"),
+            [41]
+        );
+        assert_eq!(
+            events("entry 7 of n1 (event 8) and of n2 (event 120)"),
+            [8, 120]
+        );
+        assert!(events("no event is named").is_empty());
+        let evidence = "entry 7 of n1 (event 8) is not that of n2 (event 120)";
+        assert_eq!(without_events(evidence), "entry 7 of n1 is not that of n2");
+    }
+}

@@ -1,0 +1,253 @@
+//! Checks that follow a run while it advances.
+
+use std::any::Any;
+use std::fmt;
+
+use crate::systems;
+use crate::{Run, Trace};
+use glassraft_base::Micros;
+use glassraft_maelstrom::ProgramChecker;
+use glassraft_world::promises::{Checker, GivenAnswer, Promise, Reporter, Verdict, Verdicts};
+use glassraft_world::{Event, EventId, EventKind, SystemId};
+
+use super::chronicle::Chronicle;
+use super::history::ClientHistory;
+use super::linearizability::{ClientChecker, Linearizability};
+use super::programs::{Observed, ProgramOperations};
+
+/// The checks of one run, from its first event on.
+///
+/// Pass them each event ([`Self::observe`]), or call [`Self::catch_up`] before the run's trace
+/// drops events, or let the run advance through [`Self::advance`].
+#[derive(Clone, Debug)]
+pub struct RunObserver {
+    system: SystemId,
+    verdicts: Verdicts,
+    checker: Box<dyn Checker>,
+    programs: ProgramOperations,
+    /// What conditions count.
+    #[doc(hidden)]
+    pub chronicle: Chronicle,
+    /// The operations of the clients.
+    pub history: ClientHistory,
+    /// Whether these are linearizable.
+    pub linearizability: ClientChecker,
+    /// The number of events observed.
+    seen: u64,
+}
+
+/// Events that were dropped from the trace before they were observed. The results of the checks
+/// are valid up to these events.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MissedEvents {
+    /// The first missed event.
+    pub first: EventId,
+    /// The oldest event in the trace.
+    pub oldest: EventId,
+}
+
+impl fmt::Display for MissedEvents {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "the record begins with event {}: nothing was checked from event {} on",
+            self.oldest.0, self.first.0
+        )
+    }
+}
+
+impl std::error::Error for MissedEvents {}
+
+impl Default for RunObserver {
+    fn default() -> Self {
+        let system = SystemId::default();
+        Self {
+            system,
+            verdicts: Verdicts::default(),
+            checker: systems::checker(system),
+            programs: ProgramOperations::default(),
+            chronicle: Chronicle::default(),
+            history: ClientHistory::default(),
+            linearizability: ClientChecker::default(),
+            seen: 0,
+        }
+    }
+}
+
+impl RunObserver {
+    /// An observer for a run that has not started.
+    #[must_use]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// The number of events observed.
+    #[must_use]
+    pub fn seen(&self) -> u64 {
+        self.seen
+    }
+
+    /// The verdict on each promise.
+    pub fn verdicts(&self) -> impl Iterator<Item = (Promise, &Verdict)> {
+        let promises = Promise::of(self.system)
+            .iter()
+            .filter(|promise| self.checker.judges(**promise));
+        promises.map(|promise| (*promise, self.verdict(*promise)))
+    }
+
+    /// The verdict on one promise.
+    #[must_use]
+    pub fn verdict(&self, promise: Promise) -> &Verdict {
+        self.verdicts.get(promise)
+    }
+
+    /// The system that is judged.
+    #[must_use]
+    pub fn system(&self) -> SystemId {
+        self.system
+    }
+
+    /// What is known of the programs of students, if these are the system.
+    #[must_use]
+    pub fn programs(&self) -> Option<&ProgramChecker> {
+        (&*self.checker as &dyn Any).downcast_ref()
+    }
+
+    /// The number of answers to clients that were judged.
+    #[must_use]
+    pub fn judged_answers(&self) -> u64 {
+        self.linearizability.judged() + self.checker.judged_answers()
+    }
+
+    /// The number of violations of any promise.
+    #[must_use]
+    pub fn violations(&self) -> u64 {
+        self.verdicts.violations
+    }
+
+    /// The promise that was violated first, and the event that violated it.
+    #[must_use]
+    pub fn first_violation(&self) -> Option<(Promise, EventId)> {
+        let verdicts = self.verdicts();
+        let violated = verdicts
+            .filter(|(promise, _)| promise.is_made_by(self.system))
+            .filter_map(|(promise, verdict)| match verdict {
+                Verdict::Violated { at, .. } => Some((promise, *at)),
+                Verdict::Held => None,
+            });
+        violated.min_by_key(|(_, at)| *at)
+    }
+
+    /// Checks the next event. Ignores events that were observed before.
+    pub fn observe(&mut self, id: EventId, event: &Event) {
+        if id.0 < self.seen {
+            return;
+        }
+        self.seen = id.0 + 1;
+        self.chronicle.observe(self.system, id, event);
+        let mut report = Reporter {
+            event: id,
+            verdicts: &mut self.verdicts,
+        };
+        self.checker.observe(event, &mut report);
+        if let EventKind::Program { .. } = &event.kind {
+            match self.programs.observe(self.system, event) {
+                Some(Observed::Operation(operation)) => self.observe_client(id, &operation),
+                Some(Observed::OtherWrite) => self.linearizability.give_up(),
+                None => {}
+            }
+            return;
+        }
+        self.observe_client(id, event);
+    }
+
+    /// Checks what a client has asked or heard.
+    fn observe_client(&mut self, id: EventId, event: &Event) {
+        let mut report = Reporter {
+            event: id,
+            verdicts: &mut self.verdicts,
+        };
+        self.history.observe(id, event);
+        self.linearizability.observe(id, event);
+        if let EventKind::Responded {
+            id: request,
+            result,
+            ..
+        } = &event.kind
+        {
+            if let Ok(response) = &**result
+                && let Some(operation) = self.history.get(*request)
+            {
+                let told = GivenAnswer {
+                    node: operation.node,
+                    request: &operation.request,
+                    asked_at: operation.start.at,
+                    response,
+                    at: event.at,
+                };
+                self.checker.respond(&told, &mut report);
+            }
+            self.check_order(id);
+        }
+    }
+
+    /// Reports when the operations have no order any more.
+    fn check_order(&mut self, id: EventId) {
+        if let Linearizability::No { .. } = self.linearizability.verdict()
+            && self.verdict(Promise::Linearizability).is_held()
+        {
+            let conflict = self.linearizability.find_conflict(&self.history, id);
+            let started = conflict.iter().map(|operation| operation.start.event);
+            let evidence = no_order(&started.collect::<Vec<EventId>>());
+            let mut report = Reporter {
+                event: id,
+                verdicts: &mut self.verdicts,
+            };
+            report.violation(Promise::Linearizability, evidence);
+        }
+    }
+
+    /// Checks the new events of a trace.
+    ///
+    /// # Errors
+    /// The trace has dropped some of them. None was observed.
+    pub fn catch_up(&mut self, trace: &Trace) -> Result<(), MissedEvents> {
+        if self.system != trace.system() {
+            self.system = trace.system();
+            self.checker = systems::checker(self.system);
+        }
+        if trace.dropped() > self.seen {
+            return Err(MissedEvents {
+                first: EventId(self.seen),
+                oldest: EventId(trace.dropped()),
+            });
+        }
+        for (id, event) in trace.since(EventId(self.seen)) {
+            self.observe(id, event);
+        }
+        Ok(())
+    }
+
+    /// Advances a run to the time `at` and checks everything that happens.
+    ///
+    /// # Errors
+    /// The trace had dropped unobserved events before. The run has not advanced.
+    pub fn advance(&mut self, run: &mut Run, at: Micros) -> Result<(), MissedEvents> {
+        self.catch_up(run.trace())?;
+        // The run checks its budget every few steps, long before its trace drops new events.
+        while !run.advance_to(at, || true) {
+            self.catch_up(run.trace())?;
+        }
+        self.catch_up(run.trace())
+    }
+}
+
+/// The evidence against linearizability: the operations that started in these events.
+fn no_order(started: &[EventId]) -> String {
+    let events: Vec<String> = started.iter().map(|event| event.0.to_string()).collect();
+    let events = match &events[..] {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => events.join(""),
+    };
+    format!("no order explains the responses to the requests of events {events}")
+}

@@ -1,0 +1,183 @@
+//! What client programs ask and hear, as requests and responses.
+//!
+//! The history of the clients and the linearizability checker know the requests of etcd. A command that
+//! reads or writes one key means the same in each system, so both judge all of them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use bytes::Bytes;
+
+use crate::systems;
+use glassraft_base::RequestId;
+use glassraft_base::etcd_api::{
+    Compare, CompareResult, CompareTarget, Error, KeyValue, PutRequest, PutResponse, RangeRequest,
+    RangeResponse, Request, RequestOp, RequestUnion, Response, ResponseOp, ResponseUnion,
+    TargetUnion, TxnRequest, TxnResponse,
+};
+use glassraft_world::{Event, EventKind, KeyAccess, Outcome, ProgramEvent, SystemId};
+
+/// The maximum number of keys that are left out of the judgement. After that, the rest of the run is undecided.
+const MAX_UNJUDGED: usize = 1_000;
+
+/// What an event of a client program means for the checks.
+pub(super) enum Observed {
+    /// A request or its response.
+    Operation(Event),
+    /// The start of a command that can change any key in a way that the checks do not follow.
+    OtherWrite,
+}
+
+/// The open operations of client programs, by the number of the program.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ProgramOperations {
+    open: BTreeMap<RequestId, (RequestId, Rc<Request>)>,
+    started: u64,
+    /// Whether a write has succeeded. Without one, a student's program may be a counter and not a key-value store.
+    has_written: bool,
+    /// The keys that were changed in a way that the checks do not follow.
+    unjudged: BTreeSet<Bytes>,
+}
+
+impl ProgramOperations {
+    /// The start or the end of an operation, if the event is one.
+    pub(super) fn observe(&mut self, system: SystemId, event: &Event) -> Option<Observed> {
+        let EventKind::Program {
+            id: program,
+            node,
+            event: step,
+        } = &event.kind
+        else {
+            return None;
+        };
+        let kind = match step {
+            ProgramEvent::Typed(words) => {
+                let request = match (systems::info(system).operation)(words)? {
+                    KeyAccess::Read(key) => read_request(key),
+                    KeyAccess::Write(key, value) => write_request(key, value),
+                    KeyAccess::Replace(key, from, to) => replace_request(&key, from, to),
+                    KeyAccess::OtherWrite(Some(key)) if self.unjudged.len() < MAX_UNJUDGED => {
+                        self.unjudged.insert(key.into());
+                        return None;
+                    }
+                    KeyAccess::OtherWrite(_) => return Some(Observed::OtherWrite),
+                };
+                if self.unjudged.contains(key_of(&request)) {
+                    return None;
+                }
+                self.started += 1;
+                let (id, request) = (RequestId(self.started), Rc::new(request));
+                self.open.insert(*program, (id, Rc::clone(&request)));
+                EventKind::Requested {
+                    id,
+                    node: *node,
+                    request,
+                    client: None,
+                    is_external: false,
+                }
+            }
+            ProgramEvent::Printed(output) => {
+                let outcome = output.outcome?;
+                let (id, request) = self.open.remove(program)?;
+                let reads = matches!(*request, Request::Range(_));
+                self.has_written |= !reads && outcome == Outcome::Done;
+                let is_store = system != SystemId::Maelstrom || self.has_written;
+                let outcome = if self.unjudged.contains(key_of(&request)) || !is_store {
+                    Outcome::Unknown
+                } else {
+                    outcome
+                };
+                let result = match outcome {
+                    Outcome::Done => {
+                        let value = (systems::info(system).value)(&output.text);
+                        Ok(response_to(&request, value))
+                    }
+                    Outcome::Refused | Outcome::Unknown => Err(Error::ConnectionClosed),
+                };
+                EventKind::Responded {
+                    id,
+                    node: *node,
+                    result: Rc::new(result),
+                    unknown: outcome == Outcome::Unknown,
+                }
+            }
+            _ => return None,
+        };
+        let event = Event::new(event.at, event.cause(), kind);
+        Some(Observed::Operation(event))
+    }
+}
+
+/// The key of a read or a write.
+fn key_of(request: &Request) -> &[u8] {
+    match request {
+        Request::Range(range) => &range.key,
+        Request::Put(put) => &put.key,
+        Request::Txn(txn) => txn.compare.first().map_or(&[], |compare| &compare.key),
+        _ => &[],
+    }
+}
+
+fn read_request(key: String) -> Request {
+    Request::Range(RangeRequest {
+        key: key.into(),
+        ..RangeRequest::default()
+    })
+}
+
+fn write_request(key: String, value: String) -> Request {
+    Request::Put(PutRequest {
+        key: key.into(),
+        value: value.into(),
+        ..PutRequest::default()
+    })
+}
+
+/// A write that happens only if the key has a value. If it was refused, the client learns nothing.
+fn replace_request(key: &str, from: String, to: String) -> Request {
+    let compare = Compare {
+        result: CompareResult::Equal.into(),
+        target: CompareTarget::Value.into(),
+        key: key.to_owned().into(),
+        target_union: Some(TargetUnion::Value(from.into())),
+        ..Compare::default()
+    };
+    let Request::Put(put) = write_request(key.to_owned(), to) else {
+        unreachable!("a write is a put");
+    };
+    Request::Txn(TxnRequest {
+        compare: vec![compare],
+        success: vec![RequestOp {
+            request: Some(RequestUnion::Put(put)),
+        }],
+        failure: Vec::new(),
+    })
+}
+
+fn response_to(request: &Request, value: Option<String>) -> Response {
+    if let Request::Txn(_) = request {
+        return Response::Txn(TxnResponse {
+            succeeded: true,
+            responses: vec![ResponseOp {
+                response: Some(ResponseUnion::Put(PutResponse::default())),
+            }],
+            ..TxnResponse::default()
+        });
+    }
+    let Request::Range(range) = request else {
+        return Response::Put(PutResponse::default());
+    };
+    let kvs: Vec<KeyValue> = value
+        .map(|value| KeyValue {
+            key: range.key.clone(),
+            value: value.into(),
+            ..KeyValue::default()
+        })
+        .into_iter()
+        .collect();
+    Response::Range(RangeResponse {
+        count: i64::from(!kvs.is_empty()),
+        kvs,
+        ..RangeResponse::default()
+    })
+}

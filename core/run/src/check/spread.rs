@@ -1,0 +1,295 @@
+//! One request across all nodes: who told whom, and what was told again.
+//!
+//! A message belongs to a broadcast, or to an element of a set, if it has that number. Of other requests nothing is known
+//! but the order of things: a message belongs to one if it answers or repeats a message that does, or if the last that
+//! its sender had heard did.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use serde_json::Value;
+
+use crate::Trace;
+use glassraft_base::{Micros, NodeId};
+use glassraft_maelstrom::line::{MessageLine, numbers_in};
+use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, ProgramEvent, Service};
+
+/// How many events after a request are searched.
+pub const MAX_SEARCHED: u64 = 60_000;
+
+/// Smaller numbers are too likely to be a program's own.
+const MIN_NUMBER: u64 = 1_000;
+
+/// Who can send a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Party {
+    /// The program on a node.
+    Node(NodeId),
+    /// One of Maelstrom's services.
+    Service(Service),
+}
+
+/// What a message was to its receiver.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Novelty {
+    /// The first that it heard of the request.
+    First,
+    /// It had heard of the request before.
+    Again,
+    /// A reply, or a request to a service.
+    Exchange,
+    /// It never arrived.
+    Lost,
+}
+
+/// Another name for [`Novelty`], which older programs use.
+pub use Novelty as Told;
+
+/// A message that belongs to a request, and has arrived or was lost.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Telling {
+    pub from: Party,
+    pub to: Party,
+    pub sent_at: Micros,
+    pub ended_at: Micros,
+    /// The event of its end, or of its start if it is one to or from a service.
+    pub event: EventId,
+    pub line: Rc<str>,
+    pub told: Novelty,
+}
+
+/// A request, and all its messages.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Spread {
+    pub words: Rc<[String]>,
+    pub node: NodeId,
+    pub at: Micros,
+    /// Whether its messages were found by its number, so that they surely belong to it.
+    pub is_certain: bool,
+    /// In the order in which they were found.
+    pub tellings: Vec<Telling>,
+}
+
+impl Spread {
+    /// `None` if the event is no request, or is no longer recorded.
+    #[must_use]
+    pub fn of(trace: &Trace, request: EventId) -> Option<Self> {
+        let asked = trace.get(request)?;
+        let EventKind::Program {
+            id: client,
+            node,
+            event: ProgramEvent::Typed(words),
+            ..
+        } = &asked.kind
+        else {
+            return None;
+        };
+        let number = match &words[..] {
+            [name, value] if name == "broadcast" || name == "insert" => value.parse().ok(),
+            _ => None,
+        };
+        let mut search = Search {
+            trace,
+            client: Some(format!("c{}", client.0)),
+            number: number.filter(|value| *value >= MIN_NUMBER),
+            informed: BTreeSet::from([*node]),
+            found: Vec::new(),
+            sent: BTreeMap::new(),
+            busy: BTreeSet::new(),
+            asked: BTreeSet::new(),
+            bodies: BTreeSet::new(),
+        };
+        for (id, event) in trace
+            .since(request)
+            .take_while(|(id, _)| id.0 < request.0 + MAX_SEARCHED)
+        {
+            search.observe(id, event);
+        }
+        Some(Self {
+            words: Rc::clone(words),
+            node: *node,
+            at: asked.at,
+            is_certain: search.number.is_some(),
+            tellings: search.found,
+        })
+    }
+
+    /// How many of its messages were this to their receivers.
+    #[must_use]
+    pub fn count(&self, told: Novelty) -> usize {
+        self.tellings.iter().filter(|one| one.told == told).count()
+    }
+
+    /// The nodes that have heard of it, each below the one that told it first, and then the services that were asked.
+    #[must_use]
+    pub fn parties(&self) -> Vec<Party> {
+        let (mut order, mut stack) = (Vec::new(), vec![Party::Node(self.node)]);
+        while let Some(party) = stack.pop() {
+            order.push(party);
+            let firsts = self
+                .tellings
+                .iter()
+                .filter(|one| one.told == Novelty::First && one.from == party);
+            stack.extend(firsts.rev().map(|one| one.to));
+        }
+        let arrived = self.tellings.iter().filter(|one| one.told != Novelty::Lost);
+        let others: BTreeSet<Party> = arrived
+            .flat_map(|one| [one.from, one.to])
+            .filter(|party| !order.contains(party))
+            .collect();
+        order.extend(others);
+        order
+    }
+}
+
+struct Search<'a> {
+    trace: &'a Trace,
+    /// The sender of the request in its message, until its node has heard it.
+    client: Option<String>,
+    number: Option<u64>,
+    found: Vec<Telling>,
+    informed: BTreeSet<NodeId>,
+    /// The events that have sent messages of the request, each with its time, its line, and whether it is a reply.
+    sent: BTreeMap<EventId, (Micros, Rc<str>, bool)>,
+    /// The nodes whose last message belonged to the request.
+    busy: BTreeSet<NodeId>,
+    /// The sender and the number of each such message that wants a reply.
+    asked: BTreeSet<(NodeId, String)>,
+    /// The sender and the body of each, without its number.
+    bodies: BTreeSet<(NodeId, String)>,
+}
+
+impl<'a> Search<'a> {
+    fn observe(&mut self, id: EventId, event: &Event) {
+        match &event.kind {
+            EventKind::Sent { packet, .. } => {
+                if let Some(line) = self.printed(event)
+                    && let Some(is_reply) = self.belongs(packet.from, Some(packet.to), line)
+                {
+                    self.sent.insert(id, (event.at, line.into(), is_reply));
+                }
+            }
+            EventKind::Delivered { sent, packet, .. } | EventKind::Lost { sent, packet, .. } => {
+                let Some((sent_at, line, is_reply)) = self.sent.get(sent).cloned() else {
+                    return;
+                };
+                let told = match event.kind {
+                    EventKind::Lost { .. } => Novelty::Lost,
+                    _ if (!is_reply || self.number.is_some())
+                        && self.informed.insert(packet.to) =>
+                    {
+                        Novelty::First
+                    }
+                    _ if is_reply => Novelty::Exchange,
+                    _ => Novelty::Again,
+                };
+                let (from, to) = (Party::Node(packet.from), Party::Node(packet.to));
+                self.found.push(Telling {
+                    from,
+                    to,
+                    sent_at,
+                    ended_at: event.at,
+                    event: id,
+                    line,
+                    told,
+                });
+            }
+            EventKind::Node {
+                node,
+                event: NodeEvent::Service(message),
+            } => {
+                let (own, service) = (Party::Node(*node), Party::Service(message.service));
+                let (from, to, belongs) = if message.is_reply {
+                    (
+                        service,
+                        own,
+                        event
+                            .cause()
+                            .is_some_and(|cause| self.sent.contains_key(&cause)),
+                    )
+                } else {
+                    (
+                        own,
+                        service,
+                        self.belongs(*node, None, &message.line).is_some(),
+                    )
+                };
+                if belongs {
+                    let line = Rc::clone(&message.line);
+                    self.sent
+                        .insert(id, (event.at, Rc::clone(&line), message.is_reply));
+                    self.found.push(Telling {
+                        from,
+                        to,
+                        sent_at: event.at,
+                        ended_at: message.arrives_at,
+                        event: id,
+                        line,
+                        told: Novelty::Exchange,
+                    });
+                }
+            }
+            EventKind::Node {
+                node,
+                event: NodeEvent::Heard(line),
+            } => {
+                let origin = event.cause().map(|cause| {
+                    match self.trace.get(cause).map(|earlier| &earlier.kind) {
+                        Some(EventKind::Delivered { sent, .. }) => *sent,
+                        _ => cause,
+                    }
+                });
+                let is_sender = |name: &mut String| {
+                    MessageLine::parse(line).is_some_and(|heard| heard.src.as_ref() == Some(name))
+                };
+                let is_request = self.client.take_if(is_sender).is_some();
+                if is_request || origin.is_some_and(|cause| self.sent.contains_key(&cause)) {
+                    self.busy.insert(*node);
+                } else {
+                    self.busy.remove(node);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The line that a program has printed to send a message.
+    fn printed(&self, sent: &Event) -> Option<&'a str> {
+        match &self.trace.get(sent.cause()?)?.kind {
+            EventKind::Acted { action, .. } => match &**action {
+                Action::Output { line, .. } => Some(line),
+                _ => None,
+            },
+            _ => None,
+        }
+    }
+
+    /// `None` if a message does not belong to the request, and else whether it is a reply. `to` is `None` for a service.
+    fn belongs(&mut self, from: NodeId, to: Option<NodeId>, line: &str) -> Option<bool> {
+        if let Some(number) = self.number {
+            return numbers_in(line)
+                .any(|found| found == number)
+                .then(|| line.contains("\"in_reply_to\""));
+        }
+        if !self.informed.contains(&from) {
+            return None;
+        }
+        let mut envelope: Value = serde_json::from_str(line).ok()?;
+        let body = envelope["body"].as_object_mut()?;
+        if let Some(request) = body.get("in_reply_to").filter(|id| !id.is_null()) {
+            return self
+                .asked
+                .contains(&(to?, request.to_string()))
+                .then_some(true);
+        }
+        let id = body.remove("msg_id");
+        let content = (from, envelope["body"].to_string());
+        // Different requests read the same key of a service.
+        let is_repetition = to.is_some() && self.bodies.contains(&content);
+        (is_repetition || self.busy.contains(&from)).then(|| {
+            self.bodies.insert(content);
+            self.asked.extend(id.map(|known| (from, known.to_string())));
+            false
+        })
+    }
+}

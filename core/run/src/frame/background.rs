@@ -1,0 +1,66 @@
+//! What Kubernetes does for itself in a cluster that also holds the objects of users.
+
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::Request;
+use glassraft_base::kubernetes::{self, Head, Writer};
+use glassraft_world::raft_log::Subject;
+
+use super::Frame;
+
+/// A request without a response so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OpenRequest {
+    /// The node that it was sent to.
+    pub node: NodeId,
+    /// Whether Kubernetes has sent it for itself.
+    pub is_background: bool,
+}
+
+impl Frame {
+    /// Whether Kubernetes does this for itself, as it does all the time. Without Kubernetes, keys like its own belong to a
+    /// user, as in the scene about it.
+    #[must_use]
+    pub fn is_background(&self, subject: &Subject) -> bool {
+        self.has_kubernetes()
+            && match subject {
+                Subject::Delete(key) => self
+                    .object(key)
+                    .is_some_and(|head| head.writer == Writer::Kubernetes),
+                subject => subject.is_routine_of_kubernetes(),
+            }
+    }
+
+    /// Whether Kubernetes sends a request for itself. What a user types in the page is not external, and always news.
+    #[doc(hidden)]
+    pub fn is_background_request(&self, request: &Request, is_external: bool) -> bool {
+        is_external && self.has_kubernetes() && self.is_background(&Subject::of_request(request))
+    }
+
+    /// Whether this writes or deletes an object that belongs to another one. Controllers do that for what a user has
+    /// written: pods for a deployment.
+    #[must_use]
+    pub fn is_about_owned_object(&self, subject: &Subject) -> bool {
+        match subject {
+            Subject::Object(object) => object.head.is_owned,
+            Subject::Delete(key) => self.object(key).is_some_and(|head| head.is_owned),
+            _ => false,
+        }
+    }
+
+    /// The last object of a key. All catalogs may have deleted it.
+    fn object(&self, key: &[u8]) -> Option<Head> {
+        if !kubernetes::is_own_key(key) {
+            return None;
+        }
+        let mut held = self.nodes.iter().filter_map(|node| node.held(key));
+        if let Some(value) = held.next() {
+            return Head::read(key, &value);
+        }
+        let logs = self.nodes.iter().flat_map(|node| node.newest_entries());
+        let mut written = logs.filter_map(|entry| match Subject::of_entry(entry) {
+            Subject::Object(object) if object.key == key => Some(object.head),
+            _ => None,
+        });
+        written.next()
+    }
+}

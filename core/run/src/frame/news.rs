@@ -1,0 +1,129 @@
+//! Which messages tell their receiver something new. A leader says most things several times.
+
+use glassraft_base::{NodeId, Role};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{MessageKind, Packet, SystemId};
+
+use super::{Frame, NodeFrame};
+
+/// What a message changes at its receiver.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum News {
+    /// Entries that the receiver does not have.
+    Entries,
+    /// That entries are committed which the receiver has.
+    Commit,
+    /// Anything else.
+    Other,
+}
+
+impl Frame {
+    /// What a message will change when it arrives; `None` if nothing.
+    #[must_use]
+    pub fn news(&self, packet: &Packet) -> Option<News> {
+        let receiver = self.node(packet.to)?;
+        let is_news = match packet.kind {
+            MessageKind::Append | MessageKind::Heartbeat => {
+                return self.news_of_leader(packet, receiver);
+            }
+            MessageKind::AppendResponse => {
+                packet.reject
+                    || receiver.role() == Some(Role::Leader)
+                        && u64::from(packet.index) > receiver.commit
+            }
+            MessageKind::VoteRequest => packet.label != 0 || receiver.term <= packet.term.into(),
+            MessageKind::VoteResponse => {
+                packet.label != 0 || receiver.role() == Some(Role::Candidate)
+            }
+            MessageKind::PreVoteResponse => receiver.role() == Some(Role::PreCandidate),
+            MessageKind::HeartbeatResponse => false,
+            _ => true,
+        };
+        is_news.then_some(News::Other)
+    }
+
+    fn news_of_leader(&self, packet: &Packet, receiver: &NodeFrame) -> Option<News> {
+        let (before, count) = (u64::from(packet.index), u64::from(packet.entries));
+        let sender = self.node(packet.from)?;
+        let term = |node: &NodeFrame, index| node.entry(index).map(LogEntry::term);
+        let last = before + count;
+        let has_last = last <= receiver.last_index()
+            && (term(receiver, last) == term(sender, last) || last < receiver.first_index);
+        if count > 0 && !has_last {
+            return Some(News::Entries);
+        }
+        // A heartbeat names only entries that the receiver is known to have.
+        let known = match packet.kind {
+            MessageKind::Heartbeat => packet.commit.into(),
+            _ => u64::from(packet.commit).min(last),
+        };
+        let hears = receiver.role().is_some() && packet.label == 0;
+        (hears && known > receiver.commit).then_some(News::Commit)
+    }
+}
+
+/// The votes for a candidate, as it counts them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Votes {
+    /// The voters whose votes have arrived, the candidate first.
+    pub arrived: Vec<NodeId>,
+    /// Those whose votes are on their way.
+    pub under_way: Vec<NodeId>,
+}
+
+impl Frame {
+    /// The votes for a candidate, or the pre-votes.
+    #[must_use]
+    pub fn votes(&self, candidate: NodeId) -> Votes {
+        let Some(node) = self.node(candidate) else {
+            return Votes::default();
+        };
+        let is_vote = |kind: MessageKind| match node.role() {
+            Some(Role::PreCandidate) => kind == MessageKind::PreVoteResponse,
+            _ => kind == MessageKind::VoteResponse,
+        };
+        let flights = self.in_flight.by_age().into_iter().filter(|flight| {
+            let packet = &flight.packet;
+            packet.to == candidate
+                && !packet.reject
+                && is_vote(packet.kind)
+                && is_counted(packet, node)
+                && !self.links.get(packet.from, candidate).cut
+        });
+        let mut under_way: Vec<NodeId> = Vec::new();
+        for from in flights.map(|flight| flight.packet.from) {
+            if !node.votes.contains(&from) && !under_way.contains(&from) {
+                under_way.push(from);
+            }
+        }
+        Votes {
+            arrived: node.votes.clone(),
+            under_way,
+        }
+    }
+
+    /// Counts a vote that a candidate has received.
+    #[cold]
+    pub(super) fn count_vote(&mut self, packet: &Packet) {
+        let role = match packet.kind {
+            MessageKind::VoteResponse => Role::Candidate,
+            _ => Role::PreCandidate,
+        };
+        let is_new = self.node(packet.to).is_some_and(|node| {
+            is_counted(packet, node)
+                && node.role() == Some(role)
+                && !node.votes.contains(&packet.from)
+        });
+        if is_new && let Some(node) = self.node_mut(packet.to) {
+            node.votes.push(packet.from);
+        }
+    }
+}
+
+/// Whether a message is a vote for its receiver in its present term. Programs of students may send no term. The servers of
+/// ZooKeeper tell each other whom they vote for.
+fn is_counted(packet: &Packet, receiver: &NodeFrame) -> bool {
+    let label = SystemId::of_message_label(packet.label);
+    let is_present = packet.term == 0 || u64::from(packet.term) >= receiver.term;
+    is_present && label.is_none_or(|(system, _)| system != SystemId::ZooKeeper as u8)
+}

@@ -1,0 +1,89 @@
+//! What clients with open streams do: hold a lock, wait for one, or watch a key.
+
+use bytes::Bytes;
+
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{KeyValue, lock_name};
+
+use super::{Frame, NodeFrame, StreamFrame};
+
+/// How many keys are searched for that of a lease.
+const MAX_SEARCHED_KEYS: usize = 1_000;
+
+/// What a client does with an open stream.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum StreamUse {
+    /// It has the lock of this name.
+    Holds(Bytes),
+    /// It waits for the lock of this name.
+    Queues(Bytes),
+    /// It keeps a lease alive.
+    KeepsAlive,
+    /// It watches this key, or the keys from this one on.
+    Watches(Bytes),
+    /// Its connection is broken, and it connects again.
+    Reconnects,
+}
+
+impl Frame {
+    /// What the newest client with an open stream to a node does.
+    #[must_use]
+    pub fn stream_use(&self, node: NodeId) -> Option<StreamUse> {
+        let streams = self.streams.values().rev();
+        let mut at_node = streams.filter(|stream| stream.node == node);
+        at_node.find_map(|stream| self.use_of(stream))
+    }
+
+    fn use_of(&self, stream: &StreamFrame) -> Option<StreamUse> {
+        if stream.is_broken {
+            return Some(StreamUse::Reconnects);
+        }
+        if let Some(kept) = stream.leases.alive(self.at).next() {
+            return Some(
+                self.use_of_lease(kept.lease)
+                    .unwrap_or(StreamUse::KeepsAlive),
+            );
+        }
+        // A client that waits for a lock watches the key before its own.
+        let mut watched = stream.watchers.iter().map(|watcher| &watcher.create.key);
+        let key = watched.find(|key| lock_name(key).is_none())?;
+        Some(StreamUse::Watches(key.clone()))
+    }
+
+    fn use_of_lease(&self, lease: i64) -> Option<StreamUse> {
+        let running = self.nodes.iter().filter(|node| node.role().is_some());
+        let node = running.max_by_key(|node| node.revision)?;
+        let keys = node.keyspace.values().take(MAX_SEARCHED_KEYS);
+        let mut kvs = keys.map(|version| &version.kv);
+        let kv = kvs.find(|kv| kv.lease == lease && lock(kv).is_some())?;
+        let name = Bytes::copy_from_slice(lock(kv)?);
+        Some(if node.has_lock(&kv.key)? {
+            StreamUse::Holds(name)
+        } else {
+            StreamUse::Queues(name)
+        })
+    }
+}
+
+impl NodeFrame {
+    /// Whether the client that created a key has the lock, by this node's catalog: the oldest key in the queue
+    /// has it. `None` if the key belongs to no lock.
+    #[must_use]
+    pub fn has_lock(&self, key: &[u8]) -> Option<bool> {
+        let own = &self.keyspace.get(key)?.kv;
+        let name = lock(own)?;
+        let mut queue = self
+            .keyspace
+            .values()
+            .map(|version| &version.kv)
+            .filter(|kv| lock(kv) == Some(name));
+        Some(queue.all(|kv| kv.create_revision >= own.create_revision))
+    }
+}
+
+/// The name of the lock that a key belongs to. The key is named by its lease, and has no value.
+fn lock(kv: &KeyValue) -> Option<&[u8]> {
+    let name = lock_name(&kv.key)?;
+    let is_named_by_lease = kv.key[name.len() + 1..] == *format!("{:x}", kv.lease).as_bytes();
+    (is_named_by_lease && kv.value.is_empty()).then_some(name)
+}

@@ -1,0 +1,339 @@
+//! A world together with everything that happened in it.
+
+mod changes;
+mod inbox;
+mod key_history;
+mod own_work;
+mod recording;
+mod search;
+mod seek;
+mod steps;
+
+pub use inbox::ProgramUpdate;
+pub use key_history::{KeyHistory, KeyVersion, MAX_KEY_VERSIONS};
+pub use recording::{Receipt, RecordedAction, Recording};
+pub use search::{SEARCH_LIMIT_US, Search, SearchProgress};
+pub use seek::SeekError;
+pub use steps::{StepKind, StepMatcher};
+
+use std::fmt;
+
+use crate::systems;
+use glassraft_base::etcd_api::{RequestResult, StatusResponse, StreamUpdate};
+use glassraft_base::{Behaviour, Micros, NodeId, RequestId};
+use glassraft_etcd::member::{Member, MemberView};
+use glassraft_world::{Action, ActionError, EventId, Measurements, Setup, SetupError, Simulation};
+
+use super::frame::KeyFrames;
+use super::{Frame, Timeline, Trace, TraceLimits};
+
+use inbox::Inbox;
+
+/// The maximum number of actions in a run: two hours with 100 requests a second of external clients.
+pub const MAX_ACTIONS: usize = 1_000_000;
+
+/// The maximum number of consecutive steps without an event. The clock of a node that is not a
+/// voter, for example, ticks without any event.
+const MAX_SILENT_STEPS: u32 = 100_000;
+
+/// The number of steps between two calls of `over_budget`.
+pub(super) const STEPS_PER_CHECK: u32 = 64;
+
+/// A simulated cluster with its recording, its trace and its current frame.
+///
+/// Long operations take a closure `over_budget`. They call it from time to time, and return as
+/// soon as it returns `true`, so that a caller can continue them later.
+pub struct Run {
+    pub(super) world: Box<dyn Simulation>,
+    recording: Recording,
+    /// One for each action of `recording`.
+    receipts: Vec<Receipt>,
+    /// The number of actions, with those that [`Self::take_actions`] has moved out of `recording`.
+    action_count: usize,
+    trace: Trace,
+    timeline: Timeline,
+    /// The state after the last event.
+    frame: Frame,
+    key_frames: KeyFrames,
+    inbox: Inbox,
+}
+
+/// The state of the cluster is too long to print.
+impl fmt::Debug for Run {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Run")
+            .field("now", &self.now())
+            .field("events", &self.trace.len())
+            .finish_non_exhaustive()
+    }
+}
+
+impl Run {
+    /// Starts a run.
+    ///
+    /// # Errors
+    /// The setup is invalid.
+    pub fn new(setup: Setup, seed: u64) -> Result<Self, SetupError> {
+        Self::with_limits(setup, seed, TraceLimits::default())
+    }
+
+    /// Starts a run whose trace is limited.
+    ///
+    /// # Errors
+    /// The setup is invalid.
+    pub fn with_limits(setup: Setup, seed: u64, limits: TraceLimits) -> Result<Self, SetupError> {
+        let mut trace = Trace::new(setup.system, limits);
+        let world = systems::start(setup.clone(), seed, trace.tail_mut())?;
+        let frame = Frame::new(setup.nodes);
+        let mut run = Self {
+            world,
+            trace,
+            timeline: Timeline::new(setup.nodes),
+            key_frames: KeyFrames::new(&frame),
+            frame,
+            inbox: Inbox::default(),
+            receipts: Vec::new(),
+            action_count: 0,
+            recording: Recording {
+                setup,
+                seed,
+                actions: Vec::new(),
+            },
+        };
+        run.process_new_events();
+        Ok(run)
+    }
+
+    /// The inputs that reproduce the run so far.
+    #[must_use]
+    pub fn recording(&self) -> &Recording {
+        &self.recording
+    }
+
+    /// Records another behaviour, under which the run takes the same course.
+    pub(super) fn set_behaviour(&mut self, behaviour: Behaviour) {
+        self.recording.setup.behaviour = behaviour;
+    }
+
+    /// Moves the recorded actions out of the run, for a long run whose caller keeps them in less memory.
+    /// From then on, [`Self::recording`] has only later actions, and does not reproduce the run.
+    pub fn take_actions(&mut self) -> Vec<RecordedAction> {
+        self.receipts = Vec::new();
+        std::mem::take(&mut self.recording.actions)
+    }
+
+    /// The recorded action with this index, and what it has set off.
+    #[doc(hidden)]
+    pub fn action(&self, index: usize) -> Option<(&RecordedAction, &Receipt)> {
+        self.recording
+            .actions
+            .get(index)
+            .zip(self.receipts.get(index))
+    }
+
+    /// Stops keeping frames of the past, which only stepping back needs. Each of them holds log entries that the
+    /// nodes have compacted since.
+    pub fn stop_keeping_frames(&mut self) {
+        self.key_frames.stop();
+    }
+
+    /// The number of actions so far.
+    #[must_use]
+    pub fn action_count(&self) -> usize {
+        self.action_count
+    }
+
+    /// The setup of the run.
+    #[must_use]
+    pub fn setup(&self) -> &Setup {
+        &self.recording.setup
+    }
+
+    /// The virtual time since the start of the run.
+    #[must_use]
+    pub fn now(&self) -> Micros {
+        self.world.now()
+    }
+
+    /// The time of the next step.
+    #[must_use]
+    pub fn next_at(&self) -> Option<Micros> {
+        self.world.next_at()
+    }
+
+    /// The number of steps that the world has taken.
+    #[must_use]
+    pub fn steps(&self) -> u64 {
+        self.world.steps()
+    }
+
+    /// The events of the run.
+    #[must_use]
+    pub fn trace(&self) -> &Trace {
+        &self.trace
+    }
+
+    /// The states of each node over the whole run.
+    #[must_use]
+    pub fn timeline(&self) -> &Timeline {
+        &self.timeline
+    }
+
+    /// The real state of an etcd member, for tests that compare a frame with it.
+    #[must_use]
+    pub fn view(&self, node: NodeId) -> Option<MemberView<'_>> {
+        let member: &Member = self.world.program(node)?.downcast_ref()?;
+        Some(member.view())
+    }
+
+    /// What a member of etcd says of itself, read without a request; `None` while it is down.
+    #[must_use]
+    pub fn member_status(&self, node: NodeId) -> Option<StatusResponse> {
+        let member: &Member = self.world.program(node)?.downcast_ref()?;
+        member.status()
+    }
+
+    /// Returns what the world has measured since the last call. The first call only begins it.
+    pub fn take_measurements(&mut self) -> Measurements {
+        self.world.take_measurements()
+    }
+
+    /// The state after the last event.
+    #[must_use]
+    pub fn frame(&self) -> &Frame {
+        &self.frame
+    }
+
+    /// Since when two nodes can reach each other; `None` if they cannot.
+    #[must_use]
+    pub fn connected_since(&self, one: NodeId, other: NodeId) -> Option<Micros> {
+        self.world.connected_since(one, other)
+    }
+
+    /// Checks whether an action is possible now, without any effect.
+    ///
+    /// # Errors
+    /// The error that [`Run::act`] would return, apart from the limit of actions.
+    pub fn check(&self, action: &Action) -> Result<(), ActionError> {
+        self.world.check(action)
+    }
+
+    /// Executes and records a user's action. Returns the id of the request or stream that it
+    /// starts, if any.
+    ///
+    /// # Errors
+    /// The action is not possible now. Nothing has changed.
+    pub fn act(&mut self, action: Action) -> Result<Option<RequestId>, ActionError> {
+        if self.action_count >= MAX_ACTIONS {
+            return Err(ActionError::TooManyActions(MAX_ACTIONS));
+        }
+        let recorded = RecordedAction {
+            step: self.world.steps(),
+            at: self.world.now(),
+            action: action.clone(),
+        };
+        let first_event = self.trace.len();
+        let id = self.world.act(action, self.trace.tail_mut())?;
+        if let Some(id) = id {
+            self.inbox.open(id, &recorded.action);
+        }
+        self.recording.actions.push(recorded);
+        self.receipts.push(Receipt {
+            events: first_event..self.trace.len(),
+            started: id,
+        });
+        self.action_count += 1;
+        self.process_new_events();
+        Ok(id)
+    }
+
+    /// Advances the world to the next event and returns the event. `None` if there is none within
+    /// very many steps.
+    pub fn step(&mut self) -> Option<EventId> {
+        self.step_to_event(Micros::MAX)
+    }
+
+    /// Like [`Self::step`], but only up to the time `at`. `None` if there is no event until then.
+    pub fn step_until(&mut self, at: Micros) -> Option<EventId> {
+        let event = self.step_to_event(at);
+        if event.is_none() && self.world.next_at().is_none_or(|next| next > at) {
+            self.world.advance_time_to(at);
+        }
+        event
+    }
+
+    fn step_to_event(&mut self, until: Micros) -> Option<EventId> {
+        let first = EventId(self.trace.len());
+        for _ in 0..MAX_SILENT_STEPS {
+            if !self.step_world(until) {
+                return None;
+            }
+            if self.trace.len() > first.0 {
+                self.process_new_events();
+                return Some(first);
+            }
+        }
+        None
+    }
+
+    /// Advances to the time `at`. Returns whether it was reached before `over_budget` returned
+    /// `true`.
+    pub fn advance_to(&mut self, at: Micros, mut over_budget: impl FnMut() -> bool) -> bool {
+        let mut until_check = STEPS_PER_CHECK;
+        while self.step_world(at) {
+            until_check -= 1;
+            if until_check == 0 {
+                self.process_new_events();
+                if over_budget() {
+                    return false;
+                }
+                until_check = STEPS_PER_CHECK;
+            }
+        }
+        self.process_new_events();
+        self.world.advance_time_to(at);
+        true
+    }
+
+    /// Advances to the time `at`.
+    pub fn advance(&mut self, at: Micros) {
+        self.advance_to(at, || false);
+    }
+
+    /// Takes the result of a request; `None` while it is open, or if the result was taken before.
+    pub fn take_result(&mut self, id: RequestId) -> Option<RequestResult> {
+        self.inbox.take_result(id)
+    }
+
+    /// Takes what the client of a stream received since the last call; `None` if there is no such
+    /// stream, or its end was taken before.
+    pub fn take_stream_update(&mut self, id: RequestId) -> Option<StreamUpdate> {
+        self.inbox.take_stream_update(id)
+    }
+
+    /// Takes what a client program has printed since the last call; `None` if there is no such
+    /// program, or its end was taken before.
+    pub fn take_program_update(&mut self, id: RequestId) -> Option<ProgramUpdate> {
+        self.inbox.take_program_update(id)
+    }
+
+    /// Takes the next step of the world if it is due at `until` at the latest. Returns whether it
+    /// was. The caller has to call [`Self::process_new_events`] soon.
+    #[inline]
+    pub(super) fn step_world(&mut self, until: Micros) -> bool {
+        self.world.step_until(until, self.trace.tail_mut())
+    }
+
+    /// Applies new events to everything that is folded from them.
+    pub(super) fn process_new_events(&mut self) {
+        let first_new = EventId(self.frame.events);
+        for event in self.trace.slices_since(first_new).flatten() {
+            self.timeline.apply(event, &self.frame);
+            self.frame.apply(event);
+            self.inbox.apply(&event.kind);
+        }
+        if self.trace.start_page_if_full() {
+            self.key_frames.offer(&self.frame, self.trace.dropped());
+        }
+    }
+}

@@ -1,0 +1,323 @@
+//! Random runs with every kind of fault, held to all promises.
+//!
+//! [`soak`] starts a random cluster with clients, and disturbs it until it has enough events or a
+//! promise is broken. A soak is a function of its seed and its [`SoakOptions`]. [`shrink()`] then removes
+//! all actions that are not needed to break the promise.
+//!
+//! # What a run consists of
+//! - **A cluster** of one to seven voters, with random latencies and options, and clients that read and write.
+//! - **Disturbances** at random times (`actions.rs`): crashes of some and of all nodes, pauses, partitions,
+//!   slow, lossy and reordering links, lost and late messages, slow and full disks, clocks that drift and jump,
+//!   new leaders. Others end these faults, so that clients get answers.
+//! - **Other members** (`members.rs`): the cluster shrinks to one voter and grows again, with learners, through
+//!   joint consensus, and with a change while another is pending. New machines take the place of removed ones.
+//! - **Strikes.** Some nodes crash or are cut off right after their role, vote or configuration has changed. Their disk
+//!   and the other nodes may not know of the change yet, so a fault does the most harm then.
+//!
+//! With all of them, every promise must be kept.
+//!
+//! # What is left out
+//! Faults that Raft does not tolerate: disks that lie or are wiped, and proposals that arrive twice. So are
+//! lease reads, which trust the clocks.
+//!
+//! A cluster that removes members can lose its majority, and then stands still. That breaks no promise.
+
+mod actions;
+mod fault_plan;
+mod members;
+mod shrink;
+
+use std::collections::BTreeMap;
+
+use rand::Rng as _;
+use rand_pcg::Pcg32;
+
+use crate::check::{Linearizability, RunObserver};
+use crate::{Recording, Run};
+use glassraft_base::etcd_api::StreamResponse;
+use glassraft_base::{BrokenRule, BrokenRules, Micros, NodeId, Role};
+use glassraft_redis::Process;
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::{
+    Action, DiskSetup, DurationRange, Event, EventId, EventKind, Latency, LatencyShape,
+    NetworkSetup, NodeEvent, Setup, StreamEvent, SystemId, Workload,
+};
+
+use actions::{random_actions, strike};
+pub use fault_plan::{AWAIT_END, FINISH, FaultClass, FaultPlan, PlanOptions, PlannedFault};
+pub use shrink::shrink;
+
+/// The stream of random numbers for a soak. The run itself has other streams.
+const RANDOM_STREAM: u64 = 0x50a4;
+
+/// The longest time between two disturbances.
+const MAX_PAUSE_US: Micros = 500_000;
+
+/// How often a soak looks for nodes whose role, vote or configuration has changed.
+const STEP_US: Micros = 5_000;
+
+/// On average, one in this many of these changes is followed by a strike.
+const CHANGES_PER_STRIKE: u32 = 20;
+
+/// The size of a soak.
+#[derive(Clone, Copy, Debug)]
+pub struct SoakOptions {
+    /// The system that runs.
+    pub system: SystemId,
+    /// The number of nodes; `None` for 1 to 7, depending on the seed, or the three of another system than
+    /// etcd.
+    pub nodes: Option<u8>,
+    /// The number of events after which a run ends.
+    pub events: u64,
+    /// The rules that all nodes break.
+    pub broken_rules: BrokenRules,
+}
+
+/// A promise that was broken.
+#[derive(Clone, Debug, PartialEq)]
+pub struct BrokenPromise {
+    pub promise: Promise,
+    /// The event that broke it.
+    pub at: EventId,
+    /// The time of that event.
+    pub time: Micros,
+    /// The proof.
+    pub evidence: String,
+}
+
+/// The result of a soak.
+#[derive(Clone, Debug)]
+pub struct SoakReport {
+    /// The number of events.
+    pub events: u64,
+    /// The number of disturbances of each kind.
+    pub disturbances: BTreeMap<&'static str, u64>,
+    /// The number of elected leaders.
+    pub elections: u64,
+    /// The number of client operations that were judged.
+    pub operations: u64,
+    /// The number of changes that watchers were told.
+    pub watched: u64,
+    /// Whether the search for their order was too long.
+    pub is_undecided: bool,
+    /// The inputs that reproduce the run.
+    pub recording: Recording,
+    /// Whether a client saw what no single server would have answered, in a system that does not promise
+    /// that (Redis).
+    pub has_anomaly: bool,
+    /// The promise that was broken first.
+    pub broken: Option<BrokenPromise>,
+}
+
+/// Disturbs a random cluster.
+#[must_use]
+pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
+    let mut random = Pcg32::new(seed, RANDOM_STREAM);
+    let mut setup = match options.system {
+        SystemId::Etcd => random_setup(&mut random, options.nodes),
+        other => random_setup_of(other, &mut random, options.nodes),
+    };
+    setup.options.broken_rules = options.broken_rules;
+    // Lease reads need it.
+    setup.options.check_quorum |= setup.options.breaks(BrokenRule::ReadByLease);
+    let mut judged = JudgedRun {
+        run: Run::new(setup, seed).expect("random setups are valid"),
+        observer: RunObserver::new(),
+        elections: 0,
+        watched: 0,
+    };
+    let workload = Action::Workload {
+        workload: random_workload(&mut random),
+    };
+    judged.run.act(workload).expect("the workload is valid");
+    for action in preparations(options.system, judged.run.setup().nodes) {
+        judged.run.act(action).expect("the node is up");
+    }
+    let mut disturbances = BTreeMap::new();
+    let mut next_at = random.gen_range(0..MAX_PAUSE_US);
+    while judged.run.trace().len() < options.events && judged.observer.first_violation().is_none() {
+        let step_end = judged.run.now() + STEP_US;
+        let changed = judged.advance(step_end.min(next_at));
+        let (kind, actions) = if let Some(node) = changed
+            && random.gen_range(0..CHANGES_PER_STRIKE) == 0
+        {
+            judged.advance(judged.run.now() + random_delay(&mut random));
+            strike(&mut random, judged.run.frame(), node)
+        } else if judged.run.now() >= next_at {
+            next_at = judged.run.now() + random.gen_range(0..MAX_PAUSE_US);
+            random_actions(&mut random, options.system, &judged.run)
+        } else {
+            continue;
+        };
+        // An action that is impossible at this moment is refused.
+        let done = actions
+            .into_iter()
+            .filter(|action| judged.run.act(action.clone()).is_ok());
+        if done.count() > 0 {
+            *disturbances.entry(kind).or_insert(0) += 1;
+        }
+    }
+    let JudgedRun { run, observer, .. } = &judged;
+    SoakReport {
+        events: run.trace().len(),
+        disturbances,
+        elections: judged.elections,
+        operations: observer.linearizability.judged(),
+        watched: judged.watched,
+        is_undecided: observer.linearizability.verdict() == Linearizability::Undecided,
+        has_anomaly: !Promise::Linearizability.is_made_by(options.system)
+            && !observer.verdict(Promise::Linearizability).is_held(),
+        broken: first_broken(run, observer),
+        recording: run.recording().clone(),
+    }
+}
+
+/// A run, with everything that is counted and checked while it advances.
+struct JudgedRun {
+    run: Run,
+    observer: RunObserver,
+    elections: u64,
+    watched: u64,
+}
+
+impl JudgedRun {
+    /// Advances to the time `at`. Returns the last node whose role, vote or configuration has changed.
+    fn advance(&mut self, at: Micros) -> Option<NodeId> {
+        let first = EventId(self.run.trace().len());
+        self.observer
+            .advance(&mut self.run, at)
+            .expect("the trace keeps the events of a step");
+        let mut changed = None;
+        for (_, event) in self.run.trace().since(first) {
+            self.watched += changes_told(event);
+            if let EventKind::Node { node, event } = &event.kind {
+                self.elections += u64::from(is_election(event));
+                if is_change(event) {
+                    changed = Some(*node);
+                }
+            }
+        }
+        changed
+    }
+}
+
+/// A delay of up to 128 ms, with a random order of magnitude: some bugs show only if a node crashes before the next
+/// message, others after a few messages and before the end of a slow write.
+fn random_delay(random: &mut Pcg32) -> Micros {
+    let longest = 1_000 << random.gen_range(0..8);
+    random.gen_range(0..longest)
+}
+
+/// The number of changes that an event tells a watcher.
+fn changes_told(event: &Event) -> u64 {
+    match &event.kind {
+        EventKind::Stream {
+            event: StreamEvent::Received(response),
+            ..
+        } => match &**response {
+            StreamResponse::Watch(watch) => watch.events.len() as u64,
+            StreamResponse::LeaseKeepAlive(_) => 0,
+        },
+        _ => 0,
+    }
+}
+
+/// Whether a node's role, vote or configuration has changed.
+fn is_change(event: &NodeEvent) -> bool {
+    matches!(
+        event,
+        NodeEvent::Became { .. } | NodeEvent::Voted { .. } | NodeEvent::Configured { .. }
+    )
+}
+
+fn is_election(event: &NodeEvent) -> bool {
+    matches!(
+        event,
+        NodeEvent::Became {
+            role: Role::Leader,
+            ..
+        }
+    )
+}
+
+fn first_broken(run: &Run, observer: &RunObserver) -> Option<BrokenPromise> {
+    let (promise, at) = observer.first_violation()?;
+    let Verdict::Violated { evidence, .. } = observer.verdict(promise) else {
+        return None;
+    };
+    Some(BrokenPromise {
+        promise,
+        at,
+        time: run.trace().get(at).map_or(run.now(), |event| event.at),
+        evidence: evidence.to_string(),
+    })
+}
+
+fn random_setup(random: &mut Pcg32, nodes: Option<u8>) -> Setup {
+    let mut setup = Setup {
+        nodes: nodes.unwrap_or_else(|| random.gen_range(1..=7)),
+        network: NetworkSetup {
+            latency: Latency {
+                min_us: 1_000,
+                max_us: random.gen_range(2_000..200_000),
+                shape: LatencyShape::LongTail,
+            },
+            ..NetworkSetup::default()
+        },
+        disk: DiskSetup {
+            sync: DurationRange {
+                min_us: 1_000,
+                max_us: random.gen_range(2_000..100_000),
+            },
+        },
+        ..Setup::default()
+    };
+    setup.options.pre_vote = random.gen_range(0..2) == 0;
+    setup.options.check_quorum = random.gen_range(0..4) > 0;
+    setup.options.snapshot_entries = random.gen_range(10..500);
+    setup.options.catch_up_entries = random.gen_range(0..50);
+    // The check refuses most changes of the members while nodes crash.
+    setup.options.strict_reconfig_check = random.gen_range(0..4) == 0;
+    if random.gen_range(0..4) == 0 {
+        // Each message has one entry.
+        setup.options.max_size_per_message_bytes = 1;
+    }
+    setup
+}
+
+/// Other systems have their own defaults, and nodes in one data centre.
+fn random_setup_of(system: SystemId, random: &mut Pcg32, nodes: Option<u8>) -> Setup {
+    let mut setup = Setup::of(system);
+    setup.nodes = nodes.unwrap_or(setup.nodes);
+    setup.network.latency.max_us = random.gen_range(2_000..20_000);
+    setup
+}
+
+/// What makes a failover so fast that it happens between two disturbances.
+fn preparations(system: SystemId, nodes: u8) -> Vec<Action> {
+    if system != SystemId::Redis {
+        return Vec::new();
+    }
+    let actions = NodeId::first(nodes).map(|node| {
+        let port = Process::Sentinel.port(node);
+        let words =
+            format!("redis-cli -p {port} SENTINEL SET mymaster down-after-milliseconds 500");
+        Action::StartProgram {
+            node,
+            words: words.split(' ').map(str::to_owned).collect(),
+        }
+    });
+    actions.collect()
+}
+
+fn random_workload(random: &mut Pcg32) -> Workload {
+    Workload {
+        clients: random.gen_range(1..=6),
+        keys: random.gen_range(1..=5),
+        think: DurationRange {
+            min_us: 10_000,
+            max_us: random.gen_range(50_000..1_000_000),
+        },
+        ..Workload::default()
+    }
+}

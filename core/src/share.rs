@@ -1,0 +1,12 @@
+//! Runs as links, files and the formats of other tools.
+//!
+//! [`glassraft_share`] explains the design.
+
+pub use glassraft_share::{
+    DecodeError, LinkError, PackedLog, Piece, Position, ReadError, Scenario, ScenarioError,
+    Session, SessionError, Start, StartError, backup, export, limits, link, may_differ, read,
+    read_session, read_session_of_size, run_log, scenario, session, wrapped_json,
+};
+
+/// Another name for [`Position`], which older programs use.
+pub use glassraft_share::Position as Shown;

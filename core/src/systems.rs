@@ -1,0 +1,61 @@
+//! The systems that a world can run. Each is a crate of its own.
+
+pub use glassraft_run::systems::{ALL, by_name, info, is_of_program, message_name};
+
+/// An etcd cluster ([`glassraft_etcd`]).
+pub mod etcd {
+    pub use glassraft_etcd::{ClientLease, ClientLeases, ClientWatcher, ClientWatchers};
+
+    /// The multi-version key-value store of one member ([`glassraft_catalog`]).
+    pub mod catalog {
+        pub use glassraft_catalog::{
+            AuthInfo, Catalog, Lease, MAX_LEASE_TTL_S, MAX_WATCH_REVISIONS, MAX_WATCHERS,
+            SharedVersions, StoredCatalog, WATCH_FRAGMENT_BYTES, WatchStream, Watcher, WriteTxn,
+            operation_cost_bytes, request_cost_bytes, snapshot_hash,
+        };
+    }
+
+    /// One member of the cluster ([`glassraft_etcd::member`]).
+    pub mod member {
+        pub use glassraft_etcd::member::{
+            LEASE_REQUEST, LEASE_RESPONSE, MemberView, Message, MessageType,
+        };
+    }
+
+    /// The checks of etcd's promises ([`glassraft_etcd::promises`]).
+    pub mod promises {
+        pub use glassraft_etcd::promises::{MAX_KEYS_COMPARED, MAX_REMEMBERED, MAX_TERMS};
+    }
+}
+
+/// Redis with replicas and sentinels ([`glassraft_redis`]).
+pub mod redis {
+    pub use glassraft_redis::{
+        Entry, Keyspace, LongId, Process, RedisContents, ReplicaContents, Reply, SentinelContents,
+        ServerContents, Value,
+    };
+}
+
+/// A ZooKeeper ensemble ([`glassraft_zookeeper`]).
+pub mod zookeeper {
+    pub use glassraft_zookeeper::{
+        Change, DataTree, ErrorCode, Lifetime, Operation, Path, SessionId, Stat, WatchEvent,
+        WatchMode, Watches, Znode, ZooKeeperContents, Zxid,
+    };
+}
+
+/// A Consul cluster ([`glassraft_consul`]).
+pub mod consul {
+    pub use glassraft_consul::{
+        Behavior, CallId, Catalog, Check, CheckStatus, ConsulContents, KeyEntry, Keys, Liveness,
+        NodeEntry, SERF_HEALTH, Service, Session, State,
+    };
+}
+
+/// Students' programs as nodes, with the workloads of Maelstrom ([`glassraft_maelstrom`]).
+pub mod maelstrom {
+    pub use glassraft_maelstrom::{
+        ENDED, HINT, MESSAGES_LEFT_OUT, NO_SUCH_NODE, ProgramChecker, RECOVERY_US, Report,
+        ReportShortener, figures, is_request, is_worker, kafka, line, transactions,
+    };
+}

@@ -1,0 +1,50 @@
+//! A run of a cluster, its events, and the frames that are computed from them.
+//!
+//! [`glassraft_run`] explains the design.
+//!
+//! ```
+//! use glassraft_core::trace::{Run, text};
+//! use glassraft_core::world::{Action, EventId, Setup};
+//!
+//! # fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! // Five nodes elect a leader.
+//! let mut run = Run::new(Setup::default(), 7)?;
+//! while run.frame().leader().is_none() {
+//!     run.step();
+//! }
+//! let leader = run.frame().leader().expect("it was elected").node;
+//!
+//! // It loses power. Ten seconds later, another node leads.
+//! let before = run.trace().len();
+//! run.act(Action::Crash { node: leader })?;
+//! run.advance(run.now() + 10_000_000);
+//! assert!(run.frame().leader().is_some_and(|next| next.node != leader));
+//!
+//! // The past can be shown, as a state or as events.
+//! assert!(run.frame_after(before)?.leader().is_some_and(|node| node.node == leader));
+//! for (id, event) in run.trace().since(EventId(before)).take(3) {
+//!     println!("{}", text::line(id, event));
+//! }
+//!
+//! // The recording is enough to repeat the run.
+//! let mut again = Run::replay(run.recording())?;
+//! again.advance(run.now());
+//! assert_eq!(again.trace().len(), run.trace().len());
+//! # Ok(())
+//! # }
+//! ```
+
+pub use glassraft_run::{
+    Branch, BranchError, BranchId, BranchUpdate, Branches, Catalogs, Causes, ChainEnd, Checkpoint,
+    ClusterReport, ComparisonProgress, DeletedBranch, DivergedRun, Divergence, ElectionTimer,
+    EventClass, EventField, EventFilter, FilteredEvents, FollowError, Follower, Frame,
+    InFlightMessage, InFlightMessages, KeyHistory, KeyVersion, Keyspace, LOSS_SHOWN_US, LeaseTimer,
+    LeaseTimers, LinkOverride, LinkOverrides, LostMessage, MAX_BRANCHES, MAX_KEY_VERSIONS,
+    MAX_NAME_CHARS, Machine, MarkKind, MarkedAction, MemberCatalog, MemberMetrics, MemberReport,
+    News, NodeComparison, NodeFrame, NodeState, OpenRequest, ProgramFrame, ProgramFrames,
+    ProgramUpdate, RecordedAction, Recording, Replay, ReplayError, ReplayProgress, ReplayTarget,
+    Run, RunComparison, RunPosition, SEARCH_LIMIT_US, SavedBranch, SavedBranches, Search,
+    SearchProgress, SeekError, SharedKeyspace, SharedLog, StepKind, StreamFrame, StreamFrames,
+    StreamUse, Timeline, TimelineCut, TimelineMark, TimelineSpan, Trace, TraceHash, TraceLimits,
+    Votes, compare_nodes, event_fields, read_report, report_text, text,
+};

@@ -1,0 +1,12 @@
+//! The setup of a cluster, the actions that can be taken on it, and the events that follow.
+//!
+//! [`glassraft_world`] explains the design.
+
+pub use glassraft_world::{
+    Action, ActionError, ClockChange, ConsistencyModel, DiskChange, DiskSetup, DurableState,
+    DurationRange, Event, EventId, EventKind, Exercise, Latency, LatencyShape, LeaseDeadline,
+    LinkChange, LossReason, MAX_GROUPS_PER_PARTITION, MAX_NODES, MAX_WORDS, MaelstromOptions,
+    Measurements, MessageFault, MessageKind, NetworkSetup, NodeEvent, Outcome, Output, Packet,
+    ProgramAction, ProgramEvent, RestoredState, Service, ServiceMessage, Setup, SetupError, Slot,
+    Staleness, StreamEvent, SystemId, SystemInfo, Topology, Workload, share_group,
+};

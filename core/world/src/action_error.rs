@@ -1,0 +1,157 @@
+//! Why an action is not possible.
+
+use std::fmt;
+
+use glassraft_base::{NodeId, RequestId};
+
+use super::EventId;
+
+/// An action is not possible. The world is unchanged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ActionError {
+    /// The node does not exist.
+    NoSuchNode(NodeId),
+    /// The node is down.
+    Down(NodeId),
+    /// The node to crash is down already.
+    AlreadyDown(NodeId),
+    /// The node to restart is up already.
+    AlreadyUp(NodeId),
+    /// The node is paused.
+    AlreadyPaused(NodeId),
+    /// The node is not paused.
+    NotPaused(NodeId),
+    /// The node was removed from the cluster, and cannot start again.
+    Removed(NodeId),
+    /// The node has an empty disk, but its cluster knows a member with this identifier there.
+    AlreadyBootstrapped { node: NodeId, member_id: u64 },
+    /// The node that is to join exists already.
+    AlreadyExists(NodeId),
+    /// The node is not the leader.
+    NotLeader(NodeId),
+    /// The node knows no leader.
+    NoLeader(NodeId),
+    /// The node is not a voter.
+    NotVoter(NodeId),
+    /// The node is up.
+    NotDown(NodeId),
+    /// The node's disk is not empty.
+    DiskNotEmpty(NodeId),
+    /// The snapshot for the node is damaged.
+    BadSnapshot(NodeId),
+    /// A node has no link to itself.
+    LinkToItself(NodeId),
+    /// No message in flight was sent by this event.
+    NoSuchMessage(EventId),
+    /// The message is held: it can only be delivered, released or dropped.
+    MessageHeld(EventId),
+    /// The message is not held.
+    MessageNotHeld(EventId),
+    /// A value is not allowed.
+    OutOfBounds {
+        /// The meaning of the value.
+        what: &'static str,
+        /// The allowed values.
+        allowed: &'static str,
+    },
+    /// The limit of client requests is reached.
+    TooManyRequests(usize),
+    /// No open request has this number.
+    NoSuchRequest(RequestId),
+    /// The limit of messages in flight is reached.
+    TooManyMessages(usize),
+    /// No client program with this number runs.
+    NoSuchProgram(RequestId),
+    /// The limit of client programs is reached.
+    TooManyPrograms(usize),
+    /// The cluster's system has no such action.
+    NotSupported,
+    /// No stream with this number is open.
+    NoSuchStream(RequestId),
+    /// The limit of streams at a node is reached.
+    TooManyStreams(NodeId, usize),
+    /// The limit of watchers or leases on a stream is reached.
+    TooManyOnStream(RequestId, usize),
+    /// The request is not of the kind of the stream.
+    WrongStreamKind(RequestId),
+    /// The limit of recorded actions is reached.
+    TooManyActions(usize),
+}
+
+/// Fails with `error` unless `ok` holds.
+pub fn ensure(ok: bool, error: ActionError) -> Result<(), ActionError> {
+    if ok { Ok(()) } else { Err(error) }
+}
+
+/// Fails unless `ok` holds, with an error that names the invalid value.
+pub fn ensure_valid(
+    ok: bool,
+    what: &'static str,
+    allowed: &'static str,
+) -> Result<(), ActionError> {
+    ensure(ok, ActionError::OutOfBounds { what, allowed })
+}
+
+impl fmt::Display for ActionError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoSuchNode(node) => write!(f, "there is no node {node}"),
+            Self::Down(node) => write!(f, "{node} is down"),
+            Self::AlreadyDown(node) => write!(f, "{node} is down already"),
+            Self::AlreadyUp(node) => write!(f, "{node} is up already"),
+            Self::AlreadyPaused(node) => write!(f, "{node} is paused"),
+            Self::NotPaused(node) => write!(f, "{node} is not paused"),
+            Self::Removed(node) => write!(f, "{node} was removed from the cluster"),
+            Self::AlreadyBootstrapped { node, member_id } => write!(
+                f,
+                "{node} does not start: member {member_id:x} has already been bootstrapped. It has lost its data, so \
+                 remove it with `etcdctl member remove', and add it again"
+            ),
+            Self::AlreadyExists(node) => write!(f, "there is a node {node} already"),
+            Self::NotLeader(node) => write!(f, "{node} is not the leader"),
+            Self::NoLeader(node) => write!(f, "{node} knows no leader"),
+            Self::NotVoter(node) => write!(f, "{node} has no vote"),
+            Self::NotDown(node) => write!(f, "{node} is not down"),
+            Self::DiskNotEmpty(node) => write!(f, "the disk of {node} is not empty"),
+            Self::BadSnapshot(node) => write!(f, "the snapshot for {node} is damaged"),
+            Self::LinkToItself(node) => write!(f, "no link leads from {node} to itself"),
+            Self::NoSuchMessage(EventId(sent)) => {
+                write!(f, "message {sent} is not in flight")
+            }
+            Self::MessageHeld(EventId(sent)) => write!(f, "message {sent} is held"),
+            Self::MessageNotHeld(EventId(sent)) => write!(f, "message {sent} is not held"),
+            Self::OutOfBounds { what, allowed } => write!(f, "{what} must be {allowed}"),
+            Self::TooManyRequests(limit) => {
+                write!(f, "{limit} requests are pending, which is the maximum")
+            }
+            Self::NoSuchRequest(RequestId(id)) => write!(f, "request {id} is not open"),
+            Self::TooManyMessages(limit) => {
+                write!(f, "{limit} messages are in flight, which is the maximum")
+            }
+            Self::NoSuchProgram(RequestId(id)) => write!(f, "program {id} does not run"),
+            Self::TooManyPrograms(limit) => {
+                write!(f, "{limit} client programs run, which is the maximum")
+            }
+            Self::NotSupported => write!(f, "this system has no such action"),
+            Self::NoSuchStream(RequestId(id)) => write!(f, "stream {id} is not open"),
+            Self::TooManyStreams(node, limit) => {
+                write!(
+                    f,
+                    "{limit} streams are open at {node}, which is the maximum"
+                )
+            }
+            Self::TooManyOnStream(RequestId(id), limit) => write!(
+                f,
+                "stream {id} has {limit} watchers or leases, which is the maximum"
+            ),
+            Self::WrongStreamKind(RequestId(id)) => {
+                write!(f, "stream {id} is of another kind")
+            }
+            Self::TooManyActions(limit) => {
+                write!(f, "the run holds {limit} actions, which is the maximum")
+            }
+        }
+    }
+}
+
+impl std::error::Error for ActionError {}

@@ -1,0 +1,128 @@
+//! Everything around the members: time, the queue, the network, disks, clients and events.
+
+use glassraft_base::{Behaviour, Clock, HaltReason, Micros, NodeId};
+
+use super::clients::{Programs, WorkloadClients};
+use super::faults::Backlog;
+use super::network::Network;
+use super::nodes::Disk;
+use super::queue::{EventQueue, ScheduledEvent};
+use super::{Event, EventId, EventKind, Measurements, Parts, Setup};
+
+/// The state of a node outside its member.
+#[derive(Debug)]
+pub struct NodeEnv<I> {
+    /// The number of starts. An event scheduled for an earlier incarnation is ignored.
+    pub incarnation: u32,
+    pub(crate) cluster_id: u64,
+    pub disk: Disk,
+    pub(crate) clock: Clock,
+    /// The input that arrived since the process was paused; `None` unless it is paused.
+    pub backlog: Option<Box<Backlog<I>>>,
+    /// The time of the last start or resumption; `None` while crashed or paused.
+    pub(crate) up_since: Option<Micros>,
+    /// The event that last reset the election timer: the cause of its next timeout.
+    pub(crate) timer_set_by: Option<EventId>,
+    /// The cause of the member's last call to `wake_at`.
+    pub(crate) wake_set_by: Option<EventId>,
+}
+
+/// A node that failed in the current step.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct FailedNode {
+    pub(crate) node: NodeId,
+    /// Why the member has to halt; `None` if it halted by itself.
+    pub(crate) halt: Option<HaltReason>,
+}
+
+/// Everything but the programs on the nodes.
+pub struct Environment<S: Parts> {
+    pub behaviour: Behaviour,
+    pub now: Micros,
+    pub queue: EventQueue<S::Timer>,
+    pub network: Network<S::Message>,
+    /// By node number, one for each of the possible nodes.
+    pub nodes: Vec<NodeEnv<S::ClientMessage>>,
+    pub clients: S::Clients,
+    pub programs: Programs<S::Program, S::Heard>,
+    pub workload: WorkloadClients,
+    /// Whether nodes belong to different clusters.
+    pub(crate) has_several_clusters: bool,
+    /// Whether a node may take another for a removed one that it replaces.
+    pub has_replaced_nodes: bool,
+    pub(crate) failed_node: Option<FailedNode>,
+    /// The events of the current step, in the list of the caller of `World`.
+    pub(crate) events: Vec<Event>,
+    /// The cause of the next event.
+    pub cause: Option<EventId>,
+    /// `None` unless the caller has switched measurements on.
+    pub(crate) measurements: Option<Box<Measurements>>,
+    next_event: EventId,
+    first_event_of_step: EventId,
+    pub pool: S::Pool,
+}
+
+impl<S: Parts> Environment<S> {
+    pub(crate) fn new(setup: &Setup, seed: u64, clients: S::Clients) -> Self {
+        let nodes = NodeId::first(setup.system.max_nodes()).map(|node| NodeEnv {
+            incarnation: 0,
+            cluster_id: 0,
+            disk: Disk::new(setup.disk.sync, seed, node),
+            clock: Clock::new(setup.options.tick_us, 0, 0),
+            backlog: None,
+            up_since: None,
+            timer_set_by: None,
+            wake_set_by: None,
+        });
+        Self {
+            behaviour: setup.behaviour,
+            now: 0,
+            queue: EventQueue::default(),
+            network: Network::new(setup, seed),
+            nodes: nodes.collect(),
+            clients,
+            programs: Programs::default(),
+            workload: WorkloadClients::new(seed),
+            has_several_clusters: false,
+            has_replaced_nodes: false,
+            failed_node: None,
+            events: Vec::new(),
+            cause: None,
+            measurements: None,
+            next_event: EventId(0),
+            first_event_of_step: EventId(0),
+            pool: S::Pool::default(),
+        }
+    }
+
+    /// The machine of a node.
+    pub fn node(&mut self, node: NodeId) -> &mut NodeEnv<S::ClientMessage> {
+        &mut self.nodes[node.index()]
+    }
+
+    /// Begins a group of events: `cause` is the cause of the first, which in turn is the
+    /// cause of the others.
+    pub fn begin_step(&mut self, cause: Option<EventId>) {
+        self.cause = cause;
+        self.first_event_of_step = self.next_event;
+    }
+
+    /// Records an event.
+    pub fn emit(&mut self, kind: EventKind) -> EventId {
+        let id = self.next_event;
+        self.next_event.0 += 1;
+        self.events.push(Event::new(self.now, self.cause, kind));
+        if self
+            .cause
+            .is_none_or(|cause| cause < self.first_event_of_step)
+        {
+            self.cause = Some(id);
+        }
+        id
+    }
+
+    /// Schedules an event for `delay_us` from now.
+    pub fn schedule_after(&mut self, delay_us: Micros, event: ScheduledEvent<S::Timer>) {
+        self.queue.push(self.now.saturating_add(delay_us), event);
+    }
+}

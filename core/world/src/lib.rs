@@ -1,0 +1,90 @@
+//! The simulated world around the nodes: time, network, disks, clocks and faults.
+//!
+//! A `World` is generic over the `System` that lives in it, such as an etcd cluster: the program
+//! on each node, its messages, and its clients. All systems share one vocabulary of [`Action`]s and
+//! [`Event`]s, so everything that reads a run works with each of them.
+//!
+//! This is a discrete-event simulation. All future events wait in one queue, ordered by time.
+//! `Simulation::step_until` removes the first one and handles it: a clock ticks, a message arrives,
+//! a sync ends, a request reaches its deadline. Everything that follows at the same time, such
+//! as a new role or new messages, belongs to the same step.
+//!
+//! Each step emits [`Event`]s. An event names its cause, so that a chain of causes leads from
+//! any event back to a timer or to an action of the user.
+//!
+//! A run is a function of its [`Setup`], its seed and the [`Action`]s, each taken after a known
+//! step. Random numbers decide latencies, faults of links, the duration of syncs, the phases of
+//! clocks and the workload. Each of these draws from random streams of its own.
+//!
+//! Where to find things:
+//!
+//! - `system.rs`: the types that a system brings;
+//! - `simulation.rs`: the world with its steps, and the dispatch of scheduled events and actions;
+//! - `run.rs`: a world of any system, as a run uses it;
+//! - `environment.rs`: everything around the programs, which is the state of the simulation;
+//! - `raft_message.rs`: the messages of the raft crate, for the systems that use it;
+//! - `queue.rs`: the scheduled events;
+//! - `nodes/`: starts and crashes of nodes, their clocks and disks, and how programs and world call
+//!   each other;
+//! - `network/`: links, messages in flight and their delivery;
+//! - `clients/`: the programs of users, and the workload;
+//! - `faults/`: the user's actions on nodes and the network;
+//! - [`raft_log`]: the log that etcd and Consul share, on a disk that syncs late;
+//! - [`promises`]: what systems promise, and the verdict on each promise.
+//!
+//! In all of them, a method `on_…` handles something that was scheduled or received, and a
+//! method `check_…` decides whether an action is possible.
+//!
+//! A step costs O(log n) for n scheduled events, and O(1) for those due soon, plus the work of
+//! the program.
+
+mod action;
+mod action_error;
+mod clients;
+mod environment;
+mod event;
+mod faults;
+mod ids;
+mod measurements;
+mod network;
+mod node_event;
+mod nodes;
+pub mod promises;
+mod queue;
+pub mod raft_log;
+mod raft_message;
+mod random;
+mod run;
+mod service;
+mod setup;
+mod simulation;
+mod system;
+
+pub use action::{
+    Action, ClockChange, DiskChange, LinkChange, MAX_GROUPS_PER_PARTITION, MAX_WORDS, MessageFault,
+    share_group,
+};
+pub use action_error::{ActionError, ensure, ensure_valid};
+pub use clients::{
+    ConsistencyModel, Exercise, MaelstromOptions, Operation, Outcome, Output, ProgramAction,
+    ProgramEvent, Topology, Workload,
+};
+pub use event::{Event, EventKind, LossReason, MessageKind, Packet, StreamEvent};
+pub use ids::{EventId, Slot};
+pub use measurements::Measurements;
+pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};
+pub use nodes::{Node, NodeClock, NodeHost, ShownContents, report_start};
+pub use raft_message::{LEASE_REQUEST, LEASE_RESPONSE};
+pub use run::Simulation;
+pub use service::{Service, ServiceMessage, Staleness};
+pub use setup::{
+    DiskSetup, DurationRange, Latency, LatencyShape, MAX_NODES, NetworkSetup, Setup, SetupError,
+    SystemId, validate_options,
+};
+pub use simulation::{ProgramHandler, System, World};
+pub use system::{KeyAccess, Message, Parts, SystemInfo};
+
+pub use environment::Environment;
+pub(crate) use ids::Connection;
+pub use queue::ScheduledEvent;
+pub use random::{RandomPurpose, RandomStream};

@@ -1,0 +1,13 @@
+//! What systems promise, and the verdict on each promise.
+//!
+//! Each system has a `Checker` in its crate, which reads the events of a run and shares no code with what it judges.
+
+mod checker;
+mod first_seen;
+mod promise;
+mod verdict;
+
+pub use checker::{Checker, GivenAnswer};
+pub use first_seen::FirstSeen;
+pub use promise::Promise;
+pub use verdict::{Reporter, Verdict, Verdicts};

@@ -1,0 +1,87 @@
+//! The verdicts on the promises.
+
+use std::collections::BTreeMap;
+
+use crate::EventId;
+use glassraft_base::NodeId;
+
+use super::Promise;
+
+/// Whether a promise was kept so far.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Verdict {
+    /// No event has violated the promise.
+    #[default]
+    Held,
+    /// The promise was violated.
+    Violated {
+        /// The first event that violated it.
+        at: EventId,
+        /// The proof of the first violation.
+        evidence: String,
+        /// The number of further violations.
+        later: u64,
+    },
+}
+
+impl Verdict {
+    /// Whether the promise was violated up to and including the event `id`.
+    #[must_use]
+    pub fn is_violated_at(&self, id: EventId) -> bool {
+        matches!(self, Self::Violated { at, .. } if *at <= id)
+    }
+
+    /// Whether no event has violated the promise.
+    #[must_use]
+    pub fn is_held(&self) -> bool {
+        matches!(self, Self::Held)
+    }
+}
+
+/// The verdicts on all promises.
+#[derive(Clone, Debug, Default)]
+pub struct Verdicts {
+    violated: BTreeMap<Promise, Verdict>,
+    /// The number of violations of any promise.
+    pub violations: u64,
+}
+
+impl Verdicts {
+    /// The verdict on one promise.
+    pub fn get(&self, promise: Promise) -> &Verdict {
+        self.violated.get(&promise).unwrap_or(&Verdict::Held)
+    }
+}
+
+/// The event that is being checked, and where its violations go.
+#[derive(Debug)]
+pub struct Reporter<'a> {
+    pub event: EventId,
+    pub verdicts: &'a mut Verdicts,
+}
+
+impl Reporter<'_> {
+    /// Reports that the present event breaks a promise.
+    pub fn violation(&mut self, promise: Promise, evidence: String) {
+        self.verdicts.violations += 1;
+        let verdict = self.verdicts.violated.entry(promise).or_default();
+        match verdict {
+            Verdict::Held => {
+                *verdict = Verdict::Violated {
+                    at: self.event,
+                    evidence,
+                    later: 0,
+                }
+            }
+            Verdict::Violated { later, .. } => *later += 1,
+        }
+    }
+
+    /// Reports that a term has a second leader.
+    pub fn two_leaders(&mut self, term: u64, (first, first_at): (NodeId, EventId), second: NodeId) {
+        let event = first_at.0;
+        let evidence =
+            format!("{second} leads in term {term}, which {first} led before (event {event})");
+        self.violation(Promise::ElectionSafety, evidence);
+    }
+}

@@ -1,0 +1,69 @@
+//! The messages of the raft crate on the simulated network. etcd and Consul both send them.
+
+use prost::Message as _;
+use raft::eraftpb::{Message, MessageType};
+
+use glassraft_base::NodeId;
+
+use super::{MessageKind, Packet};
+
+/// The type of a message that forwards a call about a lease to the leader.
+pub const LEASE_REQUEST: MessageType = MessageType::MsgUnreachable;
+
+/// The type of a message with the leader's response to such a call.
+pub const LEASE_RESPONSE: MessageType = MessageType::MsgSnapStatus;
+
+/// The numbers of a packet are narrower than those of the raft crate; no run grows beyond them.
+impl super::Message for Message {
+    fn packet(&self, from: NodeId, to: NodeId) -> Packet {
+        let narrow = |number: u64| u32::try_from(number).unwrap_or(u32::MAX);
+        let kind = kind_of(self.get_msg_type());
+        let (index, log_term) = match kind {
+            MessageKind::Snapshot => {
+                let metadata = self.get_snapshot().get_metadata();
+                (metadata.index, metadata.term)
+            }
+            _ => (self.index, self.log_term),
+        };
+        Packet {
+            kind,
+            from,
+            to,
+            reject: self.reject,
+            term: narrow(self.term),
+            index: narrow(index),
+            log_term: narrow(log_term),
+            commit: narrow(self.commit),
+            entries: u16::try_from(self.entries.len()).unwrap_or(u16::MAX),
+            label: 0,
+        }
+    }
+
+    fn size(&self) -> u64 {
+        self.encoded_len() as u64
+    }
+}
+
+fn kind_of(message: MessageType) -> MessageKind {
+    match message {
+        MessageType::MsgPropose => MessageKind::Proposal,
+        MessageType::MsgAppend => MessageKind::Append,
+        MessageType::MsgAppendResponse => MessageKind::AppendResponse,
+        MessageType::MsgRequestVote => MessageKind::VoteRequest,
+        MessageType::MsgRequestVoteResponse => MessageKind::VoteResponse,
+        MessageType::MsgRequestPreVote => MessageKind::PreVoteRequest,
+        MessageType::MsgRequestPreVoteResponse => MessageKind::PreVoteResponse,
+        MessageType::MsgHeartbeat => MessageKind::Heartbeat,
+        MessageType::MsgHeartbeatResponse => MessageKind::HeartbeatResponse,
+        MessageType::MsgSnapshot => MessageKind::Snapshot,
+        MessageType::MsgReadIndex => MessageKind::ReadIndex,
+        MessageType::MsgReadIndexResp => MessageKind::ReadIndexResponse,
+        MessageType::MsgTimeoutNow => MessageKind::TimeoutNow,
+        MessageType::MsgTransferLeader => MessageKind::TransferLeader,
+        LEASE_REQUEST => MessageKind::LeaseRequest,
+        LEASE_RESPONSE => MessageKind::LeaseResponse,
+        MessageType::MsgHup | MessageType::MsgBeat | MessageType::MsgCheckQuorum => {
+            unreachable!("the raft crate keeps its local messages to itself")
+        }
+    }
+}

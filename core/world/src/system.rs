@@ -1,0 +1,93 @@
+//! The types that a system brings to the world.
+
+use std::fmt::Debug;
+
+use glassraft_base::{Micros, NodeId};
+
+use super::Packet;
+
+/// The types of a system.
+pub trait Parts: Sized + 'static {
+    /// The program on a node, whether it runs or not.
+    type Node: 'static;
+    /// A message between two nodes.
+    type Message: Message;
+    /// What the clients of all nodes have in common.
+    type Clients: Debug;
+    /// A running client program.
+    type Program: Debug;
+    /// What a client program hears on its connection.
+    type Heard: Debug;
+    /// What all nodes share, so that the cluster holds one copy of equal data.
+    type Pool: Debug + Default;
+    /// What a client sends to its node. It waits while the node is paused.
+    type ClientMessage: Debug;
+    /// What a client does at a later time.
+    type Timer: Copy + Debug;
+
+    /// Whether the nodes talk over TCP connections, so that no link loses a message for good.
+    const KEEPS_CONNECTIONS: bool = false;
+
+    /// The longest pause before such a connection sends a lost message again (Linux: `TCP_RTO_MAX`).
+    /// Programs that soon replace a silent connection wait less.
+    const MAX_RESEND_PAUSE_US: Micros = 120_000_000;
+}
+
+/// A message between two nodes. Messages may be large: the world swaps their content in and out
+/// of boxes that it uses again.
+pub trait Message: Clone + Default + Debug {
+    /// The summary for events.
+    fn packet(&self, from: NodeId, to: NodeId) -> Packet;
+
+    /// The size on the network, in bytes.
+    fn size(&self) -> u64;
+
+    /// The connection that carries the message. A connection that has lost a message holds back its
+    /// later ones, and no others.
+    fn connection(&self) -> u32 {
+        0
+    }
+
+    /// What the machine of a program that does not run answers.
+    fn refusal(&self) -> Option<Self> {
+        None
+    }
+}
+
+/// What a command of a client program does with keys, for the checks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum KeyAccess {
+    /// It reads the value of a key.
+    Read(String),
+    /// It gives a key a value.
+    Write(String, String),
+    /// It gives a key a value if the key has another value: key, old value, new value.
+    Replace(String, String, String),
+    /// It changes a key in a way that the checks do not follow. `None` if it can be any key.
+    OtherWrite(Option<String>),
+}
+
+/// What a command does with keys; `None` if it reads no value and changes none.
+pub(crate) type ParseOperation = fn(&[String]) -> Option<KeyAccess>;
+
+/// Splits a typed line into words. The error is what the program prints.
+pub(crate) type SplitLine = fn(&str) -> Result<Vec<String>, String>;
+
+/// What is known of a system without running it.
+#[derive(Debug)]
+pub struct SystemInfo {
+    /// The names of its client programs. The console runs a line without a known command with the first.
+    pub programs: &'static [&'static str],
+    /// How the first program splits a line, if it reads lines. Then the console keeps a session of it at each
+    /// node. Otherwise each line starts the program, with the words of the line.
+    pub split_line: Option<SplitLine>,
+    /// What `help` says about these programs, with examples.
+    pub help: &'static str,
+    /// What a command does, for the checks.
+    #[doc(hidden)]
+    pub operation: ParseOperation,
+    /// The value in the response to a read; `None` if there is no such key.
+    pub value: fn(&str) -> Option<String>,
+    /// The names of its messages ([`Packet::label`]).
+    pub messages: &'static [&'static str],
+}

@@ -1,0 +1,125 @@
+//! The promises of ZooKeeper.
+
+use std::collections::BTreeMap;
+
+use glassraft_base::NodeId;
+use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Event, EventKind, NodeEvent};
+
+use super::{DataTree, ZooKeeperContents, Zxid};
+
+/// How many changes of each log, and how many trees, are remembered.
+const MAX_REMEMBERED: usize = 1_000;
+
+/// Checks the promises of ZooKeeper at every event.
+#[derive(Clone, Debug, Default)]
+pub struct ZooKeeperChecker {
+    servers: BTreeMap<NodeId, ServerHistory>,
+    /// The committed changes by their place in the log.
+    committed: FirstSeen<u64, LogEntry, MAX_REMEMBERED>,
+    /// The nodes after a change.
+    trees: FirstSeen<Zxid, DataTree, MAX_REMEMBERED>,
+}
+
+/// What a server has said of itself.
+#[derive(Clone, Debug, Default)]
+struct ServerHistory {
+    log: BTreeMap<u64, LogEntry>,
+    /// The place of the last committed change.
+    commit: u64,
+    /// The last change whose tree was compared.
+    compared: Option<Zxid>,
+}
+
+impl Checker for ZooKeeperChecker {
+    fn observe(&mut self, event: &Event, report: &mut Reporter<'_>) {
+        let EventKind::Node { node, event } = &event.kind else {
+            return;
+        };
+        let server = self.servers.entry(*node).or_default();
+        match event {
+            NodeEvent::Started { .. } => {
+                server.commit = 0;
+                server.compared = None;
+            }
+            NodeEvent::Crashed(durable) => server.replace(durable.from, &durable.restored),
+            NodeEvent::LogReset { .. } => server.log.clear(),
+            NodeEvent::Appended { entries } => {
+                if let Some(first) = entries.first() {
+                    server.replace(first.index(), entries);
+                }
+            }
+            NodeEvent::Committed { index } => self.commit(*node, *index, report),
+            NodeEvent::Updated(contents) => {
+                if let Some(contents) = contents.get::<ZooKeeperContents>() {
+                    self.compare(*node, &contents.tree, report);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn copy(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+}
+
+impl ZooKeeperChecker {
+    /// Compares the changes that a server commits with those that others have committed.
+    fn commit(&mut self, node: NodeId, index: u64, report: &mut Reporter<'_>) {
+        let Some(server) = self.servers.get_mut(&node) else {
+            return;
+        };
+        let before = std::mem::replace(&mut server.commit, index);
+        if before >= index {
+            return;
+        }
+        for (place, entry) in server.log.range(before + 1..=index) {
+            if let Some((first, at)) = self.committed.other(place, entry, node, report.event) {
+                let evidence = format!(
+                    "{node} commits another change at place {place} of the log than {first} \
+                     (event {})",
+                    at.0
+                );
+                report.violation(Promise::TotalOrder, evidence);
+            }
+        }
+    }
+
+    /// Compares the tree of a server with that of others after the same change.
+    fn compare(&mut self, node: NodeId, tree: &DataTree, report: &mut Reporter<'_>) {
+        let zxid = tree.zxid();
+        let server = self.servers.entry(node).or_default();
+        if server.compared.replace(zxid) == Some(zxid) {
+            return;
+        }
+        if let Some((first, at)) = self.trees.other(&zxid, tree, node, report.event) {
+            let evidence = format!(
+                "{node} has other nodes after the change {zxid} than {first} (event {})",
+                at.0
+            );
+            report.violation(Promise::PrefixProperty, evidence);
+        }
+        let mut ephemerals = tree.ephemerals();
+        if let Some((session, path)) =
+            ephemerals.find(|(session, _)| tree.session(*session).is_none())
+        {
+            let evidence = format!("{node} has {path}, and its session {session} is closed");
+            report.violation(Promise::EphemeralLifetime, evidence);
+        }
+    }
+}
+
+impl ServerHistory {
+    /// Replaces the log from an index on.
+    fn replace(&mut self, from: u64, entries: &[LogEntry]) {
+        self.log.split_off(&from);
+        let entries = entries.iter();
+        self.log
+            .extend(entries.map(|entry| (entry.index(), entry.clone())));
+        while self.log.len() > MAX_REMEMBERED {
+            self.log.pop_first();
+        }
+    }
+}

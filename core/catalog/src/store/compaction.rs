@@ -84,7 +84,7 @@ impl Catalog {
             self.by_key.remove(&key);
         }
         for old in &removed {
-            self.cost_bytes -= version_cost_bytes(&old);
+            self.cost_bytes -= version_cost_bytes(old);
             if old.kv.mod_revision <= self.compacted {
                 self.retained.remove(&old.revision());
             }

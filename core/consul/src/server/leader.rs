@@ -61,12 +61,12 @@ impl Server {
             }
             _ => {}
         }
-        if self.raw.propose(Vec::new(), command.encode()).is_err() {
+        if !self.raft.propose(command.encode()) {
             let problem = Response::error("node is not the leader");
             self.respond(caller, problem, effects);
             return;
         }
-        let index = self.raw.raft.raft_log.last_index();
+        let index = self.raft.last_index();
         if let Some(leadership) = &mut self.leadership {
             leadership.writes.insert(index, caller);
         }
@@ -86,14 +86,14 @@ impl Server {
 
     /// Applies a committed entry, and responds to its caller.
     pub(super) fn apply(&mut self, index: u64, effects: &mut Effects<'_>) {
-        let entry = self.raw.store().entry(index);
+        let entry = self.raft.log().entry(index);
         let (term, command) = match entry {
             Some(entry) => (entry.term(), Command::decode(entry.data())),
             None => (0, None),
         };
         let Some(command) = command else {
             self.state.index = index;
-            if term == self.raw.raft.term {
+            if term == self.raft.term() {
                 self.begin_leadership(effects);
             }
             return;

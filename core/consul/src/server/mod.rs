@@ -8,6 +8,7 @@ mod calls;
 mod leader;
 mod local;
 mod raft;
+mod raft_node;
 mod reads;
 mod state;
 

@@ -11,7 +11,6 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use raft::eraftpb::{Message, MessageType};
-use raft::{Config, INVALID_ID, RawNode, StateRole};
 
 use crate::address;
 use crate::agent::Agent;
@@ -22,11 +21,10 @@ use crate::snapshot::Snapshot;
 use crate::state::{Command, State};
 use glassraft_base::etcd_api::Changes;
 use glassraft_base::{Behaviour, Change, Configuration, NodeId, Role, TimerKind};
-use glassraft_world::raft_log::{
-    Entries, LogEntry, LogSnapshot as _, LogStorage, OwnSnapshot, campaign_as_only_voter,
-};
+use glassraft_world::raft_log::{Entries, LogEntry, LogSnapshot as _, LogStorage, OwnSnapshot};
 use glassraft_world::{DurableState, NodeEvent};
 
+use super::raft_node::RaftNode;
 use super::state::{Calls, Leadership, Reported, Server};
 
 /// The time limits, as `raft_multiplier` 5 makes them.
@@ -70,17 +68,6 @@ impl Server {
     ) -> Self {
         let hard_state = log.hard_state().clone();
         let snapshot = log.snapshot_state().cloned();
-        let config = Config {
-            id: node.raft_id(),
-            // Followers keep their leader until their own timer fires.
-            check_quorum: true,
-            applied: log.snapshot_index(),
-            max_size_per_msg: 1 << 20,
-            ..Config::default()
-        };
-        let logger = slog::Logger::root(slog::Discard, slog::o!());
-        let raw = RawNode::new(&config, log, &logger)
-            .expect("a constant configuration and a log written by the library itself");
         let reported = Reported {
             role: Role::Follower,
             term: hard_state.term,
@@ -94,7 +81,7 @@ impl Server {
             nodes,
             seed,
             behaviour,
-            raw,
+            raft: RaftNode::new(node, log),
             snapshot_index: snapshot.as_ref().map_or(0, |snapshot| snapshot.index()),
             state: snapshot.map_or_else(State::default, |snapshot| snapshot.state.clone()),
             reported,
@@ -125,7 +112,7 @@ impl Server {
 
     /// Stops the server without warning. Returns its log with what is durable of it.
     pub(crate) fn crash(mut self, synced: usize) -> (LogStorage<Snapshot>, Agent, DurableState) {
-        let mut log = std::mem::take(self.raw.mut_store());
+        let mut log = std::mem::take(self.raft.log_mut());
         if synced > 0 {
             log.sync(synced, false);
         }
@@ -186,22 +173,20 @@ impl Server {
         if now_ms >= self.lease_ends_at_ms() {
             effects.event(NodeEvent::TimedOut(TimerKind::CheckQuorum));
             effects.log("agent.server.raft: failed to contact quorum of nodes, stepping down");
-            let term = self.raw.raft.term;
-            self.raw.raft.become_follower(term, INVALID_ID);
+            self.raft.step_down();
             return;
         }
         if let Some(leadership) = &mut self.leadership
             && now_ms >= leadership.heartbeat_at_ms
         {
             leadership.heartbeat_at_ms = effects.random_timeout(HEARTBEAT_MS);
-            self.raw.ping();
+            self.raft.ping();
         }
     }
 
     /// Starts an election, unless the leader was heard within the heartbeat timeout.
     fn on_election_timer(&mut self, effects: &mut Effects<'_>) {
-        let log = &self.raw.raft.raft_log;
-        if self.nodes == 1 && log.persisted < log.last_index() {
+        if self.nodes == 1 && !self.raft.is_log_durable() {
             // The only voter needs no other, and the library relies on a durable log of a winner.
             self.election_at_ms = effects.now_ms + HEARTBEAT_MS;
             return;
@@ -224,10 +209,9 @@ impl Server {
         }
         effects.event(NodeEvent::TimedOut(TimerKind::Election));
         if self.nodes == 1 && self.behaviour.has(Change::ConsulVotes) {
-            campaign_as_only_voter(&mut self.raw.raft);
+            self.raft.campaign_as_only_voter();
         } else {
-            // It cannot fail: the configuration never changes.
-            let _started = self.raw.campaign();
+            self.raft.campaign();
         }
         self.reset_election_timer(ELECTION_TIMEOUT_MS, effects);
     }
@@ -246,7 +230,7 @@ impl Server {
             MessageType::MsgHeartbeat | MessageType::MsgAppend | MessageType::MsgSnapshot
         );
         if let Some(leadership) = &mut self.leadership {
-            if message.term == self.raw.raft.term {
+            if message.term == self.raft.term() {
                 leadership.contacts.insert(from, effects.now_ms);
             }
         } else if kind == MessageType::MsgRequestVote
@@ -257,69 +241,34 @@ impl Server {
                 "agent.server.raft: rejecting vote request since we have a leader: from={from} leader={leader}"
             ));
         }
-        if !self.adapt_to_lost_log(&mut message) {
+        if !self.raft.adapt_to_lost_log(&mut message) {
             return;
         }
-        let vote = self.raw.raft.vote;
+        let vote = self.raft.vote();
         self.received = snapshot;
-        // The library refuses messages that make no sense any more.
-        let _refused = self.raw.step(message);
-        let raft = &self.raw.raft;
-        let has_voted = raft.vote != vote && raft.vote == from.raft_id();
-        if has_voted || is_from_leader && raft.leader_id == from.raft_id() {
+        self.raft.step(message);
+        let has_voted = self.raft.vote() != vote && self.raft.vote() == Some(from);
+        if has_voted || is_from_leader && self.raft.leader() == Some(from) {
             self.last_contact_ms = Some(effects.now_ms);
         }
         self.settle(effects);
         self.received = None;
     }
 
-    /// Adapts a message to a log that a lost disk has shortened. Returns whether the library can handle it.
-    ///
-    /// After such a loss, the servers know entries of each other that are not there any more. The library
-    /// panics then, where `hashicorp/raft` sends them again.
-    fn adapt_to_lost_log(&mut self, message: &mut Message) -> bool {
-        let raft = &mut self.raw.raft;
-        let last = raft.raft_log.last_index();
-        match message.get_msg_type() {
-            MessageType::MsgHeartbeat => message.commit = message.commit.min(last),
-            // An entry that both have lost would count as the same.
-            MessageType::MsgAppend => return message.log_term > 0 || message.index <= last,
-            MessageType::MsgAppendResponse if message.reject => {
-                let progress = raft.mut_prs().get_mut(message.from);
-                if let Some(progress) = progress
-                    && message.reject_hint < progress.matched
-                {
-                    progress.matched = 0;
-                    progress.become_probe();
-                    progress.next_idx = message.reject_hint + 1;
-                }
-            }
-            MessageType::MsgAppendResponse => return message.index <= last,
-            _ => {}
-        }
-        true
-    }
-
     /// Another server has stopped. A snapshot for it is lost, and it may return with less than it had, so
     /// the leader has to find out again what its log contains.
     pub(super) fn on_peer_closed(&mut self, from: NodeId) {
-        if !self.is_leader() {
-            return;
-        }
-        if let Some(progress) = self.raw.raft.mut_prs().get_mut(from.raft_id()) {
-            let next = progress.matched + 1;
-            progress.matched = 0;
-            progress.become_probe();
-            progress.next_idx = next;
+        if self.is_leader() {
+            self.raft.probe_again(from);
         }
     }
 
     /// The oldest `writes` of the pending disk writes are durable, or the disk says so.
     pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool, effects: &mut Effects<'_>) {
-        let Some(synced) = self.raw.mut_store().sync(writes, is_lie) else {
+        let Some(synced) = self.raft.log_mut().sync(writes, is_lie) else {
             return;
         };
-        let through = self.raw.store().synced_through();
+        let through = self.raft.log().synced_through();
         effects.event(NodeEvent::Synced { through });
         if let Some((snapshot, first)) = synced.compacted {
             effects.event(NodeEvent::Compacted { snapshot, first });
@@ -338,11 +287,11 @@ impl Server {
             newest
         };
         if let Some(number) = newest {
-            self.raw.on_persist_ready(number);
+            self.raft.on_persist_ready(number);
         }
         if let Some(vote) = own_vote {
             // The library ignores the vote of an earlier term.
-            let _refused = self.raw.step(vote);
+            self.raft.step(vote);
         }
         self.settle(effects);
     }
@@ -350,23 +299,23 @@ impl Server {
     /// Handles everything that has become ready.
     pub(super) fn settle(&mut self, effects: &mut Effects<'_>) {
         self.report_role(effects);
-        while self.raw.has_ready() {
+        while self.raft.has_ready() {
             self.handle_update(effects);
             self.report_role(effects);
         }
         self.reconcile(effects);
-        while self.raw.has_ready() {
+        while self.raft.has_ready() {
             self.handle_update(effects);
         }
     }
 
     /// Handles an update of the Raft library: messages to send, entries to write and to apply.
     fn handle_update(&mut self, effects: &mut Effects<'_>) {
-        let mut ready = self.raw.ready();
+        let mut ready = self.raft.ready();
         let number = ready.number();
         self.last_update = number;
         self.send_all(ready.take_messages(), effects);
-        let log = self.raw.mut_store();
+        let log = self.raft.log_mut();
         if let Some(hard_state) = ready.hs() {
             log.set_hard_state(hard_state.clone());
         }
@@ -387,9 +336,9 @@ impl Server {
         }
         let committed = ready.take_committed_entries();
         let reads = ready.take_read_states();
-        self.raw.advance_append_async(ready);
+        self.raft.advance_append_async(ready);
         if self.writes.is_empty() {
-            self.raw.on_persist_ready(number);
+            self.raft.on_persist_ready(number);
         }
         if let Some(snapshot) = installed {
             self.install(&snapshot, effects);
@@ -404,7 +353,7 @@ impl Server {
                 index: last,
                 changes: Changes::new(),
             });
-            self.raw.advance_apply_to(last);
+            self.raft.advance_apply_to(last);
             self.take_snapshot_if_due(effects);
             self.wake_blocked(effects);
         }
@@ -429,8 +378,8 @@ impl Server {
             }
             let is_snapshot = message.get_msg_type() == MessageType::MsgSnapshot;
             let snapshot = self
-                .raw
-                .store()
+                .raft
+                .log()
                 .snapshot_state()
                 .filter(|_| is_snapshot)
                 .cloned();
@@ -445,9 +394,7 @@ impl Server {
         let index = snapshot.index();
         self.state = snapshot.state.clone();
         self.snapshot_index = index;
-        // The library would set it only once the snapshot is durable, and looks for unapplied entries
-        // before an election.
-        self.raw.raft.raft_log.applied = index;
+        self.raft.skip_to_snapshot(index);
         effects.event(NodeEvent::LogReset { before: index });
         effects.log("agent.server.raft: Installed remote snapshot");
         self.wake_blocked(effects);
@@ -459,7 +406,7 @@ impl Server {
             return;
         }
         self.snapshot_index = index;
-        let log = self.raw.mut_store();
+        let log = self.raft.log_mut();
         let snapshot = Snapshot {
             state: self.state.clone(),
             term: log.term_at(index).unwrap_or(0),
@@ -478,7 +425,7 @@ impl Server {
     }
 
     fn report_commit(&mut self, effects: &mut Effects<'_>) {
-        let index = self.raw.raft.raft_log.committed;
+        let index = self.raft.commit_index();
         if index != self.reported.commit {
             self.reported.commit = index;
             effects.event(NodeEvent::Committed { index });
@@ -487,16 +434,11 @@ impl Server {
 
     /// Reports changes of role, term, leader and vote, and starts or ends a leadership.
     fn report_role(&mut self, effects: &mut Effects<'_>) {
-        let raft = &self.raw.raft;
         let now = Reported {
-            role: match raft.state {
-                StateRole::Leader => Role::Leader,
-                StateRole::Candidate | StateRole::PreCandidate => Role::Candidate,
-                StateRole::Follower => Role::Follower,
-            },
-            term: raft.term,
-            leader: NodeId::from_raft(raft.leader_id),
-            vote: NodeId::from_raft(raft.vote),
+            role: self.raft.role(),
+            term: self.raft.term(),
+            leader: self.raft.leader(),
+            vote: self.raft.vote(),
             commit: self.reported.commit,
         };
         let last = std::mem::replace(&mut self.reported, now);

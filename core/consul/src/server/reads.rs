@@ -40,7 +40,7 @@ impl Server {
         leadership.checks += 1;
         let number = leadership.checks;
         leadership.unchecked.insert(number, open);
-        self.raw.read_index(number.to_be_bytes().to_vec());
+        self.raft.read_index(number);
     }
 
     /// A majority has confirmed that this server leads.

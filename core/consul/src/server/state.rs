@@ -3,8 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use raft::RawNode;
-
 use crate::agent::Agent;
 use crate::call::{Call, CallId, Read};
 use crate::gossip::Membership;
@@ -12,7 +10,8 @@ use crate::message::Body;
 use crate::snapshot::Snapshot;
 use crate::state::{Command, State};
 use glassraft_base::{Behaviour, NodeId, Role};
-use glassraft_world::raft_log::LogStorage;
+
+use super::raft_node::RaftNode;
 
 /// A running server.
 pub(crate) struct Server {
@@ -21,7 +20,7 @@ pub(crate) struct Server {
     /// Seeds the identifiers of the nodes.
     pub(crate) seed: u64,
     pub(crate) behaviour: Behaviour,
-    pub(crate) raw: RawNode<LogStorage<Snapshot>>,
+    pub(crate) raft: RaftNode,
     pub(crate) state: State,
     pub(crate) reported: Reported,
     /// The committed index that the server knew when it started.

@@ -50,26 +50,10 @@ struct UnsyncedWrite<S> {
 /// The changes that a sync has made durable.
 #[derive(Debug)]
 pub struct SyncResult {
-    /// The index of a leader's snapshot.
-    pub installed: Option<u64>,
-    /// Index and term of the last entry that was written after that snapshot.
-    pub last: Option<(u64, u64)>,
     /// The messages that waited for the sync.
     pub messages: MessageBatches,
     /// The index of the node's own snapshot, and the first index that it left in the log.
     pub compacted: Option<(u64, u64)>,
-}
-
-impl SyncResult {
-    fn include<S: LogSnapshot>(&mut self, change: &LogChange<S>) {
-        if let Some(snapshot) = &change.installed {
-            self.installed = Some(snapshot.index());
-            self.last = None;
-        }
-        if let Some(last) = change.entries.last() {
-            self.last = Some((last.index(), last.term()));
-        }
-    }
 }
 
 /// How a crash changed the log.
@@ -287,8 +271,6 @@ impl<S: LogSnapshot> LogStorage<S> {
             return None;
         }
         let mut synced = SyncResult {
-            installed: None,
-            last: None,
             messages: MessageBatches::new(),
             compacted: None,
         };
@@ -300,7 +282,6 @@ impl<S: LogSnapshot> LogStorage<S> {
         // Writes are large, so they are changed in place and then dropped, not moved.
         for write in self.writes.iter_mut().take(writes) {
             synced.messages.append(&mut write.messages);
-            synced.include(&write.change);
             if let Some(saved) = write.change.saved.clone()
                 && self.current.compact(saved)
             {

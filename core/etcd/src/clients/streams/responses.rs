@@ -6,9 +6,7 @@ use crate::Etcd;
 use crate::clients::state::ClientTimer;
 use glassraft_base::etcd_api::{Error, Response, StreamResponse};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{
-    Environment, EventId, EventKind, ScheduledEvent, Simulation as _, StreamEvent,
-};
+use glassraft_world::{Environment, EventId, EventKind, ScheduledEvent, StreamEvent};
 
 /// The maximum number of responses that wait for a paused client. The next one ends the stream.
 const MAX_BACKLOG: usize = 1_000;

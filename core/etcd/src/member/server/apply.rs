@@ -9,6 +9,8 @@ use glassraft_base::etcd_api::{
 use glassraft_catalog::operation_cost_bytes;
 use glassraft_world::NodeEvent;
 
+use glassraft_world::raft_log::LogEntry;
+
 use super::Server;
 use super::leases::min_ttl_s;
 
@@ -27,6 +29,32 @@ fn is_refused_when_corrupt(operation: &Operation) -> bool {
 }
 
 impl Server {
+    /// Applies the committed entry at `index`, which is the next one.
+    pub(super) fn apply_entry(&mut self, index: u64, host: &mut Host<'_>) {
+        self.write_database_if_due(host);
+        self.applied = index;
+        let entry = self.raft.log().entry(index).cloned();
+        if let Some(change) = entry.as_ref().filter(|entry| entry.is_conf_change()) {
+            self.apply_conf_change(change, host);
+            return;
+        }
+        match entry.as_ref().and_then(LogEntry::request) {
+            Some(request) => {
+                let before = self.catalog.revision();
+                self.apply_request(request, host);
+                if self.applies_next_twice && self.catalog.revision() > before {
+                    self.applies_next_twice = false;
+                    self.apply_request(request, host);
+                }
+            }
+            None => {
+                // The first entry of a leader's term: all entries of former terms are applied.
+                self.report_applied(Changes::new(), host);
+                self.promote_lessor(host);
+            }
+        }
+    }
+
     pub(super) fn report_applied(&self, changes: Changes, host: &mut Host<'_>) {
         let index = self.applied;
         host.emit(NodeEvent::Applied { index, changes });

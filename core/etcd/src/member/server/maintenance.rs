@@ -27,7 +27,6 @@ fn db_size(cost_bytes: u64) -> i64 {
 
 impl Server {
     pub(in crate::member) fn status(&self) -> StatusResponse {
-        let raft = &self.raft.raw.raft;
         let mut errors = Vec::new();
         if !self.raft.has_leader() {
             errors.push(Error::NoLeader.message());
@@ -40,15 +39,15 @@ impl Server {
             };
             errors.push(format!("memberID:{} alarm:{name}", alarm.member_id));
         }
-        let leader = self.cluster.membership().member_on(raft.leader_id);
+        let leader = self.cluster.membership().member_on(self.raft.leader_id());
         StatusResponse {
             header: Some(self.header(self.catalog.revision())),
             version: VERSION.to_owned(),
             db_size: db_size(self.db_size_bytes),
             db_size_in_use: db_size(self.catalog.cost_bytes()),
             leader: leader.map_or(0, |leader| leader.id),
-            raft_index: raft.raft_log.committed,
-            raft_term: raft.term,
+            raft_index: self.raft.commit_index(),
+            raft_term: self.raft.term(),
             raft_applied_index: self.applied,
             errors,
             is_learner: self.is_learner(),
@@ -129,7 +128,7 @@ impl Server {
             return Ok(());
         }
         self.requests.check_limit()?;
-        self.raft.raw.transfer_leader(to.raft_id());
+        self.raft.transfer_leader(to);
         self.requests.await_transfer(id, to);
         Ok(())
     }

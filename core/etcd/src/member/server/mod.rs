@@ -1,16 +1,16 @@
 //! A running node: the raft crate, the catalog and the service for clients (etcd's `EtcdServer`).
 //!
-//! Every input takes the same path: it steps the raft crate or queues a proposal, and then
-//! [`Server::drain_ready`] handles everything that has become ready. Each folder covers one subject
-//! of the server: its `mod.rs` has the methods of [`Server`], the other files hold the state.
+//! Begin with `node_loop.rs`, which drives Raft, and which every input passes. `raft_node.rs` is the only
+//! file that touches the fields of the raft crate. Each folder covers one subject of the server: its
+//! `mod.rs` has the methods of [`Server`], and the other files hold the state.
 
 mod apply;
 mod auth;
 mod conf_change;
 mod leases;
 mod maintenance;
+mod node_loop;
 mod raft_node;
-mod ready;
 mod requests;
 mod snapshots;
 mod storage;
@@ -19,18 +19,13 @@ mod watches;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use raft::eraftpb::{Message, MessageType};
-
 use crate::Host;
 use crate::clients::respond;
 use crate::member::database::{DataDir, Database, Stored, before_last_write};
 use glassraft_base::etcd_api::{Error, HashKvResponse, MemberInfo, Response, ResponseHeader};
-use glassraft_base::{
-    BrokenRule, Change, Clock, Configuration, HaltReason, Micros, NodeId, Role, TimerKind,
-};
+use glassraft_base::{BrokenRule, Change, Clock, Configuration, HaltReason, Micros, NodeId, Role};
 use glassraft_catalog::Catalog;
-use glassraft_world::raft_log::campaign_as_only_voter;
-use glassraft_world::{LEASE_REQUEST, LEASE_RESPONSE, NodeEvent};
+use glassraft_world::NodeEvent;
 
 use super::MemberView;
 use super::identity::Identity;
@@ -163,35 +158,6 @@ impl Server {
         self.pending_halt
     }
 
-    pub(crate) fn tick(&mut self, clock: Clock, host: &mut Host<'_>) {
-        self.clock = clock;
-        self.snapshots.check_transfers(&mut self.raft, host.now());
-        self.write_database_if_due(host);
-        if !self.may_start_election() {
-            return;
-        }
-        let was_leader = self.raft.is_leader();
-        let has_expired = if self.wins_by_itself() {
-            self.raft.tick_only_voter()
-        } else {
-            self.raft.raw.tick()
-        };
-        if !has_expired {
-            return;
-        }
-        let raft = &self.raft.raw.raft;
-        // The crate resets the tick count of a timer that has expired.
-        let timer = match (was_leader, self.raft.is_leader()) {
-            (true, true) => (raft.heartbeat_elapsed() == 0).then_some(TimerKind::Heartbeat),
-            (true, false) => Some(TimerKind::CheckQuorum),
-            (false, _) => (raft.election_elapsed == 0).then_some(TimerKind::Election),
-        };
-        if let Some(timer) = timer {
-            host.emit(NodeEvent::TimedOut(timer));
-        }
-        self.drain_ready(host);
-    }
-
     /// Changes the rate of the clock, or takes note of a jump.
     pub(crate) fn set_clock(&mut self, clock: Clock, host: &mut Host<'_>) {
         self.clock = clock;
@@ -204,68 +170,6 @@ impl Server {
 
     pub(crate) fn jump_clock(&mut self, span_us: Micros) {
         self.lessor.jump(span_us);
-    }
-
-    pub(crate) fn deliver(&mut self, message: &mut Message, host: &mut Host<'_>) {
-        if self.raft.reveals_log_loss(message) {
-            self.pending_halt = Some((HaltReason::LogLost, host.now()));
-            return;
-        }
-        let is_for_raft = match message.get_msg_type() {
-            MessageType::MsgSnapshot => self.snapshots.receive(message),
-            MessageType::MsgPropose => !self.intercept_proposal(message, host),
-            MessageType::MsgReadIndex => !self.raft.keep_early_read(message),
-            // The only voter needs no help of a former leader.
-            MessageType::MsgTimeoutNow => self.may_start_election() && !self.wins_by_itself(),
-            LEASE_REQUEST => {
-                self.handle_lease_request(message, host);
-                false
-            }
-            LEASE_RESPONSE => {
-                self.handle_lease_response(message, host);
-                false
-            }
-            _ => true,
-        };
-        if is_for_raft {
-            self.raft.step(message);
-            self.drain_ready(host);
-        } else {
-            self.schedule_wake(host);
-        }
-    }
-
-    pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool, host: &mut Host<'_>) {
-        let Some(synced) = self.raft.log_mut().sync(writes, is_lie) else {
-            return;
-        };
-        host.emit(NodeEvent::Synced {
-            through: self.raft.log().synced_through(),
-        });
-        if let Some((snapshot, first)) = synced.compacted {
-            host.emit(NodeEvent::Compacted { snapshot, first });
-        }
-        let mut own_vote = None;
-        for mut messages in synced.messages {
-            if let Some(first) = messages.first_mut()
-                && first.to == first.from
-            {
-                own_vote = Some(std::mem::take(first));
-                continue;
-            }
-            Self::send_all(&mut messages, host);
-            self.raft.recycle(messages);
-        }
-        if let Some(index) = synced.installed {
-            self.raft.raw.raft.on_persist_snap(index);
-        }
-        if let Some((index, term)) = synced.last {
-            self.raft.raw.raft.on_persist_entries(index, term);
-        }
-        if let Some(mut vote) = own_vote {
-            self.raft.step(&mut vote);
-        }
-        self.drain_ready(host);
     }
 
     /// Handles all deadlines that have passed.
@@ -284,10 +188,9 @@ impl Server {
     pub(crate) fn campaign(&mut self, host: &mut Host<'_>) {
         if self.may_campaign() {
             if self.wins_by_itself() {
-                campaign_as_only_voter(&mut self.raft.raw.raft);
+                self.raft.campaign_as_only_voter();
             } else {
-                // The crate refuses while a committed configuration change is not applied.
-                let _ = self.raft.raw.campaign();
+                self.raft.campaign();
             }
         }
         self.drain_ready(host);
@@ -299,14 +202,14 @@ impl Server {
     }
 
     pub(crate) fn transfer_leader(&mut self, to: NodeId, host: &mut Host<'_>) {
-        self.raft.raw.transfer_leader(to.raft_id());
+        self.raft.transfer_leader(to);
         self.drain_ready(host);
     }
 
     /// Whether the node may start an election now. (The raft crate itself would let a learner
     /// campaign.)
     pub(crate) fn may_campaign(&self) -> bool {
-        self.raft.raw.raft.promotable() && self.may_start_election()
+        self.raft.is_voter() && self.may_start_election()
     }
 
     /// Whether the election timer may run. It does not run
@@ -317,8 +220,7 @@ impl Server {
         if !self.cluster.is_admitted() {
             return false;
         }
-        let log = &self.raft.raw.raft.raft_log;
-        log.persisted == log.last_index() || self.raft.is_leader() || !self.is_only_voter()
+        self.raft.is_log_durable() || self.raft.is_leader() || !self.is_only_voter()
     }
 
     fn is_only_voter(&self) -> bool {
@@ -339,49 +241,12 @@ impl Server {
         self.identity.options.breaks(rule)
     }
 
-    /// Handles everything that the raft crate has ready, and starts the queued proposals and reads
-    /// that have become possible.
-    fn drain_ready(&mut self, host: &mut Host<'_>) {
-        self.raft.pin_election_timeout(&self.identity);
-        self.raft.answer_early_reads();
-        if self.breaks(BrokenRule::CommitByCounting) {
-            self.raft.commit_by_counting();
-        }
-        // Handling what is ready changes neither role, term, vote nor leader.
-        self.report_state(host);
-        if self.requests.has_queued_proposals() {
-            self.propose_queued(host);
-        }
-        if self.cluster.is_publish_due(host.now()) {
-            self.publish(host.now());
-        }
-        loop {
-            if self.raft.has_more_than_messages() {
-                self.handle_ready(host);
-                if self.pending_halt.is_some() {
-                    return;
-                }
-                continue;
-            }
-            self.send_messages(host);
-            if self.requests.has_queued_proposals() && self.raft.has_leader() {
-                self.propose_queued(host);
-            } else if !self.request_read_index(host.now()) {
-                break;
-            }
-        }
-        self.snapshots.drop_received();
-        self.report_election_timer(host);
-        self.schedule_wake(host);
-    }
-
     /// Reports changes of role, term, leader and vote. A new leader ends some requests.
     fn report_state(&mut self, host: &mut Host<'_>) {
         let role = self.raft.role();
-        let raft = &self.raft.raw.raft;
-        let leader = NodeId::from_raft(raft.leader_id);
-        let vote = NodeId::from_raft(raft.vote);
-        let term = raft.term;
+        let leader = NodeId::from_raft(self.raft.leader_id());
+        let vote = self.raft.vote();
+        let term = self.raft.term();
         let last = &self.reported;
         if (role, term, leader, vote) == (last.role, last.term, last.leader, last.vote) {
             return;
@@ -423,7 +288,7 @@ impl Server {
     }
 
     fn report_commit(&mut self, host: &mut Host<'_>) {
-        let index = self.raft.raw.raft.raft_log.committed;
+        let index = self.raft.commit_index();
         if index != self.reported.commit {
             self.reported.commit = index;
             host.emit(NodeEvent::Committed { index });
@@ -431,14 +296,8 @@ impl Server {
     }
 
     fn report_election_timer(&mut self, host: &mut Host<'_>) {
-        let raft = &self.raft.raw.raft;
-        let runs = !self.raft.is_leader() && raft.promotable() && self.cluster.is_admitted();
-        let expires_at = runs.then(|| {
-            let ticks_left = raft
-                .randomized_election_timeout()
-                .saturating_sub(raft.election_elapsed + 1);
-            self.clock.tick_at(ticks_left as u64)
-        });
+        let runs = !self.raft.is_leader() && self.raft.is_voter() && self.cluster.is_admitted();
+        let expires_at = runs.then(|| self.clock.tick_at(self.raft.ticks_before_election()));
         if expires_at == self.reported.election_timeout_at {
             return;
         }
@@ -454,7 +313,7 @@ impl Server {
             cluster_id: self.identity.cluster_id,
             member_id: self.cluster.member_id(),
             revision,
-            raft_term: self.raft.raw.raft.term,
+            raft_term: self.raft.term(),
         }
     }
 
@@ -492,14 +351,13 @@ impl Server {
     }
 
     pub(crate) fn view(&self) -> MemberView<'_> {
-        let raft = &self.raft.raw.raft;
         let log = self.raft.log();
         MemberView {
             role: Some(self.reported.role),
-            term: raft.term,
-            vote: NodeId::from_raft(raft.vote),
-            leader: NodeId::from_raft(raft.leader_id),
-            commit: raft.raft_log.committed,
+            term: self.raft.term(),
+            vote: self.raft.vote(),
+            leader: NodeId::from_raft(self.raft.leader_id()),
+            commit: self.raft.commit_index(),
             applied: self.applied,
             synced: log.synced_through(),
             first_index: log.first(),

@@ -1,24 +1,28 @@
 //! The raft crate's node, with access to its log (etcd's `raftNode`, `etcdserver/raft.go`).
+//!
+//! No other file of this crate touches the fields of the raft crate, so this is the one to check when that
+//! crate is updated.
 
-use std::ops::RangeInclusive;
+use std::collections::VecDeque;
+use std::rc::Rc;
 
-use raft::eraftpb::{Entry, HardState, Message, MessageType};
-use raft::{Config, RawNode, ReadOnlyOption, StateRole};
+use raft::eraftpb::{ConfChange, ConfChangeV2, ConfState, Entry, Message, MessageType};
+use raft::{Config, ProgressState, RawNode, ReadOnlyOption, Ready, SnapshotStatus, StateRole};
 
 use crate::member::identity::Identity;
-use crate::member::snapshot::Log;
-use glassraft_base::{BrokenRule, Change, Role};
-use glassraft_world::raft_log::campaign_as_only_voter;
+use crate::member::snapshot::{Log, SnapshotState};
+use glassraft_base::{BrokenRule, Change, NodeId, Role, TimerKind};
+use glassraft_world::raft_log::{Entries, EntryPool, OwnSnapshot, campaign_as_only_voter};
 
 /// The maximum number of read index requests that a new leader keeps. It drops others, and their senders repeat them.
 const MAX_EARLY_READS: usize = 1_000;
 
 pub(crate) struct RaftNode {
-    pub(super) raw: RawNode<Log>,
-    /// The hard state that was last given to the log.
-    pub(super) hard_state: HardState,
-    /// The last committed index that was taken to be applied.
-    pub(super) taken_committed: u64,
+    raw: RawNode<Log>,
+    /// The number of the latest [`Ready`].
+    last_ready: u64,
+    /// For each pending write of the log, oldest first, the latest [`Ready`] that is durable with it.
+    writes: VecDeque<u64>,
     /// A term and its election timeout in ticks.
     election_timeout: (u64, usize),
     keeps_early_reads: bool,
@@ -51,8 +55,8 @@ impl RaftNode {
             .expect("validated options and a log written by the raft crate itself");
         let term = raw.raft.term;
         Self {
-            hard_state: raw.raft.hard_state(),
-            taken_committed: raw.raft.raft_log.applied,
+            last_ready: 0,
+            writes: VecDeque::new(),
             election_timeout: (term, identity.election_timeout_ticks(term)),
             keeps_early_reads: identity.behaviour.has(Change::KeptReads),
             early_reads: Vec::new(),
@@ -85,6 +89,90 @@ impl RaftNode {
         }
     }
 
+    pub(super) fn id(&self) -> u64 {
+        self.raw.raft.id
+    }
+
+    /// The known leader, or [`raft::INVALID_ID`].
+    pub(super) fn leader_id(&self) -> u64 {
+        self.raw.raft.leader_id
+    }
+
+    pub(super) fn term(&self) -> u64 {
+        self.raw.raft.term
+    }
+
+    pub(super) fn vote(&self) -> Option<NodeId> {
+        NodeId::from_raft(self.raw.raft.vote)
+    }
+
+    pub(super) fn commit_index(&self) -> u64 {
+        self.raw.raft.raft_log.committed
+    }
+
+    pub(super) fn last_index(&self) -> u64 {
+        self.raw.raft.raft_log.last_index()
+    }
+
+    pub(super) fn is_log_durable(&self) -> bool {
+        self.raw.raft.raft_log.persisted == self.last_index()
+    }
+
+    /// Whether the node is a voter in its own configuration.
+    pub(super) fn is_voter(&self) -> bool {
+        self.raw.raft.promotable()
+    }
+
+    /// The last entry that a member is known to have: the paper's `matchIndex`.
+    pub(super) fn match_index(&self, member: u64) -> Option<u64> {
+        Some(self.raw.raft.prs().get(member)?.matched)
+    }
+
+    /// Whether a member has yet to acknowledge a snapshot that this leader has sent.
+    pub(super) fn awaits_snapshot_response(&self, member: u64) -> bool {
+        let progress = self.raw.raft.prs().get(member);
+        progress.is_some_and(|progress| progress.state == ProgressState::Snapshot)
+    }
+
+    pub(super) fn report_lost_snapshot(&mut self, member: u64) {
+        self.raw.report_snapshot(member, SnapshotStatus::Failure);
+    }
+
+    /// Counts a tick. Returns whether something may have become ready.
+    pub(super) fn tick(&mut self) -> bool {
+        self.raw.tick()
+    }
+
+    /// The timer that has expired at the last tick, if any. The crate resets the count of such a timer.
+    pub(super) fn expired_timer(&self, was_leader: bool) -> Option<TimerKind> {
+        let raft = &self.raw.raft;
+        match (was_leader, self.is_leader()) {
+            (true, true) => (raft.heartbeat_elapsed() == 0).then_some(TimerKind::Heartbeat),
+            (true, false) => Some(TimerKind::CheckQuorum),
+            (false, _) => (raft.election_elapsed == 0).then_some(TimerKind::Election),
+        }
+    }
+
+    /// How many ticks pass before the one at which the election timer expires.
+    pub(super) fn ticks_before_election(&self) -> u64 {
+        let raft = &self.raw.raft;
+        let timeout = raft.randomized_election_timeout();
+        timeout.saturating_sub(raft.election_elapsed + 1) as u64
+    }
+
+    /// Starts an election. The crate refuses while a committed configuration change is not applied.
+    pub(super) fn campaign(&mut self) {
+        let _refused = self.raw.campaign();
+    }
+
+    pub(super) fn campaign_as_only_voter(&mut self) {
+        campaign_as_only_voter(&mut self.raw.raft);
+    }
+
+    pub(super) fn transfer_leader(&mut self, to: NodeId) {
+        self.raw.transfer_leader(to.raft_id());
+    }
+
     /// A tick of a node that is the only voter. Returns whether its election timer has expired.
     pub(super) fn tick_only_voter(&mut self) -> bool {
         let raft = &mut self.raw.raft;
@@ -100,6 +188,20 @@ impl RaftNode {
     /// a leader and during a leadership transfer.
     pub(super) fn propose(&mut self, request: Vec<u8>) -> bool {
         self.raw.propose(Vec::new(), request).is_ok()
+    }
+
+    /// Proposes a change of one member. Returns false if the raft crate drops it.
+    pub(super) fn propose_conf_change(&mut self, change: ConfChange) -> bool {
+        self.raw.propose_conf_change(Vec::new(), change).is_ok()
+    }
+
+    /// Proposes a change of several members, which the raft crate may drop as well.
+    pub(super) fn propose_joint_change(&mut self, change: ConfChangeV2) {
+        let _dropped = self.raw.propose_conf_change(Vec::new(), change);
+    }
+
+    pub(super) fn apply_conf_change(&mut self, change: &ConfChangeV2) -> raft::Result<ConfState> {
+        self.raw.apply_conf_change(change)
     }
 
     /// Commits all entries of a leader of which a majority has a copy, whatever their terms
@@ -123,7 +225,7 @@ impl RaftNode {
         };
         read.set_msg_type(MessageType::MsgReadIndex);
         if !self.keep_early_read(&mut read) {
-            let _dropped = self.raw.raft.step(read);
+            let _dropped = self.raw.step(read);
         }
     }
 
@@ -151,7 +253,7 @@ impl RaftNode {
         }
         for read in std::mem::take(&mut self.early_reads) {
             if self.is_leader() {
-                let _dropped = self.raw.raft.step(read);
+                let _dropped = self.raw.step(read);
             }
         }
     }
@@ -193,54 +295,73 @@ impl RaftNode {
     }
 
     /// Steps the raft crate with a message, which is moved out of `message`.
-    ///
-    /// `RawNode::step` would move the message once more, and a message is large. Its other check,
-    /// for the crate's local messages, is not needed: they never reach the network.
     pub(super) fn step(&mut self, message: &mut Message) {
-        if !self.is_response_of_non_member(message) {
-            // The crate drops a forwarded proposal while there is no leader, as etcd does.
-            let _dropped = self.raw.raft.step(std::mem::take(message));
+        // The crate drops the responses of nodes that are not members, and a forwarded proposal while there is
+        // no leader, as etcd does.
+        let _dropped = self.raw.step(std::mem::take(message));
+    }
+
+    pub(super) fn has_ready(&self) -> bool {
+        self.raw.has_ready()
+    }
+
+    /// What the node has to do next. The crate must not be called again before [`Self::advance`].
+    pub(super) fn ready(&mut self) -> Ready {
+        let ready = self.raw.ready();
+        self.last_ready = ready.number();
+        ready
+    }
+
+    /// Adds the snapshot and the entries of the latest [`Ready`] to the log. `messages` wait for the disk.
+    pub(super) fn write(
+        &mut self,
+        snapshot: Option<Rc<SnapshotState>>,
+        entries: &mut [Entry],
+        messages: Vec<Message>,
+        pool: &mut EntryPool,
+    ) -> Entries {
+        self.writes.push_back(self.last_ready);
+        self.log_mut().write(snapshot, entries, messages, pool)
+    }
+
+    /// Adds a snapshot of the node's own state to the pending writes.
+    pub(super) fn save_snapshot(&mut self, snapshot: OwnSnapshot<SnapshotState>) {
+        self.writes.push_back(self.last_ready);
+        self.log_mut().save_snapshot(snapshot);
+    }
+
+    /// Tells the crate that the log has the contents of a [`Ready`], although the disk may not have them yet.
+    pub(super) fn advance(&mut self, ready: Ready) {
+        let snapshot_index = ready.snapshot().get_metadata().index;
+        self.raw.advance_append_async(ready);
+        if snapshot_index > 0 {
+            // The crate would set it only once the snapshot is durable. Before an election it
+            // looks for entries that are not applied, and would count those of the snapshot.
+            self.raw.raft.raft_log.applied = snapshot_index;
+        }
+        if self.writes.is_empty() {
+            self.raw.on_persist_ready(self.last_ready);
         }
     }
 
-    fn is_response_of_non_member(&self, message: &Message) -> bool {
-        let is_response = matches!(
-            message.get_msg_type(),
-            MessageType::MsgAppendResponse
-                | MessageType::MsgRequestVoteResponse
-                | MessageType::MsgHeartbeatResponse
-                | MessageType::MsgRequestPreVoteResponse
-        );
-        is_response && self.raw.raft.prs().get(message.from).is_none()
-    }
-
-    /// Whether anything but messages is ready.
-    #[inline]
-    pub(super) fn has_more_than_messages(&self) -> bool {
-        let raft = &self.raw.raft;
-        let log = &raft.raft_log;
-        raft.hard_state() != self.hard_state
-            || !log.unstable.entries.is_empty()
-            || !raft.read_states.is_empty()
-            || log.unstable.snapshot.is_some()
-            || log.committed.min(log.persisted) > self.taken_committed
-    }
-
-    /// Takes the indexes of the entries to apply now.
-    pub(super) fn take_committed(&mut self) -> RangeInclusive<u64> {
-        let log = &self.raw.raft.raft_log;
-        let first = log.first_index().max(self.taken_committed + 1);
-        let last = log.committed.min(log.persisted);
-        self.taken_committed = self.taken_committed.max(last);
-        first..=last
-    }
-
-    /// Gives the memory of sent messages back to the raft crate for its next ones.
-    pub(super) fn recycle(&mut self, mut messages: Vec<Message>) {
-        let next = &mut self.raw.raft.msgs;
-        if next.capacity() == 0 {
-            messages.clear();
-            *next = messages;
+    /// Tells the crate that the oldest `writes` are durable.
+    pub(super) fn on_persisted(&mut self, writes: usize) {
+        let count = writes.min(self.writes.len());
+        if let Some(number) = self.writes.drain(..count).next_back() {
+            self.raw.on_persist_ready(number);
         }
     }
+
+    /// Tells the crate that the entries up to `index` are applied.
+    pub(super) fn advance_apply_to(&mut self, index: u64) {
+        self.raw.advance_apply_to(index);
+    }
+}
+
+/// Whether a [`Ready`] has nothing to write, to apply or to read.
+pub(super) fn has_only_messages(ready: &Ready) -> bool {
+    !ready.must_sync()
+        && ready.hs().is_none()
+        && ready.committed_entries().is_empty()
+        && ready.read_states().is_empty()
 }

@@ -153,10 +153,9 @@ impl Server {
     /// `mayPromoteMember`, at the leader: the learner has nine tenths of the leader's log, and with
     /// it a majority of the voters has started.
     fn check_promote(&self, id: u64) -> Result<(), Error> {
-        let raft = &self.raft.raw.raft;
         let membership = self.cluster.membership();
-        let matched = |node| raft.prs().get(node).map(|progress| progress.matched);
-        let leader = matched(raft.id).unwrap_or(0);
+        let matched = |node| self.raft.match_index(node);
+        let leader = matched(self.raft.id()).unwrap_or(0);
         let learner = membership.node_of(id).and_then(matched);
         if learner.is_some_and(|learner| learner * 10 < leader * 9) {
             return Err(Error::LearnerNotReady);
@@ -217,7 +216,7 @@ impl Server {
         };
         let mut response = Message {
             to: message.from,
-            from: self.raft.raw.raft.id,
+            from: self.raft.id(),
             entries: vec![refusal],
             ..Message::default()
         };
@@ -280,7 +279,7 @@ impl Server {
         let applied = if is_joint && self.breaks(BrokenRule::ChangeAtOnce) {
             self.change_at_once(conf_change.changes)
         } else {
-            self.raft.raw.apply_conf_change(&conf_change)
+            self.raft.apply_conf_change(&conf_change)
         };
         let conf_state = applied.map_err(|_| Error::NotEnoughStarted)?;
         let behaviour = self.identity.behaviour;
@@ -292,7 +291,7 @@ impl Server {
     fn change_at_once(&mut self, changes: Vec<ConfChangeSingle>) -> raft::Result<ConfState> {
         let mut conf_state = (**self.cluster.conf_state()).clone();
         for change in changes {
-            conf_state = self.raft.raw.apply_conf_change(&ConfChangeV2 {
+            conf_state = self.raft.apply_conf_change(&ConfChangeV2 {
                 changes: vec![change],
                 ..ConfChangeV2::default()
             })?;
@@ -337,8 +336,7 @@ impl Server {
         if self.cluster.is_published(&self.identity) {
             if self.raft.is_leader() {
                 // The first entry of its term has everything before it.
-                self.cluster
-                    .open_from(self.raft.raw.raft.raft_log.last_index());
+                self.cluster.open_from(self.raft.last_index());
                 return;
             }
             // The response to an earlier request counts, too.
@@ -416,7 +414,7 @@ impl Server {
                 ..ConfChangeV2::default()
             };
             // No client waits for the result.
-            let _ = self.raft.raw.propose_conf_change(Vec::new(), conf_change);
+            self.raft.propose_joint_change(conf_change);
         }
         self.drain_ready(host);
     }

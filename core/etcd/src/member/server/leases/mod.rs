@@ -80,8 +80,7 @@ impl Server {
         let Some(client) = self.requests.lease_calls.get(call) else {
             return;
         };
-        let raft = &self.raft.raw.raft;
-        let (own, leader) = (raft.id, raft.leader_id);
+        let (own, leader) = (self.raft.id(), self.raft.leader_id());
         let pause_us = if !self.raft.has_leader() {
             self.identity.options.election_timeout_us()
         } else if leader == own {
@@ -201,7 +200,7 @@ impl Server {
             LeaseCaller::Client(client) => client,
             LeaseCaller::Peer { node, call } => {
                 let response = LeaseResponse { call, ..response };
-                let own = self.raft.raw.raft.id;
+                let own = self.raft.id();
                 let mut message = lease_message(own, node, LEASE_RESPONSE, &response);
                 message.reject = outcome != LeaseOutcome::Found;
                 send_message(host, &mut message);

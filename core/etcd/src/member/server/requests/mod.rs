@@ -196,10 +196,7 @@ impl Server {
         for (id, proposal) in self.requests.take_queued_proposals() {
             let is_proposed = match proposal {
                 Proposal::Request(request) => self.raft.propose(request),
-                Proposal::ConfChange(change) => {
-                    let proposed = self.raft.raw.propose_conf_change(Vec::new(), *change);
-                    proposed.is_ok()
-                }
+                Proposal::ConfChange(change) => self.raft.propose_conf_change(*change),
             };
             if !is_proposed && let Some(waiter) = self.requests.take_write(id) {
                 waiter.respond(Err(Error::ProposalDropped), host);

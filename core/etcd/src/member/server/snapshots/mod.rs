@@ -62,14 +62,13 @@ impl Server {
         } else {
             first.max(self.applied.saturating_sub(catch_up_entries) + 1)
         };
-        let log = self.raft.log_mut();
-        log.save_snapshot(OwnSnapshot { state, first_kept });
+        self.raft.save_snapshot(OwnSnapshot { state, first_kept });
         host.start_write();
     }
 
     /// Puts the present state into snapshot messages that are about to leave.
     pub(super) fn fill_snapshots(&mut self, messages: &mut [Message], now: Micros) {
-        if !self.raft.log().take_snapshot_requested() {
+        if messages.is_empty() || !self.raft.log().take_snapshot_requested() {
             return;
         }
         for message in messages {

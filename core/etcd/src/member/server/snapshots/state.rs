@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use raft::eraftpb::Message;
-use raft::{ProgressState, SnapshotStatus};
 
 use crate::member::server::raft_node::RaftNode;
 use crate::member::snapshot::SnapshotState;
@@ -50,14 +49,12 @@ impl Snapshots {
     /// Removes the transfers that have ended, and reports those that have timed out as failed.
     pub(crate) fn check_transfers(&mut self, raft: &mut RaftNode, now: Micros) {
         self.transfers.retain(|transfer| {
-            let progress = raft.raw.raft.prs().get(transfer.to);
-            if progress.is_none_or(|progress| progress.state != ProgressState::Snapshot) {
+            if !raft.awaits_snapshot_response(transfer.to) {
                 return false;
             }
             let has_timed_out = transfer.sent_at + SNAPSHOT_TIMEOUT_US <= now;
             if has_timed_out {
-                raft.raw
-                    .report_snapshot(transfer.to, SnapshotStatus::Failure);
+                raft.report_lost_snapshot(transfer.to);
             }
             !has_timed_out
         });

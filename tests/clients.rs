@@ -1,5 +1,4 @@
 //! The generated workload: clients that send requests by themselves.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeMap;
 

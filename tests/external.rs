@@ -1,5 +1,4 @@
 //! Clients outside of the simulation, and pages that follow their run.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::base::{Micros, NodeId, RequestId};
 use glassraft_core::etcd_api::{

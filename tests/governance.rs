@@ -1,5 +1,4 @@
 //! Actions of an administrator: wiping disks, transferring leadership, changing settings.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::base::{HaltReason, NodeId, NodeOptions, ReadMode, Role};
 use glassraft_core::etcd_api::member_id;

@@ -1,5 +1,4 @@
 //! Objects of Kubernetes: what kube-apiserver 1.37 has written, and what `kubectl get -o json` printed of it.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::etcd_api::{DeleteRangeRequest, Request, RequestOp, TargetUnion, TxnRequest};
 use glassraft_core::kubernetes::{self, Head, Writer};

@@ -1,5 +1,4 @@
 //! Leases: expiry, keep-alives, and the effect of leader changes, clocks and partitions.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::base::{Micros, NodeId, Role};
 use glassraft_core::etcd_api::{

@@ -1,5 +1,4 @@
 //! Membership changes: etcd's requests, joint consensus, and nodes that join and leave.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::base::{Behaviour, Configuration, HaltReason, NodeId, Role};
 use glassraft_core::etcd_api::{

@@ -1,5 +1,4 @@
 //! The narrator: which events it describes, and how.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeSet;
 

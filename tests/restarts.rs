@@ -1,5 +1,4 @@
 //! What a member of etcd has after a crash, when it serves clients again, and how a lost one is replaced.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::base::{Behaviour, NodeId, Role};
 use glassraft_core::etcd_api::{CompactionRequest, Error, RangeRequest, Request, Response};

@@ -1,5 +1,4 @@
 //! New clusters that are restored from a snapshot.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::base::NodeId;
 use glassraft_core::check::RunObserver;

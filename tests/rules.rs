@@ -2,7 +2,6 @@
 //!
 //! Each scene about a rule is played, with the rule broken. Then its actions are repeated at the same
 //! times, with the same seed, by nodes that keep the rule.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,5 @@
 //! The scenes of `docs/scenes/`: what they claim holds, for their own seed and for others.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

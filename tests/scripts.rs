@@ -11,9 +11,8 @@
 //! file `NAME.trace` next to the script. Lines that start with `expect` or `until` must succeed, so
 //! a trace with a false claim cannot be accepted.
 //!
-//! `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test scripts` writes the traces.
+//! `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test native scripts::` writes the traces.
 //! Check every changed line before you commit them.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::fmt::Write as _;
 use std::path::PathBuf;

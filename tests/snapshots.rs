@@ -1,5 +1,4 @@
 //! Log compaction and snapshots.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::base::NodeId;
 use glassraft_core::trace::{Frame, Run};

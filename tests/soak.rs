@@ -1,5 +1,4 @@
 //! Random runs with every kind of fault, under all safety checks.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,6 @@
 //! All systems beside each other: how long clients cannot write while there is no leader, and what can be judged.
 //!
 //! The times are those of the recordings beside the tests of each system. Those of Consul are computed.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::ops::RangeInclusive;
 

@@ -1,7 +1,5 @@
 //! Scenes in other languages, and links with a language.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use glassraft_core::scene::{PlayedScene, Scene, ScenePlayer, Translation, built_in_scenes};
 use glassraft_core::share::{link, read_session};
 

@@ -1,5 +1,4 @@
 //! The cluster under common faults: elections, writes, crashes and recordings.
-#![cfg(not(target_arch = "wasm32"))]
 
 use glassraft_core::base::{NodeId, TimerKind};
 use glassraft_core::etcd_api::{Error, Response};

@@ -11,7 +11,7 @@ use glassraft_core::etcd_api::{
 };
 use glassraft_core::systems::etcd::catalog::{AuthInfo, Catalog};
 
-use crate::{delete, op, put, range, txn};
+use super::{delete, op, put, range, txn};
 
 /// A catalog, and the index of the last applied entry.
 struct AuthFixture {

@@ -3,7 +3,7 @@
 use glassraft_core::etcd_api::Error;
 use glassraft_core::systems::etcd::catalog::Catalog;
 
-use crate::{do_delete, do_put, keys, range};
+use super::{do_delete, do_put, keys, range};
 
 /// A key with two generations. All revisions are one higher than in etcd's example, because an
 /// empty catalog has revision 1.

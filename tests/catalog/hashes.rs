@@ -4,7 +4,7 @@ use glassraft_core::etcd_api::{Compare, CompareResult, Error, TargetUnion};
 use glassraft_core::systems::etcd::catalog::Catalog;
 use glassraft_tests::recordings::Random;
 
-use crate::{delete, do_delete, do_put, do_txn, op, put, txn};
+use super::{delete, do_delete, do_put, do_txn, op, put, txn};
 
 fn hash(catalog: &Catalog, revision: i64) -> Result<u32, Error> {
     Ok(catalog.hash_kv(revision)?.hash)

@@ -3,9 +3,9 @@
 use glassraft_core::systems::etcd::catalog::Catalog;
 use glassraft_tests::recordings::Random;
 
-use crate::model::Model;
-use crate::random_requests::{CatalogRequest, apply, apply_to_model, random_request, range};
-use crate::range as plain_range;
+use super::model::Model;
+use super::random_requests::{CatalogRequest, apply, apply_to_model, random_request, range};
+use super::range as plain_range;
 
 const HISTORIES: u64 = 60;
 const REQUESTS: usize = 150;

@@ -10,7 +10,7 @@ use glassraft_core::etcd_api::{
 };
 use prost::bytes::Bytes;
 
-use crate::header;
+use super::header;
 
 type Keyspace = BTreeMap<Bytes, KeyValue>;
 

@@ -8,8 +8,8 @@ use glassraft_core::systems::etcd::catalog::Catalog;
 use glassraft_tests::recordings::Random;
 use prost::bytes::Bytes;
 
-use crate::model::Model;
-use crate::op;
+use super::model::Model;
+use super::op;
 
 /// A request to the catalog or to the model.
 #[derive(Clone, Debug)]

@@ -7,9 +7,9 @@ use glassraft_core::etcd_api::{Event, KeyValue, WatchCreateRequest};
 use glassraft_tests::recordings::Random;
 use prost::bytes::Bytes;
 
-use crate::model::{KeyChange, Model, is_within};
-use crate::random_requests::{apply, apply_to_model, random_request, revision};
-use crate::watched_catalog::{WatchedCatalog, create};
+use super::model::{KeyChange, Model, is_within};
+use super::random_requests::{apply, apply_to_model, random_request, revision};
+use super::watched_catalog::{WatchedCatalog, create};
 
 /// A watcher and its received events.
 struct Watcher {

@@ -9,7 +9,7 @@ use glassraft_core::systems::etcd::catalog::{Catalog, operation_cost_bytes};
 
 use prost::Message as _;
 
-use crate::{delete, do_put, do_txn, keys, op, put, range, txn};
+use super::{delete, do_put, do_txn, keys, op, put, range, txn};
 
 fn check(request: TxnRequest) -> Result<(), Error> {
     Request::Txn(request).validate()

@@ -6,7 +6,7 @@ use glassraft_core::etcd_api::{
 };
 use glassraft_core::systems::etcd::catalog::{Catalog, WatchStream};
 
-use crate::do_put;
+use super::do_put;
 
 #[derive(Default)]
 pub(crate) struct WatchedCatalog {

@@ -10,8 +10,8 @@ use glassraft_core::systems::etcd::catalog::{
 use prost::Message as _;
 use prost::bytes::Bytes;
 
-use crate::watched_catalog::{WatchedCatalog, create, member};
-use crate::{delete, do_delete, do_put, op, put, txn};
+use super::watched_catalog::{WatchedCatalog, create, member};
+use super::{delete, do_delete, do_put, op, put, txn};
 
 /// The responses since the last call, one per line.
 fn lines(watched: &mut WatchedCatalog) -> Vec<String> {

@@ -14,7 +14,7 @@ use glassraft_core::world::{EventId, EventKind, MessageKind, StreamEvent};
 use glassraft_tests::{Lab, n, printed, put, watch};
 use prost::Message as _;
 
-use crate::history::{History, change};
+use super::history::{History, change};
 
 fn header(revision: i64) -> Option<ResponseHeader> {
     Some(ResponseHeader {

@@ -2,7 +2,7 @@
 
 use glassraft_tests::{Lab, n, printed};
 
-use crate::lab::{SECOND, cluster, contents, fail, succeed};
+use super::lab::{SECOND, cluster, contents, fail, succeed};
 
 const URL: &str = "http://127.0.0.1:8500/v1";
 

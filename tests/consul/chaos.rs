@@ -9,7 +9,7 @@ use glassraft_core::world::{Action, DurationRange, ProgramAction, Workload};
 use glassraft_tests::chaos::{Dice, random_action};
 use glassraft_tests::{Lab, n};
 
-use crate::lab::{SECOND, assert_promises, cluster, contents, isolate, send, succeed};
+use super::lab::{SECOND, assert_promises, cluster, contents, isolate, send, succeed};
 
 /// How long a client waits for an answer.
 const PATIENCE: Micros = 3 * SECOND;

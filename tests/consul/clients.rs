@@ -2,7 +2,7 @@
 
 use glassraft_tests::{Lab, n};
 
-use crate::lab::{cluster, fail, run_line, succeed};
+use super::lab::{cluster, fail, run_line, succeed};
 
 /// Types a line with a here-document below it.
 fn with_input(lab: &mut Lab, line: &str, input: &str) -> (String, i32) {

@@ -5,7 +5,7 @@ use glassraft_core::promises::Promise;
 use glassraft_core::world::{Action, DurationRange, NodeEvent, Workload};
 use glassraft_tests::Lab;
 
-use crate::lab::{
+use super::lab::{
     SECOND, assert_promises, cluster, contents, fail, first, followers, isolate, next_event,
     next_leader, run_line, succeed,
 };

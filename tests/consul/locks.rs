@@ -6,7 +6,7 @@ use glassraft_core::trace::Run;
 use glassraft_core::world::ProgramAction;
 use glassraft_tests::{Lab, printed};
 
-use crate::lab::{
+use super::lab::{
     SECOND, assert_promises, cluster, contents, fail, followers, program, send, succeed,
 };
 
@@ -127,7 +127,7 @@ fn a_new_leader_starts_the_timers_of_sessions_afresh() {
     );
     lab.run_for(10 * SECOND);
     lab.crash(leader);
-    let new = crate::lab::next_leader(&mut lab, leader);
+    let new = crate::consul::lab::next_leader(&mut lab, leader);
     lab.run_for(SECOND);
     let began = lab.run.now();
     let sessions = |run: &Run| contents(run, new).state.sessions.len();

@@ -4,7 +4,7 @@ use glassraft_core::base::{NodeId, Role};
 use glassraft_core::world::{Action, DiskChange, DurationRange, EventId, EventKind, MessageKind};
 use glassraft_tests::{Lab, n, role};
 
-use crate::lab::{SECOND, assert_promises, cluster, fail, run_line, succeed};
+use super::lab::{SECOND, assert_promises, cluster, fail, run_line, succeed};
 
 const NO_LEADER: &str = "Unexpected response code: 500 (No cluster leader)";
 

@@ -2,7 +2,7 @@
 
 use glassraft_tests::{Lab, n};
 
-use crate::lab::{assert_promises, cluster, run_line, succeed};
+use super::lab::{assert_promises, cluster, run_line, succeed};
 
 /// Identifiers, which are random. The widths of their columns differ, too, so only words are compared.
 const IDENTIFIERS: [&str; 2] = ["…", "1b662d97"];

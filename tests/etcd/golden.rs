@@ -12,8 +12,8 @@ use glassraft_tests::recorded::{
 use glassraft_tests::{Lab, n, with_token};
 use serde_json::{Value, json};
 
-use crate::concurrency;
-use crate::masks::{Exclusion, exclusion, mask};
+use super::concurrency;
+use super::masks::{Exclusion, exclusion, mask};
 
 /// The groups whose responses are all the same as etcd's.
 const PASSING: &[&str] = &[

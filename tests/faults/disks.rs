@@ -6,7 +6,7 @@ use glassraft_core::trace::NodeState;
 use glassraft_core::world::{DiskChange, DurationRange, EventKind, NodeEvent};
 use glassraft_tests::{Lab, get, put};
 
-use crate::{change_disk, events_since, others};
+use super::{change_disk, events_since, others};
 
 #[test]
 fn slow_disks_of_the_followers_delay_a_commit() {

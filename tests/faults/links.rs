@@ -6,7 +6,7 @@ use glassraft_core::world::{
 };
 use glassraft_tests::{Lab, n, put};
 
-use crate::{
+use super::{
     change_all_links, change_link, change_message, count_losses, events_since, others,
     wait_for_message,
 };

@@ -6,7 +6,7 @@ use glassraft_core::world::{
 };
 use glassraft_tests::{Lab, put};
 
-use crate::{change_message, find_message, wait_for_message};
+use super::{change_message, find_message, wait_for_message};
 
 /// A candidate in a cluster of five needs two votes in addition to its own.
 #[test]

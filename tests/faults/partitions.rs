@@ -6,7 +6,7 @@ use glassraft_core::trace::Frame;
 use glassraft_core::world::{Action, EventKind, LinkChange, LossReason, MessageKind, NodeEvent};
 use glassraft_tests::{Lab, n, put, role};
 
-use crate::{change_link, count_losses, events_since, others, partition, wait_for_message};
+use super::{change_link, count_losses, events_since, others, partition, wait_for_message};
 
 /// The majority elects a new leader. The old leader's uncommitted entry is replaced after the
 /// partition.

@@ -9,7 +9,7 @@ use glassraft_core::world::{
 };
 use glassraft_tests::{Lab, get, put, role};
 
-use crate::{change_link, count_losses, events_since, others, partition, wait_for_message};
+use super::{change_link, count_losses, events_since, others, partition, wait_for_message};
 
 /// The resumed leader steps down at the first message of the new term.
 #[test]

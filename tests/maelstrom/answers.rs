@@ -8,7 +8,7 @@ use glassraft_core::world::{EventId, EventKind, NodeEvent};
 use glassraft_tests::n;
 use serde_json::{Value, json};
 
-use crate::cluster::{Cluster, Message, Program};
+use super::cluster::{Cluster, Message, Program};
 
 /// Each node knows only what its own clients have said.
 fn lonely(memory: &mut BTreeMap<String, Value>, message: &Message) -> Vec<(String, Value)> {

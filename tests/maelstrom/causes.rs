@@ -4,7 +4,7 @@ use glassraft_core::trace::ChainEnd;
 use glassraft_core::world::{EventId, EventKind, NodeEvent, ProgramEvent};
 use glassraft_tests::n;
 
-use crate::cluster::{Cluster, echo};
+use super::cluster::{Cluster, echo};
 
 /// The chain leads from a message through the program that has sent it to the request of a client.
 #[test]

@@ -12,7 +12,7 @@ use glassraft_core::world::{EventId, Setup, SystemId};
 use glassraft_tests::{n, trace_hash};
 use serde_json::{Value, json};
 
-use crate::cluster::{Cluster, Message};
+use super::cluster::{Cluster, Message};
 
 /// Tells its neighbours each number that is new to it, except the one that has told it.
 pub(crate) fn flood(

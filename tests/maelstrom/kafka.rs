@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
-use crate::cluster::{Cluster, Message};
+use super::cluster::{Cluster, Message};
 
 /// Keeps all logs on its node. The memory names its mistake, which it makes at the fifth offset.
 fn logs(memory: &mut BTreeMap<String, Value>, message: &Message) -> Vec<(String, Value)> {

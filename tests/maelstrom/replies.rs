@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use glassraft_tests::n;
 use serde_json::{Value, json};
 
-use crate::cluster::{Cluster, Message, Program};
+use super::cluster::{Cluster, Message, Program};
 
 fn confirm(message: &Message, mut body: Value) -> Vec<(String, Value)> {
     if !message.is("read") {

@@ -7,7 +7,7 @@ use glassraft_core::world::{EventId, EventKind, NodeEvent, Setup, Staleness, Sys
 use glassraft_tests::n;
 use serde_json::{Value, json};
 
-use crate::cluster::{Cluster, Message};
+use super::cluster::{Cluster, Message};
 
 /// Remembers the last message.
 fn listener(memory: &mut BTreeMap<String, Value>, message: &Message) -> Vec<(String, Value)> {

@@ -6,7 +6,7 @@ use glassraft_core::world::{Action, ConsistencyModel, ProgramAction};
 use glassraft_tests::n;
 use serde_json::{Value, json};
 
-use crate::cluster::{Cluster, Message};
+use super::cluster::{Cluster, Message};
 
 /// Runs each transaction at once on its own node, and then tells n1 or n2 the values that it has written.
 fn store(memory: &mut BTreeMap<String, Value>, message: &Message) -> Vec<(String, Value)> {

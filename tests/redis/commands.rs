@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use glassraft_core::world::ProgramAction;
 
-use crate::lab::Lab;
-use crate::recording::{Step, StepKind, sections, steps};
-use crate::transcript::masked;
+use super::lab::Lab;
+use super::recording::{Step, StepKind, sections, steps};
+use super::transcript::masked;
 
 /// The commands whose replies have another order in each run: a hash table decides it.
 const UNORDERED: [&str; 2] = ["KEYS", "SCAN"];

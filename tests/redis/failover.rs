@@ -2,9 +2,9 @@
 
 use glassraft_core::world::{Action, EventId};
 
-use crate::lab::{Lab, node_at};
-use crate::recording::{Logged, Section, StepKind, sections, steps, timeline};
-use crate::transcript::masked;
+use super::lab::{Lab, node_at};
+use super::recording::{Logged, Section, StepKind, sections, steps, timeline};
+use super::transcript::masked;
 
 /// How many seeds are tried if the noted one does not do: which replica is promoted is random, and one
 /// seed must repeat the recording in everything.

@@ -9,7 +9,7 @@ use glassraft_core::world::{
     Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemId,
 };
 
-use crate::recording::Logged;
+use super::recording::Logged;
 
 /// How long an answer may take.
 const PATIENCE_US: Micros = 60_000_000;

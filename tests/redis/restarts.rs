@@ -1,7 +1,7 @@
 //! What is left after servers and their sentinels were killed at once (`kill -9`), and when they serve again. The same was
 //! done to Redis 7.0.15 with its default settings, and each step had the result that is expected here.
 
-use crate::lab::Lab;
+use super::lab::Lab;
 
 const READ_ONLY: &str = "(error) READONLY You can't write against a read only replica.";
 

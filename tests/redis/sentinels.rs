@@ -3,7 +3,7 @@
 use glassraft_core::base::NodeId;
 use glassraft_core::world::{Action, EventId, Latency, LatencyShape, LinkChange};
 
-use crate::lab::Lab;
+use super::lab::Lab;
 
 fn ask(lab: &mut Lab, words: &str) -> String {
     let words: Vec<&str> = words.split(' ').collect();

@@ -2,8 +2,8 @@
 
 use glassraft_core::world::ProgramAction;
 
-use crate::lab::Lab;
-use crate::recording::{Step, StepKind, sections, steps};
+use super::lab::Lab;
+use super::recording::{Step, StepKind, sections, steps};
 
 /// The steps of a section.
 fn steps_of(number: &str) -> Vec<Step> {

@@ -2,8 +2,8 @@
 
 use glassraft_core::world::Action;
 
-use crate::lab::{Lab, node_at};
-use crate::recording::{Step, StepKind, sections, steps};
+use super::lab::{Lab, node_at};
+use super::recording::{Step, StepKind, sections, steps};
 
 /// What happened between two lines of the transcript, by the start of its remark.
 fn follow(lab: &mut Lab, remark: &str) {

@@ -13,7 +13,7 @@ use glassraft_core::etcd_api::{
 use glassraft_core::world::{Action, ActionError, EventId, EventKind, StreamEvent};
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, add, get, n, put};
 
-use crate::{SECOND, compact, put_op, range_op, txn};
+use super::{SECOND, compact, put_op, range_op, txn};
 
 fn with_token(node: NodeId, token: &str, request: Request) -> Action {
     Action::WithToken {

@@ -9,7 +9,7 @@ use glassraft_core::systems::etcd::catalog::Catalog;
 use glassraft_core::world::Action;
 use glassraft_tests::{Lab, add, n, put};
 
-use crate::{SECOND, alarm, compact, grant, isolate, range_op, status, txn};
+use super::{SECOND, alarm, compact, grant, isolate, range_op, status, txn};
 
 #[test]
 fn status_reports_the_state_of_the_member() {

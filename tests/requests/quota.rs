@@ -9,7 +9,7 @@ use glassraft_core::etcd_api::{
 use glassraft_core::world::Setup;
 use glassraft_tests::{Lab, get, n, put};
 
-use crate::{SECOND, alarm, compact, grant, op, put_op, range_op, revision, status, txn};
+use super::{SECOND, alarm, compact, grant, op, put_op, range_op, revision, status, txn};
 
 fn delete(key: &str) -> Request {
     Request::DeleteRange(DeleteRangeRequest {

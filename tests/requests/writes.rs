@@ -8,7 +8,7 @@ use glassraft_core::etcd_api::{
 use glassraft_core::world::{Action, EventId, EventKind};
 use glassraft_tests::{Lab, get, n, put};
 
-use crate::{SECOND, compact, grant, isolate, put_op, range_op, revision, status, txn};
+use super::{SECOND, compact, grant, isolate, put_op, range_op, revision, status, txn};
 
 /// Sends a request with this timeout, and waits for the result.
 fn call_with_timeout(

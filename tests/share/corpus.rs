@@ -4,7 +4,7 @@
 //! run has, and the hash of the run. A `.json` beside it is a scenario or a session of the same
 //! recording. With the first change of behaviour after a release, keep the released corpus in a folder of its
 //! own, as in `fourth/`, and raise `Behaviour::PRESENT`. Then, and for new files,
-//! `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test share corpus` writes the
+//! `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test native share::corpus` writes the
 //! corpus. `refused.txt` holds invalid texts, each with its error.
 //!
 //! `first/` to `sixth/` are the corpora of behaviours 1 to 6. They never change.
@@ -22,7 +22,7 @@ use glassraft_tests::{Lab, n, printed, trace_hash};
 use glassraft_tests::{forge, recordings};
 use serde_json::Value;
 
-use crate::samples;
+use super::samples;
 
 /// The time that a run continues after its last action, in µs.
 const AFTER_US: u64 = 5_000_000;

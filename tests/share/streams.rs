@@ -12,7 +12,7 @@ use glassraft_core::world::{Action, EventKind, StreamEvent};
 use glassraft_tests::{Lab, create_watch, put, watch};
 use serde_json::Value;
 
-use crate::exports::{assert_arrows, assert_clocks, events, exported};
+use super::exports::{assert_arrows, assert_clocks, events, exported};
 
 /// Watchers, a lease, a crash and a restart.
 fn streaming() -> Run {

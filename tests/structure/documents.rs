@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::sources::Sources;
+use super::sources::Sources;
 
 /// Endings of names that are files of this project when they stand alone, as in `run.rs`.
 const ENDINGS: [&str; 6] = [".rs", ".toml", ".css", ".html", ".js", ".json"];

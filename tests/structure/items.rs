@@ -3,7 +3,7 @@
 //! The compiler has a lint for this, which also wants a sentence for each field. The names of fields mostly say enough,
 //! and a sentence that repeats them hides those that do not.
 
-use crate::sources::Sources;
+use super::sources::Sources;
 use syn::Visibility;
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};

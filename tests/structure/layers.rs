@@ -10,7 +10,7 @@
 //! names a sibling through the parent uses the sibling. If the parent's own code uses a child,
 //! this child must not use items of the parent.
 
-use crate::sources::{Mention, Module, ModulePath, Sources};
+use super::sources::{Mention, Module, ModulePath, Sources};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The layers of `web/`, lowest first.

@@ -3,7 +3,7 @@
 //! Clippy's `shadow_reuse` finds them, too. But it also forbids `let Some(x) = x else`, and `let x = x.clone()` before
 //! a closure, after which `x` means what it meant before.
 
-use crate::sources::Sources;
+use super::sources::Sources;
 use std::collections::BTreeSet;
 use syn::visit::{self, Visit};
 use syn::{Expr, Ident, Local, Pat, Stmt};

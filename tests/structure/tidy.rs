@@ -1,6 +1,6 @@
 //! Texts that no file may contain, and calls that clippy must forbid in `core/`.
 
-use crate::sources::Sources;
+use super::sources::Sources;
 use proc_macro2::{TokenStream, TokenTree};
 use syn::spanned::Spanned as _;
 use syn::visit::{self, Visit};

@@ -8,7 +8,7 @@ use glassraft_core::scene::{SpanStyle, Text, built_in_scenes};
 use glassraft_core::task::homework::{Marking, Verdict};
 use glassraft_core::task::{built_in_tasks, deeds_of, is_task};
 
-use crate::{address, attempt, source, task};
+use super::{address, attempt, source, task};
 
 /// The check also shows that doing nothing does not solve it.
 #[test]

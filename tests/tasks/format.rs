@@ -5,7 +5,7 @@ use glassraft_core::scene::SceneError;
 use glassraft_core::task::{Task, TaskSource, is_task};
 use glassraft_core::world::SystemId;
 
-use crate::{attempt, source, task, text_with_goal};
+use super::{attempt, source, task, text_with_goal};
 
 fn check(text: &str) -> Result<(), SceneError> {
     Task::parse(text)?.check().map(drop)

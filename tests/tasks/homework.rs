@@ -6,7 +6,7 @@ use glassraft_core::task::{Task, TaskSource};
 use glassraft_core::trace::RecordedAction;
 use glassraft_core::world::Action;
 
-use crate::{address, attempt, source, task};
+use super::{address, attempt, source, task};
 
 const TASK: &str = "a-crown-for-n5";
 

@@ -6,7 +6,7 @@ use glassraft_core::task::{Judge, Task};
 use glassraft_core::trace::{Replay, ReplayTarget};
 use glassraft_core::world::Action;
 
-use crate::{attempt, task, task_with_goal, text_with_goal};
+use super::{attempt, task, task_with_goal, text_with_goal};
 
 #[test]
 fn the_result_does_not_depend_on_how_the_calls_are_cut() {

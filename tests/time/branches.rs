@@ -8,7 +8,7 @@ use glassraft_core::trace::{
 use glassraft_core::world::{Action, ActionError, EventId, EventKind};
 use glassraft_tests::{n, put, trace_hash};
 
-use crate::{Dice, disturb, random_run, replay};
+use super::{Dice, disturb, random_run, replay};
 
 /// A run has the same hash after a replay, a jump, single steps and branch switches. These are the
 /// 200 runs of `tests/hashes.rs`, in four tests that can run in parallel.

@@ -9,7 +9,7 @@ use glassraft_core::trace::{
 use glassraft_core::world::{Event, EventId, EventKind, MessageKind, NodeEvent};
 use glassraft_tests::n;
 
-use crate::{Dice, disturb, random_run, with_max_events};
+use super::{Dice, disturb, random_run, with_max_events};
 
 const FILTERS: [EventFilter; 6] = [
     EventFilter {

@@ -8,7 +8,7 @@ use glassraft_core::world::{Action, EventId};
 
 use glassraft_tests::{Lab, n, trace_hash};
 
-use crate::{Dice, random_run};
+use super::{Dice, random_run};
 
 /// A run with several branches, one of them renamed.
 fn forked(seed: u64) -> Branches {

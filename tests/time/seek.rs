@@ -8,7 +8,7 @@ use glassraft_core::trace::{
 use glassraft_core::world::{Action, EventId, EventKind, Setup};
 use glassraft_tests::{n, trace_hash};
 
-use crate::{Dice, for_each_frame, random_run, replay, with_max_events};
+use super::{Dice, for_each_frame, random_run, replay, with_max_events};
 
 #[test]
 fn a_seek_gives_the_same_frame_as_applying_every_event() {

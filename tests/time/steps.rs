@@ -11,7 +11,7 @@ use glassraft_core::trace::{
 use glassraft_core::world::{Action, EventId, EventKind, MessageKind, NodeEvent, Packet, Setup};
 use glassraft_tests::{n, put};
 
-use crate::{Dice, for_each_frame, random_run, with_max_events};
+use super::{Dice, for_each_frame, random_run, with_max_events};
 
 /// The kinds that a single event decides. [`StepKind::Change`] has tests of its own.
 const KINDS: [StepKind; 5] = [

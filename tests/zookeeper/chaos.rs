@@ -15,7 +15,7 @@ use glassraft_core::world::{
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{n, trace_hash};
 
-use crate::ensemble::Ensemble;
+use super::ensemble::Ensemble;
 
 /// The number of runs, and of faults in each.
 const RUNS: u64 = 40;

@@ -3,7 +3,7 @@
 use glassraft_core::console::BlockingConsole;
 use glassraft_core::world::{Setup, SystemId};
 
-use crate::ensemble::Ensemble;
+use super::ensemble::Ensemble;
 
 /// A typed line with what was printed.
 type Step = (String, Vec<String>);

@@ -7,10 +7,10 @@ use glassraft_core::base::{NodeId, RequestId};
 use glassraft_core::world::{Action, ProgramAction};
 use glassraft_tests::n;
 
-use crate::ensemble::Ensemble;
-use crate::masks::mask;
-use crate::recording::{Entry, Line, Section, Session, Typed, sections, timeline};
-use crate::transcript::assert_same;
+use super::ensemble::Ensemble;
+use super::masks::mask;
+use super::recording::{Entry, Line, Section, Session, Typed, sections, timeline};
+use super::transcript::assert_same;
 
 /// A full tick of a leader, in ms.
 const TICK_MS: u64 = 2_000;

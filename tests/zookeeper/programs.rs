@@ -6,7 +6,7 @@ use glassraft_core::promises::Promise;
 use glassraft_core::world::{Action, ProgramAction, Setup, SystemId};
 use glassraft_tests::n;
 
-use crate::ensemble::Ensemble;
+use super::ensemble::Ensemble;
 
 /// Types lines at one client, and returns what it prints.
 fn printed(lines: &[&str], pause_ms: u64) -> Vec<String> {

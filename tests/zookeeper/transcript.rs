@@ -2,9 +2,9 @@
 
 use glassraft_core::base::RequestId;
 
-use crate::ensemble::Ensemble;
-use crate::masks::mask;
-use crate::recording::{Line, Section, Session, sections};
+use super::ensemble::Ensemble;
+use super::masks::mask;
+use super::recording::{Line, Section, Session, sections};
 
 /// The pause after each line, in ms: the other servers apply a change, too.
 const PAUSE_MS: u64 = 100;

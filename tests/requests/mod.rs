@@ -1,5 +1,4 @@
 //! Client requests: replication, errors, maintenance and auth. `leases.rs` tests leases.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod auth;
 mod maintenance;

@@ -1,5 +1,4 @@
 //! Faults of disks, links, processes and clocks, and their typical effects on a cluster.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod disks;
 mod links;

@@ -1,6 +1,5 @@
 //! ZooKeeper against recordings of a real ensemble of version 3.8.0: what its client prints, and what its
 //! servers log during failovers.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod chaos;
 mod commands;

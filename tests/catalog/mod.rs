@@ -1,5 +1,4 @@
 //! The catalog without Raft, compared with a simple model and with recorded results of etcd.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod auth;
 mod compaction;

@@ -1,5 +1,4 @@
 //! Tasks: the built-in ones, their format, their conditions, the judge, and homework.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod built_in;
 mod conditions;

@@ -1,5 +1,4 @@
 //! Redis against recordings of the real one.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod commands;
 mod failover;

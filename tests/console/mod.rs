@@ -1,5 +1,4 @@
 //! The console: etcdctl, the lab's commands, the shell, and invalid input.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod lab;
 mod members;

@@ -1,6 +1,5 @@
 //! The safety checks: they find violations in constructed histories, and pass valid histories and
 //! real runs.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod clusters;
 mod explanation;

@@ -9,8 +9,6 @@
 //! Each rule is a function from sources to complaints. The tests beside it show that it finds
 //! violations.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod documents;
 mod items;
 mod layers;

@@ -1,5 +1,4 @@
 //! Moving in the past of a run: seeking, stepping, causes and branches.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod branches;
 mod inspect;

@@ -1,7 +1,5 @@
 //! Nodes that run programs of students. Here, functions stand for the processes.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod answers;
 mod causes;
 mod cluster;

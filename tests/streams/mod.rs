@@ -1,5 +1,4 @@
 //! Streams between clients and nodes: watchers and lease keep-alives.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod breaks;
 mod chaos;

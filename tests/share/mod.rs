@@ -1,5 +1,4 @@
 //! Links, files and exports: encoding, decoding, and hostile input.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod corpus;
 mod exports;

@@ -1,5 +1,4 @@
 //! Consul against its documentation, and under faults.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod api;
 mod chaos;

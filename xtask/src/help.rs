@@ -15,9 +15,12 @@ cargo xtask <chore>: every chore of the project
                          with the program, a wheel for pip, and glassraft.html
   test [STEP…] [-- NAME…]
                          run every check and test, or only these steps:
-                         fmt clippy doc native soak conformance clients build wasm
-                         browser
+                         fmt clippy doc native api soak conformance clients build
+                         wasm browser
                          (NAME…: only tests whose name contains one of these)
+  api [--record]         compare the Rust API of glassraft-core with what was released
+                         (--record: add what is new to tests/api/released.txt, after
+                         which it must stay)
   screenshots [--out DIR] [--only TEXT] [--hash '#…'] [--script FILE] [--url URL]
                          take a picture of the page in six views once it has a leader
                          (--out: default target/screenshots; --only: views whose name

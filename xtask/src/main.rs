@@ -2,6 +2,7 @@
 //!
 //! `cargo xtask help` lists them; each chore has its module here.
 
+mod api;
 mod bench;
 mod build;
 mod claims;
@@ -63,6 +64,7 @@ fn dispatch(mut args: Parser) -> Result<()> {
         "package" => package::chore(args),
         "serve" => serve::chore(args),
         "test" => test::chore(args),
+        "api" => api::chore(args),
         "screenshots" => screenshots::chore(args),
         "bench" => bench::chore(args),
         "fuzz" => fuzz::chore(args),

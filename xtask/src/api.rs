@@ -5,7 +5,7 @@ use crate::run::{self, command};
 use anyhow::Result;
 use lexopt::{Arg, Parser};
 
-/// The program that compares them, in `tests/api/`. It reads the libraries that the native tests are built from.
+/// The program that compares them, in `tests/api/`.
 const PROGRAM: &str = "glassraft-api";
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
@@ -26,5 +26,10 @@ pub(crate) fn check() -> Result<()> {
 
 fn compare(options: &[&str]) -> Result<()> {
     programs::build(&[PROGRAM])?;
-    run::check(command(programs::file(PROGRAM)).args(options))
+    let mut program = command(programs::file(PROGRAM));
+    // The program finds the compiled core by repeating that build, which then has nothing left to do.
+    program
+        .args(options)
+        .args(["build", "--workspace", "--locked", "--bin", PROGRAM]);
+    run::check(program.args(programs::ANY_TEST))
 }

@@ -1,8 +1,9 @@
 //! Compares the Rust API of `glassraft-core` with what was released: `cargo xtask api`.
 //!
-//! The program runs in the root of a workspace, and takes these steps:
+//! The program runs in the root of a workspace. Its arguments are those with which cargo builds or checks the facade,
+//! such as `check --package glassraft-core`. It takes these steps:
 //!
-//! 1. [`rustdoc`] describes the facade, and each crate behind it, in JSON.
+//! 1. [`cargo`] finds the facade and the crates behind it, and [`rustdoc`] describes each of them in JSON.
 //! 2. [`crates`] follows references from one of these descriptions to another.
 //! 3. [`exports`] finds the paths that a program can write, and chooses one name for each type.
 //! 4. [`surface`] states what a program can rely on as a list of facts, whose types [`signature`] writes.
@@ -12,6 +13,7 @@
 //! `cargo-semver-checks` cannot take this job, because it follows no re-export into another crate and compares no
 //! types of parameters or fields.
 
+mod cargo;
 mod compare;
 mod crates;
 mod exports;
@@ -37,21 +39,18 @@ fn main() -> ExitCode {
 }
 
 fn run() -> Result<()> {
-    if rustdoc::is_stand_in() {
-        return rustdoc::print_invocation();
-    }
     let words: Vec<String> = std::env::args().skip(1).collect();
     match words.as_slice() {
-        [] => check(false),
-        [word] if word == "--record" => check(true),
-        _ => bail!("the only option is --record"),
+        [first, build @ ..] if first == "--record" => check(build, true),
+        [] => bail!("usage: glassraft-api [--record] ARGUMENTS-OF-CARGO"),
+        build => check(build, false),
     }
 }
 
-fn check(may_record: bool) -> Result<()> {
+fn check(build: &[String], may_record: bool) -> Result<()> {
     let released = Released::read()?;
     let reasons = list::read_reasons()?;
-    let crates = Crates::new(rustdoc::describe_workspace()?);
+    let crates = Crates::new(rustdoc::describe_all(&cargo::libraries(build)?)?);
     let surface = surface::describe(&crates, &released)?;
     let Comparison {
         additions,

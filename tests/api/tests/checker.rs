@@ -47,8 +47,7 @@ struct Verdict {
 impl Workspace {
     fn new() -> Self {
         let workspace = Self(TempDir::new().unwrap());
-        let package = |name| format!("name = 'glassraft-{name}'\nversion = '0.1.0'\n");
-        let manifest = |name| format!("[package]\n{}edition = '2024'\n", package(name));
+        let manifest = |name| format!("[package]\nname = 'glassraft-{name}'\nedition = '2024'\n");
         let dependency = "[dependencies]\nglassraft-inner.path = '../inner'";
         workspace.write(
             "Cargo.toml",
@@ -56,12 +55,6 @@ impl Workspace {
         );
         workspace.write("core/Cargo.toml", &(manifest("core") + dependency));
         workspace.write("inner/Cargo.toml", &manifest("inner"));
-        let lock = format!(
-            "version = 4\n[[package]]\n{}dependencies = ['glassraft-inner']\n[[package]]\n{}",
-            package("core"),
-            package("inner")
-        );
-        workspace.write("Cargo.lock", &lock);
         workspace.write(RELEASED, "");
         workspace.write(GROWTH, "");
         workspace.write(INNER, "");
@@ -110,6 +103,7 @@ impl Workspace {
     fn run(&self, arguments: &[&str]) -> Verdict {
         let output = Command::new(env!("CARGO_BIN_EXE_glassraft-api"))
             .args(arguments)
+            .args(["check", "--workspace", "--offline"])
             .current_dir(self.0.path())
             .env("CARGO_TARGET_DIR", self.0.path().join("target"))
             .env("RUSTFLAGS", "--cap-lints=allow")

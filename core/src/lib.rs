@@ -4,8 +4,12 @@
 //! event, and each event names its cause. The state to show ([`trace::Frame`]) is folded from the
 //! events and nothing else.
 //!
-//! This crate is the API of the simulation. It only re-exports items of the crates below `core/`, and it does so by
-//! name, because whatever else is public in those crates is meant for their siblings and may change at any time.
+//! Begin with the [`prelude`], which has the names that most programs need. `docs/library.md` in the repository
+//! explains how to depend on this crate, and `examples/` has two small programs.
+//!
+//! This crate is the API of the simulation. Apart from a few deprecated forwarders, it only re-exports items of the
+//! crates below `core/`, and it does so by name, because whatever else is public in those crates is meant for their
+//! siblings and may change at any time.
 //!
 //! The modules, from the lowest layer to the highest:
 //!
@@ -37,6 +41,7 @@ pub mod console;
 pub mod etcd_api;
 pub mod kubernetes;
 pub mod narration;
+pub mod prelude;
 pub mod promises;
 pub mod raft_log;
 pub mod scene;

@@ -10,3 +10,7 @@ pub use glassraft_share::{
 
 /// Another name for [`Position`], which older programs use.
 pub use glassraft_share::Position as Shown;
+
+/// The number of the behaviour of new runs.
+#[deprecated(note = "use `base::Behaviour::PRESENT`")]
+pub const BEHAVIOUR: u32 = glassraft_base::Behaviour::PRESENT.0;

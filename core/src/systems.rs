@@ -6,6 +6,15 @@ pub use glassraft_run::systems::{ALL, by_name, info, is_of_program, message_name
 pub mod etcd {
     pub use glassraft_etcd::{ClientLease, ClientLeases, ClientWatcher, ClientWatchers};
 
+    /// Parses a duration such as `1m30s`.
+    ///
+    /// # Errors
+    /// The text is no duration.
+    #[deprecated(note = "use `console::parse_duration_us`")]
+    pub fn parse_duration_us(text: &str) -> Result<glassraft_base::Micros, String> {
+        glassraft_console::parse_duration_us(text)
+    }
+
     /// The multi-version key-value store of one member ([`glassraft_catalog`]).
     pub mod catalog {
         pub use glassraft_catalog::{

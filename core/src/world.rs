@@ -10,3 +10,7 @@ pub use glassraft_world::{
     ProgramAction, ProgramEvent, RestoredState, Service, ServiceMessage, Setup, SetupError, Slot,
     Staleness, StreamEvent, SystemId, SystemInfo, Topology, Workload, share_group,
 };
+
+/// Another name for [`ProgramAction`], which older programs use.
+#[deprecated(note = "use `world::ProgramAction`")]
+pub type ProgramInput = ProgramAction;

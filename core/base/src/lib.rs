@@ -9,6 +9,7 @@
 mod behaviour;
 mod clock;
 mod contents;
+mod deprecated;
 #[cfg(target_arch = "wasm32")]
 mod entropy;
 pub mod etcd_api;

@@ -135,6 +135,7 @@ fn trimmed_seconds(us: Micros) -> String {
 }
 
 /// Parses a duration such as `40ms`, of a day at most.
+#[doc(hidden)]
 pub fn parse_time_us(text: &str) -> Option<Micros> {
     parse_run_time_us(text).filter(|us| *us <= MAX_TIME_US)
 }

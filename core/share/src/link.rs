@@ -8,7 +8,7 @@
 //!
 //! # Compatibility
 //! Links open in all later versions. The version of the format changes with the bytes, and old formats can still
-//! be read. A run keeps the [`Behaviour`](glassraft_base::Behaviour) under which it was recorded. A short link starts a run
+//! be read. A run keeps the [`Behaviour`] under which it was recorded. A short link starts a run
 //! as the current version does.
 //!
 //! # Untrusted links
@@ -26,6 +26,7 @@ use miniz_oxide::deflate::core::{
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use percent_encoding::percent_decode_str;
 
+use glassraft_base::Behaviour;
 use glassraft_run::Recording;
 
 use super::limits::{self, LimitError};
@@ -152,6 +153,7 @@ pub fn encode(recording: &Recording) -> Result<String, LinkError> {
 }
 
 /// A text without what chats, mail filters and editors add to a link within it.
+#[doc(hidden)]
 pub fn unescaped(text: &str) -> String {
     // Editors add the last three, so that a long word can be broken.
     const ENTITIES: [(&str, &str); 10] = [
@@ -271,6 +273,28 @@ pub fn decode(fragment: &str, default: Start) -> Result<Recording, LinkError> {
         });
     };
     Ok(wire::read(&unpack(run)?)?)
+}
+
+/// The number of the behaviour with which the run of a valid link was recorded. A short link means the present one.
+#[deprecated(note = "use `setup.behaviour` of the decoded recording")]
+#[must_use]
+pub fn behaviour(fragment: &str) -> u32 {
+    recorded_behaviour(fragment).0
+}
+
+/// Whether the recording of this link can take another course than in the version that made the link.
+#[deprecated(note = "use `share::may_differ` with the recording's behaviour and actions")]
+#[must_use]
+pub fn may_differ(recording: &Recording, fragment: &str) -> bool {
+    crate::may_differ(recorded_behaviour(fragment), &recording.actions)
+}
+
+fn recorded_behaviour(fragment: &str) -> Behaviour {
+    match decode(fragment, Start::default()) {
+        Ok(recording) => recording.setup.behaviour,
+        Err(LinkError::Content(DecodeError::Behaviour { found })) => found,
+        Err(_) => Behaviour::PRESENT,
+    }
 }
 
 /// Compresses bytes, and writes them with the format and a checksum.

@@ -169,6 +169,13 @@ impl Reader {
         })
     }
 
+    /// The number of the behaviour with which the run was recorded.
+    #[deprecated(note = "use `setup().behaviour`")]
+    #[must_use]
+    pub fn behaviour(&self) -> u32 {
+        self.setup.behaviour.0
+    }
+
     /// The setup of the run.
     #[must_use]
     pub fn setup(&self) -> &Setup {

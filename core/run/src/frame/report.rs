@@ -106,6 +106,20 @@ pub fn read_report<T: Message + Default>(text: &str) -> Option<T> {
 }
 
 impl ClusterReport {
+    /// The report as a text without blanks.
+    #[deprecated(note = "use `trace::report_text`")]
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        report_text(self)
+    }
+
+    /// Reads what [`Self::to_text`] has written.
+    #[deprecated(note = "use `trace::read_report`")]
+    #[must_use]
+    pub fn from_text(text: &str) -> Option<Self> {
+        read_report(text)
+    }
+
     /// The members, each with the node that shows it.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &MemberReport)> + Clone {
         let count = u8::try_from(self.members.len()).unwrap_or(u8::MAX);

@@ -14,6 +14,7 @@
 //! Two differences from etcd: text after a request is an error here, and errors about invalid
 //! JSON have other texts.
 
+#[doc(hidden)]
 pub mod go_json;
 mod unmarshal;
 
@@ -95,6 +96,7 @@ pub fn parse_watch_request(text: &str) -> Result<StreamRequest, UnmarshalError> 
 ///
 /// # Errors
 /// No streaming call has this number, or the value is invalid.
+#[doc(hidden)]
 pub fn parse_stream_request(number: u8, value: &RawValue) -> Result<StreamRequest, UnmarshalError> {
     let schema = match number {
         0 => Some(WatchRequest::schema()),
@@ -358,6 +360,7 @@ impl EnumSchema {
 
 /// One field of an encoded message.
 #[derive(Debug)]
+#[doc(hidden)]
 pub struct WireField<'b> {
     pub number: u64,
     /// The value, if it is a number.

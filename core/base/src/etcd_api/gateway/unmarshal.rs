@@ -63,6 +63,7 @@ impl std::error::Error for UnmarshalError {}
 
 /// How unknown fields are treated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
 pub enum UnknownFields {
     /// As in the gateway.
     Ignore,

@@ -1,0 +1,152 @@
+//! Follows docs/library.md as a user would, in a package outside the workspace.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use tempfile::TempDir;
+
+const PAGE: &str = include_str!("../../../../docs/library.md");
+
+/// Where the page expects the clone.
+const CLONE: &str = "../glassraft";
+
+/// The deprecated items that `old_program.rs` uses, by the ends of their paths.
+const DEPRECATED: [&str; 12] = [
+    "BrokenRule::protects",
+    "BrokenRule::source",
+    "Promise::statement",
+    "ObjectWrite::purpose",
+    "BEHAVIOUR",
+    "link::behaviour",
+    "Reader::behaviour",
+    "link::may_differ",
+    "etcd::parse_duration_us",
+    "ClusterReport::to_text",
+    "ClusterReport::from_text",
+    "ProgramInput",
+];
+
+/// A package with the manifest of the page.
+struct Package(TempDir);
+
+/// What `cargo run` has printed.
+struct Printed {
+    output: String,
+    warnings: String,
+}
+
+impl Package {
+    fn new() -> Self {
+        let folder = TempDir::new().unwrap();
+        let clone = root().to_str().unwrap().replace('\\', "/");
+        let manifest = code_block("toml").replace(CLONE, &clone);
+        fs::write(folder.path().join("Cargo.toml"), manifest).unwrap();
+        // With the versions of the workspace, nothing has to be downloaded.
+        fs::copy(root().join("Cargo.lock"), folder.path().join("Cargo.lock")).unwrap();
+        fs::create_dir(folder.path().join("src")).unwrap();
+        Self(folder)
+    }
+
+    /// Makes a program the package's `main.rs`, and runs it successfully.
+    fn run(&self, program: &str, arguments: &[&str]) -> Printed {
+        fs::write(self.0.path().join("src/main.rs"), program).unwrap();
+        // The target folder and the debugging level of the workspace let cargo reuse the dependencies that have the same
+        // features there, and keep the rest for the next time.
+        let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().unwrap();
+        let result = Command::new(env!("CARGO"))
+            .args(["run", "--offline", "--color=never", "--"])
+            .args(arguments)
+            .current_dir(self.0.path())
+            .env("CARGO_TARGET_DIR", target)
+            .env("CARGO_PROFILE_DEV_DEBUG", "line-tables-only")
+            .env("CARGO_INCREMENTAL", "0")
+            .output()
+            .unwrap();
+        let warnings = String::from_utf8(result.stderr).unwrap();
+        assert!(result.status.success(), "{warnings}");
+        let output = String::from_utf8(result.stdout).unwrap();
+        Printed { output, warnings }
+    }
+}
+
+fn root() -> PathBuf {
+    let mut folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
+    folders.nth(2).unwrap().to_owned()
+}
+
+/// The page's first block of code in a language.
+fn code_block(language: &str) -> &'static str {
+    let (_, rest) = PAGE.split_once(&format!("```{language}\n")).unwrap();
+    rest.split_once("```").unwrap().0
+}
+
+/// This is a single test, because the programs take turns in one package, for which the library is compiled once.
+#[test]
+fn programs_outside_the_workspace_build_and_run() {
+    let package = Package::new();
+    the_first_program_prints_what_the_page_says(&package);
+    one_example_inspects_the_link_of_the_other(&package);
+    an_old_program_works_and_is_warned(&package);
+}
+
+fn the_first_program_prints_what_the_page_says(package: &Package) {
+    let Printed { output, warnings } = package.run(code_block("rust"), &[]);
+    assert_eq!(output, code_block("text"));
+    // Cargo only warns of a patch that does not apply, and then looks for a protobuf compiler, which may be installed.
+    assert!(!warnings.contains("was not used"), "{warnings}");
+}
+
+fn one_example_inspects_the_link_of_the_other(package: &Package) {
+    let measured = package
+        .run(include_str!("../../../../examples/failover.rs"), &[])
+        .output;
+    let [fastest, median, slowest, link] = measured.lines().collect::<Vec<_>>()[..] else {
+        panic!("{measured}");
+    };
+    assert!(number(fastest) > 0, "{measured}");
+    assert!(
+        [fastest, median, slowest].map(number).is_sorted(),
+        "{measured}"
+    );
+
+    let report = package
+        .run(include_str!("../../../../examples/inspect.rs"), &[link])
+        .output;
+    let [first_leader, crash, next_leader, verdicts @ ..] = &report.lines().collect::<Vec<_>>()[..]
+    else {
+        panic!("{report}");
+    };
+    assert!(
+        first_leader.contains("leads") && next_leader.contains("leads"),
+        "{report}"
+    );
+    assert!(crash.ends_with("crashes"), "{report}");
+    // Each of the three times is rounded down to milliseconds.
+    let gap = number(next_leader) - number(crash);
+    assert!(gap.abs_diff(number(slowest)) <= 1, "{measured}{report}");
+    assert!(verdicts.contains(&"Election Safety: held"), "{report}");
+    assert!(
+        verdicts.iter().all(|line| line.ends_with(": held")),
+        "{report}"
+    );
+}
+
+fn an_old_program_works_and_is_warned(package: &Package) {
+    let Printed { warnings, .. } = package.run(include_str!("old_program.rs"), &[]);
+    // The compiler writes some paths as `<impl Promise>::statement`.
+    let plain = warnings.replace(">::", "::");
+    for item in DEPRECATED {
+        let is_about_item =
+            |line: &str| line.contains("use of deprecated") && line.contains(&format!("{item}`:"));
+        assert!(
+            plain.lines().any(is_about_item),
+            "{item} is not deprecated:\n{warnings}"
+        );
+    }
+}
+
+/// The first number in a line.
+fn number(line: &str) -> u64 {
+    let mut words = line.split_whitespace();
+    words.find_map(|word| word.parse().ok()).unwrap()
+}

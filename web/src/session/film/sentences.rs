@@ -16,10 +16,10 @@ const PART_EVENTS: u64 = 1_000;
 const MAX_PARTS: usize = 40;
 
 /// A sentence with the moment after its event.
-pub(super) type Told = (Shown, Sentence);
+pub(super) type TimedSentence = (Shown, Sentence);
 
 /// The sentences of the events from `first` to before `end`.
-fn told(run: &Run, first: u64, end: u64) -> Vec<Told> {
+fn told(run: &Run, first: u64, end: u64) -> Vec<TimedSentence> {
     let mut all = Vec::new();
     narrate(run, first, end, |id, sentence| {
         let at = run.trace().get(id).map_or(0, |event| event.at);
@@ -34,7 +34,7 @@ pub(super) fn last_told(
     run: &Run,
     events: u64,
     is_wanted: impl Fn(&Sentence) -> bool,
-) -> Option<Told> {
+) -> Option<TimedSentence> {
     let trace = run.trace();
     let earlier = |end: &u64| end.checked_sub(PART_EVENTS);
     let ends = std::iter::successors(Some(events), earlier);
@@ -54,7 +54,7 @@ pub(super) fn last_told(
 }
 
 /// The sentences from one time to another.
-pub(super) fn told_between(run: &Run, from: Micros, to: Micros) -> Vec<Told> {
+pub(super) fn told_between(run: &Run, from: Micros, to: Micros) -> Vec<TimedSentence> {
     let before = from.checked_sub(1);
     let first = before.and_then(|before| run.event_count_at(before).ok());
     let end = run.event_count_at(to).unwrap_or(run.trace().len());

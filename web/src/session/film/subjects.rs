@@ -9,7 +9,7 @@ use glassraft_core::world::{Action, EventId, SystemId};
 use crate::model::{FilmSubject, StepName};
 use crate::session::pace::Pace;
 
-use super::sentences::{Told, last_told, told_between};
+use super::sentences::{TimedSentence, last_told, told_between};
 use super::shots::{Film, MAX_MOVING, Shot, motion};
 
 /// How long a write or an election is followed, and how far back its beginning is searched. A client gives up after 5 s.
@@ -82,8 +82,9 @@ fn write(run: &Run, shown: Shown) -> Option<(Subject, Shown, Vec<Step>)> {
     let (last, sentence) = last_told(run, shown.events, |told| begun(told).is_some())?;
     let written = begun(&sentence)?.clone();
     let around = told_between(run, last.at.saturating_sub(AHEAD_US), last.at + AHEAD_US);
-    let is_begin = |(_, told): &Told| begun(told) == Some(&written);
-    let is_request = |told: &Told| is_begin(told) && matches!(told.1, Sentence::Requested { .. });
+    let is_begin = |(_, told): &TimedSentence| begun(told) == Some(&written);
+    let is_request =
+        |told: &TimedSentence| is_begin(told) && matches!(told.1, Sentence::Requested { .. });
     let up_to_last = around.partition_point(|(moment, _)| moment.events <= last.events);
     let mut first = up_to_last.checked_sub(1)?;
     if let Some(before) = around[..first].iter().rposition(is_begin)
@@ -250,7 +251,7 @@ fn election_at(run: &Run, moment: Shown) -> Option<Vec<Step>> {
 fn recent(run: &Run, shown: Shown) -> Option<(Shown, Vec<Step>)> {
     let at = shown.at.saturating_sub(RECENT_US);
     let events = run.event_count_at(at).ok().filter(|_| at < shown.at)?;
-    let is_important = |(moment, sentence): &Told| {
+    let is_important = |(moment, sentence): &TimedSentence| {
         let is_news = matches!(
             sentence,
             Sentence::Acted { .. }

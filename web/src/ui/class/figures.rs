@@ -10,14 +10,14 @@ const MAX_DOTS: usize = 100;
 
 /// The place for dots, with the size of one.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Room {
+pub(super) struct DotArea {
     pub(super) width: f64,
     pub(super) height: f64,
     /// The largest distance between two dots.
     pub(super) pitch: f64,
 }
 
-impl Room {
+impl DotArea {
     /// The largest distance at which all dots have room, and how many stand in a row.
     fn arrange(self, dots: usize) -> (f64, usize) {
         let rows = (1..=dots.max(1)).map(|rows| {
@@ -43,10 +43,10 @@ fn whole(columns: f64) -> usize {
 }
 
 /// A dot for each phone. The first `filled` have answered; without a number, the last phone has just come.
-pub(super) fn dots(phones: usize, filled: Option<usize>, room: Room) -> Html {
-    let Room {
+pub(super) fn dots(phones: usize, filled: Option<usize>, area: DotArea) -> Html {
+    let DotArea {
         width, mut height, ..
-    } = room;
+    } = area;
     let answered = filled.unwrap_or(0).min(phones);
     let content = if phones > MAX_DOTS {
         let part = answered as f64 / phones as f64;
@@ -57,7 +57,7 @@ pub(super) fn dots(phones: usize, filled: Option<usize>, room: Room) -> Html {
             </>
         }
     } else {
-        let (pitch, columns) = room.arrange(phones);
+        let (pitch, columns) = area.arrange(phones);
         height = pitch * phones.div_ceil(columns) as f64;
         let dot = |index: usize| {
             let class = classes!(
@@ -108,17 +108,17 @@ mod tests {
 
     #[test]
     fn all_dots_have_room() {
-        let room = Room {
+        let area = DotArea {
             width: 216.0,
             height: 60.0,
             pitch: 20.0,
         };
         for dots in 1..=MAX_DOTS {
-            let (pitch, columns) = room.arrange(dots);
-            assert!(pitch * columns as f64 <= room.width + 1e-3, "{dots}");
+            let (pitch, columns) = area.arrange(dots);
+            assert!(pitch * columns as f64 <= area.width + 1e-3, "{dots}");
             let rows = dots.div_ceil(columns);
             assert!(
-                pitch * rows as f64 <= room.height + 1e-3,
+                pitch * rows as f64 <= area.height + 1e-3,
                 "{dots} dots, {rows} rows"
             );
         }

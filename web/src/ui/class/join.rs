@@ -10,7 +10,7 @@ use crate::session::{SessionCommand, use_store};
 use crate::texts;
 use crate::ui::widgets::{QrCode, phrase_html};
 
-use super::figures::{Room, dots};
+use super::figures::{DotArea, dots};
 
 /// When to say what helps if no phone comes, in ms.
 const PATIENCE_MS: u32 = 60_000;
@@ -39,7 +39,7 @@ pub(crate) fn Join(props: &JoinProps) -> Html {
     } else {
         (texts::class::start(), SessionCommand::StartClass)
     };
-    let room = Room {
+    let area = DotArea {
         width: 520.0,
         height: 120.0,
         pitch: 40.0,
@@ -60,7 +60,7 @@ pub(crate) fn Join(props: &JoinProps) -> Html {
                 <p class="address">{ address }</p>
                 <div class="here">
                     <p role="status">{ phrase_html(&texts::class::phones(class.phones)) }</p>
-                    { dots(class.phones, None, room) }
+                    { dots(class.phones, None, area) }
                 </div>
                 <button type="button" class="primary big" data-testid="start-class" onclick={store.on_click(command)}>{ label }<kbd>{ texts::class::next_key() }</kbd></button>
                 <p class="fine">{ note }</p>

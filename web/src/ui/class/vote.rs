@@ -16,7 +16,7 @@ use crate::ui::scenes::{letter, text_html};
 use crate::ui::stage::Stage;
 use crate::ui::widgets::{phrase_html, px};
 
-use super::figures::{Room, bar, dots};
+use super::figures::{DotArea, bar, dots};
 
 /// The width for which a stage of a phone is drawn, in pixels.
 pub(super) const PHONE_WIDTH: f64 = 390.0;
@@ -132,7 +132,7 @@ pub(super) fn Count(props: &CountProps) -> Html {
     } = props;
     let again = *phase == VotePhase::Second;
     let is_open = again || *phase == VotePhase::First;
-    let room = Room {
+    let area = DotArea {
         width: 216.0,
         height: 60.0,
         pitch: 20.0,
@@ -151,7 +151,7 @@ pub(super) fn Count(props: &CountProps) -> Html {
             <div>
                 if is_open {
                     <p role="status">{ phrase_html(&answered) }</p>
-                    { dots(class.phones, Some(class.answered), room) }
+                    { dots(class.phones, Some(class.answered), area) }
                 }
             </div>
             <button type="button" class="primary big" data-testid="class-next" onclick={on_next.clone()}>{ label }<kbd>{ texts::class::next_key() }</kbd></button>

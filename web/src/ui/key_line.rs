@@ -9,7 +9,7 @@ use crate::browser;
 use crate::model::Prompt;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, keys, lecture, quick_actions};
-use crate::ui::lecture::paused_node;
+use crate::ui::actions::paused_node;
 use crate::ui::widgets::{key_button, key_hint};
 
 /// How long the keys stay after the pointer has moved while the run plays, in ms.

@@ -14,7 +14,7 @@ use crate::session::{
     LearnCommand, LectureCommand, SceneView, SessionCommand, Store, View, WaitStatus,
 };
 
-use super::lecture::{ask_for_value, cut_or_heal, pause_or_wake, try_what_if, write_value};
+use super::actions::{ask_for_value, cut_or_heal, pause_or_wake, try_what_if, write_value};
 
 /// Elements that handle all keys themselves.
 const TYPING: &str = "input, select, textarea, dialog, [contenteditable]";

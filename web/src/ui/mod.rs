@@ -8,6 +8,7 @@
     reason = "`html!` has a variable `node` for each element"
 )]
 
+mod actions;
 mod app;
 mod attached;
 mod backup;

@@ -6,8 +6,9 @@ use yew::prelude::*;
 use crate::model::Prompt;
 use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
 use crate::texts;
+use crate::ui::actions::{ask_for_value, cut_or_heal, is_cut, kill_leader, write_value};
 use crate::ui::inspected::{InspectionButtons, inspected, use_inspection};
-use crate::ui::lecture::{Prompted, ask_for_value, cut_or_heal, is_cut, kill_leader, write_value};
+use crate::ui::lecture::Prompted;
 use crate::ui::stage::{Stage, hidden_messages, is_mesh};
 use crate::ui::widgets::Button;
 

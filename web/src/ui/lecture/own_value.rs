@@ -9,10 +9,9 @@ use crate::browser;
 use crate::model::{Draft, DraftError, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts::lecture;
+use crate::ui::actions::own_line;
 use crate::ui::widgets::phrase_html;
 use crate::words;
-
-use super::actions::own_line;
 
 /// The maximum length of a key and of a value. The console takes longer ones.
 const MAX_CHARS: &str = "60";

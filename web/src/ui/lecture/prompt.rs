@@ -5,9 +5,9 @@ use yew::prelude::*;
 use crate::model::{Prompt, WhatIf};
 use crate::session::{View, use_view};
 use crate::texts;
+use crate::ui::actions::try_what_if;
 use crate::words;
 
-use super::actions::try_what_if;
 use super::own_value::OwnValue;
 
 /// The open prompt, if there is one.

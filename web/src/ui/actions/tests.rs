@@ -1,4 +1,4 @@
-//! The lines of each question do to a cluster what the question says.
+//! The lines of each question do to a cluster what the question says, and the button writes what can be typed.
 
 use glassraft_core::base::NodeId;
 use glassraft_core::console::Console;
@@ -10,7 +10,7 @@ use crate::model::{Voice, WhatIf};
 use crate::session::{SessionCommand, Store};
 use crate::words::systems::{first_keys, write_line};
 
-use super::try_what_if;
+use super::{next_book, plain, try_what_if};
 
 /// Types lines, and lets time pass until they have ended. All must succeed.
 fn submit(run: &mut Run, node: NodeId, lines: &str) {
@@ -108,4 +108,20 @@ fn only_redis_loses_the_write_of_a_leader_that_dies_after_its_ok() {
             "{system:?}"
         );
     }
+}
+
+#[test]
+fn the_next_book_is_another_one() {
+    assert_eq!(next_book(None), "dune");
+    assert_eq!(next_book(Some(b"dune")), "emma");
+    assert_eq!(next_book(Some(b"walden")), "dune");
+    assert_eq!(next_book(Some(b"ubik")), "dune");
+}
+
+#[test]
+fn only_plain_keys_are_typed() {
+    assert_eq!(plain(b"/shelf/4"), Some("/shelf/4"));
+    assert_eq!(plain(b"a b"), None);
+    assert_eq!(plain(b"--x"), None);
+    assert_eq!(plain(&[0xff]), None);
 }

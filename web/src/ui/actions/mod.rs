@@ -1,5 +1,8 @@
 //! The commands behind the buttons below the stage, and behind the keys of the presenter mode.
 
+#[cfg(all(test, not(target_family = "wasm")))]
+mod tests;
+
 use std::rc::Rc;
 
 use glassraft_core::base::NodeId;
@@ -59,7 +62,7 @@ pub(crate) fn ask_for_value(view: &View) -> SessionCommand {
 }
 
 /// The node and the line that write what the user has typed.
-pub(super) fn own_line(view: &View, draft: &Draft) -> Result<(NodeId, String), DraftError> {
+pub(crate) fn own_line(view: &View, draft: &Draft) -> Result<(NodeId, String), DraftError> {
     let node = writer(&view.frame).ok_or(DraftError::NoNode)?;
     let is_new = node.held(draft.key.trim().as_bytes()).is_none();
     let line = words::lecture::line(view.setup.system, draft, is_new)?;
@@ -157,25 +160,4 @@ pub(crate) fn cut_or_heal(view: &View) -> Option<SessionCommand> {
         }
     };
     Some(SessionCommand::RunLine(NodeId::new(1)?, line))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_next_book_is_another_one() {
-        assert_eq!(next_book(None), "dune");
-        assert_eq!(next_book(Some(b"dune")), "emma");
-        assert_eq!(next_book(Some(b"walden")), "dune");
-        assert_eq!(next_book(Some(b"ubik")), "dune");
-    }
-
-    #[test]
-    fn only_plain_keys_are_typed() {
-        assert_eq!(plain(b"/shelf/4"), Some("/shelf/4"));
-        assert_eq!(plain(b"a b"), None);
-        assert_eq!(plain(b"--x"), None);
-        assert_eq!(plain(&[0xff]), None);
-    }
 }

@@ -1,9 +1,8 @@
-//! Makes a function for each message in `texts/`, so that a message that is missing or unused, or lacks an argument, is
-//! an error of the compiler.
+//! Generates code for each message in `texts/`, so that the compiler reports a message that is missing or unused, and an
+//! argument that is missing or misnamed.
 //!
-//! Each file becomes a module: `present = Present` in `header.ftl` is `texts::header::present()`, and
-//! `all = All { $count } scenes` in `scenes.ftl` is `texts::scenes::all(count)`. A file in `library/` tells the same as
-//! the file with its name, as a story. The functions of such a pair ask for the voice first.
+//! Each file becomes a module. A message with at most one argument becomes a function, and a message with more becomes a
+//! struct with a field for each. `src/texts/mod.rs` shows how both are used.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -34,7 +33,7 @@ type Messages = BTreeMap<String, Text>;
 
 /// What the code needs to know of a message.
 struct Text {
-    /// Its first line, for the documentation of its function.
+    /// Its first line, for the documentation of its function or struct.
     source: String,
     arguments: BTreeSet<String>,
     /// Whether it has code, values or links in itself, as in Markdown.
@@ -54,7 +53,7 @@ fn files(folder: &Path) -> BTreeMap<String, Messages> {
     files.collect()
 }
 
-/// The files of the story. They replace messages, and have none of their own. The function of such a message takes what
+/// The files of the story. They replace messages, and have none of their own. The code of such a message takes what
 /// either of the two needs.
 fn files_in_story(files_of_raft: &mut BTreeMap<String, Messages>) -> BTreeMap<String, Messages> {
     let stories = files(Path::new("texts/en/library"));
@@ -154,53 +153,74 @@ fn file_item(item: &str, name: &str) -> String {
 }
 
 fn write_module(code: &mut String, name: &str, messages: &Messages, story: Option<&Messages>) {
-    let mut functions = file_item("FILE", name);
+    let mut items = file_item("FILE", name);
     if story.is_some() {
-        functions += &file_item("STORY", &format!("library/{name}"));
+        items += &file_item("STORY", &format!("library/{name}"));
     }
     for (id, text) in messages {
-        let Text {
-            source,
-            arguments,
-            has_marks,
-        } = text;
-        let (voice, file) = match story {
-            Some(story) if story.contains_key(id) => (
-                "voice: Voice, ",
-                "match voice { Voice::Technical => &FILE, Voice::Library => &STORY }",
-            ),
-            Some(_) => ("_: Voice, ", "&FILE"),
-            None => ("", "&FILE"),
+        let file = match story {
+            Some(story) if story.contains_key(id) => "voiced(voice, &FILE, &STORY)",
+            Some(_) => "voiced(voice, &FILE, &FILE)",
+            None => "&FILE",
         };
-        let in_rust = |dashed: &str| dashed.replace('-', "_");
-        let parameters: Vec<String> = arguments
-            .iter()
-            .map(|argument| format!("{}: impl Into<Argument>", in_rust(argument)))
-            .collect();
-        let given = arguments
-            .iter()
-            .map(|argument| format!("(\"{argument}\", {}.into())", in_rust(argument)));
-        let (result, call) = if arguments.is_empty() && !has_marks {
-            ("&'static str", format!("fixed({file}, \"{id}\")"))
-        } else {
-            let given: Vec<String> = given.collect();
-            (
-                "Phrase",
-                format!("phrase({file}, \"{id}\", [{}])", given.join(", ")),
-            )
+        let item = match text.arguments.len() {
+            0 | 1 => function(id, text, file, story.is_some()),
+            _ => structure(id, text, file, story.is_some()),
         };
-        writeln!(
-            functions,
-            "/// `{source}`\npub(crate) fn {}({voice}{}) -> {result} {{ {call} }}",
-            in_rust(id),
-            parameters.join(", "),
-        )
-        .expect("strings are unlimited");
+        writeln!(items, "/// `{}`\n{item}", text.source).expect("strings are unlimited");
     }
-    let imports =
-        "#[allow(unused_imports, reason = \"some files have only plain texts\")]\nuse super::*;";
-    writeln!(code, "pub(crate) mod {name} {{\n{imports}\n{functions}}}")
+    writeln!(code, "pub(crate) mod {name} {{\nuse super::*;\n{items}}}")
         .expect("strings are unlimited");
+}
+
+/// The function for a message with at most one argument. `file` is the expression that chooses its file.
+fn function(id: &str, text: &Text, file: &str, has_voice: bool) -> String {
+    let voice = if has_voice { "voice: Voice, " } else { "" };
+    let start = format!("pub(crate) fn {}({voice}", snake_case(id));
+    match text.arguments.first() {
+        Some(argument) => {
+            let name = snake_case(argument);
+            let body = format!("filled({file}, {id:?}, [({argument:?}, {name}.into())])");
+            format!("{start}{name}: impl Into<Argument>) -> Phrase {{ {body} }}")
+        }
+        None if text.has_marks => format!("{start}) -> Phrase {{ filled({file}, {id:?}, []) }}"),
+        None => format!("{start}) -> &'static str {{ fixed({file}, {id:?}) }}"),
+    }
+}
+
+/// The struct for a message with several arguments. It has no type parameters and derives nothing, so each message costs
+/// the compiler one small function.
+fn structure(id: &str, text: &Text, file: &str, has_voice: bool) -> String {
+    let mut fields = Vec::from_iter(has_voice.then(|| "pub(crate) voice: Voice".to_owned()));
+    let mut given = Vec::new();
+    for argument in &text.arguments {
+        let field = snake_case(argument);
+        fields.push(format!("pub(crate) {field}: Argument"));
+        given.push(format!("({argument:?}, self.{field})"));
+    }
+    let (name, fields, given) = (camel_case(id), fields.join(", "), given.join(", "));
+    let voice = if has_voice {
+        "let voice = self.voice; "
+    } else {
+        ""
+    };
+    let body = format!("{voice}filled({file}, {id:?}, [{given}])");
+    format!(
+        "pub(crate) struct {name} {{ {fields} }}\nimpl {name} {{ pub(crate) fn phrase(self) -> Phrase {{ {body} }} }}"
+    )
+}
+
+fn snake_case(dashed: &str) -> String {
+    dashed.replace('-', "_")
+}
+
+fn camel_case(dashed: &str) -> String {
+    let words = dashed
+        .split('-')
+        .filter_map(|word| word.split_at_checked(1));
+    words
+        .map(|(first, rest)| first.to_uppercase() + rest)
+        .collect()
 }
 
 /// All messages with their arguments, for the test that formats them.

@@ -7,6 +7,8 @@ use std::rc::Rc;
 use fluent_bundle::FluentArgs;
 use glassraft_languages::{ENGLISH, Language};
 
+use crate::model::Voice;
+
 use super::argument::Argument;
 use super::bundle::Bundle;
 use super::lines::without_stray_blanks;
@@ -72,19 +74,31 @@ fn lacks_blanks() -> bool {
     ["ja", "zh"].iter().any(|tag| language().starts_with(tag))
 }
 
+/// The file in which a voice has a message.
+pub(super) fn voiced(
+    voice: Voice,
+    technical: &'static File,
+    library: &'static File,
+) -> &'static File {
+    match voice {
+        Voice::Technical => technical,
+        Voice::Library => library,
+    }
+}
+
 /// A message without arguments.
 pub(super) fn fixed(file: &File, id: &'static str) -> &'static str {
     let key = ((language(), file.name), id);
     let known = FIXED.with_borrow(|fixed| fixed.get(&key).copied());
     known.unwrap_or_else(|| {
-        let text: &'static str = phrase(file, id, []).text().leak();
+        let text: &'static str = filled(file, id, []).text().leak();
         FIXED.with_borrow_mut(|fixed| fixed.insert(key, text));
         text
     })
 }
 
 /// A message with its arguments.
-pub(super) fn phrase<const N: usize>(
+pub(super) fn filled<const N: usize>(
     file: &File,
     id: &'static str,
     arguments: [(&'static str, Argument); N],

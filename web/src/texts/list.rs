@@ -1,7 +1,7 @@
 //! Lists in sentences, and sentences one after the other.
 
 use super::common;
-use super::phrase::Phrase;
+use super::phrase::{Phrase, phrase};
 
 /// The items one after the other: “n1, n2 and n3”.
 pub(crate) fn list<T: Into<Phrase>>(items: impl IntoIterator<Item = T>) -> Phrase {
@@ -9,9 +9,9 @@ pub(crate) fn list<T: Into<Phrase>>(items: impl IntoIterator<Item = T>) -> Phras
     let mut all: Phrase = items.next().unwrap_or_default();
     while let Some(item) = items.next() {
         all = if items.peek().is_some() {
-            common::list_next(item, all)
+            phrase!(common::ListNext, items = all, item)
         } else {
-            common::list_last(item, all)
+            phrase!(common::ListLast, items = all, item)
         };
     }
     all
@@ -22,7 +22,7 @@ pub(crate) fn series<T: Into<Phrase>>(labels: impl IntoIterator<Item = T>) -> Ph
     labels
         .into_iter()
         .map(Into::into)
-        .reduce(common::series_next)
+        .reduce(|before, label| phrase!(common::SeriesNext, before, label))
         .unwrap_or_default()
 }
 

@@ -1,16 +1,16 @@
 //! The texts of the page, from the Fluent files in `web/texts/`.
 //!
-//! `web/build.rs` makes a function for each message: `present = Present` in `header.ftl` is `texts::header::present()`,
-//! and `all = All { $count } scenes` in `scenes.ftl` is `texts::scenes::all(count)`. A message without arguments is a
-//! string, and any other one a [`Phrase`], in which names of nodes and values stay marked.
+//! `web/build.rs` makes a function for each message with at most one argument: `present = Present` in `header.ftl` is
+//! `texts::header::present()`, and `all = All { $count } scenes` in `scenes.ftl` is `texts::scenes::all(count)`. A message
+//! without arguments is a string, and any other one a [`Phrase`], in which names of nodes and values stay marked.
 //!
-//! The parameters of a function are the arguments of its message in alphabetical order, not in that of the sentence:
-//! `{ $voters } of { $of }` takes `(of, voters)`. So a translation can reorder them. But a new name can change the order,
-//! and the compiler does not notice, because each parameter takes any [`Argument`].
+//! A message with several arguments is a struct with a field for each, so that they cannot be swapped unnoticed.
+//! [`phrase!`] fills it in: `side = { $voters } of { $of }` in `stage.ftl` is
+//! `phrase!(stage::Side, voters = up.count, of = up.of)`.
 //!
 //! A file in `web/texts/en/library/` tells the same as the file with its name, as the story of a library. What it lacks is
-//! told in the terms of Raft. The functions of such a pair ask for the [`Voice`] first, and then for the arguments
-//! of both files.
+//! told in the terms of Raft. The messages of such a pair take the arguments of both files, and the [`Voice`]: as the
+//! first parameter of a function, or as the field `voice` of a struct.
 //!
 //! The program has the English files inside. The page loads any other language when it is chosen (`language.rs`).
 
@@ -23,7 +23,7 @@ mod lines;
 mod list;
 mod markup;
 pub(crate) mod numbers;
-pub(crate) mod phrase;
+mod phrase;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
 mod wording;
@@ -35,9 +35,9 @@ pub(crate) use duration::duration;
 pub(crate) use language::{add_language, language, loaded_language, set_language};
 pub(crate) use lines::{unbreakable, width};
 pub(crate) use list::{list, series};
-pub(crate) use phrase::{Phrase, Piece};
+pub(crate) use phrase::{Phrase, Piece, phrase};
 pub(crate) use wording::told;
 
-use language::{File, fixed, phrase};
+use language::{File, filled, fixed, voiced};
 
 include!(concat!(env!("OUT_DIR"), "/texts.rs"));

@@ -63,3 +63,19 @@ impl<T: Into<Piece>> From<T> for Phrase {
         Self(vec![piece.into()])
     }
 }
+
+/// The [`Phrase`] of a message with several arguments, which are named as in `format!`. A variable with the name of an
+/// argument stands for itself, and the order does not matter:
+///
+/// ```text
+/// phrase!(elections::GotVote, voice, node, voter = from)
+/// ```
+macro_rules! phrase {
+    (@value $name:ident) => { $name };
+    (@value $name:ident $value:expr) => { $value };
+    ($message:path, $($name:ident $(= $value:expr)?),+ $(,)?) => {{
+        $message { $($name: phrase!(@value $name $($value)?).into()),+ }.phrase()
+    }};
+}
+
+pub(crate) use phrase;

@@ -15,7 +15,8 @@ use crate::model::{Item, Topic, Voice};
 
 use super::bundle::Bundle;
 use super::{
-    MESSAGES, add_language, duration, elections, header, lessons, numbers, set_language, told,
+    MESSAGES, add_language, duration, elections, header, lessons, numbers, phrase, set_language,
+    told,
 };
 
 fn languages() -> Vec<Language> {
@@ -206,10 +207,24 @@ fn a_message_that_a_language_lacks_is_english_with_its_plurals() {
     japanese.messages.remove("header");
     japanese.messages.remove("library/elections");
     set_language(add_language(japanese));
-    assert_eq!(header::run(1_u8, "etcd").text(), "etcd, 1 node");
-    let vote = |voice| elections::got_vote(voice, "n1", "n2").text();
+    assert_eq!(
+        phrase!(header::Run, system = "etcd", nodes = 1_u8).text(),
+        "etcd, 1 node"
+    );
+    let vote = |voice: Voice| phrase!(elections::GotVote, voice, node = "n1", voter = "n2").text();
     assert_eq!(vote(Voice::Library), "n1 has the hand of n2.");
     assert!(vote(Voice::Technical).ends_with('。'));
+}
+
+#[test]
+fn arguments_reach_their_places_by_name_in_any_order() {
+    let (voice, node, voter) = (Voice::Technical, "n1", "n2");
+    for phrase in [
+        phrase!(elections::GotVote, voice, node, voter),
+        phrase!(elections::GotVote, voter, node = "n1", voice),
+    ] {
+        assert_eq!(phrase.text(), "n1 has the vote of n2.");
+    }
 }
 
 #[test]
@@ -238,7 +253,13 @@ fn numbers_follow_the_language() {
 #[test]
 fn each_vote_of_a_cluster_has_an_ordinal() {
     for next in 1..=MAX_NODES {
-        let text = elections::under_way(Voice::Technical, 1_u8, next).text();
+        let text = phrase!(
+            elections::UnderWay,
+            voice = Voice::Technical,
+            next,
+            missing = 1_u8
+        )
+        .text();
         assert!(!text.contains(char::is_numeric), "{text}");
     }
 }

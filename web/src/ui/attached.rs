@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::DisplayState;
 use crate::session::{use_store, use_view};
 use crate::texts::numbers::grouped;
-use crate::texts::real_cluster;
+use crate::texts::{phrase, real_cluster};
 use crate::ui::console::Console;
 use crate::ui::stage::Stage;
 use crate::ui::tables::CatalogTable;
@@ -65,13 +65,14 @@ fn Members() -> Html {
     let silent = report
         .nodes()
         .filter(|(_, member)| !member.error.is_empty());
-    let errors = silent.map(|(node, member)| real_cluster::error(&member.error, node));
+    let errors =
+        silent.map(|(node, member)| phrase!(real_cluster::Error, node, error = &member.error));
     let refusals = report
         .nodes()
         .zip(of_keys)
         .filter(|((_, member), error)| member.status.is_some() && !error.is_empty());
-    let problems =
-        errors.chain(refusals.map(|((node, _), error)| real_cluster::keys_error(error, node)));
+    let problems = errors
+        .chain(refusals.map(|((node, _), error)| phrase!(real_cluster::KeysError, node, error)));
     html! {
         <div class="wide-table members" data-testid="members" tabindex="0" role="region" aria-label={real_cluster::title()}>
             <table>

@@ -7,8 +7,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::session::use_store;
-use crate::texts::backup;
 use crate::texts::numbers::grouped;
+use crate::texts::{backup, phrase};
 use crate::ui::widgets::{PtrEq, inspection_head, phrase_html};
 use crate::words::backup::{notes, title};
 use crate::words::size;
@@ -41,7 +41,7 @@ pub(super) fn BackupView(props: &BackupViewProps) -> Html {
                     <bdi>{ if prefix.is_empty() { backup::no_folder() } else { prefix } }</bdi>
                     <b>{ size(usage.bytes) }</b>
                     <svg height="6" aria-hidden="true"><rect {width} height="6" rx="3" /></svg>
-                    <small>{ backup::usage(usage.keys, usage.versions).text() }</small>
+                    <small>{ phrase!(backup::Usage, keys = usage.keys, versions = usage.versions).text() }</small>
                 </button>
             </li>
         }

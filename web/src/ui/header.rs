@@ -11,7 +11,7 @@ use crate::model::{Notice, PageDialog, PageView, Theme, Voice};
 use crate::session::{
     FollowedCluster, LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
 };
-use crate::texts::{self, Piece};
+use crate::texts::{self, Piece, phrase};
 use crate::ui::widgets::{Button, Dropdown, Select, phrase_html};
 use crate::words;
 
@@ -57,7 +57,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 <Button test_id="to-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
             }
             if subject.is_none() {
-                <Dropdown test_id="run-menu" label={texts::header::run(nodes, system.name()).text()}>
+                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()}>
                     <RunMenu is_followed={cluster.is_some()} on_dialog={props.on_dialog.clone()} />
                 </Dropdown>
             }
@@ -122,7 +122,14 @@ impl Subject {
             return Some(Self {
                 kind: words::learn::quiz(quiz.kind),
                 title,
-                place: Some(texts::quiz::number(present + 1, quiz.questions.len()).text()),
+                place: Some(
+                    phrase!(
+                        texts::quiz::Number,
+                        number = present + 1,
+                        questions = quiz.questions.len()
+                    )
+                    .text(),
+                ),
                 leave: leave(texts::quiz::leave(), None),
             });
         }
@@ -130,7 +137,9 @@ impl Subject {
         Some(Self {
             kind: texts::header::scenes(),
             title,
-            place: Some(texts::header::step(step, scene.played.steps.len()).text()),
+            place: Some(
+                phrase!(texts::header::Step, step, steps = scene.played.steps.len()).text(),
+            ),
             leave: leave(texts::scenes::leave(), Some(texts::scenes::leave_hint())),
         })
     }
@@ -162,7 +171,11 @@ fn subtitle(cluster: &FollowedCluster, nodes: u8, has_kubernetes: bool) -> Html 
         _ if has_kubernetes => texts::header::kubernetes_cluster(),
         _ => match browser::live_program() {
             Some(program) => {
-                return phrase_html(&texts::header::program(nodes, Piece::Code(program)));
+                return phrase_html(&phrase!(
+                    texts::header::Program,
+                    program = Piece::Code(program),
+                    nodes
+                ));
             }
             None => texts::header::live_cluster(),
         },

@@ -9,7 +9,7 @@ use glassraft_core::trace::{Frame, LeaseTimer};
 use yew::prelude::*;
 
 use crate::session::{ThrottledView, use_view};
-use crate::texts::{self, numbers::seconds};
+use crate::texts::{self, numbers::seconds, phrase};
 use crate::ui::widgets::{PtrEq, column_headers};
 use crate::words::readable;
 
@@ -133,7 +133,7 @@ fn listed(total: usize) -> Option<String> {
     let text = match total {
         0 => return None,
         1..=MAX_LISTED => texts::streams::all_rows(total),
-        _ => texts::streams::first_rows(MAX_LISTED, total),
+        _ => phrase!(texts::streams::FirstRows, count = MAX_LISTED, total),
     };
     Some(text.text())
 }
@@ -143,7 +143,7 @@ fn lease_row(id: i64, lease: &Lease, now: Micros) -> Html {
     let left = lease.timer.map(|time| {
         let left_us = time.expires_at.saturating_sub(now);
         let whole_us = time.expires_at.saturating_sub(time.renewed_at).max(1);
-        let text = texts::streams::seconds_left(seconds(left_us, 1), time.ttl_s).text();
+        let text = phrase!(texts::streams::SecondsLeft, seconds = seconds(left_us, 1), ttl = time.ttl_s).text();
         html! {
             <>
                 <progress max={whole_us.to_string()} value={left_us.to_string()} aria-label={text.clone()}></progress>
@@ -207,7 +207,11 @@ fn watch_row(watch: &Watch) -> Html {
     let seen_revision = if seen < 0 {
         texts::streams::no_revision_seen(watch.revision)
     } else {
-        texts::streams::seen_revision(watch.revision, seen)
+        phrase!(
+            texts::streams::SeenRevision,
+            seen,
+            revision = watch.revision
+        )
     };
     let state = if watch.is_broken {
         texts::streams::reconnecting()

@@ -7,7 +7,7 @@ use glassraft_core::world::{
 };
 
 use crate::model::Voice;
-use crate::texts::{Argument, Phrase, actions, duration, list};
+use crate::texts::{Argument, Phrase, actions, duration, list, phrase};
 
 pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {
     match action {
@@ -17,31 +17,55 @@ pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {
         Action::OpenStream { node, .. } => actions::open_stream(voice, *node),
         Action::SendOnStream { stream, .. } => actions::send_on_stream(voice, stream.0),
         Action::CloseStream { stream } => actions::close_stream(voice, stream.0),
-        Action::StartProgram { node, words } => {
-            actions::start_program(voice, words.join(" "), *node)
-        }
+        Action::StartProgram { node, words } => phrase!(
+            actions::StartProgram,
+            voice,
+            node = *node,
+            command = words.join(" ")
+        ),
         Action::Program { program, .. } => actions::program(voice, program.0),
-        Action::Output { node, line, .. } => actions::output(voice, line, *node),
+        Action::Output { node, line, .. } => phrase!(actions::Output, voice, node = *node, line),
         Action::Workload { workload } => actions::workload(voice, workload.clients),
         Action::Crash { node } => actions::crash(voice, *node),
         Action::Restart { node } => actions::restart(voice, *node),
         Action::Pause { node } => actions::pause(voice, *node),
         Action::Resume { node } => actions::resume(voice, *node),
         Action::Campaign { node } => actions::campaign(voice, *node),
-        Action::ElectionTimeout { node, ticks } => actions::election_timeout(voice, *ticks, *node),
-        Action::TransferLeader { node, to } => actions::transfer_leader(voice, *node, *to),
+        Action::ElectionTimeout { node, ticks } => phrase!(
+            actions::ElectionTimeout,
+            voice,
+            node = *node,
+            heartbeats = *ticks
+        ),
+        Action::TransferLeader { node, to } => {
+            phrase!(actions::TransferLeader, voice, node = *node, to = *to)
+        }
         Action::Options { node, .. } => actions::options(voice, *node),
         Action::Join { node } => actions::join(voice, *node),
-        Action::Restore { node, config } => actions::restore(voice, names(&config.members), *node),
+        Action::Restore { node, config } => phrase!(
+            actions::Restore,
+            voice,
+            node = *node,
+            members = names(&config.members)
+        ),
         Action::Reconfigure {
             node,
             voters,
             learners,
         } => match &learners[..] {
-            [] => actions::reconfigure(voice, *node, names(voters)),
-            learners => {
-                actions::reconfigure_with_learners(voice, names(learners), *node, names(voters))
-            }
+            [] => phrase!(
+                actions::Reconfigure,
+                voice,
+                node = *node,
+                voters = names(voters)
+            ),
+            learners => phrase!(
+                actions::ReconfigureWithLearners,
+                voice,
+                node = *node,
+                voters = names(voters),
+                learners = names(learners)
+            ),
         },
         Action::Disk { node, change } => disk(voice, *node, *change),
         Action::Wipe { node } => actions::wipe(voice, *node),
@@ -66,9 +90,12 @@ fn names(nodes: &[NodeId]) -> Phrase {
 
 fn disk(voice: Voice, node: NodeId, change: DiskChange) -> Phrase {
     match change {
-        DiskChange::Sync(sync) => {
-            actions::disk_sync(voice, node, span(voice, sync.min_us, sync.max_us))
-        }
+        DiskChange::Sync(sync) => phrase!(
+            actions::DiskSync,
+            voice,
+            node,
+            time = span(voice, sync.min_us, sync.max_us)
+        ),
         DiskChange::Full(true) => actions::disk_full(voice, node),
         DiskChange::Full(false) => actions::disk_free(voice, node),
         DiskChange::Lies(true) => actions::disk_lies(voice, node),
@@ -79,16 +106,26 @@ fn disk(voice: Voice, node: NodeId, change: DiskChange) -> Phrase {
 fn clock(voice: Voice, node: NodeId, change: ClockChange) -> Phrase {
     match change {
         ClockChange::Rate(0) => actions::clock_correct(voice, node),
-        ClockChange::Rate(ppm @ 1..) => actions::clock_fast(voice, node, share(ppm.unsigned_abs())),
-        ClockChange::Rate(ppm) => actions::clock_slow(voice, node, share(ppm.unsigned_abs())),
-        ClockChange::Jump(us) => actions::clock_jump(voice, node, duration(us)),
+        ClockChange::Rate(ppm @ 1..) => phrase!(
+            actions::ClockFast,
+            voice,
+            node,
+            share = share(ppm.unsigned_abs())
+        ),
+        ClockChange::Rate(ppm) => phrase!(
+            actions::ClockSlow,
+            voice,
+            node,
+            share = share(ppm.unsigned_abs())
+        ),
+        ClockChange::Jump(us) => phrase!(actions::ClockJump, voice, node, time = duration(us)),
     }
 }
 
 fn link(voice: Voice, from: NodeId, to: NodeId, change: LinkChange) -> Phrase {
     match change {
-        LinkChange::Cut(true) => actions::link_cut(voice, from, to),
-        LinkChange::Cut(false) => actions::link_healed(voice, from, to),
+        LinkChange::Cut(true) => phrase!(actions::LinkCut, voice, from, to),
+        LinkChange::Cut(false) => phrase!(actions::LinkHealed, voice, from, to),
         LinkChange::Latency(Latency {
             min_us,
             max_us,
@@ -100,16 +137,33 @@ fn link(voice: Voice, from: NodeId, to: NodeId, change: LinkChange) -> Phrase {
                 LatencyShape::LongTail => "long-tail",
             };
             let time = span(voice, min_us, max_us);
-            actions::latency(voice, from, Argument::Choice(shape), time, to)
+            phrase!(
+                actions::Latency,
+                voice,
+                from,
+                to,
+                time,
+                shape = Argument::Choice(shape)
+            )
         }
-        LinkChange::Loss(0) => actions::no_loss(voice, from, to),
-        LinkChange::Loss(ppm) => actions::loss(voice, from, share(ppm), to),
-        LinkChange::Duplicate(0) => actions::no_duplicates(voice, from, to),
-        LinkChange::Duplicate(ppm) => actions::duplicates(voice, from, share(ppm), to),
-        LinkChange::Reorder(0) => actions::no_reordering(voice, from, to),
-        LinkChange::Reorder(ppm) => actions::reordering(voice, from, share(ppm), to),
-        LinkChange::Bandwidth(0) => actions::unlimited_bandwidth(voice, from, to),
-        LinkChange::Bandwidth(bytes) => actions::bandwidth(voice, from, bytes.div_ceil(1_000), to),
+        LinkChange::Loss(0) => phrase!(actions::NoLoss, voice, from, to),
+        LinkChange::Loss(ppm) => phrase!(actions::Loss, voice, from, to, share = share(ppm)),
+        LinkChange::Duplicate(0) => phrase!(actions::NoDuplicates, voice, from, to),
+        LinkChange::Duplicate(ppm) => {
+            phrase!(actions::Duplicates, voice, from, to, share = share(ppm))
+        }
+        LinkChange::Reorder(0) => phrase!(actions::NoReordering, voice, from, to),
+        LinkChange::Reorder(ppm) => {
+            phrase!(actions::Reordering, voice, from, to, share = share(ppm))
+        }
+        LinkChange::Bandwidth(0) => phrase!(actions::UnlimitedBandwidth, voice, from, to),
+        LinkChange::Bandwidth(bytes) => phrase!(
+            actions::Bandwidth,
+            voice,
+            from,
+            to,
+            kilobytes = bytes.div_ceil(1_000)
+        ),
     }
 }
 
@@ -138,6 +192,6 @@ fn share(ppm: u32) -> String {
 fn span(voice: Voice, min_us: Micros, max_us: Micros) -> Phrase {
     match (duration(min_us), duration(max_us)) {
         (min, max) if min == max => min.into(),
-        (min, max) => actions::span(voice, max, min),
+        (min, max) => phrase!(actions::Span, voice, min, max),
     }
 }

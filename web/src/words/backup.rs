@@ -3,7 +3,7 @@
 use glassraft_core::share::backup::{Backup, Fit};
 
 use crate::texts::numbers::grouped;
-use crate::texts::{Phrase, Piece, backup, common};
+use crate::texts::{Phrase, Piece, backup, common, phrase};
 
 use super::text::{readable, size};
 
@@ -12,10 +12,11 @@ const MAX_CHARS: usize = 40;
 
 pub(crate) fn title(shown: &Backup) -> Phrase {
     let file = Piece::Strong(readable(shown.name.as_bytes(), MAX_CHARS));
-    backup::title(
+    phrase!(
+        backup::Title,
         file,
-        shown.outline.usage.keys,
-        grouped(shown.outline.revision.unsigned_abs()),
+        revision = grouped(shown.outline.revision.unsigned_abs()),
+        keys = shown.outline.usage.keys
     )
 }
 
@@ -27,7 +28,12 @@ pub(crate) fn notes(shown: &Backup) -> String {
         None => backup::never_compacted().to_owned(),
     };
     let mut all = vec![
-        backup::sizes(size(outline.usage.bytes), size(outline.file_bytes)).text(),
+        phrase!(
+            backup::Sizes,
+            file = size(outline.file_bytes),
+            data = size(outline.usage.bytes)
+        )
+        .text(),
         compaction,
     ];
     all.extend(

@@ -5,7 +5,7 @@ use glassraft_core::etcd_api::{Error, lock_name};
 use glassraft_core::narration::{Sentence, Subject};
 
 use crate::model::Voice;
-use crate::texts::{Phrase, Piece, clients};
+use crate::texts::{Phrase, Piece, clients, phrase};
 use crate::words::kubernetes;
 use crate::words::shared::{deleted, entry, key, lease_id, typed, value};
 
@@ -21,7 +21,7 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             read: Some(read),
             ..
         } => match &read.value {
-            Some(found) => clients::finds(voice, *node, value(found)),
+            Some(found) => phrase!(clients::Finds, voice, node = *node, value = value(found)),
             None => clients::finds_nothing(voice, *node),
         },
         Sentence::Responded {
@@ -36,12 +36,18 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             error,
             unknown,
         } => failed(voice, *node, error, *unknown),
-        Sentence::LeaseExpired { node, lease } => {
-            clients::lease_expired(voice, lease_id(*lease), *node)
-        }
-        Sentence::StartedKeepAlive { node, lease } => {
-            clients::keeps_alive(voice, lease_id(*lease), *node)
-        }
+        Sentence::LeaseExpired { node, lease } => phrase!(
+            clients::LeaseExpired,
+            voice,
+            lease = lease_id(*lease),
+            node = *node
+        ),
+        Sentence::StartedKeepAlive { node, lease } => phrase!(
+            clients::KeepsAlive,
+            voice,
+            lease = lease_id(*lease),
+            node = *node
+        ),
         Sentence::StartedWatch {
             node,
             key: watched,
@@ -49,20 +55,35 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
         } => match (lock_name(watched), from) {
             // Readers of the library do not queue.
             (Some(lock), _) if voice == Voice::Technical => {
-                clients::queues(voice, key(lock), *node)
+                phrase!(clients::Queues, voice, node = *node, lock = key(lock))
             }
-            (_, 0) => clients::watches(voice, key(watched), *node),
-            (_, from) => clients::watches_from(voice, key(watched), *node, *from),
+            (_, 0) => phrase!(clients::Watches, voice, key = key(watched), node = *node),
+            (_, from) => phrase!(
+                clients::WatchesFrom,
+                voice,
+                key = key(watched),
+                node = *node,
+                revision = *from
+            ),
         },
         Sentence::ReceivedWatchEvents {
             node,
             changes,
             revision,
-        } => clients::sees_changes(voice, *changes, *node, *revision),
+        } => phrase!(
+            clients::SeesChanges,
+            voice,
+            node = *node,
+            revision = *revision,
+            changes = *changes
+        ),
         Sentence::StreamBroke { node } => clients::stream_broke(voice, *node),
-        Sentence::StreamEnded { node, error } => {
-            clients::stream_ended(voice, error.to_string(), *node)
-        }
+        Sentence::StreamEnded { node, error } => phrase!(
+            clients::StreamEnded,
+            voice,
+            node = *node,
+            error = error.to_string()
+        ),
         _ => Phrase::default(),
     }
 }
@@ -72,25 +93,47 @@ fn requested(voice: Voice, node: NodeId, subject: &Subject, is_down: bool) -> Ph
         (Subject::Object(object), _) if voice == Voice::Technical => {
             kubernetes::requested(node, object, is_down)
         }
-        (Subject::Object(object), _) => clients::writes(
+        (Subject::Object(object), _) => phrase!(
+            clients::Writes,
             voice,
-            is_down,
             node,
-            Piece::Strong(object.head.name.clone()),
+            value = Piece::Strong(object.head.name.clone()),
+            down = is_down
         ),
-        (_, Some(written)) => clients::writes(voice, is_down, node, value(written)),
-        (Subject::Range(of), _) => clients::reads(voice, is_down, key(of), node),
-        (Subject::Delete(of), _) => clients::deletes(voice, is_down, deleted(of), node),
-        _ => clients::asks(voice, typed(subject), is_down, entry(voice, subject), node),
+        (_, Some(written)) => phrase!(
+            clients::Writes,
+            voice,
+            node,
+            value = value(written),
+            down = is_down
+        ),
+        (Subject::Range(of), _) => {
+            phrase!(clients::Reads, voice, key = key(of), node, down = is_down)
+        }
+        (Subject::Delete(of), _) => phrase!(
+            clients::Deletes,
+            voice,
+            node,
+            key = deleted(of),
+            down = is_down
+        ),
+        _ => phrase!(
+            clients::Asks,
+            voice,
+            node,
+            command = typed(subject),
+            entry = entry(voice, subject),
+            down = is_down
+        ),
     }
 }
 
 fn failed(voice: Voice, node: NodeId, error: &Error, is_unknown: bool) -> Phrase {
     let message = Piece::Code(error.message());
     match error {
-        _ if !is_unknown => clients::failed(voice, message, node),
+        _ if !is_unknown => phrase!(clients::Failed, voice, node, error = message),
         Error::Timeout | Error::TimeoutDueToLeaderFail | Error::TimeoutDueToConnectionLost => {
-            clients::node_gives_up(voice, message, node)
+            phrase!(clients::NodeGivesUp, voice, node, error = message)
         }
         _ => clients::gives_up(voice, node),
     }

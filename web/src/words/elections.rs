@@ -6,7 +6,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::narration::{Refusal, Sentence, Tally};
 
 use crate::model::Voice;
-use crate::texts::{Phrase, elections};
+use crate::texts::{Phrase, elections, phrase};
 
 pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
     match *sentence {
@@ -14,28 +14,32 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             node,
             term,
             timed_out,
-        } => elections::started(voice, node, term, timed_out),
-        Sentence::StartedPreVote { node, term } => elections::started_pre_vote(voice, node, term),
+        } => phrase!(elections::Started, voice, node, term, timed_out),
+        Sentence::StartedPreVote { node, term } => {
+            phrase!(elections::StartedPreVote, voice, node, term)
+        }
         Sentence::Voted {
             node,
             candidate,
             term,
             ..
-        } => elections::voted(voice, candidate, node, term),
+        } => phrase!(elections::Voted, voice, node, candidate, term),
         Sentence::GotVote {
             node,
             votes: Some(votes),
             under_way,
             ..
         } => got_votes(voice, node, votes, under_way),
-        Sentence::GotVote { node, from, .. } => elections::got_vote(voice, node, from),
+        Sentence::GotVote { node, from, .. } => {
+            phrase!(elections::GotVote, voice, node, voter = from)
+        }
         Sentence::RejectedVote {
             node,
             candidate,
             term,
             reason,
         } => refused(voice, [node, candidate], term, reason),
-        Sentence::Elected { node, term } => elections::elected(voice, node, term),
+        Sentence::Elected { node, term } => phrase!(elections::Elected, voice, node, term),
         Sentence::LostQuorum { node } => elections::lost_quorum(voice, node),
         Sentence::SteppedDown {
             node,
@@ -44,11 +48,15 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             told_by,
             was_followed,
         } => match told_by {
-            Some(other) if was_followed => {
-                elections::healthy_leader_stepped_down(voice, node, other, term)
-            }
-            Some(other) => elections::stepped_down_for(voice, led, node, other, term),
-            None => elections::stepped_down(voice, led, node, term),
+            Some(other) if was_followed => phrase!(
+                elections::HealthyLeaderSteppedDown,
+                voice,
+                other,
+                term,
+                node
+            ),
+            Some(other) => phrase!(elections::SteppedDownFor, voice, node, other, term, led),
+            None => phrase!(elections::SteppedDown, voice, node, term, led),
         },
         _ => Phrase::default(),
     }
@@ -57,14 +65,14 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
 fn got_votes(voice: Voice, node: NodeId, votes: Tally, under_way: usize) -> Phrase {
     let needed = votes.majority();
     let phrase = match votes.count.cmp(&needed) {
-        Ordering::Less => elections::got_some(voice, needed, node, votes.count),
-        Ordering::Equal => elections::got_majority(voice, needed, node),
-        Ordering::Greater => elections::got_more(voice, needed, node),
+        Ordering::Less => phrase!(elections::GotSome, voice, node, votes = votes.count, needed),
+        Ordering::Equal => phrase!(elections::GotMajority, voice, node, needed),
+        Ordering::Greater => phrase!(elections::GotMore, voice, node, needed),
     };
     let missing = needed.saturating_sub(votes.count);
     if (1..=under_way).contains(&missing) {
         let next = votes.count + 1;
-        phrase.then(elections::under_way(voice, missing, next))
+        phrase.then(phrase!(elections::UnderWay, voice, next, missing))
     } else {
         phrase
     }
@@ -77,22 +85,32 @@ fn refused(
     reason: Option<Refusal>,
 ) -> Phrase {
     match reason {
-        None => elections::refused(voice, candidate, node, term),
+        None => phrase!(elections::Refused, voice, node, candidate, term),
         Some(Refusal::Voted(other)) if other == node => {
-            elections::refused_for_itself(voice, candidate, node, term)
+            phrase!(elections::RefusedForItself, voice, node, candidate, term)
         }
-        Some(Refusal::Voted(other)) => {
-            elections::refused_for_other(voice, candidate, node, other, term)
-        }
-        Some(Refusal::Follows(leader)) => {
-            elections::refused_for_leader(voice, candidate, leader, node, term)
-        }
+        Some(Refusal::Voted(other)) => phrase!(
+            elections::RefusedForOther,
+            voice,
+            node,
+            candidate,
+            other,
+            term
+        ),
+        Some(Refusal::Follows(leader)) => phrase!(
+            elections::RefusedForLeader,
+            voice,
+            node,
+            candidate,
+            leader,
+            term
+        ),
         Some(Refusal::LaterTerm {
             own,
             candidate: last,
-        }) => elections::refused_for_term(voice, candidate, last, node, own),
+        }) => phrase!(elections::RefusedForTerm, voice, node, candidate, own, last),
         Some(Refusal::MoreEntries(more)) => {
-            elections::refused_for_entries(voice, candidate, more, node)
+            phrase!(elections::RefusedForEntries, voice, node, candidate, more)
         }
     }
 }

@@ -7,13 +7,19 @@ use glassraft_core::world::{EventKind, MessageKind, NodeEvent, Packet, StreamEve
 
 use crate::model::Voice;
 use crate::texts::numbers::seconds;
-use crate::texts::{Phrase, events, list, messages};
+use crate::texts::{Phrase, events, list, messages, phrase};
 use crate::words::shared::{card, typed};
 
 /// A message that was sent, to one node or to several.
 pub(super) fn sent(voice: Voice, packet: &Packet, to: &[NodeId]) -> Phrase {
     let to = list(to.iter().copied());
-    events::sent(voice, packet.from, with_article(voice, packet), to)
+    phrase!(
+        events::Sent,
+        voice,
+        from = packet.from,
+        to,
+        message = with_article(voice, packet)
+    )
 }
 
 /// An event that happens all the time.
@@ -21,10 +27,16 @@ pub(super) fn routine(voice: Voice, event: &EventKind) -> Phrase {
     match event {
         EventKind::Delivered { packet, .. } => {
             let message = with_article(voice, packet);
-            events::received(voice, packet.from, message, packet.to)
+            phrase!(
+                events::Received,
+                voice,
+                to = packet.to,
+                message,
+                from = packet.from
+            )
         }
         EventKind::Rerouted { to, arrives_at, .. } => match arrives_at {
-            Some(at) => events::rerouted(voice, seconds(*at, 3), *to),
+            Some(at) => phrase!(events::Rerouted, voice, to = *to, time = seconds(*at, 3)),
             None => events::held(voice, *to),
         },
         EventKind::Stream { node, event, .. } => match event {
@@ -57,9 +69,13 @@ fn with_article(voice: Voice, packet: &Packet) -> Phrase {
         return message_name(packet).into();
     }
     match kind {
-        MessageKind::Append if entries > 0 => {
-            messages::with_entries(voice, entries, index + 1, index + u32::from(entries))
-        }
+        MessageKind::Append if entries > 0 => phrase!(
+            messages::WithEntries,
+            voice,
+            last = index + u32::from(entries),
+            first = index + 1,
+            entries
+        ),
         MessageKind::Append => messages::with_commit(voice, packet.commit),
         MessageKind::AppendResponse if reject => messages::with_rejection(voice, index),
         MessageKind::AppendResponse => messages::with_acknowledgement(voice, index),
@@ -86,27 +102,36 @@ fn with_article(voice: Voice, packet: &Packet) -> Phrase {
 /// What happens inside a node.
 fn node_event(voice: Voice, node: NodeId, event: &NodeEvent) -> Phrase {
     match event {
-        NodeEvent::Started { term, .. } => events::started(voice, node, *term),
-        NodeEvent::LogReset { before } => events::log_reset(voice, *before, node),
+        NodeEvent::Started { term, .. } => phrase!(events::Started, voice, node, term = *term),
+        NodeEvent::LogReset { before } => phrase!(events::LogReset, voice, node, index = *before),
         NodeEvent::Updated(_) => events::updated(voice, node),
         NodeEvent::Crashed(_) => events::crashed(voice, node),
         NodeEvent::TimedOut(TimerKind::Election) => events::election_timed_out(voice, node),
         NodeEvent::TimedOut(TimerKind::Heartbeat) => events::heartbeat_timed_out(voice, node),
-        NodeEvent::TimerReset { expires_at } => {
-            events::timer_reset(voice, node, seconds(*expires_at, 3))
-        }
+        NodeEvent::TimerReset { expires_at } => phrase!(
+            events::TimerReset,
+            voice,
+            node,
+            time = seconds(*expires_at, 3)
+        ),
         NodeEvent::Became {
             role: Role::Follower,
             leader,
             term,
         } => match leader {
-            Some(leader) => events::follows(voice, *leader, node, *term),
-            None => events::has_no_leader(voice, node, *term),
+            Some(leader) => phrase!(events::Follows, voice, node, leader = *leader, term = *term),
+            None => phrase!(events::HasNoLeader, voice, node, term = *term),
         },
         NodeEvent::Voted { candidate, term } if *candidate == node => {
-            events::voted_for_itself(voice, node, *term)
+            phrase!(events::VotedForItself, voice, node, term = *term)
         }
-        NodeEvent::Voted { candidate, term } => events::voted(voice, *candidate, node, *term),
+        NodeEvent::Voted { candidate, term } => phrase!(
+            events::Voted,
+            voice,
+            node,
+            candidate = *candidate,
+            term = *term
+        ),
         NodeEvent::Appended { entries } => match &entries[..] {
             [] => Phrase::default(),
             [entry] => {
@@ -115,20 +140,42 @@ fn node_event(voice: Voice, node: NodeId, event: &NodeEvent) -> Phrase {
                     Voice::Technical => typed(&subject).into(),
                     Voice::Library => card(&subject),
                 };
-                events::appended(voice, named, entry.index(), node)
+                phrase!(
+                    events::Appended,
+                    voice,
+                    node,
+                    index = entry.index(),
+                    entry = named
+                )
             }
-            [first, .., last] => events::appended_several(voice, first.index(), last.index(), node),
+            [first, .., last] => phrase!(
+                events::AppendedSeveral,
+                voice,
+                node,
+                first = first.index(),
+                last = last.index()
+            ),
         },
         // Index 0: the log is empty.
         NodeEvent::Synced { through: 0 } => events::synced_vote(voice, node),
-        NodeEvent::Synced { through } => events::synced(voice, *through, node),
-        NodeEvent::Committed { index } => events::committed(voice, *index, node),
+        NodeEvent::Synced { through } => phrase!(events::Synced, voice, node, index = *through),
+        NodeEvent::Committed { index } => phrase!(events::Committed, voice, node, index = *index),
         NodeEvent::Applied { index, changes } => match changes.last() {
-            Some(last) => events::applied_change(voice, *index, node, last.kv.mod_revision),
-            None => events::applied(voice, *index, node),
+            Some(last) => phrase!(
+                events::AppliedChange,
+                voice,
+                node,
+                index = *index,
+                revision = last.kv.mod_revision
+            ),
+            None => phrase!(events::Applied, voice, node, index = *index),
         },
-        NodeEvent::LeasesTimed { deadlines } => events::leases_timed(voice, deadlines.len(), node),
-        NodeEvent::Restored(restored) => events::restored(voice, restored.index, node),
+        NodeEvent::LeasesTimed { deadlines } => {
+            phrase!(events::LeasesTimed, voice, node, leases = deadlines.len())
+        }
+        NodeEvent::Restored(restored) => {
+            phrase!(events::Restored, voice, node, index = restored.index)
+        }
         NodeEvent::ServesClients(true) => events::serves_clients(voice, node),
         NodeEvent::ServesClients(false) => events::serves_no_clients(voice, node),
         // These have sentences of their own.

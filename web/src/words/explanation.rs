@@ -7,7 +7,7 @@ use glassraft_core::check::{Client, ClientOperation, Explanation, Heard, LostWri
 use glassraft_core::etcd_api::{Request, RequestUnion, TargetUnion};
 use glassraft_core::promises::Promise;
 
-use crate::texts::{Phrase, Piece, explanation, list};
+use crate::texts::{Phrase, Piece, explanation, list, phrase};
 use crate::words::promises;
 use crate::words::shared::value;
 use crate::words::text::{beginning, readable};
@@ -17,7 +17,7 @@ const MAX_CHARS: usize = 24;
 
 /// In how many runs the same faults have broken a promise, and the steps of the shortest one.
 pub(crate) fn repeated(broken: u32, runs: u32, steps: &[&str], left_out: bool) -> Phrase {
-    let mut text = explanation::repeated(broken, runs);
+    let mut text = phrase!(explanation::Repeated, broken, runs);
     if broken > 0 && !steps.is_empty() {
         text = text.then(explanation::shortest(steps.join("; ")));
     }
@@ -39,17 +39,25 @@ pub(crate) fn headline(lost: &LostWrite) -> Phrase {
     let (reader, writer) = (client(lost.reader), client(lost.writer));
     let written = value(&lost.written);
     match &lost.read {
-        Some(read) => explanation::read_other(value(read), reader, writer, written),
-        None => explanation::read_nothing(reader, writer, written),
+        Some(read) => phrase!(
+            explanation::ReadOther,
+            writer,
+            written,
+            reader,
+            read = value(read)
+        ),
+        None => phrase!(explanation::ReadNothing, writer, written, reader),
     }
 }
 
 /// The title of the moments.
 pub(crate) fn title(of: &Explanation) -> Phrase {
     match &of.lost {
-        Some(lost) if lost.is_kept => {
-            explanation::why_missed(client(lost.reader), value(&lost.written))
-        }
+        Some(lost) if lost.is_kept => phrase!(
+            explanation::WhyMissed,
+            reader = client(lost.reader),
+            written = value(&lost.written)
+        ),
         Some(lost) => explanation::how_lost(value(&lost.written)),
         None if of.promise == Promise::Linearizability => explanation::no_order().into(),
         None => explanation::broken(promises::statement(of.promise)),
@@ -59,30 +67,57 @@ pub(crate) fn title(of: &Explanation) -> Phrase {
 /// What happened in a moment; `None` if its event has a sentence of its own.
 pub(crate) fn moment(what: &What) -> Option<Phrase> {
     Some(match what {
-        What::Copied { entry, nodes, of } => {
-            explanation::copied(nodes.len(), named(entry), list(nodes.iter().copied()), *of)
-        }
+        What::Copied { entry, nodes, of } => phrase!(
+            explanation::Copied,
+            entry = named(entry),
+            nodes = list(nodes.iter().copied()),
+            copies = nodes.len(),
+            of = *of
+        ),
         What::Confirmed(writer) => explanation::confirmed(client(*writer)),
         What::Dropped { node, entry, after } => match after {
-            Some(Heard::Start) => explanation::started_without(named(entry), *node),
+            Some(Heard::Start) => phrase!(
+                explanation::StartedWithout,
+                node = *node,
+                entry = named(entry)
+            ),
             Some(Heard::Message { kind, from }) => {
                 let message = Piece::Code(readable(kind.as_bytes(), MAX_CHARS));
-                explanation::dropped_after(named(entry), from, message, *node)
+                phrase!(
+                    explanation::DroppedAfter,
+                    node = *node,
+                    message,
+                    from,
+                    entry = named(entry)
+                )
             }
-            None => explanation::dropped(named(entry), *node),
+            None => phrase!(explanation::Dropped, node = *node, entry = named(entry)),
         },
         What::Led { leaders, without } => led(leaders, without.as_deref().map(named)),
         What::Read {
             client: by,
             value: read,
         } => match read {
-            Some(read) => explanation::reads(client(*by), by.node, value(read)),
-            None => explanation::finds_nothing(client(*by), by.node),
+            Some(read) => phrase!(
+                explanation::Reads,
+                client = client(*by),
+                value = value(read),
+                node = by.node
+            ),
+            None => phrase!(
+                explanation::FindsNothing,
+                client = client(*by),
+                node = by.node
+            ),
         },
-        What::Operation(by, operation) => {
-            explanation::asks(client(*by), Piece::Code(request(operation)))
+        What::Operation(by, operation) => phrase!(
+            explanation::Asks,
+            client = client(*by),
+            request = Piece::Code(request(operation))
+        ),
+        What::Committed { node, entries } => {
+            phrase!(explanation::Commits, node = *node, entries = *entries)
         }
-        What::Committed { node, entries } => explanation::commits(*entries, *node),
         What::Broke(evidence) => explanation::evidence(evidence),
         What::Event => return None,
     })
@@ -118,13 +153,15 @@ fn led(leaders: &[(NodeId, u64)], without: Option<Piece>) -> Phrase {
     let terms: BTreeSet<u64> = leaders.iter().map(|(_, term)| *term).collect();
     match (leaders, without) {
         ([], _) => Phrase::default(),
-        ([(node, term)], None) => explanation::leads(*node, *term),
-        ([(node, term)], Some(entry)) => explanation::leads_without(entry, *node, *term),
+        ([(node, term)], None) => phrase!(explanation::Leads, node = *node, term = *term),
+        ([(node, term)], Some(entry)) => {
+            phrase!(explanation::LeadsWithout, node = *node, term = *term, entry)
+        }
         ([(_, term), ..], without) if terms.len() == 1 => {
             let nodes = list(leaders.iter().map(|(node, _)| *node));
             match without {
-                None => explanation::lead(nodes, *term),
-                Some(entry) => explanation::lead_without(entry, nodes, *term),
+                None => phrase!(explanation::Lead, nodes, term = *term),
+                Some(entry) => phrase!(explanation::LeadWithout, nodes, term = *term, entry),
             }
         }
         ([(first, term), others @ ..], without) => {
@@ -132,11 +169,24 @@ fn led(leaders: &[(NodeId, u64)], without: Option<Piece>) -> Phrase {
             let others = list(
                 others
                     .iter()
-                    .map(|(node, of)| explanation::other_leader(*node, *of)),
+                    .map(|(node, of)| phrase!(explanation::OtherLeader, node = *node, term = *of)),
             );
             match without {
-                None => explanation::lead_apart(count, *first, others, *term),
-                Some(entry) => explanation::lead_apart_without(count, entry, *first, others, *term),
+                None => phrase!(
+                    explanation::LeadApart,
+                    node = *first,
+                    term = *term,
+                    others,
+                    count
+                ),
+                Some(entry) => phrase!(
+                    explanation::LeadApartWithout,
+                    node = *first,
+                    term = *term,
+                    others,
+                    entry,
+                    count
+                ),
             }
         }
     }

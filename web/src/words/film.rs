@@ -5,7 +5,7 @@ use glassraft_core::scene::{Pause, PlayedScene, SpanStyle, Text};
 use glassraft_core::world::SystemId;
 
 use crate::model::{FilmFormat, FilmSubject, StepName};
-use crate::texts::{self, Phrase, Piece, film, numbers::seconds};
+use crate::texts::{self, Phrase, Piece, film, numbers::seconds, phrase};
 
 use super::shared::named;
 
@@ -41,7 +41,7 @@ pub(crate) fn title(subject: FilmSubject, written: Option<&Subject>, lesson: &st
 pub(crate) fn step(system: SystemId, name: StepName) -> Phrase {
     match name {
         StepName::Logged => film::logged(system),
-        StepName::Copies(count) => film::copies(count, system),
+        StepName::Copies(count) => phrase!(film::Copies, count, system),
         StepName::Majority(count) => film::majority(count),
         StepName::Committed => film::committed().into(),
         StepName::Applied(count) => film::applied(count),

@@ -4,7 +4,7 @@ use glassraft_core::trace::ElectionTimer;
 
 use crate::model::{FormField, FormSubject, InputError};
 use crate::texts::numbers::seconds;
-use crate::texts::{self, Phrase};
+use crate::texts::{self, Phrase, phrase};
 
 pub(crate) fn wrong(field: FormField, error: InputError) -> Phrase {
     match error {
@@ -16,13 +16,13 @@ pub(crate) fn wrong(field: FormField, error: InputError) -> Phrase {
 pub(crate) fn timer(timer: ElectionTimer) -> Phrase {
     let [duration, end, start] =
         [timer.duration(), timer.expires_at, timer.reset_at].map(|time| seconds(time, 3));
-    texts::form::timer(duration, end, start)
+    phrase!(texts::form::Timer, duration, start, end)
 }
 
 pub(crate) fn title(subject: FormSubject) -> String {
     let title = match subject {
-        FormSubject::Direction(from, to) => texts::form::link_direction(from, to),
-        FormSubject::Link(a, b) => texts::form::link(a, b),
+        FormSubject::Direction(from, to) => phrase!(texts::form::LinkDirection, from, to),
+        FormSubject::Link(a, b) => phrase!(texts::form::Link, a, b),
         FormSubject::AllLinks => texts::form::all_links().into(),
         FormSubject::Disk(node) => texts::form::disk(node),
         FormSubject::AllDisks => texts::form::all_disks().into(),

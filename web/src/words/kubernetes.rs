@@ -4,7 +4,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::kubernetes::{self, Head, ObjectWrite};
 
 use crate::texts::kubernetes as texts;
-use crate::texts::{Argument, Phrase, Piece, told};
+use crate::texts::{Argument, Phrase, Piece, phrase, told};
 
 /// What people ask about an object: `5 replicas`. Of other kinds it is the name, or else the kind. `None` if the value
 /// is no object.
@@ -36,29 +36,41 @@ pub(crate) fn name(head: &Head) -> String {
 /// What a write is for: `update Deployment web`.
 pub(super) fn purpose(write: &ObjectWrite) -> String {
     let Head { kind, name, .. } = &write.head;
-    texts::purpose(kind, name, Argument::Choice(write.verb())).text()
+    phrase!(
+        texts::Purpose,
+        kind,
+        object = name,
+        verb = Argument::Choice(write.verb())
+    )
+    .text()
 }
 
 pub(super) fn requested(node: NodeId, write: &ObjectWrite, is_down: bool) -> Phrase {
     let (kind, object) = (&write.head.kind, object(write));
     match write.revision {
-        0 => texts::asks_to_create(is_down, kind, node, object),
-        revision => texts::asks_to_write(is_down, kind, node, object, revision),
+        0 => phrase!(texts::AsksToCreate, node, kind, object, is_down),
+        revision => phrase!(texts::AsksToWrite, node, kind, object, revision, is_down),
     }
 }
 
 pub(super) fn applied(node: NodeId, write: &ObjectWrite) -> Phrase {
     let (kind, object) = (&write.head.kind, object(write));
     match known_fact(&write.value) {
-        Some(fact) => texts::applied_fact(Piece::Strong(fact), kind, node, object),
-        None => texts::applied(kind, node, object),
+        Some(fact) => phrase!(
+            texts::AppliedFact,
+            node,
+            kind,
+            object,
+            fact = Piece::Strong(fact)
+        ),
+        None => phrase!(texts::Applied, node, kind, object),
     }
 }
 
 pub(super) fn conflict(node: NodeId, write: &ObjectWrite) -> Phrase {
     match write.revision {
-        0 => texts::exists(node, object(write)),
-        revision => texts::has_changed(node, object(write), revision),
+        0 => phrase!(texts::Exists, object = object(write), node),
+        revision => phrase!(texts::HasChanged, object = object(write), revision, node),
     }
 }
 
@@ -66,10 +78,10 @@ pub(super) fn conflict(node: NodeId, write: &ObjectWrite) -> Phrase {
 pub(crate) fn condition(write: &ObjectWrite, node: Option<NodeId>) -> Phrase {
     let object = object(write);
     match (write.revision, node) {
-        (0, Some(node)) => texts::create_at(node, object),
+        (0, Some(node)) => phrase!(texts::CreateAt, node, object),
         (0, None) => texts::create(object),
-        (revision, Some(node)) => texts::write_at(node, object, revision),
-        (revision, None) => texts::write(object, revision),
+        (revision, Some(node)) => phrase!(texts::WriteAt, node, object, revision),
+        (revision, None) => phrase!(texts::Write, object, revision),
     }
 }
 
@@ -77,7 +89,7 @@ pub(crate) fn condition(write: &ObjectWrite, node: Option<NodeId>) -> Phrase {
 pub(crate) fn why_condition(write: &ObjectWrite) -> Phrase {
     match write.revision {
         0 => texts::why_create(object(write)),
-        revision => texts::why_write(object(write), revision),
+        revision => phrase!(texts::WhyWrite, object = object(write), revision),
     }
 }
 

@@ -1,82 +1,116 @@
 //! Sentences about the way of an entry, from the leader's log to all catalogs.
 
+use glassraft_core::base::NodeId;
 use glassraft_core::narration::{Sentence, Subject};
 
 use crate::model::Voice;
-use crate::texts::{Phrase, list, log};
+use crate::texts::{Phrase, list, log, phrase};
 use crate::words::kubernetes;
 use crate::words::shared::entry;
 
 pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
-    match sentence {
+    match *sentence {
         Sentence::Proposed {
             node,
-            subject,
+            ref subject,
             is_alone,
         } => match subject {
-            _ if *is_alone => log::added_alone(voice, entry(voice, subject), *node),
-            Subject::Empty(term) => log::began_term(voice, *node, *term),
-            _ => log::added(voice, entry(voice, subject), *node),
+            _ if is_alone => phrase!(log::AddedAlone, voice, node, entry = entry(voice, subject)),
+            &Subject::Empty(term) => phrase!(log::BeganTerm, voice, node, term),
+            _ => phrase!(log::Added, voice, node, entry = entry(voice, subject)),
         },
         Sentence::Persisted {
             node,
-            subject,
+            ref subject,
             copies,
             is_counted,
             unaware,
         } => {
             let entry = entry(voice, subject);
             match unaware {
-                Some(leader) => {
-                    log::stored_by_majority(voice, copies.count, entry, *leader, copies.of)
-                }
-                None if *is_counted => log::stored_by(voice, copies.count, entry, *node, copies.of),
-                None => log::stored(voice, entry, *node),
+                Some(leader) => phrase!(
+                    log::StoredByMajority,
+                    voice,
+                    copies = copies.count,
+                    voters = copies.of,
+                    entry,
+                    leader
+                ),
+                None if is_counted => phrase!(
+                    log::StoredBy,
+                    voice,
+                    node,
+                    entry,
+                    copies = copies.count,
+                    voters = copies.of
+                ),
+                None => phrase!(log::Stored, voice, node, entry),
             }
         }
-        Sentence::TruncatedLog { node, subject } => {
-            log::truncated(voice, entry(voice, subject), *node)
+        Sentence::TruncatedLog { node, ref subject } => {
+            phrase!(log::Truncated, voice, node, entry = entry(voice, subject))
         }
         Sentence::Committed {
             node,
-            subject,
+            ref subject,
             with,
-            by,
-        } => {
-            let entry = entry(voice, subject);
-            match (with, by.len()) {
-                (None, 0) => log::committed(voice, entry, *node),
-                (None, copies) => log::committed_by(voice, copies, entry, list(by.iter().copied())),
-                (Some(term), 0) => log::committed_with(voice, entry, *term),
-                (Some(term), copies) => {
-                    log::committed_with_by(voice, copies, entry, list(by.iter().copied()), *term)
-                }
-            }
-        }
+            ref by,
+        } => committed(voice, node, subject, with, by),
         Sentence::Applied {
             node,
-            subject,
+            ref subject,
             hears,
         } => match subject {
             Subject::Object(object) if voice == Voice::Technical => {
-                kubernetes::applied(*node, object)
+                kubernetes::applied(node, object)
             }
-            _ if *hears => log::heard_and_applied(voice, entry(voice, subject), *node),
-            _ => log::applied(voice, entry(voice, subject), *node),
+            _ if hears => phrase!(
+                log::HeardAndApplied,
+                voice,
+                node,
+                entry = entry(voice, subject)
+            ),
+            _ => phrase!(log::Applied, voice, node, entry = entry(voice, subject)),
         },
-        Sentence::Conflict { node, object } => kubernetes::conflict(*node, object),
-        Sentence::CaughtUp { node } => log::caught_up(voice, *node),
-        Sentence::CompactedLog { node, first, .. } => log::compacted(voice, *first, *node),
+        Sentence::Conflict { node, ref object } => kubernetes::conflict(node, object),
+        Sentence::CaughtUp { node } => log::caught_up(voice, node),
+        Sentence::CompactedLog { node, first, .. } => {
+            phrase!(log::Compacted, voice, node, first)
+        }
         Sentence::RestoredSnapshot {
             node,
             own,
             is_needed,
             ..
         } => match (own, is_needed) {
-            (true, _) => log::restored_own_snapshot(voice, *node),
-            (false, false) => log::received_snapshot(voice, *node),
-            (false, true) => log::needed_snapshot(voice, *node),
+            (true, _) => log::restored_own_snapshot(voice, node),
+            (false, false) => log::received_snapshot(voice, node),
+            (false, true) => log::needed_snapshot(voice, node),
         },
         _ => Phrase::default(),
+    }
+}
+
+fn committed(
+    voice: Voice,
+    node: NodeId,
+    subject: &Subject,
+    with: Option<u64>,
+    by: &[NodeId],
+) -> Phrase {
+    let entry = entry(voice, subject);
+    let nodes = || list(by.iter().copied());
+    match (with, by.len()) {
+        (None, 0) => phrase!(log::Committed, voice, entry, node),
+        (None, copies) => phrase!(log::CommittedBy, voice, entry, nodes = nodes(), copies),
+        (Some(term), 0) => phrase!(log::CommittedWith, voice, term, entry),
+        (Some(term), copies) => phrase!(
+            log::CommittedWithBy,
+            voice,
+            term,
+            entry,
+            nodes = nodes(),
+            copies
+        ),
     }
 }

@@ -3,7 +3,7 @@
 use glassraft_core::base::NodeId;
 
 use crate::model::{MenuAction, MenuTarget};
-use crate::texts::{self, Phrase};
+use crate::texts::{self, Phrase, phrase};
 
 pub(crate) fn title(target: MenuTarget) -> String {
     let title = match target {
@@ -11,7 +11,7 @@ pub(crate) fn title(target: MenuTarget) -> String {
         MenuTarget::LinksOf(node) => texts::menu::links_of_node(node),
         MenuTarget::TransferLeadership(node) => texts::menu::leadership_of_node(node),
         MenuTarget::Form(subject) => return super::form::title(subject),
-        MenuTarget::Link(a, b) => texts::menu::link(a, b),
+        MenuTarget::Link(a, b) => phrase!(texts::menu::Link, a, b),
         MenuTarget::Message(_) => texts::menu::message().into(),
     };
     title.text()
@@ -20,10 +20,10 @@ pub(crate) fn title(target: MenuTarget) -> String {
 /// The tooltip of a link with its cut directions.
 pub(crate) fn link_hint(a: NodeId, b: NodeId, cut: [bool; 2]) -> String {
     let hint = match cut {
-        [false, false] => texts::menu::whole_link(a, b),
-        [true, true] => texts::menu::cut_link(a, b),
-        [true, false] => texts::menu::half_cut_link(a, b),
-        [false, true] => texts::menu::half_cut_link(b, a),
+        [false, false] => phrase!(texts::menu::WholeLink, a, b),
+        [true, true] => phrase!(texts::menu::CutLink, a, b),
+        [true, false] => phrase!(texts::menu::HalfCutLink, from = a, to = b),
+        [false, true] => phrase!(texts::menu::HalfCutLink, from = b, to = a),
     };
     hint.text()
 }
@@ -58,14 +58,16 @@ pub(crate) fn item(action: MenuAction) -> String {
         MenuAction::NodeSettings => texts::menu::node_settings().into(),
         MenuAction::Cut(true) => texts::menu::cut().into(),
         MenuAction::Cut(false) => texts::menu::heal().into(),
-        MenuAction::CutOneWay(from, to, true) => texts::menu::cut_direction(from, to),
-        MenuAction::CutOneWay(from, to, false) => texts::menu::heal_direction(from, to),
+        MenuAction::CutOneWay(from, to, true) => phrase!(texts::menu::CutDirection, from, to),
+        MenuAction::CutOneWay(from, to, false) => phrase!(texts::menu::HealDirection, from, to),
         MenuAction::LinkSlow => texts::menu::slow_link().into(),
         MenuAction::LinkDefault => texts::menu::normal_link().into(),
         MenuAction::LinkLossy(true) => texts::menu::lossy_link().into(),
         MenuAction::LinkLossy(false) => texts::menu::lossless_link().into(),
         MenuAction::LinkSettings => texts::menu::link_settings().into(),
-        MenuAction::DirectionSettings(from, to) => texts::menu::direction_settings(from, to),
+        MenuAction::DirectionSettings(from, to) => {
+            phrase!(texts::menu::DirectionSettings, from, to)
+        }
         MenuAction::Deliver => texts::menu::deliver().into(),
         MenuAction::Drop => texts::menu::drop().into(),
         MenuAction::Duplicate => texts::menu::duplicate().into(),

@@ -1,7 +1,7 @@
 //! Notices above the page.
 
 use crate::model::{CommandError, FileError, MAX_FILE_MIB, Notice};
-use crate::texts::{self, Phrase};
+use crate::texts::{self, Phrase, phrase};
 use crate::words::promises;
 use crate::words::sessions::{error as storage_error, when};
 
@@ -31,14 +31,18 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
             only_watches,
         } => {
             if *only_watches {
-                texts::notice::watched_only(name, parent)
+                phrase!(texts::notice::WatchedOnly, parent, branch = name)
             } else {
-                texts::notice::past_changed(name, parent)
+                phrase!(texts::notice::PastChanged, branch = name, parent)
             }
         }
         Notice::PromiseBroken {
             promise, evidence, ..
-        } => texts::notice::promise_broken(evidence, promises::name(*promise)),
+        } => phrase!(
+            texts::notice::PromiseBroken,
+            promise = promises::name(*promise),
+            evidence
+        ),
         Notice::TaskLeft(_) => texts::tasks::left().into(),
         Notice::Disconnected => texts::notice::disconnected().into(),
         Notice::ClassDisconnected => texts::notice::phones_disconnected().into(),
@@ -53,8 +57,20 @@ fn failure(error: &CommandError) -> Phrase {
     let error = match error {
         CommandError::OnlyWatches => return texts::notice::may_only_watch().into(),
         CommandError::NoPrograms => return texts::notice::programs_cannot_go_back().into(),
-        CommandError::Scene(error) => return texts::notice::bad_scene(error.line, &error.reason),
-        CommandError::Task(error) => return texts::notice::bad_task(error.line, &error.reason),
+        CommandError::Scene(error) => {
+            return phrase!(
+                texts::notice::BadScene,
+                line = error.line,
+                reason = &error.reason
+            );
+        }
+        CommandError::Task(error) => {
+            return phrase!(
+                texts::notice::BadTask,
+                line = error.line,
+                reason = &error.reason
+            );
+        }
         CommandError::SavedSession(error) => {
             return texts::notice::damaged_session(error.to_string());
         }

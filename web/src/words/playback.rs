@@ -7,8 +7,8 @@ use glassraft_core::trace::StepKind;
 use glassraft_core::world::{Outcome, Output};
 
 use crate::model::Speed;
-use crate::texts;
 use crate::texts::numbers::seconds;
+use crate::texts::{self, phrase};
 use crate::words::explanation;
 use crate::words::text::readable;
 
@@ -61,7 +61,7 @@ pub(crate) fn client_request(words: &[String], answer: Option<&Output>) -> Strin
         Some(Outcome::Done) if answer.text == "OK" => return request,
         Some(Outcome::Done) => {
             let answer = readable(answer.text.as_bytes(), MAX_KEY_CHARS);
-            texts::playback::answered_request(answer, request)
+            phrase!(texts::playback::AnsweredRequest, request, answer)
         }
         _ => texts::playback::uncertain_request(request),
     };
@@ -70,7 +70,12 @@ pub(crate) fn client_request(words: &[String], answer: Option<&Output>) -> Strin
 
 /// A request to a student's program, and its response.
 pub(crate) fn program_operation(operation: &ClientOperation) -> String {
-    texts::playback::operation(operation.node, explanation::request(operation)).text()
+    phrase!(
+        texts::playback::Operation,
+        node = operation.node,
+        request = explanation::request(operation)
+    )
+    .text()
 }
 
 /// A request and its response, as in the console.
@@ -87,13 +92,20 @@ pub(crate) fn operation(operation: &ClientOperation) -> String {
         _ => key,
     };
     let text = match (&*operation.request, operation.kvs()) {
-        (_, None) => texts::playback::unanswered_operation(node, request),
-        (Request::Range(_), Some([])) => texts::playback::operation_without_result(node, request),
+        (_, None) => phrase!(texts::playback::UnansweredOperation, node, request),
+        (Request::Range(_), Some([])) => {
+            phrase!(texts::playback::OperationWithoutResult, node, request)
+        }
         (Request::Range(_), Some(kvs)) => {
             let values = texts::list(kvs.iter().map(|kv| value(&kv.value)));
-            texts::playback::operation_with_result(node, request, values)
+            phrase!(
+                texts::playback::OperationWithResult,
+                node,
+                request,
+                result = values
+            )
         }
-        _ => texts::playback::operation(node, request),
+        _ => phrase!(texts::playback::Operation, node, request),
     };
     text.text()
 }

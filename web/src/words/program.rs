@@ -6,7 +6,7 @@ use glassraft_core::systems::maelstrom::line::MessageLine;
 use glassraft_core::world::{EventKind, NodeEvent};
 
 use crate::model::Voice;
-use crate::texts::{Argument, Phrase, Piece, events, list, program};
+use crate::texts::{Argument, Phrase, Piece, events, list, phrase, program};
 use crate::words::shared::named;
 use crate::words::text::readable;
 use crate::words::workloads;
@@ -18,15 +18,20 @@ const MAX_CHARS: usize = 24;
 pub(crate) fn message_event(voice: Voice, sentence: &Sentence, kind: &str) -> Option<Phrase> {
     let named = Piece::Code(readable(kind.as_bytes(), MAX_CHARS));
     match sentence {
-        Sentence::MessageSent { packet, to } => Some(events::sent(
+        Sentence::MessageSent { packet, to } => Some(phrase!(
+            events::Sent,
             voice,
-            packet.from,
-            named,
-            list(to.iter().copied()),
+            from = packet.from,
+            to = list(to.iter().copied()),
+            message = named
         )),
-        Sentence::Routine(EventKind::Delivered { packet, .. }) => {
-            Some(events::received(voice, packet.from, named, packet.to))
-        }
+        Sentence::Routine(EventKind::Delivered { packet, .. }) => Some(phrase!(
+            events::Received,
+            voice,
+            to = packet.to,
+            message = named,
+            from = packet.from
+        )),
         _ => None,
     }
 }
@@ -34,11 +39,19 @@ pub(crate) fn message_event(voice: Voice, sentence: &Sentence, kind: &str) -> Op
 /// A sentence about an event, where that differs from other systems.
 pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
     Some(match sentence {
-        Sentence::Elected { node, term } => program::leads(*node, *term),
-        Sentence::SteppedDown { node, term, .. } => program::follows(*node, *term),
-        Sentence::StartedElection { node, term, .. } => program::is_candidate(*node, *term),
-        Sentence::Proposed { node, subject, .. } => program::adds(named(subject), *node),
-        Sentence::TruncatedLog { node, subject } => program::drops(named(subject), *node),
+        Sentence::Elected { node, term } => phrase!(program::Leads, node = *node, term = *term),
+        Sentence::SteppedDown { node, term, .. } => {
+            phrase!(program::Follows, node = *node, term = *term)
+        }
+        Sentence::StartedElection { node, term, .. } => {
+            phrase!(program::IsCandidate, node = *node, term = *term)
+        }
+        Sentence::Proposed { node, subject, .. } => {
+            phrase!(program::Adds, node = *node, entry = named(subject))
+        }
+        Sentence::TruncatedLog { node, subject } => {
+            phrase!(program::Drops, node = *node, entry = named(subject))
+        }
         Sentence::Persisted {
             node,
             subject,
@@ -47,9 +60,15 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
         } => {
             let entry = named(subject);
             if copies.count < 2 {
-                program::adds(entry, *node)
+                phrase!(program::Adds, node = *node, entry)
             } else {
-                program::adds_too(copies.count, entry, *node, copies.of)
+                phrase!(
+                    program::AddsToo,
+                    node = *node,
+                    entry,
+                    copies = copies.count,
+                    of = copies.of
+                )
             }
         }
         Sentence::Committed {
@@ -57,24 +76,38 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
             subject: Subject::Empty(_),
             ..
         } => program::commits_more(*node),
-        Sentence::Committed { node, subject, .. } => program::commits(named(subject), *node),
+        Sentence::Committed { node, subject, .. } => {
+            phrase!(program::Commits, node = *node, entry = named(subject))
+        }
         Sentence::Restarted { node, .. } => program::restarted(*node),
         Sentence::MessageLost {
             from, to, reason, ..
-        } => program::message_lost(*from, Argument::Choice(reason.name()), *to),
+        } => phrase!(
+            program::MessageLost,
+            from = *from,
+            to = *to,
+            reason = Argument::Choice(reason.name())
+        ),
         Sentence::Logged { node, line } => {
             let stray = MessageLine::without_receiver(line)?;
             let code = |text: &str| Piece::Code(readable(text.as_bytes(), MAX_CHARS));
             let receiver = code(&stray.dest.unwrap_or_default());
-            program::no_receiver(code(&stray.body.kind), *node, receiver)
+            phrase!(
+                program::NoReceiver,
+                node = *node,
+                message = code(&stray.body.kind),
+                receiver
+            )
         }
         Sentence::Routine(EventKind::Node { node, event }) => match event {
             NodeEvent::Became {
                 role: Role::Follower,
                 term,
                 ..
-            } => program::follows(*node, *term),
-            NodeEvent::Synced { through } => program::log_ends(*through, *node),
+            } => phrase!(program::Follows, node = *node, term = *term),
+            NodeEvent::Synced { through } => {
+                phrase!(program::LogEnds, node = *node, index = *through)
+            }
             NodeEvent::Service(message) => workloads::service(*node, message),
             NodeEvent::LogReset { .. } => program::log_empty(*node),
             _ => return None,

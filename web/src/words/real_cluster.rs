@@ -4,7 +4,7 @@ use glassraft_core::base::Micros;
 use glassraft_core::trace::{ClusterReport, MemberReport};
 
 use crate::texts::numbers::grouped;
-use crate::texts::{Phrase, Piece, real_cluster};
+use crate::texts::{Phrase, Piece, phrase, real_cluster};
 
 /// Members are asked at nearly the same time, so a busy one is some entries behind. From so many on, it lags.
 const LAGGING: u64 = 100;
@@ -92,10 +92,14 @@ pub(crate) fn headline(report: &ClusterReport) -> Phrase {
     let time = Piece::Strong(duration(report.leader_s));
     let leader = match report.nodes().find(|(_, member)| member.id == id) {
         Some((node, member)) if member.is_asked() && member.status.is_none() => {
-            return real_cluster::silent_leader(node, duration(member.silent_s));
+            return phrase!(
+                real_cluster::SilentLeader,
+                node,
+                time = duration(member.silent_s)
+            );
         }
-        Some((node, _)) if report.saw_election => real_cluster::leads(node, term, time),
-        Some((node, _)) => real_cluster::leads_longer(node, term, time),
+        Some((node, _)) if report.saw_election => phrase!(real_cluster::Leads, node, time, term),
+        Some((node, _)) => phrase!(real_cluster::LeadsLonger, node, time, term),
         None => real_cluster::other_leads(term),
     };
     with_problem(leader, report)
@@ -121,14 +125,20 @@ fn with_problem(leader: Phrase, report: &ClusterReport) -> Phrase {
         .filter_map(|(node, member)| Some((member.fill_percent()?, node)));
     let problems = [
         alarm,
-        silent.map(|(node, member)| real_cluster::is_silent(node, duration(member.silent_s))),
+        silent.map(|(node, member)| {
+            phrase!(
+                real_cluster::IsSilent,
+                node,
+                time = duration(member.silent_s)
+            )
+        }),
         lags.max()
             .filter(|(count, _)| *count >= LAGGING)
-            .map(|(count, node)| real_cluster::lags(count, node)),
+            .map(|(count, node)| phrase!(real_cluster::Lags, node, count)),
         fills
             .max()
             .filter(|(percent, _)| *percent >= FULL_PERCENT)
-            .map(|(percent, node)| real_cluster::is_full(node, percent)),
+            .map(|(percent, node)| phrase!(real_cluster::IsFull, node, percent)),
     ];
     match problems.into_iter().flatten().next() {
         Some(problem) => leader.then(problem),

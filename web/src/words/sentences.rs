@@ -4,7 +4,7 @@ use glassraft_core::base::{Configuration, HaltReason, NodeId};
 use glassraft_core::narration::Sentence;
 
 use crate::model::Voice;
-use crate::texts::{Argument, Phrase, list, sentences};
+use crate::texts::{Argument, Phrase, list, phrase, sentences};
 use crate::words::stage::message;
 use crate::words::{actions, clients, elections, events, log, situation, systems, workloads};
 
@@ -41,16 +41,27 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             node,
             led,
             lost_entries: 0,
-        } => sentences::crashed(voice, *led, *node),
+        } => phrase!(sentences::Crashed, voice, node = *node, led = *led),
         Sentence::Crashed {
             node,
             led,
             lost_entries,
-        } => sentences::crashed_with_loss(voice, *lost_entries, *led, *node),
+        } => phrase!(
+            sentences::CrashedWithLoss,
+            voice,
+            node = *node,
+            entries = *lost_entries,
+            led = *led
+        ),
         Sentence::Restarted { node, last: 0, .. } => sentences::restarted_empty(voice, *node),
         Sentence::Restarted {
             node, has_catalog, ..
-        } => sentences::restarted(voice, *has_catalog, *node),
+        } => phrase!(
+            sentences::Restarted,
+            voice,
+            node = *node,
+            has_catalog = *has_catalog
+        ),
         Sentence::Halted { node, reason } => match reason {
             HaltReason::Removed => sentences::removed(voice, *node),
             HaltReason::DiskFull => sentences::disk_full(voice, *node),
@@ -67,7 +78,14 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             reason,
         } => {
             let (kind, reason) = (message(voice, *kind), Argument::Choice(reason.name()));
-            sentences::message_lost(voice, *from, kind, reason, *to)
+            phrase!(
+                sentences::MessageLost,
+                voice,
+                kind,
+                from = *from,
+                to = *to,
+                reason
+            )
         }
         Sentence::Acted { action } => actions::acted(voice, action),
         Sentence::Quiet(of) => situation::quiet(voice, of),
@@ -90,17 +108,29 @@ fn configured(voice: Voice, node: NodeId, configuration: &Configuration) -> Phra
     let only_adds = !new.is_empty() && new.len() + outgoing.len() == voters.len();
     let names = |nodes: &[NodeId]| list(nodes.iter().copied());
     match (outgoing.len(), learners.len()) {
-        (0, 0) => sentences::members(voice, node, names(voters), voters.len()),
-        (0, learning) => sentences::members_and_learners(
+        (0, 0) => phrase!(
+            sentences::Members,
             voice,
-            names(learners),
-            learning,
             node,
-            names(voters),
-            voters.len(),
+            voters = names(voters),
+            voting = voters.len()
+        ),
+        (0, learning) => phrase!(
+            sentences::MembersAndLearners,
+            voice,
+            node,
+            voters = names(voters),
+            learners = names(learners),
+            voting = voters.len(),
+            learning
         ),
         // The old majority and the new one are no topic yet.
         _ if only_adds => sentences::new_voters(voice, names(&new)),
-        _ => sentences::joint_consensus(voice, names(voters), names(outgoing)),
+        _ => phrase!(
+            sentences::JointConsensus,
+            voice,
+            old = names(outgoing),
+            new = names(voters)
+        ),
     }
 }

@@ -5,7 +5,7 @@ use glassraft_core::narration::Situation;
 use glassraft_core::world::SystemId;
 
 use crate::model::Voice;
-use crate::texts::{Phrase, servers, situations};
+use crate::texts::{Phrase, phrase, servers, situations};
 use crate::words::shared::value;
 
 /// The sentence of a moment at which nothing happens.
@@ -53,7 +53,7 @@ pub(super) fn addition(system: SystemId, situation: &Situation) -> Option<Phrase
     let commits = system != SystemId::Maelstrom;
     Some(match situation {
         Situation::NoMajority { up, .. } => {
-            let running = situations::nodes_run(voice, up.of, up.count);
+            let running = phrase!(situations::NodesRun, voice, all = up.of, count = up.count);
             if commits {
                 running.then(situations::no_commit(voice))
             } else {
@@ -67,12 +67,14 @@ pub(super) fn addition(system: SystemId, situation: &Situation) -> Option<Phrase
         Situation::OldLeader { old, new } => match system {
             SystemId::Redis => servers::old_primary(*old),
             SystemId::Maelstrom => servers::old_program(*old),
-            _ => servers::old_leader(*new, *old),
+            _ => phrase!(servers::OldLeader, old = *old, new = *new),
         },
         Situation::Behind { nodes, value: old } => match (&nodes[..], old) {
-            ([node], Some(old)) => servers::has_old(*node, value(old)),
+            ([node], Some(old)) => phrase!(servers::HasOld, node = *node, value = value(old)),
             ([node], None) => servers::lacks_newest(*node),
-            (nodes, Some(old)) => servers::have_old(nodes.len(), value(old)),
+            (nodes, Some(old)) => {
+                phrase!(servers::HaveOld, count = nodes.len(), value = value(old))
+            }
             (nodes, None) => servers::lack_newest(nodes.len()),
         },
         Situation::NoLeader | Situation::Same { .. } => return None,

@@ -4,7 +4,7 @@ use crate::browser;
 use crate::model::{
     FileError, MAX_BYTES, MAX_NAMED, SavedAt, SessionMessage, SessionSummary, StorageError,
 };
-use crate::texts::{self, Phrase};
+use crate::texts::{self, Phrase, phrase};
 
 pub(crate) fn message(message: &SessionMessage) -> Phrase {
     match message {
@@ -29,7 +29,9 @@ pub(crate) fn error(error: &StorageError) -> Phrase {
     match error {
         StorageError::Unavailable => texts::sessions::no_storage().into(),
         StorageError::Full => texts::sessions::storage_full().into(),
-        StorageError::TooLarge(bytes) => texts::sessions::too_large(*bytes, MAX_BYTES),
+        StorageError::TooLarge(bytes) => {
+            phrase!(texts::sessions::TooLarge, bytes = *bytes, limit = MAX_BYTES)
+        }
         StorageError::TooMany => texts::sessions::too_many(MAX_NAMED),
         StorageError::ExceedsLimits(error) => texts::sessions::exceeds_limits(error.to_string()),
         StorageError::NameTaken(name) => texts::sessions::name_taken(name),

@@ -5,7 +5,7 @@ use glassraft_core::kubernetes::name_of;
 use glassraft_core::narration::Subject;
 
 use crate::model::Voice;
-use crate::texts::{Phrase, Piece, common, entries};
+use crate::texts::{Phrase, Piece, common, entries, phrase};
 use crate::words::kubernetes;
 use crate::words::text::{beginning, readable};
 
@@ -56,12 +56,32 @@ pub(super) fn entry(voice: Voice, subject: &Subject) -> Phrase {
         },
         Subject::Empty(term) => entries::first(voice, *term),
         Subject::Delete(of) => entries::deletion(voice, deleted(of)),
-        Subject::Range(of) => entries::read(voice, command(), key(of)),
-        Subject::Txn(of) => entries::transaction(voice, command(), key(without_lease(of))),
-        Subject::Compaction(revision) => entries::compaction(voice, command(), *revision),
-        Subject::Grant(ttl) => entries::grant(voice, command(), *ttl),
-        Subject::Revoke(lease) => entries::revocation(voice, command(), lease_id(*lease)),
-        Subject::Alarm(is_disarmed) => entries::alarm(voice, command(), *is_disarmed),
+        Subject::Range(of) => phrase!(entries::Read, voice, command = command(), key = key(of)),
+        Subject::Txn(of) => phrase!(
+            entries::Transaction,
+            voice,
+            command = command(),
+            key = key(without_lease(of))
+        ),
+        Subject::Compaction(revision) => phrase!(
+            entries::Compaction,
+            voice,
+            command = command(),
+            revision = *revision
+        ),
+        Subject::Grant(ttl) => phrase!(entries::Grant, voice, command = command(), seconds = *ttl),
+        Subject::Revoke(lease) => phrase!(
+            entries::Revocation,
+            voice,
+            command = command(),
+            lease = lease_id(*lease)
+        ),
+        Subject::Alarm(is_disarmed) => phrase!(
+            entries::Alarm,
+            voice,
+            command = command(),
+            disarmed = *is_disarmed
+        ),
         Subject::Members => entries::membership(voice).into(),
         Subject::Address => entries::address(voice).into(),
         Subject::Other(_) => command().into(),

@@ -5,7 +5,7 @@ use glassraft_core::narration::{Sentence, Situation};
 use glassraft_core::world::{Action, SystemId};
 
 use crate::model::Voice;
-use crate::texts::{Phrase, elections, situations};
+use crate::texts::{Phrase, elections, phrase, situations};
 use crate::words::servers;
 use crate::words::shared::value;
 
@@ -78,23 +78,35 @@ fn addition(voice: Voice, situation: &Situation, about: Option<NodeId>) -> Optio
     Some(match situation {
         Situation::NoMajority { up, all_vote } => {
             let running = if *all_vote {
-                situations::nodes_run(voice, up.of, up.count)
+                phrase!(situations::NodesRun, voice, all = up.of, count = up.count)
             } else {
-                situations::voters_run(voice, up.of, up.count)
+                phrase!(situations::VotersRun, voice, all = up.of, count = up.count)
             };
             running.then(situations::no_commit(voice))
         }
         Situation::PausedLeader { leader } => situations::paused_leader(voice, *leader),
         Situation::Unheard { leader } => situations::unheard_leader(voice, *leader),
-        Situation::OldLeader { old, new } => situations::old_leader(voice, *new, *old),
+        Situation::OldLeader { old, new } => {
+            phrase!(situations::OldLeader, voice, old = *old, new = *new)
+        }
         Situation::Behind { nodes, value: old } => match (&nodes[..], old) {
             ([node], Some(old)) if about == Some(*node) => {
                 situations::its_catalog_has(voice, value(old))
             }
             ([node], None) if about == Some(*node) => situations::its_catalog_lacks(voice).into(),
-            ([node], Some(old)) => situations::catalog_has(voice, *node, value(old)),
+            ([node], Some(old)) => phrase!(
+                situations::CatalogHas,
+                voice,
+                node = *node,
+                value = value(old)
+            ),
             ([node], None) => situations::catalog_lacks(voice, *node),
-            (nodes, Some(old)) => situations::catalogs_have(voice, nodes.len(), value(old)),
+            (nodes, Some(old)) => phrase!(
+                situations::CatalogsHave,
+                voice,
+                count = nodes.len(),
+                value = value(old)
+            ),
             (nodes, None) => situations::catalogs_lack(voice, nodes.len()),
         },
         Situation::NoLeader | Situation::Same { .. } => return None,

@@ -7,7 +7,7 @@ use glassraft_core::trace::{ChainEnd, StreamUse};
 use glassraft_core::world::{LossReason, MessageKind, Packet, SystemId};
 
 use crate::model::{DisplayState, MessageFlag, Voice};
-use crate::texts::{self, Phrase, flights, list, messages, nodes, stage};
+use crate::texts::{self, Phrase, flights, list, messages, nodes, phrase, stage};
 use crate::words::text::{beginning, ending, readable};
 use crate::words::{ClientStatus, EntryCopies, NodeFacts};
 
@@ -51,7 +51,7 @@ pub(crate) fn spoken_value(key: &[u8], value: &str, is_absent: bool) -> String {
     if is_absent && value == absent(false) {
         stage::no_key(key).text()
     } else {
-        stage::key_value(key, value).text()
+        phrase!(stage::KeyValue, key, value).text()
     }
 }
 
@@ -96,15 +96,25 @@ pub(crate) fn shown_keys(keys: &[String]) -> String {
 
 /// After the name of an entry, if others in sight are of another term.
 pub(crate) fn of_term(voice: Voice, system: SystemId, of: u64) -> String {
-    format!(
-        " {}",
-        nodes::of_term(told(voice, system), system, of).text()
-    )
+    let phrase = phrase!(
+        nodes::OfTerm,
+        voice = told(voice, system),
+        term = of,
+        system
+    );
+    format!(" {}", phrase.text())
 }
 
 /// How many voters are in the term of one of two leaders.
 pub(crate) fn in_term(voice: Voice, system: SystemId, voters: Tally, of: u64) -> String {
-    nodes::in_term(told(voice, system), voters.of, of, voters.count).text()
+    phrase!(
+        nodes::InTerm,
+        voice = told(voice, system),
+        voters = voters.count,
+        of = voters.of,
+        term = of
+    )
+    .text()
 }
 
 pub(crate) fn can_commit(can_commit: bool) -> &'static str {
@@ -121,7 +131,7 @@ pub(crate) fn and_more(value: &str, more: u16) -> String {
 }
 
 pub(crate) fn term(voice: Voice, system: SystemId, term: u64) -> String {
-    nodes::term(told(voice, system), system, term).text()
+    phrase!(nodes::Term, voice = told(voice, system), term, system).text()
 }
 
 /// Only etcd is told as the story of a library.
@@ -135,9 +145,9 @@ fn told(voice: Voice, system: SystemId) -> Voice {
 /// How many voters a side of a partition has. `is_old` is whether those of the old configuration are counted.
 pub(crate) fn side(up: Tally, is_old: bool) -> String {
     if is_old {
-        stage::old_side(up.of, up.count).text()
+        phrase!(stage::OldSide, voters = up.count, of = up.of).text()
     } else {
-        stage::side(up.of, up.count).text()
+        phrase!(stage::Side, voters = up.count, of = up.of).text()
     }
 }
 
@@ -274,7 +284,7 @@ pub(crate) fn spoken_log(system: SystemId, facts: NodeFacts) -> String {
         _ if system == SystemId::Redis => stage::entries(entries),
         (_, 0) => stage::none_committed(entries),
         (_, committed) if committed == entries => stage::all_committed(entries),
-        (_, committed) => stage::some_committed(committed, entries),
+        (_, committed) => phrase!(stage::SomeCommitted, entries, committed),
     };
     text.text()
 }
@@ -293,27 +303,35 @@ pub(crate) fn copies(voice: Voice, entry: &EntryCopies) -> String {
     let names = |nodes: &[NodeId]| list(nodes.iter().copied());
     let mut sentences = vec![status(voice, entry)];
     if let Some(leader) = entry.overwritten_by {
-        sentences.push(texts::copies::overwritten(voice, entry.index, leader));
+        sentences.push(phrase!(
+            texts::copies::Overwritten,
+            voice,
+            leader,
+            index = entry.index
+        ));
     }
     if !entry.cut.is_empty() {
-        sentences.push(texts::copies::links_cut(
+        sentences.push(phrase!(
+            texts::copies::LinksCut,
             voice,
-            entry.cut.len(),
-            names(&entry.cut),
+            nodes = names(&entry.cut),
+            count = entry.cut.len()
         ));
     }
     if !entry.down.is_empty() {
-        sentences.push(texts::copies::nodes_down(
+        sentences.push(phrase!(
+            texts::copies::NodesDown,
             voice,
-            entry.down.len(),
-            names(&entry.down),
+            nodes = names(&entry.down),
+            count = entry.down.len()
         ));
     }
     if !entry.forgotten_by.is_empty() {
-        sentences.push(texts::copies::forgotten(
+        sentences.push(phrase!(
+            texts::copies::Forgotten,
             voice,
-            entry.forgotten_by.len(),
-            names(&entry.forgotten_by),
+            nodes = names(&entry.forgotten_by),
+            count = entry.forgotten_by.len()
         ));
     }
     let said: Vec<String> = sentences.iter().map(Phrase::text).collect();
@@ -325,19 +343,56 @@ fn status(voice: Voice, entry: &EntryCopies) -> Phrase {
     let (index, Tally { count, of }) = (entry.index, entry.copies);
     let needed = entry.copies.majority();
     match entry.outgoing {
-        _ if entry.lacks_commit => texts::copies::in_logs(voice, count, index, of),
-        None if entry.is_committed => texts::copies::committed(voice, count, index, of),
-        None if count >= needed => texts::copies::on_majority(voice, count, index, of),
-        None => texts::copies::needs(voice, count, index, needed, of),
-        Some(old) if entry.is_committed => {
-            texts::copies::committed_by_both(voice, count, index, of, old.count, old.of)
+        _ if entry.lacks_commit => phrase!(texts::copies::InLogs, voice, index, copies = count, of),
+        None if entry.is_committed => {
+            phrase!(texts::copies::Committed, voice, index, copies = count, of)
         }
-        Some(old) if count >= needed && old.count >= old.majority() => {
-            texts::copies::on_both_majorities(voice, count, index, of, old.count, old.of)
+        None if count >= needed => {
+            phrase!(texts::copies::OnMajority, voice, index, copies = count, of)
         }
+        None => phrase!(
+            texts::copies::Needs,
+            voice,
+            index,
+            needed,
+            copies = count,
+            of
+        ),
+        Some(old) if entry.is_committed => phrase!(
+            texts::copies::CommittedByBoth,
+            voice,
+            index,
+            copies = count,
+            of,
+            old_copies = old.count,
+            old_of = old.of
+        ),
+        Some(old) if count >= needed && old.count >= old.majority() => phrase!(
+            texts::copies::OnBothMajorities,
+            voice,
+            index,
+            copies = count,
+            of,
+            old_copies = old.count,
+            old_of = old.of
+        ),
         Some(old) => {
-            let of_old = texts::copies::needs_old(voice, old.count, old.majority(), old.of);
-            texts::copies::needs_new(voice, count, index, needed, of).then(of_old)
+            let of_old = phrase!(
+                texts::copies::NeedsOld,
+                voice,
+                copies = old.count,
+                of = old.of,
+                needed = old.majority()
+            );
+            phrase!(
+                texts::copies::NeedsNew,
+                voice,
+                index,
+                copies = count,
+                of,
+                needed
+            )
+            .then(of_old)
         }
     }
 }
@@ -404,12 +459,12 @@ pub(crate) fn no_such_receiver(receiver: &str, letters: usize) -> String {
 pub(crate) fn to_nobody(own_type: &str, receiver: &str) -> String {
     let own_type = readable(own_type.as_bytes(), MAX_TYPE_CHARS);
     let receiver = beginning(receiver.as_bytes(), MAX_RECEIVER_CHARS);
-    flights::no_such_node(own_type, receiver).text()
+    phrase!(flights::NoSuchNode, message = own_type, receiver).text()
 }
 
 /// What a screen reader says for a message with this name.
 pub(crate) fn from_to(name: &str, packet: &Packet) -> Phrase {
-    flights::from_to(packet.from, name, packet.to)
+    phrase!(flights::FromTo, name, from = packet.from, to = packet.to)
 }
 
 /// What a screen reader says for a message.
@@ -419,9 +474,12 @@ pub(crate) fn message_name(voice: Voice, packet: &Packet) -> Phrase {
     }
     let message = from_to(message(voice, packet.kind), packet);
     match packet.kind {
-        MessageKind::Append if packet.entries > 0 => {
-            flights::with_entries(packet.entries, packet.index + 1, message)
-        }
+        MessageKind::Append if packet.entries > 0 => phrase!(
+            flights::WithEntries,
+            message,
+            index = packet.index + 1,
+            entries = packet.entries
+        ),
         MessageKind::Append => message,
         _ if packet.reject => flights::rejected(message),
         _ => message,
@@ -443,9 +501,11 @@ pub(crate) fn message_label(packet: &Packet) -> Option<String> {
     }
     let label: Phrase = match kind {
         MessageKind::Append if entries == 1 => flights::append(index + 1),
-        MessageKind::Append if entries > 1 => {
-            flights::append_several(index + 1, index + u32::from(entries))
-        }
+        MessageKind::Append if entries > 1 => phrase!(
+            flights::AppendSeveral,
+            first = index + 1,
+            last = index + u32::from(entries)
+        ),
         MessageKind::VoteRequest => flights::vote_request(term),
         MessageKind::PreVoteRequest => flights::pre_vote_request(term),
         MessageKind::VoteResponse | MessageKind::PreVoteResponse => yes_or_no(reject).into(),
@@ -490,7 +550,7 @@ pub(crate) fn message_fields(packet: &Packet) -> Vec<(&'static str, String)> {
     } else {
         flights::index()
     };
-    let mut fields = vec![(flights::from(), flights::nodes(from, to).text())];
+    let mut fields = vec![(flights::from(), phrase!(flights::Nodes, from, to).text())];
     let numbers = [
         (flights::term(), term, term > 0),
         (index_name, index, index > 0 || is_append),

@@ -6,7 +6,7 @@ use glassraft_core::world::{
     Action, DiskChange, EventKind, NodeEvent, Outcome, ProgramEvent, SystemId,
 };
 
-use crate::texts::{Phrase, Piece, systems};
+use crate::texts::{Phrase, Piece, phrase, systems};
 use crate::words::servers;
 use crate::words::shared::{named, typed};
 use crate::words::text::shortened;
@@ -22,7 +22,7 @@ pub(crate) fn subtitle(system: SystemId, nodes: u8) -> Phrase {
     match system {
         SystemId::Etcd => systems::subtitle_etcd(nodes),
         SystemId::Redis | SystemId::ZooKeeper | SystemId::Consul => {
-            systems::subtitle(nodes, system.name())
+            phrase!(systems::Subtitle, system = system.name(), nodes)
         }
         SystemId::Maelstrom => systems::subtitle_program(nodes),
     }
@@ -138,29 +138,32 @@ pub(super) fn sentence(system: SystemId, sentence: &Sentence) -> Option<Phrase> 
         Sentence::ClusterStarted { nodes } => match (system, nodes) {
             (SystemId::Maelstrom, _) => systems::program_started(*nodes),
             (_, 1) => systems::one_started().into(),
-            _ => systems::started(*nodes, system),
+            _ => phrase!(systems::Started, nodes = *nodes, system),
         },
         Sentence::Quiet(situation) => servers::quiet(system, situation),
         Sentence::StartedElection { node, term, .. } => {
-            systems::started_election(*node, system, *term)
+            phrase!(systems::StartedElection, node = *node, term = *term, system)
         }
         Sentence::Voted {
             node, candidate, ..
-        } => systems::voted(*candidate, *node, system),
+        } => phrase!(systems::Voted, node = *node, candidate = *candidate, system),
         Sentence::Elected { node, term } => match (system, term) {
             (SystemId::Redis, 0) => systems::first_primary(*node),
-            (SystemId::Redis, _) => systems::promoted(*node, *term),
-            _ => systems::elected(*node, system, *term),
+            (SystemId::Redis, _) => phrase!(systems::Promoted, node = *node, term = *term),
+            _ => phrase!(systems::Elected, node = *node, term = *term, system),
         },
-        Sentence::SteppedDown { node, .. } => systems::stepped_down(*node, system),
+        Sentence::SteppedDown { node, .. } => phrase!(systems::SteppedDown, node = *node, system),
         Sentence::Crashed {
             node, led: true, ..
-        } => systems::leader_crashed(*node, system),
+        } => phrase!(systems::LeaderCrashed, node = *node, system),
         Sentence::Crashed { node, .. } => systems::crashed(*node),
         Sentence::Restarted { node, .. } => systems::restarted(*node),
-        Sentence::TruncatedLog { node, subject } => {
-            systems::truncated(named(subject), *node, system)
-        }
+        Sentence::TruncatedLog { node, subject } => phrase!(
+            systems::Truncated,
+            node = *node,
+            entry = named(subject),
+            system
+        ),
         Sentence::Routine(EventKind::Node { node, event }) => {
             return routine(system, *node, event);
         }
@@ -173,23 +176,33 @@ pub(super) fn sentence(system: SystemId, sentence: &Sentence) -> Option<Phrase> 
 fn routine(system: SystemId, node: NodeId, event: &NodeEvent) -> Option<Phrase> {
     Some(match event {
         NodeEvent::Started { .. } => systems::starts(node),
-        NodeEvent::TimedOut(TimerKind::Election) => systems::timed_out(node, system),
+        NodeEvent::TimedOut(TimerKind::Election) => phrase!(systems::TimedOut, node, system),
         NodeEvent::Became {
             role: Role::Follower,
             leader,
             term,
         } => match leader {
-            Some(leader) => systems::follows(*leader, node, system, *term),
-            None => systems::has_no_leader(node, system, *term),
+            Some(leader) => phrase!(
+                systems::Follows,
+                node,
+                leader = *leader,
+                term = *term,
+                system
+            ),
+            None => phrase!(systems::HasNoLeader, node, term = *term, system),
         },
-        NodeEvent::Voted { candidate, term } => {
-            systems::voted_in_term(*candidate, node, system, *term)
-        }
+        NodeEvent::Voted { candidate, term } => phrase!(
+            systems::VotedInTerm,
+            node,
+            candidate = *candidate,
+            term = *term,
+            system
+        ),
         NodeEvent::Synced { through } if system == SystemId::Redis => {
-            systems::has_command(*through, node)
+            phrase!(systems::HasCommand, node, index = *through)
         }
         NodeEvent::Committed { index } if system == SystemId::Redis => {
-            systems::has_executed(*index, node)
+            phrase!(systems::HasExecuted, node, index = *index)
         }
         _ => return None,
     })
@@ -198,14 +211,24 @@ fn routine(system: SystemId, node: NodeId, event: &NodeEvent) -> Option<Phrase> 
 /// What only Redis does: it executes commands before it copies them.
 fn redis(sentence: &Sentence) -> Option<Phrase> {
     Some(match sentence {
-        Sentence::Proposed { node, subject, .. } => systems::executes(typed(subject), *node),
-        Sentence::Committed { node, subject, .. } => systems::executed(typed(subject), *node),
+        Sentence::Proposed { node, subject, .. } => {
+            phrase!(systems::Executes, node = *node, command = typed(subject))
+        }
+        Sentence::Committed { node, subject, .. } => {
+            phrase!(systems::Executed, node = *node, command = typed(subject))
+        }
         Sentence::Persisted {
             node,
             subject,
             copies,
             ..
-        } => systems::copied(typed(subject), copies.count, *node, copies.of),
+        } => phrase!(
+            systems::Copied,
+            node = *node,
+            command = typed(subject),
+            copies = copies.count,
+            of = copies.of
+        ),
         Sentence::Acted { action } => match **action {
             Action::Disk {
                 node,
@@ -219,23 +242,27 @@ fn redis(sentence: &Sentence) -> Option<Phrase> {
 
 /// A line that the program on a node has written to its log.
 pub(super) fn logged(node: NodeId, line: &str) -> Phrase {
-    systems::logged(code(line, MAX_CHARS), node)
+    phrase!(systems::Logged, node, line = code(line, MAX_CHARS))
 }
 
 /// An event of a client program.
 pub(super) fn program(node: NodeId, event: &ProgramEvent) -> Phrase {
     let command = |words: &[String]| code(&words.join(" "), MAX_CHARS);
     match event {
-        ProgramEvent::Started(words) => systems::client_starts(command(words), node),
+        ProgramEvent::Started(words) => {
+            phrase!(systems::ClientStarts, node, command = command(words))
+        }
         ProgramEvent::Prompted(_) => systems::client_prompts(node),
-        ProgramEvent::Typed(words) => systems::client_asks(command(words), node),
+        ProgramEvent::Typed(words) => phrase!(systems::ClientAsks, node, command = command(words)),
         ProgramEvent::Printed(output) if output.text.is_empty() => systems::client_done(node),
         ProgramEvent::Printed(output) => {
             let lines: Vec<&str> = output.text.trim_end().lines().collect();
             let heard = code(&lines.join(" · "), MAX_OUTPUT_CHARS);
             match output.outcome {
-                Some(Outcome::Unknown) => systems::client_hears_unknown(node, heard),
-                _ => systems::client_hears(node, heard),
+                Some(Outcome::Unknown) => {
+                    phrase!(systems::ClientHearsUnknown, node, output = heard)
+                }
+                _ => phrase!(systems::ClientHears, node, output = heard),
             }
         }
         ProgramEvent::Paused => systems::client_pauses(node),

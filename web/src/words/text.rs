@@ -2,7 +2,7 @@
 
 use glassraft_core::base::{cut, shorten};
 
-use crate::texts::{Argument, common, numbers::decimal};
+use crate::texts::{Argument, common, numbers::decimal, phrase};
 
 /// Bytes as text. Invalid UTF-8, control characters and characters that change the direction of
 /// the text are escaped.
@@ -96,7 +96,12 @@ pub(crate) fn size(bytes: u64) -> String {
     let power = (bytes.checked_ilog(1_024).unwrap_or(0) as usize).min(units.len() - 1);
     let count = bytes as f64 / (1_u64 << (10 * power)) as f64;
     let digits = usize::from(power > 0 && count < 10.0 && count.fract() > 0.0);
-    common::size(decimal(count, digits), Argument::Choice(units[power])).text()
+    phrase!(
+        common::Size,
+        count = decimal(count, digits),
+        unit = Argument::Choice(units[power])
+    )
+    .text()
 }
 
 #[cfg(test)]

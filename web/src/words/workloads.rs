@@ -8,7 +8,7 @@ use glassraft_core::systems::maelstrom::transactions::Dependency;
 use glassraft_core::world::{ServiceMessage, Staleness};
 
 use crate::texts::numbers::{decimal, grouped, seconds};
-use crate::texts::{Argument, Phrase, Piece, workloads};
+use crate::texts::{Argument, Phrase, Piece, phrase, workloads};
 
 use super::text::readable;
 
@@ -23,17 +23,27 @@ pub(super) fn service(node: NodeId, message: &ServiceMessage) -> Phrase {
     let line = MessageLine::parse(&message.line);
     let kind = code(line.as_ref().map_or("", |known| &known.body.kind));
     if message.is_reply {
-        workloads::service_answers(kind, node, message.service.name())
+        phrase!(
+            workloads::ServiceAnswers,
+            service = message.service.name(),
+            node,
+            message = kind
+        )
     } else {
-        workloads::asks_service(kind, node, message.service.name())
+        phrase!(
+            workloads::AsksService,
+            node,
+            message = kind,
+            service = message.service.name()
+        )
     }
 }
 
 pub(super) fn stale(node: NodeId, stale: &Staleness) -> Phrase {
     let (key, newest) = (code(&stale.key), code(&stale.newest));
     match &stale.seen {
-        Some(seen) => workloads::stale(key, newest, node, code(seen)),
-        None => workloads::stale_missing(key, newest, node),
+        Some(seen) => phrase!(workloads::Stale, node, key, seen = code(seen), newest),
+        None => phrase!(workloads::StaleMissing, node, key, newest),
     }
 }
 
@@ -45,12 +55,13 @@ pub(crate) fn slowest_way(broadcast: &Broadcast) -> Option<Phrase> {
         .filter(|(_, way)| way.links > 0)
         .max_by_key(|(_, way)| way.took_us)?;
     let number = Piece::Strong(broadcast.number.to_string());
-    Some(workloads::slowest_way(
-        broadcast.node,
-        way.links,
-        *node,
+    Some(phrase!(
+        workloads::SlowestWay,
+        node = *node,
         number,
-        seconds(way.took_us, 2),
+        seconds = seconds(way.took_us, 2),
+        first = broadcast.node,
+        links = way.links
     ))
 }
 
@@ -72,9 +83,10 @@ pub(crate) fn told_name(told: Told) -> &'static str {
 }
 
 pub(crate) fn telling(telling: &Telling) -> Phrase {
-    workloads::told(
-        Piece::Strong(party(telling.from)),
-        Argument::Choice(told_name(telling.told)),
+    phrase!(
+        workloads::Told,
+        from = Piece::Strong(party(telling.from)),
+        told = Argument::Choice(told_name(telling.told))
     )
 }
 
@@ -88,16 +100,29 @@ pub(crate) fn dependency(why: Dependency, from: usize, to: usize) -> Phrase {
     let (one, other) = (transaction(from), transaction(to));
     let strong = |number: i64| Piece::Strong(number.to_string());
     match why {
-        Dependency::WriteWrite { key, first, second } => {
-            workloads::overwrites(strong(first), strong(key), one, other, strong(second))
-        }
-        Dependency::WriteRead { key, value } => {
-            workloads::reads(strong(key), one, other, strong(value))
-        }
-        Dependency::ReadWrite { key, missed } => {
-            workloads::misses(strong(key), one, other, strong(missed))
-        }
-        Dependency::Time => workloads::precedes(one, other),
+        Dependency::WriteWrite { key, first, second } => phrase!(
+            workloads::Overwrites,
+            one,
+            first = strong(first),
+            key = strong(key),
+            other,
+            second = strong(second)
+        ),
+        Dependency::WriteRead { key, value } => phrase!(
+            workloads::Reads,
+            one,
+            value = strong(value),
+            key = strong(key),
+            other
+        ),
+        Dependency::ReadWrite { key, missed } => phrase!(
+            workloads::Misses,
+            one,
+            key = strong(key),
+            other,
+            value = strong(missed)
+        ),
+        Dependency::Time => phrase!(workloads::Precedes, one, other),
     }
 }
 

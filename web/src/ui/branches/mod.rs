@@ -11,7 +11,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::session::{BranchFindings, SessionCommand, Store, use_branches, use_store};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::widgets::{Button, DialogContentProps, column_headers};
 
 use compare::{Compare, name_of};
@@ -89,7 +89,7 @@ fn row(
     let from = match (parent, last_shared) {
         (None, _) => texts::branches::run_start().to_owned(),
         (Some(parent), None) => texts::branches::after_start(parent).text(),
-        (Some(parent), Some(event)) => texts::branches::after_event(event, parent).text(),
+        (Some(parent), Some(event)) => phrase!(texts::branches::AfterEvent, parent, event).text(),
     };
     let rename_hint = texts::branches::rename_hint(&branch.name).text();
     let hash = findings.hash(id, branch.head.events);

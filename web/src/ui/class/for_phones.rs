@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::browser::{self, Size};
 use crate::model::{Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces};
 use crate::session::{SceneView, Store, use_store, use_view};
-use crate::texts::{self, Phrase, Piece};
+use crate::texts::{self, Phrase, Piece, phrase};
 use crate::ui::headline::headline;
 use crate::ui::stage::{BarePicture, StageKind};
 
@@ -79,7 +79,12 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
         scene: item.map_or(&*title, |item| item.name()).to_owned(),
         texts: PhoneTexts {
             title,
-            step: texts::scenes::step(pause.step + 1, scene.played.steps.len()).text(),
+            step: phrase!(
+                texts::scenes::Step,
+                step = pause.step + 1,
+                steps = scene.played.steps.len()
+            )
+            .text(),
             dark: view.is_dark(),
             sentence: headline(&view)
                 .as_ref()

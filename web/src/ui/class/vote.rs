@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::browser::{self, use_size};
 use crate::model::{ClassReport, VotePhase};
 use crate::session::{SceneView, SessionCommand, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::headline::headline;
 use crate::ui::playback::ThinTimeline;
 use crate::ui::scenes::{letter, text_html};
@@ -138,9 +138,17 @@ pub(super) fn Count(props: &CountProps) -> Html {
         pitch: 20.0,
     };
     let answered = if again {
-        texts::class::answered_again(class.answered, class.phones)
+        phrase!(
+            texts::class::AnsweredAgain,
+            answered = class.answered,
+            phones = class.phones
+        )
     } else {
-        texts::class::answered(class.answered, class.phones)
+        phrase!(
+            texts::class::Answered,
+            answered = class.answered,
+            phones = class.phones
+        )
     };
     let label = match phase {
         VotePhase::First => texts::class::close_vote(),

@@ -8,7 +8,7 @@ use crate::browser;
 use crate::model::UntilResult;
 use crate::session::{SessionCommand, Store, WaitStatus, use_store, use_view};
 use crate::texts::numbers::seconds;
-use crate::texts::{self, Phrase};
+use crate::texts::{self, Phrase, phrase};
 use crate::ui::keys::letters_type;
 use crate::ui::widgets::Button;
 
@@ -33,8 +33,13 @@ pub(crate) fn Status() -> Html {
             passed,
             limit,
         } => {
-            let text =
-                texts::waiting::until(&**condition, limit / 1_000_000, seconds(*passed, 1)).text();
+            let text = phrase!(
+                texts::waiting::Until,
+                condition = &**condition,
+                passed = seconds(*passed, 1),
+                limit = limit / 1_000_000
+            )
+            .text();
             let progress = html! {
                 <progress max={limit.to_string()} value={passed.to_string()} aria-label={text.clone()} />
             };
@@ -61,7 +66,12 @@ pub(crate) fn Status() -> Html {
             advances_time: true,
         } if !playing => (
             "running",
-            texts::waiting::command_running(shorten(line, MAX_LINE_CHARS), *node).text(),
+            phrase!(
+                texts::waiting::CommandRunning,
+                command = shorten(line, MAX_LINE_CHARS),
+                node = *node
+            )
+            .text(),
             stop,
         ),
         WaitStatus::Command {
@@ -73,7 +83,12 @@ pub(crate) fn Status() -> Html {
             let button = html! { <Button test_id="serve" title={texts::waiting::run_until_done_hint()} label={texts::waiting::run_until_done()} onclick={finish} /> };
             (
                 "paused",
-                texts::waiting::command_paused(shorten(line, MAX_LINE_CHARS), *node).text(),
+                phrase!(
+                    texts::waiting::CommandPaused,
+                    command = shorten(line, MAX_LINE_CHARS),
+                    node = *node
+                )
+                .text(),
                 button,
             )
         }
@@ -94,7 +109,12 @@ fn until_result(ended: &UntilResult) -> Phrase {
     match &ended.timed_out {
         None => {
             let last = ended.events.saturating_sub(1);
-            texts::waiting::reached(&ended.condition, last, seconds(ended.at, 3))
+            phrase!(
+                texts::waiting::Reached,
+                condition = &ended.condition,
+                seconds = seconds(ended.at, 3),
+                event = last
+            )
         }
         Some(reason) => texts::waiting::timed_out(reason),
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::model::Voice;
 use crate::session::{EventDetail, EventRow, SessionCommand, Store, View};
-use crate::texts::{self, numbers::seconds};
+use crate::texts::{self, numbers::seconds, phrase};
 use crate::ui::widgets::{event_link, phrase_html};
 use crate::words;
 
@@ -55,7 +55,7 @@ fn content(store: &Store, voice: (Voice, SystemId), detail: &EventDetail) -> Htm
     };
     html! {
         <>
-            <h2>{ texts::event_list::event(detail.kind, detail.row.id.0).text() }<small>{ texts::common::seconds(seconds(detail.row.at, 6)).text() }{ " · " }{ detail.row.node.to_string() }</small></h2>
+            <h2>{ phrase!(texts::event_list::Event, number = detail.row.id.0, kind = detail.kind).text() }<small>{ texts::common::seconds(seconds(detail.row.at, 6)).text() }{ " · " }{ detail.row.node.to_string() }</small></h2>
             <p data-testid="event-told">{ phrase_html(&detail.row.phrase(voice.0, voice.1)) }</p>
             <p class="trace-line" data-testid="trace-line">{ &detail.row.trace_text }</p>
             <dl class="facts">{ for facts }</dl>

@@ -7,7 +7,7 @@ use glassraft_core::trace::{EventClass, EventFilter};
 use yew::prelude::*;
 
 use crate::session::{EventRow, SessionCommand, use_store, use_view};
-use crate::texts::{self, numbers::seconds};
+use crate::texts::{self, numbers::seconds, phrase};
 use crate::ui::widgets::{VisibleRows, phrase_html, use_rows_with};
 use crate::words;
 
@@ -53,7 +53,7 @@ pub(crate) fn Events() -> Html {
     };
     let (from, to) = rows.seen;
     let total = listed.total;
-    let showing = (total > 0).then(|| texts::panel::showing(from, to, total).text());
+    let showing = (total > 0).then(|| phrase!(texts::panel::Showing, from, to, total).text());
     let dropped =
         (context.dropped > 0).then(|| texts::stage::events_dropped(context.dropped).text());
     html! {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{FilmFormat, FilmSubject};
 use crate::session::{Film, Studio, use_store};
-use crate::texts::{self, film};
+use crate::texts::{self, film, phrase};
 use crate::ui::widgets::{Button, PtrEq, phrase_html};
 use crate::words;
 
@@ -205,7 +205,7 @@ fn Saving(props: &SavingProps) -> Html {
             <div>
                 <p>
                     <b role="status">{ status.text() }</b>
-                    if state == "drawing" { { texts::common::sentence_gap() }{ film::progress(*drawn, drawing.total).text() }{ texts::common::sentence_gap() }{ for remaining.map(|it| it.text()) } }
+                    if state == "drawing" { { texts::common::sentence_gap() }{ phrase!(film::Progress, drawn = *drawn, total = drawing.total).text() }{ texts::common::sentence_gap() }{ for remaining.map(|it| it.text()) } }
                 </p>
                 <progress aria-label={film::drawing()} max={drawing.total.to_string()} value={drawn.to_string()} />
             </div>

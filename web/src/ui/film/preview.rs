@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::session::Film;
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::widgets::PtrEq;
 use crate::words;
 
@@ -74,7 +74,11 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
     } else {
         texts::playback::play()
     };
-    let time = texts::film::position(seconds(film.duration_ms()), seconds(passed_ms));
+    let time = phrase!(
+        texts::film::Position,
+        passed = seconds(passed_ms),
+        all = seconds(film.duration_ms())
+    );
     html! {
         <div class="film-preview">
             <figure data-testid="film-preview" data-picture={index.to_string()}>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::model::StepName;
 use crate::session::{Film, SceneView, Studio, View, use_store};
-use crate::texts::{Phrase, handout};
+use crate::texts::{Phrase, handout, phrase};
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::widgets::{PtrEq, QrCode, fits_qr_code, phrase_html};
 use crate::words::{self, film::phrase};
@@ -123,7 +123,7 @@ fn write(film: &Film, drawing: &Drawing, view: &View) -> Content {
             right,
         });
     Content {
-        intro: html! { <p>{ handout::write_intro(view.nodes(), system.name()).text() }</p> },
+        intro: html! { <p>{ phrase!(handout::WriteIntro, system = system.name(), nodes = view.nodes()).text() }</p> },
         opens: (1, steps[0].picture),
         steps,
         questions: question.into_iter().collect(),

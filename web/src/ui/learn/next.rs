@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::model::{Item, Progress, QuizKind, parsed};
 use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::widgets::{Button, use_lost_focus};
 
 #[component]
@@ -63,7 +63,7 @@ pub(super) fn detail(progress: &Progress, item: Item) -> String {
     match progress.place(item) {
         Some(place) => {
             let steps = scene.step_count();
-            texts::learn::place(steps.min(place.step + 1), steps).text()
+            phrase!(texts::learn::Place, step = steps.min(place.step + 1), steps).text()
         }
         None => texts::learn::minutes(scene.minutes()).text(),
     }

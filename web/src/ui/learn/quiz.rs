@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::model::Quiz;
 use crate::session::{QuestionState, SceneView, SessionCommand, Store, View, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::scenes::{paragraphs, question_html, remember_html};
 use crate::ui::widgets::use_lost_focus;
 
@@ -39,7 +39,7 @@ pub(crate) fn QuizPanel(props: &QuizPanelProps) -> Html {
         <section class="scene" data-testid="quiz" data-number={(present + 1).to_string()} data-questions={quiz.questions.len().to_string()}
             data-lesson={asked.lesson.name} data-step={(asked.step + 1).to_string()} data-state={format!("{state:?}")} ref={place} tabindex="-1">
             <header class="steps">
-                <p>{ texts::quiz::number(present + 1, quiz.questions.len()).text() }</p>
+                <p>{ phrase!(texts::quiz::Number, number = present + 1, questions = quiz.questions.len()).text() }</p>
                 <span>{ scene.played.title.to_string() }</span>
             </header>
             <div class="scene-body" aria-live="polite">

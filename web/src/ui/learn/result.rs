@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::model::{Item, Quiz, QuizAnswer};
 use crate::session::{LearnCommand, SessionCommand, use_store};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::scenes::text_html;
 use crate::ui::widgets::use_lost_focus;
 use crate::words;
@@ -45,7 +45,7 @@ pub(super) fn QuizResult(props: &QuizResultProps) -> Html {
         <section class="up-next quiz-result" data-testid="quiz-result" data-right={right.to_string()} data-wrong={wrong.len().to_string()}
             ref={place} tabindex="-1">
             <p class="lead">{ words::learn::quiz(*kind) }</p>
-            <h2>{ texts::quiz::result(answers.len(), right).text() }</h2>
+            <h2>{ phrase!(texts::quiz::Result, right, answers = answers.len()).text() }</h2>
             <p>{ if wrong.is_empty() { texts::quiz::all_right().to_owned() } else { texts::quiz::mistakes(wrong.len()).text() } }</p>
             <ul class="path-items">{ for wrong.iter().enumerate().filter(is_first).map(mistake) }</ul>
             <button type="button" class="primary" data-testid="quiz-close" onclick={store.on_click(SessionCommand::Learn(LearnCommand::DismissQuiz))}>{ texts::quiz::close() }</button>

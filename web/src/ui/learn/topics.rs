@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::model::{Item, Progress, Topic};
 use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::words;
 
 use super::next::detail;
@@ -81,12 +81,12 @@ fn summary(progress: &Progress, topic: Topic) -> Html {
     let all = topic.items().count();
     if progress.is_empty() {
         let tasks = topic.items().filter(|item| item.is_task()).count();
-        return html! { <span class="detail">{ texts::learn::contents(all - tasks, tasks).text() }</span> };
+        return html! { <span class="detail">{ phrase!(texts::learn::Contents, lessons = all - tasks, tasks).text() }</span> };
     }
     let done = topic.items().filter(|item| progress.is_done(*item)).count();
     let bar = |item: Item| html! { <i key={item.name()} class={state(progress, item)} /> };
     html! {
-        <span class="bars" role="img" aria-label={texts::learn::share_done(all, done).text()} data-done={done.to_string()}>
+        <span class="bars" role="img" aria-label={phrase!(texts::learn::ShareDone, done, all).text()} data-done={done.to_string()}>
             { for topic.items().map(bar) }
         </span>
     }

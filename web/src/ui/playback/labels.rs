@@ -5,7 +5,7 @@ use glassraft_core::trace::{MarkKind, MarkedAction};
 use glassraft_core::world::EventId;
 
 use crate::session::ShownMark;
-use crate::texts::{self, Phrase};
+use crate::texts::{self, Phrase, phrase};
 use crate::words::beginning;
 
 /// The approximate width of a letter, in CSS pixels.
@@ -71,9 +71,10 @@ fn label(shown: &ShownMark) -> (Option<String>, &'static str) {
             (Some(texts::playback::crashed(node)), "crashed")
         }
         MarkKind::Restarted => (Some(texts::playback::restarted(node)), "restarted"),
-        MarkKind::Overwritten { from } => {
-            (Some(texts::playback::overwritten(from, node)), "crashed")
-        }
+        MarkKind::Overwritten { from } => (
+            Some(phrase!(texts::playback::Overwritten, index = from, node)),
+            "crashed",
+        ),
         MarkKind::Action(action) => (action_label(action, node), "fault"),
         MarkKind::Committed { .. } => {
             let value = shown

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::model::{Item, Question};
 use crate::session::{LearnCommand, SceneView, SessionCommand, Store, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::widgets::{Button, use_lost_focus};
 use crate::words::{self, clipped};
 
@@ -76,7 +76,7 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
         <section class="scene" ref={panel} aria-label={scene.played.title.to_string()} data-testid="scene" data-step={(pause.step + 1).to_string()}
             data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()} data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
             <header class="steps">
-                <p>{ texts::scenes::step(pause.step + 1, scene.played.steps.len()).text() }</p>
+                <p>{ phrase!(texts::scenes::Step, step = pause.step + 1, steps = scene.played.steps.len()).text() }</p>
                 if comes_back { <span data-testid="comes-back">{ texts::quiz::comes_back() }</span> }
                 { step_marks(scene) }
             </header>

@@ -13,7 +13,7 @@ use crate::model::{
     SessionMessage, SessionSummary, StorageError,
 };
 use crate::session::use_store;
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::widgets::{Button, Dialog, FileButton, OnFile};
 use crate::words;
 
@@ -67,7 +67,7 @@ pub(crate) fn Sessions(props: &SessionsProps) -> Html {
             </div>
             { message_line(message.as_ref(), &actions) }
             { sessions(&list, &actions, renaming.as_ref()) }
-            <p class="note">{ texts::sessions::note(MAX_BYTES / (1024 * 1024), MAX_NAMED, MAX_UNNAMED).text() }</p>
+            <p class="note">{ phrase!(texts::sessions::Note, named = MAX_NAMED, mebibytes = MAX_BYTES / (1024 * 1024), unnamed = MAX_UNNAMED).text() }</p>
         </Dialog>
     }
 }

@@ -4,7 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::model::{MAX_SESSION_NAME_CHARS, SessionSummary};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::words;
 
 use super::actions::SessionActions;
@@ -22,16 +22,17 @@ pub(super) fn row(
                   act: fn(&SessionActions, SessionSummary)| {
         let (actions, summary) = (actions.clone(), summary.clone());
         let onclick = Callback::from(move |_: MouseEvent| act(&actions, summary.clone()));
-        let hint = texts::sessions::button_hint(label, title).text();
+        let hint = phrase!(texts::sessions::ButtonHint, button = label, session = title).text();
         html! {
             <button type="button" data-testid={test_id} aria-label={hint.clone()} title={hint} {onclick}>{ label }</button>
         }
     };
-    let facts = texts::sessions::facts(
-        summary.actions,
-        summary.branches,
-        summary.events,
-        summary.nodes,
+    let facts = phrase!(
+        texts::sessions::Facts,
+        nodes = summary.nodes,
+        events = summary.events,
+        actions = summary.actions,
+        branches = summary.branches
     );
     let is_named = summary.name.is_some();
     html! {

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::session::{Store, use_store};
-use crate::texts::{self, numbers::seconds};
+use crate::texts::{self, numbers::seconds, phrase};
 use crate::ui::headline::headline;
 use crate::ui::widgets::{Button, Section};
 
@@ -50,6 +50,11 @@ fn picture(store: &Store) -> Option<String> {
         || texts::share::picture().to_owned(),
         |sentence| sentence.text(),
     );
-    let moment = texts::share::picture_moment(view.frame.events, seconds(view.now, 3)).text();
+    let moment = phrase!(
+        texts::share::PictureMoment,
+        seconds = seconds(view.now, 3),
+        events = view.frame.events
+    )
+    .text();
     browser::svg_file(STAGE, CONTROLS, texts::language(), &title, &moment)
 }

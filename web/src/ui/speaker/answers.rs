@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::model::{ClassReport, VotePhase};
-use crate::texts::{self, Phrase, speaker};
+use crate::texts::{self, Phrase, phrase, speaker};
 use crate::ui::scenes::letter;
 use crate::ui::widgets::phrase_html;
 
@@ -54,7 +54,7 @@ pub(super) fn question(
         <section class="asked">
             <header>
                 <h3>{ text }</h3>
-                if let Some((class, _)) = class.filter(|_| votes.is_some()) { <p>{ phrase_html(&texts::class::answered(cast, class.phones)) }</p> }
+                if let Some((class, _)) = class.filter(|_| votes.is_some()) { <p>{ phrase_html(&phrase!(texts::class::Answered, answered = cast, phones = class.phones)) }</p> }
             </header>
             <ol>{ for answers.into_iter().enumerate().map(answer) }</ol>
             if is_covered { { uncover() } }

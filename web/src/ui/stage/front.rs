@@ -9,7 +9,7 @@ use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::session::{View, use_view};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::entries::value;
 use crate::ui::widgets::{Pip, meter, meter_width, pips, px};
 use crate::words;
@@ -296,7 +296,13 @@ fn copies(
             class: "",
         },
         Line {
-            text: texts::stage::on_disks(tallies[0].count, tallies[0].of, view.setup.system).text(),
+            text: phrase!(
+                texts::stage::OnDisks,
+                copies = tallies[0].count,
+                of = tallies[0].of,
+                system = view.setup.system
+            )
+            .text(),
             ..Line::default()
         },
     ];

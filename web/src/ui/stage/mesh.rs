@@ -14,7 +14,7 @@ use yew::prelude::*;
 use crate::browser::Size;
 use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::numbers::{decimal, seconds};
-use crate::texts::workloads;
+use crate::texts::{phrase, workloads};
 use crate::ui::widgets::px;
 use crate::words;
 
@@ -80,9 +80,13 @@ pub(super) fn Mesh(props: &MeshProps) -> Html {
             links: links.collect(),
         })
     });
-    let note = measured
-        .as_ref()
-        .map(|known| workloads::links_note(known.slowest.number.to_string(), seconds(LATE_US, 1)));
+    let note = measured.as_ref().map(|known| {
+        phrase!(
+            workloads::LinksNote,
+            number = known.slowest.number.to_string(),
+            seconds = seconds(LATE_US, 1)
+        )
+    });
     let size = Size {
         height: props.size.height - if note.is_some() { NOTE_PX } else { 0.0 },
         ..props.size

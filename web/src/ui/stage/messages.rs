@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use crate::model::{MenuTarget, MessageFlag, Voice};
 use crate::session::{Store, View, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::entries::value;
 use crate::ui::menu::OpenMenu;
 use crate::ui::widgets::px;
@@ -440,12 +440,12 @@ fn Mark(props: &MarkProps) -> Html {
         None => words::stage::message_name(props.voice, packet),
     };
     let name = match state {
-        Some(state) => texts::flights::with_state(name, state),
+        Some(state) => phrase!(texts::flights::WithState, message = name, state),
         None => name,
     };
     // Who controls the page by voice says what is written.
     let name = match written {
-        Some(written) => texts::flights::with_label(written, name),
+        Some(written) => phrase!(texts::flights::WithLabel, label = written, message = name),
         None => name,
     };
     let is_under_way = lost.is_none();

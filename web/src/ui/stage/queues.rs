@@ -5,7 +5,7 @@ use glassraft_core::trace::{InFlightMessage, NodeState};
 use yew::prelude::*;
 
 use crate::session::View;
-use crate::texts;
+use crate::texts::{self, phrase};
 
 use super::layout::Layout;
 
@@ -18,7 +18,7 @@ pub(super) fn draw((node, count): (NodeId, usize), layout: &Layout, lifts: &[f64
     let (y, scale) = (center.y + radius * 0.75, radius / 52.0);
     Some(html! {
         <g key={format!("queue-{node}")} class="queue" data-testid={format!("queue-{node}")} transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
-            <title>{ texts::flights::waiting(count, node).text() }</title>
+            <title>{ phrase!(texts::flights::Waiting, node, messages = count).text() }</title>
             <path d="M-25 6V-22H9M-21 10V-18H13M-17-14H17V14H-17Z" />
             <text dy="0.36em" font-size="22">{ count }</text>
         </g>

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};
 use crate::session::{LaneNode, LaneStep};
-use crate::texts::{self, Phrase, numbers};
+use crate::texts::{self, Phrase, numbers, phrase};
 use crate::ui::scenes::{command_html, text_html};
 use crate::ui::stage::{hatch, node_shape};
 use crate::ui::widgets::px;
@@ -131,7 +131,7 @@ fn spoken(system: SystemId, step: &LaneStep) -> String {
         let value = node.value.as_ref();
         let answer = answer.filter(|(at, _)| *at == node.node);
         let known = [
-            Some(texts::side_by_side::node(node.node, role)),
+            Some(phrase!(texts::side_by_side::Node, node = node.node, role)),
             value.map(texts::side_by_side::has_value),
             answer.map(|(_, answer)| texts::side_by_side::client_heard(answer)),
         ];

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::model::DisplayState;
 use crate::session::{View, use_view};
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::widgets::{VisibleRows, density_class, use_rows};
 use crate::words::{self, ending, readable, shortened};
 
@@ -155,7 +155,7 @@ pub(crate) fn CatalogTable() -> Html {
     let revision = revisions.max().unwrap_or(1);
     let mut facts = vec![texts::panel::revision(revision).text()];
     if total > 0 {
-        facts.push(texts::panel::showing(from, to, total).text());
+        facts.push(phrase!(texts::panel::Showing, from, to, total).text());
     }
     if more || keys.len() > total {
         facts.push(texts::panel::first_keys(total).text());
@@ -277,7 +277,12 @@ fn cell(node: &NodeKeys, newest: &Version) -> Html {
         .map(|version| &version.kv)
     {
         Some(kv) if kv.mod_revision < at => {
-            let title = texts::panel::older_value_hint(kv.mod_revision, title_of(kv)).text();
+            let title = phrase!(
+                texts::panel::OlderValueHint,
+                value = title_of(kv),
+                revision = kv.mod_revision
+            )
+            .text();
             let value = match fact(kv) {
                 Some(fact) => shortened(fact.as_bytes(), MAX_OLD_CHARS),
                 None => shortened(&kv.value, MAX_OLD_CHARS),

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};
 use crate::session::{View, use_store, use_view};
-use crate::texts::{self, Argument};
+use crate::texts::{self, Argument, phrase};
 use crate::ui::entries::{EntryId, EntryStatus, command, copies, is_doomed};
 use crate::ui::widgets::{Meter, VisibleRows, density_class, use_rows};
 use crate::words;
@@ -221,8 +221,15 @@ pub(crate) fn LogTable() -> Html {
             .get(row.saturating_sub(1))
             .map_or(0, |(index, _)| index)
     };
-    let showing = (total > rows.drawn.len())
-        .then(|| texts::panel::showing(index(from), index(to), last.unwrap_or(0)).text());
+    let showing = (total > rows.drawn.len()).then(|| {
+        phrase!(
+            texts::panel::Showing,
+            from = index(from),
+            to = index(to),
+            total = last.unwrap_or(0)
+        )
+        .text()
+    });
     let has_entries = logs
         .nodes
         .iter()
@@ -352,9 +359,21 @@ fn cell(logs: &Logs, node: &NodeFrame, index: u64, shown: Option<&LogEntry>) -> 
         "unsynced"
     });
     let hint = if is_doomed {
-        texts::panel::doomed_entry_hint(index, state, term, command(entry))
+        phrase!(
+            texts::panel::DoomedEntryHint,
+            index,
+            term,
+            text = command(entry),
+            state
+        )
     } else {
-        texts::panel::entry_hint(index, state, term, command(entry))
+        phrase!(
+            texts::panel::EntryHint,
+            index,
+            term,
+            text = command(entry),
+            state
+        )
     };
     let down = node.role().is_none().then_some("down");
     html! {

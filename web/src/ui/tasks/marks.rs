@@ -9,7 +9,7 @@ use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::texts::{self, Piece};
+use crate::texts::{self, Piece, phrase};
 use crate::ui::widgets::{Button, PtrEq, phrase_html};
 use crate::words;
 
@@ -68,7 +68,7 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
                 } else {
                     <label>
                         <progress max={marking.total().to_string()} value={marking.rows().len().to_string()} />
-                        { " " }{ texts::homework::progress(marking.rows().len(), marking.total()).text() }
+                        { " " }{ phrase!(texts::homework::Progress, done = marking.rows().len(), links = marking.total()).text() }
                     </label>
                     if is_running { <Button test_id="homework-cancel" label={texts::homework::cancel()} onclick={cancel} /> }
                 }
@@ -94,8 +94,8 @@ fn summary(marking: &Marking) -> Html {
     html! {
         <>
             <p role="status">
-                <strong>{ texts::homework::summary(copies, errors, rows.len(), open, solved).text() }</strong>
-                <br />{ marking.title().map(|title| phrase_html(&texts::homework::judged_by(marking.origin(), Piece::Strong(title.to_owned())))) }
+                <strong>{ phrase!(texts::homework::Summary, links = rows.len(), solved, open, copies, errors).text() }</strong>
+                <br />{ marking.title().map(|title| phrase_html(&phrase!(texts::homework::JudgedBy, task = Piece::Strong(title.to_owned()), origin = marking.origin()))) }
             </p>
             <Button test_id="save-marks" label={texts::homework::save()} onclick={save} />
         </>

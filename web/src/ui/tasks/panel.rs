@@ -9,7 +9,7 @@ use crate::model::{Item, TaskOwner};
 use crate::session::{
     EarlierAttempt, LearnCommand, SessionCommand, Store, TaskView, use_store, use_view,
 };
-use crate::texts;
+use crate::texts::{self, phrase};
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::widgets::{Button, use_lost_focus};
 use crate::words;
@@ -47,7 +47,7 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
         <section class="scene task" data-testid="task" data-solved={task.solved.is_some().to_string()} ref={place} tabindex="-1">
             <header>
                 <p>{ kind }</p>
-                <span>{ texts::tasks::holding(holding, task.goals.len()).text() }</span>
+                <span>{ phrase!(texts::tasks::Holding, goals = task.goals.len(), count = holding).text() }</span>
             </header>
             <div class="task-body scroller" tabindex="0">
                 <h2 aria-live="polite">{ heading }</h2>

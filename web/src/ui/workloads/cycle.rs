@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store};
-use crate::texts::{Piece, workloads};
+use crate::texts::{Piece, phrase, workloads};
 use crate::ui::widgets::{inspection_head, phrase_html};
 use crate::words::workloads::{dependency, transaction};
 
@@ -19,13 +19,17 @@ pub(crate) fn Cycle() -> Html {
         html! {
             <li key={place}>
                 <button type="button" onclick={store.on_click(SessionCommand::GoTo(event.0 + 1))}>
-                    <span>{ phrase_html(&workloads::transaction(*node, transaction(place))) }</span><code>{ steps }</code>
+                    <span>{ phrase_html(&phrase!(workloads::Transaction, place = transaction(place), node = *node)) }</span><code>{ steps }</code>
                 </button>
                 <p data-testid="dependency">{ phrase_html(&dependency(*why, place, (place + 1) % count)) }</p>
             </li>
         }
     });
-    let title = workloads::cycle(count, Piece::Strong(cycle.name.clone()));
+    let title = phrase!(
+        workloads::Cycle,
+        name = Piece::Strong(cycle.name.clone()),
+        count
+    );
     html! {
         <>
             { inspection_head(&store, phrase_html(&title), workloads::cycle_note()) }

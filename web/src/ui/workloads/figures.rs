@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::Inspection;
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::numbers::grouped;
-use crate::texts::{Argument, workloads};
+use crate::texts::{Argument, phrase, workloads};
 use crate::ui::widgets::{Button, Select, px};
 use crate::words::workloads::{figure_name, figure_value, rating_name};
 
@@ -59,10 +59,11 @@ pub(crate) fn TestFigures() -> Html {
     let set = challenge.setter();
     let of_network = |figure| figures.of_network(figure).unwrap_or(0) / 1_000;
     let busy = figures.busy_us().map(|us| {
-        workloads::busy(
-            of_network(Figure::MaxLatency),
-            of_network(Figure::MedianLatency),
-            us / 1_000,
+        phrase!(
+            workloads::Busy,
+            ms = us / 1_000,
+            median = of_network(Figure::MedianLatency),
+            maximum = of_network(Figure::MaxLatency)
         )
     });
     html! {
@@ -95,7 +96,7 @@ fn row(figures: &Figures, figure: Figure, limit: Option<u64>) -> Html {
         <div class="figure" data-testid={figure.name()} data-rating={rated.map(|(_, rating)| rating)}>
             <span>{ figure_name(figure) }</span><b>{ figure_value(figure, value) }</b>
             if let Some((most, rating)) = rated {
-                <small>{ workloads::rating(figure_value(figure, most), Argument::Choice(rating)).text() }</small>
+                <small>{ phrase!(workloads::Rating, limit = figure_value(figure, most), rating = Argument::Choice(rating)).text() }</small>
                 <svg height="12" aria-hidden="true">
                     <rect class="track" y="3" width="100%" height="6" rx="3" />
                     <rect y="3" width={percent(LIMIT_AT * value as f64 / most as f64)} height="6" rx="3" />
@@ -124,7 +125,7 @@ fn chart(store: &Store, all: &[Broadcast], limit_us: u64) -> Html {
         let x = 4.0 + (CHART.0 - 8.0) * (one.at - first_at) as f64 / (last_at - first_at).max(1) as f64;
         html! {
             <circle key={one.event.0} class={(us >= limit_us).then_some("above")} cx={px(x)} cy={px(y(us))} r="2.5" onclick={follow(one)}>
-                <title>{ workloads::latency_of(us / 1_000, one.number.to_string()).text() }</title>
+                <title>{ phrase!(workloads::LatencyOf, number = one.number.to_string(), ms = us / 1_000).text() }</title>
             </circle>
         }
     });
@@ -150,7 +151,7 @@ fn tried(figures: &Figures, limits: [u64; 3]) -> Html {
         });
         html! {
             <td data-rating={rated.as_ref().map(|(_, rating)| *rating)}>
-                { rated.map(|(value, rating)| workloads::rated(Argument::Choice(rating), value).text()) }
+                { rated.map(|(value, rating)| phrase!(workloads::Rated, value, rating = Argument::Choice(rating)).text()) }
             </td>
         }
     };

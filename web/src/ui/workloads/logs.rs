@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::model::Inspection;
 use crate::session::{SessionCommand, Store, use_store, use_view};
-use crate::texts::{Phrase, Piece, workloads};
+use crate::texts::{Phrase, Piece, phrase, workloads};
 use crate::ui::widgets::{inspection_head, phrase_html};
 use crate::words::readable;
 
@@ -75,11 +75,12 @@ impl Excerpt {
             .find(|(offset, _)| self.anomaly == Some(*offset))?;
         let strong = |text: &str| Piece::Strong(readable(text.as_bytes(), MAX_CHARS));
         let (first, second) = (strong(&all.first()?.message), strong(&all.get(1)?.message));
-        Some(workloads::two_messages(
+        Some(phrase!(
+            workloads::TwoMessages,
+            offset = offset.to_string(),
+            key = strong(&self.key),
             first,
-            strong(&self.key),
-            offset.to_string(),
-            second,
+            second
         ))
     }
 

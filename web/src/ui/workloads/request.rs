@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::browser::{Size, use_size};
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::numbers::seconds;
-use crate::texts::{Piece, common, workloads};
+use crate::texts::{Piece, common, phrase, workloads};
 use crate::ui::widgets::{inspection_head, phrase_html, px};
 use crate::words::readable;
 use crate::words::workloads::{party, telling, told_name};
@@ -64,7 +64,12 @@ pub(crate) fn Request(props: &RequestProps) -> Html {
         spread.words.join(" ").as_bytes(),
         MAX_REQUEST_CHARS,
     ));
-    let title = workloads::reached(spread.count(Told::First), spread.node, request);
+    let title = phrase!(
+        workloads::Reached,
+        request,
+        node = spread.node,
+        count = spread.count(Told::First)
+    );
     let left_out = spread.tellings.len().saturating_sub(MAX_DRAWN);
     let notes = [
         Some(workloads::legend().to_owned()),

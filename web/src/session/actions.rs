@@ -1,7 +1,6 @@
 //! Actions on the cluster, and commands of the console.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::bbolt::is_database;
 use glassraft_core::console::{self, EntryId};
 use glassraft_core::systems::maelstrom::is_request;
 use glassraft_core::world::{Action, SystemId};
@@ -16,7 +15,7 @@ impl Session {
     /// Crashes a running node, restarts a crashed one.
     pub(super) fn toggle_node(&mut self, node: NodeId) -> Result<(), CommandError> {
         self.finish_step();
-        let frame = self.picture.frame.node(node);
+        let frame = self.playback.frame().node(node);
         let is_up = frame.is_some_and(|frame| frame.role().is_some());
         let action = if is_up {
             Action::Crash { node }
@@ -36,7 +35,7 @@ impl Session {
             return Ok(());
         }
         self.check_programs()?;
-        if self.live && self.scripted().is_none() && !self.follows() {
+        if self.playback.is_live() && self.scripted().is_none() && !self.follows() {
             return self.act_now(actions);
         }
         self.fork(Deferred::Act(actions))
@@ -47,11 +46,13 @@ impl Session {
         if self.run().setup().system != SystemId::Maelstrom {
             return Ok(());
         }
-        Err(if self.live && self.only_watches(self.branch()) {
-            CommandError::OnlyWatches
-        } else {
-            CommandError::NoPrograms
-        })
+        Err(
+            if self.playback.is_live() && self.only_watches(self.branch()) {
+                CommandError::OnlyWatches
+            } else {
+                CommandError::NoPrograms
+            },
+        )
     }
 
     pub(super) fn act_now(&mut self, actions: Vec<Action>) -> Result<(), CommandError> {
@@ -73,14 +74,17 @@ impl Session {
         }
         let run = self.run();
         // A line in the past would start a branch, and there is none without the programs.
-        if !self.live || is_request(&line) || console::parse_actions(run, &line).is_some() {
+        if !self.playback.is_live()
+            || is_request(&line)
+            || console::parse_actions(run, &line).is_some()
+        {
             let checked = self.check_programs();
             if checked.is_err() {
                 self.console.add_to_history(&line);
                 return checked;
             }
         }
-        if self.live && self.scripted().is_none() && !self.follows() {
+        if self.playback.is_live() && self.scripted().is_none() && !self.follows() {
             self.submit_now(node, &line);
             return Ok(());
         }
@@ -118,7 +122,7 @@ impl Session {
 
     /// Adds a file that commands can read.
     pub(super) fn add_file(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), CommandError> {
-        self.has_real_data |= is_database(&bytes);
+        self.origin.note_file(&bytes);
         let written = self.console.files_mut().write(name, bytes.into());
         written.map_err(|reason| CommandError::Line(format!("{name}: {reason}")))
     }

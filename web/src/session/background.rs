@@ -48,12 +48,12 @@ impl Session {
                     self.work = Some(Work::LookAhead(copy, kind));
                     return Ok(());
                 }
-                let next = copy.run().next_event_of(kind, self.picture.frame.events);
-                self.copy = Some(copy);
+                let next = copy.run().next_event_of(kind, self.playback.frame().events);
+                self.playback.keep_copy(copy);
                 if next != Ok(None) {
                     return self.search(kind);
                 }
-                self.wait.nothing_follows = Some(kind);
+                self.playback.wait_mut().report_nothing_follows(kind);
             }
             Work::Search(mut search, kind) => {
                 match search.advance(self.branches.run_mut(), &mut over_budget) {
@@ -100,12 +100,11 @@ impl Session {
 
     fn finish_activation(&mut self, deferred: Deferred) -> Result<(), CommandError> {
         self.console.abort_all();
-        self.copy = None;
+        self.playback.drop_copy();
         self.finish_preparation();
         self.show_newest();
         self.run_checks();
-        // What follows is the user's, also if the branch began among the page's own actions.
-        self.prepared = self.prepared.min(self.recording().actions.len());
+        self.origin.enter_branch(self.branches.run().recording());
         match deferred {
             Deferred::Nothing => Ok(()),
             Deferred::GoTo(events) => self.go_to(events),
@@ -125,7 +124,7 @@ impl Session {
     pub(super) fn cancel(&mut self) {
         self.work = None;
         self.branches.cancel();
-        self.wait.cancel();
+        self.playback.wait_mut().cancel();
         self.console.interrupt(self.branches.run_mut());
     }
 }

@@ -1,26 +1,24 @@
 //! Branches: starting, switching, comparing and hashing them.
 
-use std::rc::Rc;
-
 use glassraft_core::narration::{Narrator, describe};
 use glassraft_core::trace::{BranchId, ComparisonProgress, DivergedRun, compare_nodes, text};
 
 use crate::model::{CommandError, Notice};
 
 use super::state::Session;
-use super::view::{BranchComparison, BranchDivergence, BranchFindings, BranchTimelines};
+use super::view::{BranchComparison, BranchDivergence, BranchTimelines};
 use super::work::{ComparisonWork, Deferred, HashWork, Work};
 
 impl Session {
     /// Starts a branch at the shown moment, and does `deferred` there.
     pub(super) fn fork(&mut self, deferred: Deferred) -> Result<(), CommandError> {
-        self.fork_at(self.picture.frame.events, deferred)
+        self.fork_at(self.playback.frame().events, deferred)
     }
 
     /// Tells the user that the last action has started a branch.
     pub(super) fn announce_branch(&mut self) {
         // The panels of scenes and tasks have their own way back.
-        if self.scene.is_some() || self.task.is_some() {
+        if self.lesson.is_open() {
             return;
         }
         let branch = self.branches.get(self.branch());
@@ -39,7 +37,7 @@ impl Session {
     /// Shows the newest moment of another branch, or the present pause of the scene.
     pub(super) fn switch_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
         if self.scene_branch() == Some(branch) {
-            self.wait.pause_requested = true;
+            self.playback.wait_mut().request_pause();
             return self.show_pause();
         }
         self.branches.switch(branch)?;
@@ -81,28 +79,12 @@ impl Session {
             let reason = "this branch follows the live cluster";
             return Err(CommandError::Line(reason.to_owned()));
         }
-        let deleted = self.branches.delete(branch)?;
-        let findings = self.findings_mut();
-        findings.deleted = Some(deleted.branch().name.clone());
-        findings
-            .comparison
-            .take_if(|comparison| comparison.pair.contains(&branch));
-        self.deleted_branch = Some(deleted);
-        Ok(())
+        Ok(self.findings.delete_branch(&mut self.branches, branch)?)
     }
 
     /// Restores the branch that was deleted last.
     pub(super) fn undelete_branch(&mut self) -> Result<(), CommandError> {
-        if let Some(deleted) = self.deleted_branch.clone() {
-            self.branches.restore(deleted)?;
-            self.deleted_branch = None;
-            self.findings_mut().deleted = None;
-        }
-        Ok(())
-    }
-
-    fn findings_mut(&mut self) -> &mut BranchFindings {
-        Rc::make_mut(&mut self.findings)
+        Ok(self.findings.undelete_branch(&mut self.branches)?)
     }
 
     /// Computes the trace hash of every branch, that of the active one first.
@@ -119,7 +101,8 @@ impl Session {
     fn hash_next(&mut self, mut remaining: Vec<BranchId>) -> Result<(), CommandError> {
         while let Some(branch) = remaining.pop() {
             let events = self.branches.get(branch).map(|branch| branch.head.events);
-            if events.is_some_and(|events| self.findings.hash(branch, events).is_some()) {
+            let known = self.findings.of_branches();
+            if events.is_some_and(|events| known.hash(branch, events).is_some()) {
                 continue;
             }
             let work = HashWork {
@@ -143,9 +126,8 @@ impl Session {
             return Ok(());
         }
         if let Some(hash) = work.replay.hash() {
-            let hashes = &mut self.findings_mut().hashes;
-            hashes.retain(|(branch, ..)| *branch != work.branch);
-            hashes.push((work.branch, hash.events(), hash.to_string()));
+            self.findings
+                .record_hash(work.branch, hash.events(), hash.to_string());
         }
         self.hash_next(work.remaining)
     }
@@ -207,10 +189,10 @@ impl Session {
         common_events: u64,
         difference: Option<BranchDivergence>,
     ) {
-        self.findings_mut().comparison = Some(Rc::new(BranchComparison {
+        self.findings.record_comparison(BranchComparison {
             pair,
             common_events,
             difference,
-        }));
+        });
     }
 }

@@ -11,7 +11,6 @@ use glassraft_core::world::{Event, EventId, EventKind, SystemId};
 use crate::model::Voice;
 use crate::words::{self, Phrase};
 
-use super::event_list::EventList;
 use super::narration::{self, narrate};
 use super::state::Session;
 use super::view::{CauseChain, EventDetail, EventListing, EventRow};
@@ -32,34 +31,27 @@ impl EventRow {
 }
 
 impl Session {
-    /// Sets the filter of the event list, and updates the list.
-    pub(crate) fn filter_events(&mut self, filter: &EventFilter) -> EventListing {
-        let branch = self.branch();
-        let old = self.event_list.take();
-        let mut list = old
-            .filter(|list| list.is_of(branch, filter))
-            .unwrap_or_else(|| EventList::new(branch, filter.clone()));
-        list.update(self.run().trace());
+    /// Lists the events that pass a filter. [`Self::event_rows`] and [`Self::neighbour`] read this list until the next call.
+    pub(crate) fn filter_events(&self, filter: &EventFilter) -> EventListing {
         let visible = match self.scripted() {
             Some(_) => self.run().trace().count_until(self.visible_end()),
             None => u64::MAX,
         };
-        let listing = list.listing(self.picture.frame.events, visible);
-        self.event_list = Some(list);
-        listing
+        let shown = self.playback.frame().events;
+        self.caches
+            .list_events(&self.branches, filter, shown, visible)
     }
 
     /// A part of the event list.
     pub(crate) fn event_rows(&self, range: Range<usize>) -> Vec<EventRow> {
-        let list = self.event_list.iter();
-        let ids = list.flat_map(|list| list.ids(range.clone()));
+        let ids = self.caches.listed_events(range).into_iter();
         ids.filter_map(|id| self.event_row(id)).collect()
     }
 
     /// The event `steps` after the shown one in the event list, or before it if negative.
     pub(crate) fn neighbour(&self, steps: isize) -> Option<EventId> {
-        let list = self.event_list.as_ref()?;
-        list.neighbour(self.picture.frame.events, steps)
+        let shown = self.playback.frame().events;
+        self.caches.listed_neighbour(shown, steps)
     }
 
     /// An event as lists show it; `None` if it is not recorded.
@@ -147,7 +139,7 @@ impl Session {
     /// The versions of a key up to the shown moment, at the node with the newest catalog.
     /// Running nodes have priority over crashed ones.
     pub(crate) fn key_history(&self, key: &[u8]) -> Option<(NodeId, KeyHistory)> {
-        let frame = &self.picture.frame;
+        let frame = self.playback.frame();
         // `max_by_key` returns the last maximum, so this is the first such node.
         let nodes = frame.nodes.iter().rev();
         let newest = nodes.max_by_key(|node| (node.role().is_some(), node.revision))?;

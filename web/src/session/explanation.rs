@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::check::{Explanation, explain, to_explain};
+use glassraft_core::check::{Explanation, to_explain};
 use glassraft_core::scene::recorded_faults;
 use glassraft_core::world::Action;
 
@@ -31,17 +31,7 @@ impl Session {
 
     /// The moments that explain a broken promise, whether the shown moment is before or after it.
     pub(super) fn explanation(&self) -> Option<Rc<Explanation>> {
-        let observer = self.console.observer();
-        let (promise, at) = to_explain(observer)?;
-        let key = (self.branch(), promise, at);
-        let mut explained = self.explained.borrow_mut();
-        if let Some((known, explanation)) = &*explained
-            && *known == key
-        {
-            return Some(Rc::clone(explanation));
-        }
-        let explanation = Rc::new(explain(self.run(), observer)?);
-        *explained = Some((key, Rc::clone(&explanation)));
-        Some(explanation)
+        self.caches
+            .explanation(&self.branches, self.console.observer())
     }
 }

@@ -4,16 +4,14 @@
 //! user's actions go to the process, if the user may act. Otherwise they start a branch of the page's own.
 
 use glassraft_core::base::Micros;
-use glassraft_core::narration::Sentence;
 use glassraft_core::share::Start;
 use glassraft_core::share::run_log::Reader;
-use glassraft_core::trace::{BranchId, Frame};
+use glassraft_core::trace::BranchId;
 use glassraft_core::world::Action;
 
 use crate::browser;
 use crate::model::CommandError;
 
-use super::captions::Caption;
 use super::remote::{Remote, RemoteRequest};
 use super::state::Session;
 
@@ -58,7 +56,7 @@ impl Session {
 
     /// The cluster, if the user acts on it now and not on the past.
     pub(super) fn remote_to_act_on(&mut self) -> Option<&mut Remote> {
-        let acts = self.live && self.follows();
+        let acts = self.playback.is_live() && self.follows();
         self.remote.as_mut().filter(|remote| acts && remote.may_act)
     }
 
@@ -101,17 +99,7 @@ impl Session {
         else {
             return;
         };
-        let leader = |frame: &Frame| frame.leader().map(|leader| (leader.node, leader.term));
-        let caption = leader(&reported).map(|(node, term)| Caption {
-            sentence: Sentence::Elected { node, term },
-            at: 0,
-            events: 0,
-        });
-        if leader(&reported) == leader(&self.picture.frame) {
-            self.picture.frame = reported;
-        } else {
-            self.picture.replace(reported, 0, caption);
-        }
+        self.playback.show_reported(reported);
     }
 
     /// Repeats the run of the process as far as it is known. If the newest moment is shown and the page
@@ -130,7 +118,7 @@ impl Session {
         }
         let run = self.branches.run_mut();
         let end = remote.follower.end();
-        let at = if self.live && is_playing {
+        let at = if self.playback.is_live() && is_playing {
             (run.now() + passed_us).max(end.saturating_sub(MAX_DELAY_US))
         } else {
             end
@@ -146,7 +134,7 @@ impl Session {
                     return Err(CommandError::Diverged(error));
                 }
             };
-            self.unchecked = self.console.observe(run).is_err();
+            self.findings.check(&mut self.console, run);
             let is_over = if is_behind {
                 browser::now_ms() >= deadline_ms
             } else {
@@ -156,21 +144,23 @@ impl Session {
                 break;
             }
         }
-        if self.live {
-            self.copy = None;
+        if self.playback.is_live() {
+            self.playback.drop_copy();
         }
-        let new_events = self.event_count() - self.picture.frame.events;
-        if self.live && is_playing {
+        let new_events = self.event_count() - self.playback.frame().events;
+        if self.playback.is_live() && is_playing {
             if new_events > MAX_SHOWN_EVENTS {
                 self.show_newest();
             } else {
                 self.catch_up();
             }
-            self.check_condition(self.picture.now);
+            let violation = self.console.observer().first_violation();
+            self.playback
+                .check_condition(self.playback.now(), violation);
             let system = self.setup().system;
-            self.picture.update_caption(system);
+            self.playback.update_caption(system);
         } else {
-            self.live &= new_events == 0;
+            self.playback.stay_behind(self.branches.run());
         }
         Ok(())
     }

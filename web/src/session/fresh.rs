@@ -32,7 +32,8 @@ impl Session {
             let until = run.now() + LIMIT_US;
             console.advance_until_idle(run, until, || false);
         }
-        session.prepared = session.recording().actions.len();
+        let prepared = session.recording().actions.len();
+        session.origin.hand_over_after(prepared);
         session.show_newest();
         session.run_checks();
         Ok(session)

@@ -1,9 +1,17 @@
 //! The run on the page, and everything that the user does with it.
 //!
-//! [`Session`](state::Session) owns the run with its branches. The core may be ahead of what is shown: the
+//! [`Session`] owns the run with its branches. The core may be ahead of what is shown: the
 //! session applies recorded events one by one to the shown [`picture`], so that a step can
 //! stop between two events of the same instant. The shown moment is either the newest of the
 //! run ("live") or a past one. An action in the past starts a branch.
+//!
+//! The rest of its state is in parts with private fields:
+//!
+//! - [`playback`]: the shown moment, the step that is under way, and what playing waits for;
+//! - [`lesson`]: the open scene or task, and what the student has achieved;
+//! - [`origin`]: where the run comes from, and whether it may be saved;
+//! - [`findings`]: the results of checking, hashing and comparing branches;
+//! - [`caches`]: what queries remember.
 //!
 //! Work that takes longer than an animation frame, for example a replay, continues in the
 //! next frames as a [`work::Work`].
@@ -15,11 +23,13 @@
 //! A page of `glassraft live` follows the cluster of that process ([`following`]).
 //!
 //! [`Store`] drives the session: it executes [`SessionCommand`]s, advances the run once per
-//! animation frame, and publishes an immutable [`View`] to the components.
+//! animation frame, and publishes an immutable [`View`] to the components. For anything else,
+//! [`Store::query`] lends them a shared reference to the session.
 
 mod actions;
 mod background;
 mod branches;
+mod caches;
 mod captions;
 mod command;
 mod completion;
@@ -28,15 +38,18 @@ mod event_list;
 mod events;
 mod explanation;
 mod film;
+mod findings;
 mod following;
 mod fresh;
 mod glide;
-mod language;
+mod lesson;
 mod narration;
 mod object_requests;
+mod origin;
 mod pace;
 mod picture;
 mod playback;
+mod playing;
 mod program;
 mod remote;
 mod requests;
@@ -50,6 +63,8 @@ mod store;
 mod story;
 mod task;
 mod task_progress;
+#[cfg(all(test, not(target_family = "wasm")))]
+mod tests;
 mod timeline;
 mod view;
 mod wait;
@@ -63,6 +78,7 @@ pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};
 pub(crate) use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
+pub(crate) use state::Session;
 pub(crate) use store::{
     Store, Studio, load_language, take_wanted_language, use_branches, use_store, use_view,
 };

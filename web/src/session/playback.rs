@@ -1,210 +1,300 @@
-//! Playing, stepping and seeking.
+//! Which moment of the active branch is shown, and how it moves.
 
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::console::{ConditionWait, EventOrTime};
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::trace::{Frame, Replay, ReplayTarget, Run, SeekError};
-use glassraft_core::world::{Event, EventId};
+use glassraft_core::narration::{Sentence, describe, describe_message_step};
+use glassraft_core::promises::Promise;
+use glassraft_core::share::Shown;
+use glassraft_core::trace::{Frame, Replay, ReplayTarget, Run, StepKind};
+use glassraft_core::world::{Event, EventId, SystemId};
 
 use crate::browser;
-use crate::model::{CommandError, Notice, Speed};
+use crate::model::CommandError;
 
+use super::captions::Caption;
+use super::glide::{Glide, GlideTarget};
 use super::narration::caption_at;
-use super::pace::{self, whole_us};
-use super::state::Session;
-use super::work::Work;
+use super::picture::{Picture, REPLY_SHOWN_US};
+use super::wait::Wait;
 
-/// At the highest speed: the virtual time between two checks of the time budget, and the maximum
-/// virtual time per animation frame, in µs. Without that maximum, an idle cluster (all nodes are
-/// down, for example) would skip hours in one frame.
-const MAX_SPEED_STEP_US: Micros = 50_000;
-const MAX_SPEED_FRAME_US: Micros = 20_000_000;
+/// The shown moment. Others can read its picture, but only the methods here move it, and they keep track of whether it
+/// is the newest one. Each `run` that they take is that of the active branch, which they never change.
+pub(super) struct Playback {
+    picture: Picture,
+    /// Whether the newest moment is shown. Events of the last step may still follow.
+    live: bool,
+    wait: Wait,
+    /// The step that is under way. Meanwhile the picture has a moment in between, and `live` is about its beginning.
+    glide: Option<Glide>,
+    /// A copy of the active branch, for events that are no longer recorded or have not happened yet.
+    copy: Option<Box<Replay>>,
+}
 
-/// How far to run to a moment in the future.
-const FUTURE_LIMIT: &str = "within 24h";
-
-impl Session {
-    /// Continues the work in the background, or else plays for `passed_ms` of real time. Stops at
-    /// `deadline_ms` of the browser's clock. Later frames do not make up for the lost time.
-    pub(super) fn advance(
-        &mut self,
-        passed_ms: f64,
-        speed: Option<Speed>,
-        deadline_ms: f64,
-    ) -> Result<(), CommandError> {
-        let over_budget = || browser::now_ms() >= deadline_ms;
-        if self.is_busy() {
-            return self.continue_work(over_budget);
+impl Playback {
+    /// The start of a run with `nodes` nodes.
+    pub(super) fn new(nodes: u8) -> Self {
+        Self {
+            picture: Picture::new(nodes),
+            live: true,
+            wait: Wait::default(),
+            glide: None,
+            copy: None,
         }
-        if self.glide.is_some() {
-            return self.continue_glide(passed_ms);
-        }
-        if self.follows() {
-            let passed_us = whole_us(passed_ms * 1_000.0);
-            self.continue_following(passed_us, speed.is_some(), over_budget)?;
-            if self.live {
-                return Ok(());
-            }
-        }
-        let Some(speed) = speed else {
-            return Ok(());
-        };
-        let speed = if self.wait.full_speed {
-            Speed::Max
-        } else {
-            speed
-        };
-        let start = self.picture.now;
-        let passed_us = speed.flight_ms().map(|flight_ms| {
-            let is_waited_for =
-                self.console.advances_time() || self.wait.is_waiting() || self.task_waits();
-            let pace = self.scene_pace(flight_ms).unwrap_or_else(|| {
-                let frame = &self.picture.frame;
-                pace::of_frame(frame, self.setup(), start, flight_ms, is_waited_for)
-            });
-            whole_us(passed_ms * 1_000.0 * pace).max(1)
-        });
-        // The last pause of a scene can be at the newest moment.
-        if !self.live || self.next_stop().is_some() {
-            let at = start + passed_us.unwrap_or(MAX_SPEED_FRAME_US / 4);
-            return self.play_recorded(at, over_budget);
-        }
-        if let Some(passed_us) = passed_us {
-            self.advance_live(start + passed_us, over_budget);
-        } else {
-            while !over_budget() && self.end() < start + MAX_SPEED_FRAME_US {
-                self.advance_live(self.end() + MAX_SPEED_STEP_US, over_budget);
-                if self.wait.pause_requested {
-                    break;
-                }
-            }
-        }
-        let system = self.setup().system;
-        self.picture.update_caption(system);
-        self.console.poll(self.branches.run_mut());
-        Ok(())
     }
 
-    /// The user has time to read now.
+    /// Drops all that belongs to a run that was replaced. The picture stays until another moment is shown.
+    pub(super) fn forget_run(&mut self) {
+        self.wait = Wait::default();
+        self.glide = None;
+        self.copy = None;
+    }
+
+    pub(super) fn picture(&self) -> &Picture {
+        &self.picture
+    }
+
+    /// The state of the cluster at the shown moment.
+    pub(super) fn frame(&self) -> &Frame {
+        &self.picture.frame
+    }
+
+    /// The shown time.
+    pub(super) fn now(&self) -> Micros {
+        self.picture.now
+    }
+
+    /// Whether the newest moment is shown. Events of the last step may still follow.
+    pub(super) fn is_live(&self) -> bool {
+        self.live
+    }
+
+    pub(super) fn wait(&self) -> &Wait {
+        &self.wait
+    }
+
+    pub(super) fn wait_mut(&mut self) -> &mut Wait {
+        &mut self.wait
+    }
+
+    /// Shows the newest caption, because the user has time to read it.
     pub(super) fn pause(&mut self) {
         self.picture.captions.show_newest(browser::now_ms());
     }
 
-    /// Whether time passes though the run is paused.
-    pub(super) fn needs_time(&self) -> bool {
-        let serves_console = self.console.advances_time() || self.wait.for_commands;
-        self.glide.is_some() || self.live && serves_console
+    /// Shows the next caption, if the present one was shown long enough.
+    pub(super) fn update_caption(&mut self, system: SystemId) {
+        self.picture.update_caption(system);
     }
 
-    /// Pauses the run, because a promise was broken for the first time.
-    fn pause_at_violation(&mut self) {
-        let observer = self.console.observer();
-        if let Some((promise, at)) = observer.first_violation()
-            && let Verdict::Violated { evidence, .. } = observer.verdict(promise)
-        {
-            self.notice = Some(Notice::PromiseBroken {
-                promise,
-                at,
-                evidence: evidence.to_string(),
-            });
-            self.wait.pause_requested = true;
-        }
+    /// Jumps to a frame, at its own time if `at` is `None`. This ends any wait.
+    pub(super) fn show_frame(&mut self, run: &Run, frame: Frame, at: Option<Micros>) {
+        self.wait.cancel();
+        let now = at.unwrap_or(frame.at);
+        let caption = caption_at(run, &frame, now);
+        self.picture.replace(frame, now, caption);
+        self.live = self.is_at_end(run);
     }
 
-    /// Runs the world up to a time, or until the wait ends.
-    fn advance_live(&mut self, at: Micros, over_budget: impl FnMut() -> bool) {
-        // A command that lets time pass ends first.
-        let may_pause = self.console.observer().violations() == 0 && !self.console.advances_time();
-        self.wait.dismiss();
-        self.copy = None;
-        let run = self.branches.run_mut();
-        let mut result = None;
-        if let Some(condition) = &self.wait.condition {
-            result = self.console.advance_until(run, at, condition, over_budget);
-        } else if self.wait.for_commands {
-            self.wait.for_commands = !self.console.advance_until_idle(run, at, over_budget);
-        } else {
-            self.console.advance_to(run, at, over_budget);
-        }
-        self.catch_up();
-        if may_pause {
-            self.pause_at_violation();
-        }
-        if let Some(result) = result {
-            let (events, now) = (self.picture.frame.events, self.picture.now);
-            self.wait.finish(result, events, now);
-        }
+    /// Jumps to the newest moment.
+    pub(super) fn show_newest(&mut self, run: &Run) {
+        self.show_frame(run, run.frame().clone(), Some(run.now()));
+        self.live = true;
     }
 
-    /// Plays events of the past up to a time. After the last one the run is live again.
-    fn play_recorded(
-        &mut self,
-        at: Micros,
-        over_budget: impl FnMut() -> bool,
-    ) -> Result<(), CommandError> {
-        self.wait.dismiss();
-        let shown_at = self.picture.now;
-        let next_check = self.wait.condition.as_ref().map_or(at, |condition| {
-            condition.next_check_at(shown_at).max(shown_at)
-        });
-        let stop = self.next_stop();
-        let until = stop.map_or(at, |stop| stop.at).min(next_check).min(at);
-        let Some(mut due) = self.past_events(until, over_budget)? else {
-            return Ok(());
+    /// Shows a moment with what clients have heard shortly before, as a picture of a film.
+    pub(super) fn show_with_replies(&mut self, run: &Run, Shown { events, at }: Shown) {
+        let earlier = run.event_count_at(at.saturating_sub(REPLY_SHOWN_US));
+        let Ok(frame) = run.frame_after(earlier.unwrap_or(events).min(events)) else {
+            return;
         };
-        if let Some(stop) = stop {
-            let left = stop.events.saturating_sub(self.picture.frame.events);
-            due.truncate(usize::try_from(left).unwrap_or(usize::MAX));
-        }
-        let mut now = until.min(self.end());
-        for event in &due {
+        let later = run.trace().since(EventId(frame.events));
+        self.picture.replace(frame, at, None);
+        for (_, event) in later.take_while(|(id, _)| id.0 < events) {
             self.picture.apply(event, false);
-            if self.check_condition(event.at) {
+        }
+        self.picture.set_time(at);
+        let caption = caption_at(run, &self.picture.frame, at);
+        self.picture.captions.replace(caption);
+    }
+
+    /// Shows what the members of a real cluster report. The caption changes only with the leader.
+    pub(super) fn show_reported(&mut self, reported: Frame) {
+        let leader = |frame: &Frame| frame.leader().map(|leader| (leader.node, leader.term));
+        let caption = leader(&reported).map(|(node, term)| Caption {
+            sentence: Sentence::Elected { node, term },
+            at: 0,
+            events: 0,
+        });
+        if leader(&reported) == leader(&self.picture.frame) {
+            self.picture.frame = reported;
+        } else {
+            self.picture.replace(reported, 0, caption);
+        }
+    }
+
+    /// Shows all events that follow the shown moment.
+    pub(super) fn catch_up(&mut self, run: &Run) {
+        for (_, event) in run.trace().since(EventId(self.picture.frame.events)) {
+            self.picture.apply(event, false);
+        }
+        self.picture.set_time(run.now());
+        self.live = true;
+    }
+
+    /// Stays at the shown moment, though the run has gone on. With a new event, that moment becomes a past one.
+    pub(super) fn stay_behind(&mut self, run: &Run) {
+        self.live &= self.picture.frame.events == run.trace().len();
+    }
+
+    /// Shows the next events of the past, and then the time `until`, unless the condition ends the wait earlier.
+    /// `violation` is the first one of the run.
+    pub(super) fn play(
+        &mut self,
+        run: &Run,
+        events: &[Event],
+        until: Micros,
+        violation: Option<(Promise, EventId)>,
+    ) {
+        let mut now = until.min(run.now());
+        for event in events {
+            self.picture.apply(event, false);
+            if self.check_condition(event.at, violation) {
                 now = event.at;
                 break;
             }
         }
         self.picture.set_time(now);
-        let system = self.setup().system;
-        self.picture.update_caption(system);
-        self.live = self.picture.frame.events == self.event_count() && now >= self.end();
-        self.check_condition(now);
-        if stop.is_some_and(|stop| self.picture.frame.events >= stop.events && now >= stop.at) {
-            self.arrive();
+        self.picture.update_caption(run.setup().system);
+        self.live = self.is_at_end(run);
+        self.check_condition(now, violation);
+    }
+
+    /// Ends the wait if its condition holds in the shown frame or has timed out at `now`. Returns whether it did.
+    pub(super) fn check_condition(
+        &mut self,
+        now: Micros,
+        violation: Option<(Promise, EventId)>,
+    ) -> bool {
+        let Some(condition) = self.wait.condition() else {
+            return false;
+        };
+        let frame = &self.picture.frame;
+        let is_shown = |(_, id): &(Promise, EventId)| id.0 < frame.events;
+        let Some(result) = condition.check(frame, now, violation.filter(is_shown)) else {
+            return false;
+        };
+        self.wait.finish(result, frame.events, now);
+        self.picture.now = now;
+        true
+    }
+
+    fn is_at_end(&self, run: &Run) -> bool {
+        self.picture.frame.events == run.trace().len() && self.picture.now >= run.now()
+    }
+
+    /// Shows all events up to and including this one, with which a step ends.
+    pub(super) fn show_step(&mut self, run: &Run, kind: StepKind, id: EventId) {
+        let events = run.trace().since(EventId(self.picture.frame.events));
+        for (_, event) in events.take_while(|(each, _)| *each <= id) {
+            self.picture.apply(event, true);
         }
-        Ok(())
+        self.picture.set_time(self.picture.frame.at);
+        self.describe_step(run, kind);
+        self.live |= self.picture.frame.events == run.trace().len();
+    }
+
+    /// Names the last step in the headline, unless the narrator already did.
+    pub(super) fn describe_step(&mut self, run: &Run, kind: StepKind) {
+        let events = self.picture.frame.events;
+        let Some(last) = events.checked_sub(1).map(EventId) else {
+            return;
+        };
+        let trace = run.trace();
+        let first = match kind {
+            StepKind::Message | StepKind::Change => trace.trigger(last),
+            _ => last,
+        };
+        let newest = self.picture.captions.newest();
+        if newest.is_some_and(|caption| caption.events > first.0) {
+            return;
+        }
+        let sentence = match kind {
+            StepKind::Message => describe_message_step(trace, last),
+            _ => trace.get(last).map(describe),
+        };
+        if let Some(sentence) = sentence {
+            let at = self.picture.frame.at;
+            let caption = Caption {
+                sentence,
+                at,
+                events,
+            };
+            self.picture.captions.push(caption, browser::now_ms(), true);
+        }
+    }
+
+    /// Starts the animation of a step from the shown moment to a time.
+    pub(super) fn start_glide(&mut self, to: Micros, target: GlideTarget) {
+        let origin = (self.picture.frame.clone(), self.picture.now);
+        self.glide = Some(Glide::new(origin, to, target));
+    }
+
+    pub(super) fn is_gliding(&self) -> bool {
+        self.glide.is_some()
+    }
+
+    /// Shows the next moment of the animation. Returns whether it is over.
+    pub(super) fn continue_glide(&mut self, run: &Run, passed_ms: f64) -> bool {
+        let glide = self.glide.as_mut();
+        let Some(at) = glide.and_then(|glide| glide.advance(passed_ms)) else {
+            return true;
+        };
+        // Moments that are no longer recorded are skipped.
+        if let Ok(frame) = run.frame_at(at) {
+            self.picture.frame = frame;
+            self.picture.now = at;
+        }
+        false
+    }
+
+    /// Ends the animation, and returns the step that is still to be taken. The picture goes back to where the step began,
+    /// because the narrator has seen none of the moments in between.
+    pub(super) fn end_glide(&mut self) -> Option<GlideTarget> {
+        let (origin, target) = self.glide.take()?.into_ends();
+        (self.picture.frame, self.picture.now) = origin;
+        Some(target)
     }
 
     /// The events after the shown moment up to a time. If they are no longer recorded, the run is
     /// repeated; `None` if that takes more time.
-    fn past_events(
+    pub(super) fn past_events(
         &mut self,
+        run: &Run,
         at: Micros,
         over_budget: impl FnMut() -> bool,
     ) -> Result<Option<Vec<Event>>, CommandError> {
         let next = EventId(self.picture.frame.events);
-        let due = |run: &Run| {
-            let events = run.trace().since(next).map(|(_, event)| event);
+        let due = |recorded: &Run| {
+            let events = recorded.trace().since(next).map(|(_, event)| event);
             events.take_while(|event| event.at <= at).cloned().collect()
         };
-        if next.0 >= self.run().trace().dropped() {
+        if next.0 >= run.trace().dropped() {
             self.copy = None;
-            return Ok(Some(due(self.run())));
+            return Ok(Some(due(run)));
         }
-        let mut copy = self.copy_up_to(at)?;
+        let mut copy = self.take_copy(run, at)?;
         let progress = copy.advance(over_budget).map_err(CommandError::Run)?;
         let events = progress.done.then(|| due(copy.run()));
         self.copy = Some(copy);
         Ok(events)
     }
 
-    /// A copy of the active branch that is repeated up to `at`. It continues the last copy if that
+    /// A copy of the active branch that is repeated up to `at`. It continues the kept copy if that
     /// still has the events after the shown moment.
-    pub(super) fn copy_up_to(&mut self, at: Micros) -> Result<Box<Replay>, CommandError> {
+    pub(super) fn take_copy(&mut self, run: &Run, at: Micros) -> Result<Box<Replay>, CommandError> {
         let shown = self.picture.frame.events;
-        let actions = &self.branches.run().recording().actions;
+        let actions = &run.recording().actions;
         let last = self.copy.take().filter(|copy| {
             // While this page shows the past, the cluster of a process has new actions.
             let next = actions.get(copy.recording().actions.len());
@@ -212,157 +302,25 @@ impl Session {
         });
         let mut copy = match last {
             Some(copy) => copy,
-            None => Box::new(self.repeat(ReplayTarget::Time(at))?),
+            None => repeat(run, ReplayTarget::Time(at))?,
         };
         copy.extend_to(at);
         Ok(copy)
     }
 
-    /// A copy of the active branch that is repeated from its beginning.
-    fn repeat(&self, target: ReplayTarget) -> Result<Replay, CommandError> {
-        let recording = Rc::new(self.recording().clone());
-        Replay::new(recording, target).map_err(CommandError::Run)
+    /// Keeps a copy that was taken, so that the next one need not start from the beginning.
+    pub(super) fn keep_copy(&mut self, copy: Box<Replay>) {
+        self.copy = Some(copy);
     }
 
-    /// Whether the wait for a condition has ended at the shown moment.
-    pub(super) fn check_condition(&mut self, now: Micros) -> bool {
-        let Some(condition) = &self.wait.condition else {
-            return false;
-        };
-        let frame = &self.picture.frame;
-        let violation = self.console.observer().first_violation();
-        let is_shown = |(_, id): &(Promise, EventId)| id.0 < frame.events;
-        let result = condition.check(frame, now, violation.filter(is_shown));
-        let has_ended = result.is_some();
-        if let Some(result) = result {
-            self.picture.now = now;
-            self.wait.finish(result, self.picture.frame.events, now);
-        }
-        has_ended
-    }
-
-    /// Runs until a condition holds.
-    pub(super) fn run_until(&mut self, line: &str, full_speed: bool) -> Result<(), CommandError> {
-        self.finish_step();
-        let condition = self.parse_condition(line).map_err(CommandError::Line)?;
-        self.wait.start(condition, full_speed);
-        Ok(())
-    }
-
-    fn parse_condition(&self, line: &str) -> Result<ConditionWait, String> {
-        ConditionWait::parse(line, &self.picture.frame, self.picture.now)
-    }
-
-    /// Why a line is not a valid condition.
-    pub(crate) fn condition_error(&self, line: &str) -> Option<String> {
-        self.parse_condition(line).err()
-    }
-
-    /// Shows the event or time that a text names. Returns `true` if it is in the future, so
-    /// that the run has to play to it.
-    pub(super) fn go_to_moment(&mut self, text: &str) -> Result<bool, CommandError> {
-        let moment = EventOrTime::parse(text).map_err(CommandError::Line)?;
-        self.finish_step();
-        match moment {
-            EventOrTime::Event(id) if id.0 < self.event_count() => self.go_to(id.0 + 1)?,
-            EventOrTime::Time(at) if at <= self.end() => self.seek(at)?,
-            _ => {
-                self.show_newest();
-                self.run_until(&format!("{moment} {FUTURE_LIMIT}"), true)?;
-                return Ok(true);
-            }
-        }
-        Ok(false)
-    }
-
-    /// Shows the moment after this many events. The beginning of the run is the moment at which
-    /// its nodes have started.
-    pub(super) fn go_to(&mut self, events: u64) -> Result<(), CommandError> {
-        if events == 0 {
-            return self.seek(0);
-        }
-        let events = events.min(self.event_count());
-        let frame = self.run().frame_after(events);
-        self.show_or_replay(frame, None, replay_target(events))
-    }
-
-    /// Shows the moment at a time.
-    pub(super) fn seek(&mut self, at: Micros) -> Result<(), CommandError> {
-        let at = at.min(self.visible_end());
-        let frame = self.run().frame_at(at);
-        self.show_or_replay(frame, Some(at), ReplayTarget::Time(at))
-    }
-
-    /// Shows a recorded moment, or starts a replay to one that is no longer recorded.
-    fn show_or_replay(
-        &mut self,
-        frame: Result<Frame, SeekError>,
-        at: Option<Micros>,
-        target: ReplayTarget,
-    ) -> Result<(), CommandError> {
-        match frame {
-            Ok(frame) => self.show_frame(frame, at),
-            Err(SeekError::Future) => {}
-            Err(SeekError::Dropped) => {
-                let replay = self.repeat(target)?;
-                self.start_work(Work::Seek(Box::new(replay)))?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Shows the newest moment.
-    pub(super) fn show_newest(&mut self) {
-        let (frame, now) = (self.run().frame().clone(), self.run().now());
-        self.show_frame(frame, Some(now));
-        self.live = true;
-    }
-
-    /// Shows the newest moment if a past one is shown. If not, the caption stays.
-    pub(super) fn ensure_live(&mut self) {
-        if !self.live {
-            self.show_newest();
-        }
-    }
-
-    /// Shows a frame, at its own time if `at` is `None`.
-    pub(super) fn show_frame(&mut self, frame: Frame, at: Option<Micros>) {
-        self.wait.cancel();
-        let now = at.unwrap_or(frame.at);
-        self.live = frame.events == self.event_count() && now >= self.end();
-        let caption = caption_at(self.run(), &frame, now);
-        self.picture.replace(frame, now, caption);
-    }
-
-    /// Shows the remaining events of a step, before a command that needs the newest moment.
-    pub(super) fn finish_step(&mut self) {
-        if self.live {
-            self.catch_up();
-        }
-    }
-
-    /// Shows all events of the run.
-    pub(super) fn catch_up(&mut self) {
-        let next = EventId(self.picture.frame.events);
-        let events = self.branches.run().trace().since(next);
-        for (_, event) in events {
-            self.picture.apply(event, false);
-        }
-        self.picture.set_time(self.end());
-        self.live = true;
-        self.run_checks();
-    }
-
-    /// Checks the promises up to the newest event.
-    pub(super) fn run_checks(&mut self) {
-        self.unchecked = self.console.observe(self.branches.run()).is_err();
+    /// Drops the kept copy, because the run goes on by itself or another branch is active.
+    pub(super) fn drop_copy(&mut self) {
+        self.copy = None;
     }
 }
 
-/// The moment after this many events, for a replay.
-pub(super) fn replay_target(events: u64) -> ReplayTarget {
-    match events.checked_sub(1) {
-        Some(last) => ReplayTarget::Event(EventId(last)),
-        None => ReplayTarget::End { step: 0, at: 0 },
-    }
+/// A copy of a run that is repeated from its beginning.
+pub(super) fn repeat(run: &Run, target: ReplayTarget) -> Result<Box<Replay>, CommandError> {
+    let replay = Replay::new(Rc::new(run.recording().clone()), target);
+    replay.map(Box::new).map_err(CommandError::Run)
 }

@@ -42,7 +42,7 @@ pub(crate) struct StrayMessage {
 impl Session {
     /// The newest lines up to the shown moment, the newest first, without those that contain one of these texts.
     pub(crate) fn program_lines(&self, hidden: &[&str]) -> Vec<ProgramLine> {
-        let shown = self.picture.frame.events;
+        let shown = self.playback.frame().events;
         let first = EventId(shown.saturating_sub(MAX_SEARCHED));
         let events = self.run().trace().since(first).rev();
         let mut lines: Vec<ProgramLine> = Vec::new();
@@ -83,10 +83,10 @@ impl Session {
 
     /// How the programs of nodes that are down have ended by themselves: the exit status, and what they had printed last.
     pub(crate) fn program_ends(&self) -> Vec<(NodeId, Vec<String>)> {
-        let shown = self.picture.frame.events;
+        let shown = self.playback.frame().events;
         let down = self
-            .picture
-            .frame
+            .playback
+            .frame()
             .nodes
             .iter()
             .filter(|node| node.state == NodeState::Down);
@@ -120,7 +120,7 @@ impl Session {
 
     /// The last message that each node has just sent to a receiver that does not exist.
     pub(crate) fn stray_messages(&self) -> BTreeMap<NodeId, StrayMessage> {
-        let frame = &self.picture.frame;
+        let frame = self.playback.frame();
         let since = frame.at.saturating_sub(STRAY_SHOWN_US);
         let first = EventId(frame.events.saturating_sub(MAX_SEARCHED));
         let events = self.run().trace().since(first).rev();

@@ -79,8 +79,8 @@ impl Session {
     /// The moment that is shown.
     pub(super) fn shown(&self) -> Shown {
         Shown {
-            events: self.picture.frame.events,
-            at: self.picture.now,
+            events: self.playback.frame().events,
+            at: self.playback.now(),
         }
     }
 
@@ -104,7 +104,8 @@ impl Session {
     /// Restores a saved session. It is replayed first, which may take some animation frames.
     pub(super) fn restore(saved: &SessionToOpen) -> Result<Self, CommandError> {
         let mut session = Self::restore_branches(saved.session.clone())?;
-        session.prepared = usize::try_from(saved.prepared).unwrap_or(0);
+        let prepared = usize::try_from(saved.prepared).unwrap_or(0);
+        session.origin.hand_over_after(prepared);
         if let Some(task) = &saved.task
             && let Err(error) = session.restore_task(task, &saved.session.branches.recording())
         {
@@ -136,7 +137,7 @@ impl Session {
         for line in &saved.typed {
             session.console.add_to_history(line);
         }
-        session.is_complete = false;
+        session.origin.begin_restoring();
         let work = RestoreWork { replay, saved };
         session.start_work(Work::Restore(Box::new(work)))?;
         Ok(session)
@@ -180,7 +181,7 @@ impl Session {
         };
         let branches = Branches::from_saved(&saved.branches, run);
         self.set_branches(branches.map_err(CommandError::SavedSession)?);
-        self.is_complete = true;
+        self.origin.finish_restoring();
         self.show_opened(saved.shown)
     }
 

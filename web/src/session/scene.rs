@@ -84,7 +84,7 @@ impl Session {
             let failed = runs.swap_remove(runs.len() - 1);
             self.set_branches(Branches::new(failed, FIRST_BRANCH)?);
             self.show_newest();
-            self.wait.pause_requested = true;
+            self.playback.wait_mut().request_pause();
             return Err(CommandError::Scene(error));
         }
         let mut branches: BTreeMap<usize, Branches> = (0..)
@@ -104,7 +104,7 @@ impl Session {
                 (first.unwrap_or(0), Some(step))
             }
         };
-        self.scene = Some(SceneProgress {
+        self.lesson.open_scene(SceneProgress {
             asked,
             counted: BTreeSet::new(),
             played: Rc::new(played),
@@ -137,44 +137,32 @@ impl Session {
 
     /// Shows the question of a quiz again, or its answer.
     pub(super) fn return_to_question(&mut self) -> Result<(), CommandError> {
-        match self.scene.as_ref().and_then(SceneProgress::asked_pause) {
+        match self.lesson.scene().and_then(SceneProgress::asked_pause) {
             Some(pause) => self.show_pause_at(pause),
             None => Ok(()),
         }
     }
 
     pub(super) fn show_pause_at(&mut self, pause: usize) -> Result<(), CommandError> {
-        if let Some(scene) = &mut self.scene {
-            scene.current = pause;
-        }
+        self.lesson.aim_at(pause);
         self.show_pause()
     }
 
     /// Shows the run of the present pause in place of another one. Returns whether it was another.
     fn change_run(&mut self) -> bool {
-        let Some(mut scene) = self.scene.take() else {
-            return false;
-        };
-        let run = scene.pause().run;
-        let next = scene.other_runs.remove(&run);
-        let is_other = next.is_some();
-        if let Some(next) = next {
+        let is_other = self.lesson.exchange_run(&mut self.branches);
+        if is_other {
             self.work = None;
-            self.branches.cancel();
-            let former = self.set_branches(next);
-            scene.other_runs.insert(scene.run, former);
-            scene.run = run;
-            scene.pace = Pace::of(self.run().trace(), self.setup());
+            self.forget_former_run();
         }
-        self.scene = Some(scene);
         is_other
     }
 
     /// Shows the moment at which the run of the present pause begins, after its preparation.
     fn show_run_start(&mut self) -> Result<(), CommandError> {
         let start = self
-            .scene
-            .as_ref()
+            .lesson
+            .scene()
             .map(|scene| scene.played.start_of(scene.run))
             .map(|RunPosition { events, at, .. }| Shown { events, at });
         self.show_opened(start.filter(|start| start.events > 0))
@@ -184,15 +172,14 @@ impl Session {
     /// left the script, shows that first. Returns whether the run plays.
     pub(super) fn next_pause(&mut self) -> Result<bool, CommandError> {
         let has_left = self.has_left_script();
-        let Some(scene) = &mut self.scene else {
+        let Some(scene) = self.lesson.scene() else {
             return Ok(false);
         };
         if !scene.arrived || has_left || scene.current + 1 == scene.pauses.len() {
             self.show_pause()?;
             return Ok(false);
         }
-        scene.current += 1;
-        scene.arrived = false;
+        self.lesson.aim_at(scene.current + 1);
         if self.change_run() {
             self.show_run_start()?;
         }
@@ -202,14 +189,14 @@ impl Session {
     /// Shows the pause before. If the user has left the script, returns to the present one.
     pub(super) fn previous_pause(&mut self) -> Result<(), CommandError> {
         let has_left = self.has_left_script();
-        let Some(scene) = &mut self.scene else {
+        let Some(scene) = self.lesson.scene() else {
             return Ok(());
         };
         if scene.current == 0 && !scene.arrived {
             return self.show_run_start();
         }
         if !has_left {
-            scene.current = scene.current.saturating_sub(1);
+            self.lesson.aim_at(scene.current.saturating_sub(1));
         }
         self.show_pause()
     }
@@ -217,10 +204,10 @@ impl Session {
     /// Shows the present pause of the scene.
     pub(super) fn show_pause(&mut self) -> Result<(), CommandError> {
         self.change_run();
-        let Some(scene) = &mut self.scene else {
+        self.lesson.arrive();
+        let Some(scene) = self.lesson.scene() else {
             return Ok(());
         };
-        self.advances.extend(scene.arrive());
         let RunPosition { events, at, .. } = scene.pause().position;
         let branch = scene.branch;
         if branch != self.branch() {
@@ -236,31 +223,23 @@ impl Session {
         }
     }
 
-    /// Chooses an answer to the question of the present step.
-    pub(super) fn guess(&mut self, answer: usize) {
-        if let Some(scene) = &mut self.scene {
-            let step = scene.pause().step;
-            Rc::make_mut(&mut scene.guesses).insert(step, answer);
-        }
-    }
-
     /// The scene, if its own run is shown.
     pub(super) fn scripted(&self) -> Option<&SceneProgress> {
-        let scene = self.scene.as_ref()?;
+        let scene = self.lesson.scene()?;
         (scene.branch == self.branch()).then_some(scene)
     }
 
     /// The branch of the scene's own run.
     pub(super) fn scene_branch(&self) -> Option<BranchId> {
-        self.scene.as_ref().map(|scene| scene.branch)
+        self.lesson.scene().map(|scene| scene.branch)
     }
 
     /// Whether the user has acted, or moved away from the pause at which the scene waits.
     fn has_left_script(&self) -> bool {
-        let Some(scene) = &self.scene else {
+        let Some(scene) = self.lesson.scene() else {
             return false;
         };
-        let is_elsewhere = self.picture.frame.events != scene.pause().position.events;
+        let is_elsewhere = self.playback.frame().events != scene.pause().position.events;
         scene.branch != self.branch() || (scene.arrived && is_elsewhere)
     }
 
@@ -280,27 +259,16 @@ impl Session {
 
     /// Playing stops at the first pause after the shown moment.
     pub(super) fn aim_at_next_pause(&mut self) {
-        let shown = self.picture.frame.events;
-        if self.scripted().is_none() {
-            return;
-        }
-        let Some(scene) = &mut self.scene else {
-            return;
-        };
-        let was_passed = scene.arrived || scene.pause().position.events < shown;
-        let run = scene.run;
-        let is_next = |pause: &Pause| pause.run == run && pause.position.events > shown;
-        if let Some(next) = scene.pauses.iter().position(is_next).filter(|_| was_passed) {
-            scene.current = next;
-            scene.arrived = false;
+        if self.scripted().is_some() {
+            self.lesson.aim_after(self.playback.frame().events);
         }
     }
 
     /// Ends the scene. Its run continues from the shown moment, without the rest of the script.
     pub(super) fn leave_scene(&mut self) -> Result<(), CommandError> {
         let is_scripted = self.scripted().is_some();
-        self.scene = None;
-        if is_scripted && !self.live {
+        self.lesson.leave_scene();
+        if is_scripted && !self.playback.is_live() {
             self.fork(Deferred::Nothing)
         } else {
             Ok(())
@@ -309,15 +277,13 @@ impl Session {
 
     /// Shows the newest moment, or the latest pause of a scene.
     pub(super) fn show_latest(&mut self) -> Result<(), CommandError> {
-        if self.scripted().is_none() {
+        let Some(scene) = self.scripted() else {
             self.show_newest();
             return Ok(());
-        }
-        if let Some(scene) = &mut self.scene {
-            scene.current = scene.furthest.unwrap_or(0);
-        }
-        self.wait.pause_requested = true;
-        self.show_pause()
+        };
+        let furthest = scene.furthest.unwrap_or(0);
+        self.playback.wait_mut().request_pause();
+        self.show_pause_at(furthest)
     }
 
     /// The position at which playing has to stop for the scene.
@@ -326,30 +292,22 @@ impl Session {
         (!scene.arrived).then(|| scene.pause().position)
     }
 
-    /// Records that playing has come to the pause.
-    pub(super) fn arrive(&mut self) {
-        if let Some(scene) = &mut self.scene {
-            self.advances.extend(scene.arrive());
-            self.wait.pause_requested = true;
-        }
-    }
-
     /// The newest time that may be seen. A scene does not give away what follows.
     pub(super) fn visible_end(&self) -> Micros {
         match self.scripted() {
             None => self.end(),
-            Some(scene) => scene.furthest_at().max(self.picture.now),
+            Some(scene) => scene.furthest_at().max(self.playback.now()),
         }
     }
 
     /// The virtual time per real time at this moment, if a message flies for `flight_ms`.
     pub(super) fn scene_pace(&self, flight_ms: f64) -> Option<f64> {
         let scene = self.scripted()?;
-        Some(scene.pace.at(self.picture.now, flight_ms))
+        Some(scene.pace.at(self.playback.now(), flight_ms))
     }
 
     pub(super) fn scene_view(&self) -> Option<SceneView> {
-        let scene = self.scene.as_ref()?;
+        let scene = self.lesson.scene()?;
         Some(SceneView {
             lesson: scene.lesson(),
             played: Rc::clone(&scene.played),
@@ -367,7 +325,7 @@ impl Session {
         let scene = self.scripted()?;
         let fragment = scene.fragment.as_ref()?;
         let pause = SceneSource::with_pause(fragment, scene.current);
-        let is_at_pause = self.picture.frame.events == scene.pause().position.events;
+        let is_at_pause = self.playback.frame().events == scene.pause().position.events;
         Some(if scene.arrived && !is_at_pause {
             link::with_moment(&pause, self.shown())
         } else {

@@ -1,84 +1,52 @@
 //! The session's state, and the views that the page reads.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::check::{Completion, Explanation, Linearizability, OperationOutcome};
+use glassraft_core::check::{Completion, Linearizability, OperationOutcome};
 use glassraft_core::console::{self, Console, ConsoleEntry, EntryId};
 use glassraft_core::narration::Situation;
 use glassraft_core::promises::{Promise, Verdict};
 use glassraft_core::share::Start;
 use glassraft_core::share::backup::Backup;
 use glassraft_core::stdio::Files;
-use glassraft_core::trace::{BranchId, Branches, DeletedBranch, Recording, Replay, Run};
-use glassraft_core::world::{Action, EventId, Setup, SetupError};
+use glassraft_core::trace::{BranchId, Branches, Recording, Run};
+use glassraft_core::world::{Action, Setup, SetupError};
 
-use crate::model::{Advance, Notice};
-use crate::texts;
+use crate::model::Notice;
 
-use super::event_list::EventList;
-use super::glide::Glide;
-use super::object_requests::ObjectRequests;
+use super::caches::Caches;
+use super::findings::Findings;
+use super::lesson::Lesson;
+use super::origin::Origin;
 use super::picture::Picture;
+use super::playback::Playback;
 use super::remote::Remote;
-use super::scene_progress::SceneProgress;
-use super::task_progress::TaskProgress;
 use super::timeline::TimelineWindow;
-use super::view::{
-    BranchFindings, FollowedCluster, JudgedOperations, ThrottledView, Violation, WaitStatus,
-};
-use super::wait::Wait;
+use super::view::{FollowedCluster, JudgedOperations, ThrottledView, Violation, WaitStatus};
 use super::work::Work;
 
 /// The name of the first branch of a run.
 pub(super) const FIRST_BRANCH: &str = "main";
 
-/// The last explanation with what it explains. It is kept, because finding one reads the whole trace.
-type Explained = Option<((BranchId, Promise, EventId), Rc<Explanation>)>;
-
 /// A run with its branches, the shown moment and the console.
+///
+/// Each part keeps its own invariants, and the methods of the session combine the parts. Every field, constructor and
+/// method that can change a session is private to this layer, so components can only read one.
 pub(crate) struct Session {
-    pub(super) start: Start,
+    pub(super) origin: Origin,
     pub(super) branches: Branches,
-    pub(super) picture: Picture,
-    /// Whether the newest moment is shown. Events of the last step may still follow.
-    pub(super) live: bool,
-    pub(super) work: Option<Work>,
-    pub(super) wait: Wait,
-    /// The step that is under way.
-    pub(super) glide: Option<Glide>,
-    /// A copy of the active branch, for events that are no longer recorded or have not happened yet.
-    pub(super) copy: Option<Box<Replay>>,
-    /// A notice for the store to show.
-    pub(super) notice: Option<Notice>,
     pub(super) console: Console,
-    /// Whether some events left the record before they were checked.
-    pub(super) unchecked: bool,
-    /// How many of the first actions are the page's own.
-    pub(super) prepared: usize,
-    /// False while a saved session is being restored, and if that failed.
-    pub(super) is_complete: bool,
-    pub(super) event_list: Option<EventList>,
-    pub(super) findings: Rc<BranchFindings>,
-    /// Views are made without changing the session, so it is remembered in a cell.
-    pub(super) explained: RefCell<Explained>,
-    pub(super) object_requests: RefCell<ObjectRequests>,
-    pub(super) deleted_branch: Option<DeletedBranch>,
-    /// The scene that is open.
-    pub(super) scene: Option<SceneProgress>,
-    /// The task that is open.
-    pub(super) task: Option<TaskProgress>,
-    /// The tag of the language of its scene or task.
-    pub(super) language: &'static str,
-    /// What the student has done, until the store has recorded it.
-    pub(super) advances: Vec<Advance>,
+    pub(super) playback: Playback,
+    pub(super) lesson: Lesson,
+    pub(super) findings: Findings,
+    pub(super) caches: Caches,
+    /// The work that goes on in the background.
+    pub(super) work: Option<Work>,
     /// The cluster of another process that the page follows.
     pub(super) remote: Option<Remote>,
-    /// The backup with which the run has begun.
-    pub(super) backup: Option<Rc<Backup>>,
-    /// Whether it has got a real backup. That can have secrets, so neither the address nor the database gets the run.
-    pub(super) has_real_data: bool,
+    /// A notice for the store to show.
+    pub(super) notice: Option<Notice>,
 }
 
 impl Session {
@@ -86,54 +54,38 @@ impl Session {
     pub(super) fn new(start: Start, setup: Setup) -> Result<Self, SetupError> {
         let run = Run::new(setup, start.seed)?;
         let mut session = Self {
-            start,
+            origin: Origin::new(start),
             branches: Branches::new(run, FIRST_BRANCH).expect("the name is valid"),
-            picture: Picture::new(start.nodes),
-            live: true,
-            work: None,
-            wait: Wait::default(),
-            glide: None,
-            copy: None,
-            notice: None,
             console: Console::new().interactive(),
-            unchecked: false,
-            prepared: 0,
-            is_complete: true,
-            event_list: None,
-            findings: Rc::default(),
-            explained: RefCell::default(),
-            object_requests: RefCell::default(),
-            deleted_branch: None,
-            scene: None,
-            task: None,
-            language: texts::language(),
-            advances: Vec::new(),
+            playback: Playback::new(start.nodes),
+            lesson: Lesson::new(),
+            findings: Findings::default(),
+            caches: Caches::default(),
+            work: None,
             remote: None,
-            backup: None,
-            has_real_data: false,
+            notice: None,
         };
         session.catch_up();
         Ok(session)
     }
 
-    /// Replaces the run with all its branches, and returns the former ones.
-    pub(super) fn set_branches(&mut self, branches: Branches) -> Branches {
-        let former = std::mem::replace(&mut self.branches, branches);
-        self.wait = Wait::default();
-        self.glide = None;
-        self.copy = None;
-        self.event_list = None;
-        self.findings = Rc::default();
-        self.explained = RefCell::default();
-        self.object_requests = RefCell::default();
-        self.deleted_branch = None;
+    /// Replaces the run with all its branches.
+    pub(super) fn set_branches(&mut self, branches: Branches) {
+        self.branches = branches;
+        self.forget_former_run();
+    }
+
+    /// Drops all that was about the branches that have just been replaced, and checks the new ones.
+    pub(super) fn forget_former_run(&mut self) {
+        self.playback.forget_run();
+        self.findings = Findings::default();
+        self.caches = Caches::default();
         self.console.abort_all();
         self.run_checks();
-        former
     }
 
     pub(crate) fn backup(&self) -> Option<Rc<Backup>> {
-        self.backup.clone()
+        self.origin.backup().cloned()
     }
 
     /// The run of the active branch.
@@ -205,7 +157,7 @@ impl Session {
     }
 
     /// The command that waits for a typed line.
-    pub(super) fn input_reader(&mut self) -> Option<EntryId> {
+    pub(super) fn input_reader(&self) -> Option<EntryId> {
         self.console.entry_reading_input()
     }
 
@@ -215,7 +167,7 @@ impl Session {
             now,
             captions,
             ..
-        } = &self.picture;
+        } = self.playback.picture();
         let record = self.run().trace();
         // What a scene does next begins at the time of its pause.
         let timeline_end = match self.scripted() {
@@ -234,21 +186,18 @@ impl Session {
                 self.run(),
             )),
             actions: self.recording().actions.len(),
-            prepared: self.prepared,
+            prepared: self.origin.prepared(),
             promises: self.promises(),
             explanation: self.explanation(),
-            object_requests: self
-                .object_requests
-                .borrow_mut()
-                .update(self.branch(), frame, record),
+            object_requests: self.caches.object_requests(&self.branches, frame),
             judged: self.judged(),
-            unchecked: self.unchecked,
+            unchecked: self.findings.has_unchecked_events(),
             branches: Rc::new(self.branches.list().collect()),
             branch: self.branch(),
             dropped: record.dropped(),
             recorded: record.len(),
             wait_status: self.wait_status(),
-            findings: Rc::clone(&self.findings),
+            findings: Rc::clone(self.findings.of_branches()),
             scene: self.scene_view(),
             task: self.task_view(),
             cluster: self.remote.as_ref().map(|remote| FollowedCluster {
@@ -262,12 +211,16 @@ impl Session {
 
     /// The start of the timeline's window.
     pub(super) fn window_start(&self) -> Micros {
-        TimelineWindow::start(self.picture.now, self.visible_end(), self.live)
+        TimelineWindow::start(
+            self.playback.now(),
+            self.visible_end(),
+            self.playback.is_live(),
+        )
     }
 
     /// The promises, each with its violation up to the shown moment.
     fn promises(&self) -> Vec<(Promise, Option<Violation>)> {
-        let shown_events = self.picture.frame.events;
+        let shown_events = self.playback.frame().events;
         let violation = |verdict: &Verdict| match verdict {
             Verdict::Violated { at, evidence, .. } if at.0 < shown_events => Some(Violation {
                 at: *at,
@@ -286,7 +239,7 @@ impl Session {
     /// no place in the order, and are counted separately.
     fn judged(&self) -> JudgedOperations {
         let observer = self.console.observer();
-        let shown_events = self.picture.frame.events;
+        let shown_events = self.playback.frame().events;
         let mut judged = JudgedOperations {
             is_undecided: observer.linearizability.verdict() == Linearizability::Undecided,
             ..JudgedOperations::default()
@@ -314,21 +267,11 @@ impl Session {
     }
 
     fn wait_status(&self) -> WaitStatus {
-        if let Some(condition) = &self.wait.condition {
-            let start = condition.started_at();
-            return WaitStatus::Until {
-                condition: condition.to_string().into(),
-                passed: self.picture.now.saturating_sub(start),
-                limit: condition.deadline() - start,
-            };
+        let wait = self.playback.wait();
+        if let Some(status) = wait.status(self.playback.now()) {
+            return status;
         }
-        if let Some(result) = &self.wait.result {
-            return WaitStatus::Ended(Rc::clone(result));
-        }
-        if let Some(kind) = self.wait.nothing_follows {
-            return WaitStatus::NothingFollows(kind);
-        }
-        if !self.live {
+        if !self.playback.is_live() {
             return WaitStatus::Idle;
         }
         let command = |entry: &Rc<ConsoleEntry>, advances_time| WaitStatus::Command {
@@ -341,7 +284,7 @@ impl Session {
         }
         let waiting = self.console.waiting_entry();
         waiting.map_or(WaitStatus::Idle, |entry| {
-            command(entry, self.wait.for_commands)
+            command(entry, wait.is_for_commands())
         })
     }
 }

@@ -1,20 +1,20 @@
 //! A task on the page.
 //!
-//! The run of a task is an ordinary run that begins with the task's preparation. A [`Judge`] follows its active branch.
+//! The run of a task is an ordinary run that begins with the task's preparation. A [`Judge`](glassraft_core::task::Judge) follows its active branch.
 //! Each attempt is a branch, so attempts are saved and restored as branches are.
 
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::share::{Shown, Start, link};
-use glassraft_core::task::{Judge, PreparedTask, Task, TaskSource, deeds_of};
+use glassraft_core::task::{PreparedTask, Task, TaskSource, deeds_of};
 use glassraft_core::trace::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
 
-use crate::model::{Advance, CommandError, Notice, TaskOwner, TaskToOpen};
+use crate::model::{CommandError, Notice, TaskOwner, TaskToOpen};
 
-use super::playback::replay_target;
+use super::playing::replay_target;
 use super::state::{FIRST_BRANCH, Session};
-use super::task_progress::{EarlierAttempt, TaskProgress, TaskView};
+use super::task_progress::TaskView;
 use super::work::{Deferred, Work};
 
 /// For so long after an action, a student waits for what follows, in µs. A failover of Redis takes a minute.
@@ -27,10 +27,12 @@ impl Session {
         let (run, prepared) = task.prepare().map_err(CommandError::Task)?;
         let start = Start::new(run.setup(), run.recording().seed);
         let mut session = Self::new(start, run.setup().clone())?;
-        session.prepared = run.recording().actions.len();
+        session
+            .origin
+            .hand_over_after(run.recording().actions.len());
         session.set_branches(Branches::new(run, FIRST_BRANCH)?);
         session.show_newest();
-        session.task = Some(TaskProgress::new(source, prepared, TaskOwner::User));
+        session.lesson.open_task(source, prepared, TaskOwner::User);
         Ok(session)
     }
 
@@ -51,7 +53,7 @@ impl Session {
         let RunPosition { events, at, .. } = prepared.start;
         let moment = shown.unwrap_or(Shown { events, at });
         let mut session = Self::open_recorded(recording, Some(moment), is_older)?;
-        session.task = Some(TaskProgress::new(source, prepared, owner));
+        session.lesson.open_task(source, prepared, owner);
         Ok(session)
     }
 
@@ -62,43 +64,23 @@ impl Session {
         recording: &Recording,
     ) -> Result<(), CommandError> {
         let prepared = prepare_for(&task.source, recording)?;
-        self.task = Some(TaskProgress::new(task.source.clone(), prepared, task.owner));
+        self.lesson
+            .open_task(task.source.clone(), prepared, task.owner);
         Ok(())
     }
 
     /// Judges what has happened since the last call. The run pauses when the task is solved.
     pub(super) fn judge_task(&mut self) {
-        let (branch, is_busy) = (self.branch(), self.is_busy());
-        let Some(task) = self.task.as_mut().filter(|_| !is_busy) else {
+        if self.is_busy() {
+            return;
+        }
+        let shown = self.shown();
+        let Some(solution) = self.lesson.judge_task(&self.branches, shown) else {
             return;
         };
-        let is_other_branch = task.branch.replace(branch) != Some(branch);
-        if is_other_branch {
-            task.judge = Judge::new(Rc::clone(&task.prepared));
-        }
-        if is_other_branch || task.branches != self.branches.list().count() {
-            task.branches = self.branches.list().count();
-            task.attempts = attempts(&self.branches, &task.prepared);
-        }
-        let was_solved = task.judge.solved().is_some();
-        task.judge.observe(self.branches.run());
-        let Some(solved) = task.judge.solved().filter(|_| !was_solved) else {
-            return;
-        };
-        if let (TaskSource::BuiltIn(built_in), TaskOwner::User) = (&*task.source, task.owner) {
-            self.advances.push(Advance::Solved(built_in));
-        }
-        if is_other_branch {
-            return;
-        }
-        self.wait.pause_requested = true;
-        // The run may be beyond a solution that held only for a moment.
-        let goals = task
-            .judge
-            .goals_at(self.picture.frame.events, self.picture.now);
-        let moment = solved.moment;
-        if !goals.iter().all(|goal| goal.holds)
-            && let Err(error) = self.show_opened(Some(moment))
+        self.playback.wait_mut().request_pause();
+        if !solution.still_holds
+            && let Err(error) = self.show_opened(Some(solution.moment))
         {
             self.notice = Some(Notice::CommandFailed(error));
         }
@@ -106,22 +88,17 @@ impl Session {
 
     /// Whether a student waits for the timeouts that the last action has started. Time passes faster then.
     pub(super) fn task_waits(&self) -> bool {
-        let judge = self.task.as_ref().map(|task| &task.judge);
+        let judge = self.lesson.task().map(|task| &task.judge);
         let last = judge
             .filter(|judge| judge.solved().is_none())
             .and_then(|judge| judge.deeds().last());
-        last.is_some_and(|deed| self.picture.now < deed.moment.at + WAITED_FOR_US)
+        last.is_some_and(|deed| self.playback.now() < deed.moment.at + WAITED_FOR_US)
     }
 
     /// Ends the task. Its run goes on, and a notice leads back if the student has tried anything.
     pub(super) fn leave_task(&mut self) {
-        let is_tried =
-            |task: &TaskProgress| !task.judge.deeds().is_empty() || !task.attempts.is_empty();
-        if let Some(task) = self.task.take().filter(is_tried) {
-            self.notice = Some(Notice::TaskLeft(TaskToOpen {
-                source: (*task.source).clone(),
-                owner: task.owner,
-            }));
+        if let Some(task) = self.lesson.leave_task() {
+            self.notice = Some(Notice::TaskLeft(task));
         }
     }
 
@@ -133,7 +110,7 @@ impl Session {
     /// Starts a branch after this many events. In a task, it starts no earlier than the student takes over, and
     /// replaces the oldest attempt if there are too many.
     pub(super) fn fork_at(&mut self, events: u64, deferred: Deferred) -> Result<(), CommandError> {
-        let first = self.task.as_ref().map(|task| task.prepared.start.events);
+        let first = self.lesson.task().map(|task| task.prepared.start.events);
         let ids: Vec<BranchId> = self.branches.list().map(|branch| branch.id).collect();
         if first.is_some()
             && ids.len() == MAX_BRANCHES
@@ -148,7 +125,7 @@ impl Session {
 
     /// Lets a new branch of a task complete its preparation, in which time may pass after the last event.
     pub(super) fn finish_preparation(&mut self) {
-        if let Some(task) = &self.task
+        if let Some(task) = self.lesson.task()
             && self.branches.run().now() < task.prepared.start.at
         {
             self.branches.run_mut().advance(task.prepared.start.at);
@@ -156,7 +133,7 @@ impl Session {
     }
 
     pub(super) fn task_view(&self) -> Option<Rc<TaskView>> {
-        let task = self.task.as_ref()?;
+        let task = self.lesson.task()?;
         let goals_at = |Shown { events, at }| task.judge.goals_at(events, at);
         let mut solved = task.judge.solved().cloned();
         for text in solved.iter_mut().flat_map(|solved| &mut solved.why) {
@@ -181,7 +158,7 @@ impl Session {
     /// The fragment of a URL that opens the run of this fragment with the task, if one is open. `None` if the task
     /// is too long for a link.
     pub(super) fn with_task(&self, run: String) -> Option<String> {
-        match &self.task {
+        match self.lesson.task() {
             Some(task) => Some(TaskSource::with_run(task.fragment.as_ref()?, &run)),
             None => Some(run),
         }
@@ -189,7 +166,7 @@ impl Session {
 
     /// The fragment of a URL that opens the solution at its moment; `None` if it is too long for a link.
     pub(crate) fn solution_fragment(&self) -> Option<String> {
-        let moment = self.task.as_ref()?.judge.solved()?.moment;
+        let moment = self.lesson.task()?.judge.solved()?.moment;
         let run = link::encode(self.recording()).ok()?;
         self.with_task(link::with_moment(&run, moment))
     }
@@ -199,22 +176,4 @@ fn prepare_for(source: &TaskSource, recording: &Recording) -> Result<PreparedTas
     Task::parse(source.text())
         .and_then(|task| task.prepare_for(recording))
         .map_err(CommandError::Task)
-}
-
-/// The other branches in which the student has done something, newest first.
-fn attempts(branches: &Branches, task: &PreparedTask) -> Rc<[EarlierAttempt]> {
-    let others = branches
-        .list()
-        .filter(|branch| branch.id != branches.active());
-    let mut attempts: Vec<EarlierAttempt> = others
-        .filter_map(|branch| {
-            let deeds = deeds_of(&branches.recording(branch.id)?, task);
-            (!deeds.is_empty()).then_some(EarlierAttempt {
-                branch: branch.id,
-                deeds,
-            })
-        })
-        .collect();
-    attempts.reverse();
-    attempts.into()
 }

@@ -3,26 +3,28 @@
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::console::{ConditionWait, WaitResult};
-use glassraft_core::trace::StepKind;
+use glassraft_core::console::{ConditionWait, Console, WaitResult};
+use glassraft_core::trace::{Run, StepKind};
 
 use crate::model::UntilResult;
+
+use super::view::WaitStatus;
 
 /// The condition or commands that the run waits for.
 #[derive(Default)]
 pub(super) struct Wait {
     /// The condition that ends playing.
-    pub(super) condition: Option<ConditionWait>,
-    /// Whether to run to the condition as fast as possible.
-    pub(super) full_speed: bool,
+    condition: Option<ConditionWait>,
+    /// Whether to run to the condition as fast as possible. It is false without a condition.
+    full_speed: bool,
     /// Whether time passes until all commands have ended, though the run is paused.
-    pub(super) for_commands: bool,
+    for_commands: bool,
     /// The result of the last condition.
-    pub(super) result: Option<Rc<UntilResult>>,
+    result: Option<Rc<UntilResult>>,
     /// The kind of the last step, if no such event follows.
-    pub(super) nothing_follows: Option<StepKind>,
+    nothing_follows: Option<StepKind>,
     /// Whether the store has to pause the run.
-    pub(super) pause_requested: bool,
+    pause_requested: bool,
 }
 
 impl Wait {
@@ -33,6 +35,78 @@ impl Wait {
             full_speed,
             ..Self::default()
         };
+    }
+
+    pub(super) fn condition(&self) -> Option<&ConditionWait> {
+        self.condition.as_ref()
+    }
+
+    /// Whether the run plays to its condition as fast as possible.
+    pub(super) fn is_at_full_speed(&self) -> bool {
+        self.full_speed
+    }
+
+    /// Lets time pass until all commands have ended, though the run is paused.
+    pub(super) fn start_for_commands(&mut self) {
+        self.for_commands = true;
+    }
+
+    pub(super) fn is_for_commands(&self) -> bool {
+        self.for_commands
+    }
+
+    /// Runs the world up to a time, or until the wait ends. Returns the result of a condition that has ended, for
+    /// [`Self::finish`].
+    pub(super) fn advance(
+        &mut self,
+        console: &mut Console,
+        run: &mut Run,
+        at: Micros,
+        over_budget: impl FnMut() -> bool,
+    ) -> Option<WaitResult> {
+        self.dismiss();
+        if let Some(condition) = &self.condition {
+            return console.advance_until(run, at, condition, over_budget);
+        }
+        if self.for_commands {
+            self.for_commands = !console.advance_until_idle(run, at, over_budget);
+        } else {
+            console.advance_to(run, at, over_budget);
+        }
+        None
+    }
+
+    /// Records that a step has found no event of its kind.
+    pub(super) fn report_nothing_follows(&mut self, kind: StepKind) {
+        self.nothing_follows = Some(kind);
+    }
+
+    /// Asks the store to pause the run.
+    pub(super) fn request_pause(&mut self) {
+        self.pause_requested = true;
+    }
+
+    pub(super) fn is_pause_requested(&self) -> bool {
+        self.pause_requested
+    }
+
+    /// Whether a pause was requested since the last call.
+    pub(super) fn take_pause_request(&mut self) -> bool {
+        std::mem::take(&mut self.pause_requested)
+    }
+
+    /// What the page says about the condition or the last step at the shown time, if anything.
+    pub(super) fn status(&self, now: Micros) -> Option<WaitStatus> {
+        if let Some(condition) = &self.condition {
+            let start = condition.started_at();
+            return Some(WaitStatus::Until {
+                condition: condition.to_string().into(),
+                passed: now.saturating_sub(start),
+                limit: condition.deadline() - start,
+            });
+        }
+        let ended = self.result.clone().map(WaitStatus::Ended);
+        ended.or(self.nothing_follows.map(WaitStatus::NothingFollows))
     }
 
     /// Whether the run plays for a condition or for commands.

@@ -35,7 +35,7 @@ impl Session {
     /// Why a promise is broken, if it is at the shown moment.
     pub(crate) fn shown_evidence(&self, promise: Promise) -> Option<String> {
         match self.console.observer().verdict(promise) {
-            Verdict::Violated { at, evidence, .. } if at.0 < self.picture.frame.events => {
+            Verdict::Violated { at, evidence, .. } if at.0 < self.playback.frame().events => {
                 Some(without_events(evidence))
             }
             _ => None,
@@ -61,7 +61,7 @@ impl Session {
 
     /// The messages to and from services that had not arrived at the last shown event.
     pub(crate) fn service_flights(&self) -> Vec<ServiceFlight> {
-        let frame = &self.picture.frame;
+        let frame = self.playback.frame();
         let recent = self
             .run()
             .trace()

@@ -6,7 +6,7 @@ use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
-use crate::session::{use_store, use_view};
+use crate::session::{Session, use_store, use_view};
 use crate::texts::numbers::grouped;
 use crate::texts::{phrase, real_cluster};
 use crate::ui::console::Console;
@@ -61,7 +61,7 @@ fn Members() -> Html {
         .into_iter()
         .filter(|(_, cells)| cells.iter().any(Option::is_some));
     let body = known.map(|(name, cells)| html! { <tr key={name}><th scope="row">{ name }</th>{ for cells.into_iter().map(cell) }</tr> });
-    let of_keys = store.query(|session| session.catalog_errors());
+    let of_keys = store.query(Session::catalog_errors);
     let silent = report
         .nodes()
         .filter(|(_, member)| !member.error.is_empty());

@@ -4,7 +4,7 @@ use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::model::Inspection;
-use crate::session::{SessionCommand, Store, View, use_store, use_view};
+use crate::session::{Session, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, workloads};
 use crate::ui::widgets::{Button, PtrEq};
 
@@ -47,10 +47,7 @@ pub(crate) fn inspected(store: &Store, inspection: Inspection) -> Option<Html> {
         Inspection::Stage => return None,
         Inspection::Request(event) => html! { <><Request key={event.0} {event} /></> },
         Inspection::Backup => {
-            let (backup, key) = (
-                PtrEq(store.query(|session| session.backup())?),
-                store.view().runs,
-            );
+            let (backup, key) = (PtrEq(store.query(Session::backup)?), store.view().runs);
             html! { <><BackupView {key} {backup} /></> }
         }
         Inspection::Logs => html! { <Logs /> },

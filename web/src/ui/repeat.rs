@@ -5,7 +5,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{use_store, use_view};
+use crate::session::{Session, use_store, use_view};
 use crate::texts::{self, Phrase};
 use crate::ui::widgets::Button;
 use crate::words::explanation as words;
@@ -69,7 +69,7 @@ pub(crate) fn Repeat() -> Html {
                 } else {
                     None
                 };
-                save(whole.unwrap_or_else(|| store.query(|session| session.recorded_test())));
+                save(whole.unwrap_or_else(|| store.query(Session::recorded_test)));
             });
         })
     };
@@ -82,7 +82,7 @@ pub(crate) fn Repeat() -> Html {
                 .lines()
                 .filter_map(|line| line.strip_prefix("## "))
                 .collect();
-            let left_out = store.query(|session| session.has_message_faults());
+            let left_out = store.query(Session::has_message_faults);
             Some(words::repeated(*broken, *runs, &steps, left_out))
         }
         Repetition::Ended(Err(reason)) => Some(words::not_repeated(reason)),

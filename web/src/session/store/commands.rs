@@ -55,8 +55,8 @@ impl Store {
                 session().run_until(&condition, false)?;
                 view.playing = true;
             }
-            SessionCommand::DismissResult => session().wait.dismiss(),
-            SessionCommand::FinishCommands => session().wait.for_commands = true,
+            SessionCommand::DismissResult => session().playback.wait_mut().dismiss(),
+            SessionCommand::FinishCommands => session().playback.wait_mut().start_for_commands(),
             SessionCommand::Cancel => session().cancel(),
 
             SessionCommand::RestartRun => self.start_run(&Rc::clone(&view.setup), view)?,
@@ -76,7 +76,7 @@ impl Store {
             SessionCommand::NextPause => view.playing = session().next_pause()?,
             SessionCommand::PreviousPause => session().previous_pause()?,
             SessionCommand::ReturnToScene => session().show_pause()?,
-            SessionCommand::Guess(answer) => session().guess(answer),
+            SessionCommand::Guess(answer) => session().lesson.guess(answer),
             SessionCommand::LeaveScene => self.leave_scene(view)?,
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
             SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
@@ -103,13 +103,13 @@ impl Store {
 
             SessionCommand::ToggleNode(node) => {
                 session().toggle_node(node)?;
-                view.playing |= session().scene.is_some();
+                view.playing |= session().lesson.scene().is_some();
             }
             SessionCommand::Act(actions) => session().act(actions)?,
 
             SessionCommand::SubmitLine(node, line) => {
                 session().submit(node, line)?;
-                view.playing |= session().scene.is_some();
+                view.playing |= session().lesson.scene().is_some();
             }
             SessionCommand::RunLine(node, line) => {
                 view.prompt = None;
@@ -135,7 +135,7 @@ impl Store {
 fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandError> {
     if view.playing {
         view.playing = false;
-        session.pause();
+        session.playback.pause();
     } else if session.scene_waits() {
         view.playing = session.next_pause()?;
     } else if !session.scene_has_ended() {

@@ -103,11 +103,11 @@ impl Store {
         let view = View {
             page: initial.page,
             side_by_side: initial.side_by_side,
-            tab: initial::first_tab(session.start.system),
+            tab: initial::first_tab(session.origin.start().system),
             playing: initial.playing,
             speed: initial.speed.unwrap_or_default(),
             notice: initial.notice.map(Rc::new),
-            voice: initial::stored_voice(session.start.system),
+            voice: initial::stored_voice(session.origin.start().system),
             theme: initial::stored_theme(),
             reduced_motion: browser::prefers_reduced_motion(),
             progress: Rc::new(stored_progress().unwrap_or_default()),
@@ -158,9 +158,9 @@ impl Store {
         Rc::clone(&self.0.view.borrow())
     }
 
-    /// Reads what the view does not contain.
-    pub(crate) fn query<T>(&self, query: impl FnOnce(&mut Session) -> T) -> T {
-        query(&mut self.0.session.borrow_mut())
+    /// Reads what the view does not contain. The session is borrowed meanwhile, so `query` must not send a command.
+    pub(crate) fn query<T>(&self, query: impl FnOnce(&Session) -> T) -> T {
+        query(&self.0.session.borrow())
     }
 
     /// Whether the run has too many actions for a link.
@@ -178,12 +178,13 @@ impl Store {
         {
             let mut session = self.0.session.borrow_mut();
             session.judge_task();
-            renew_throttled |= !session.advances.is_empty();
-            progress::record_advances(&mut session, &mut view);
-            if std::mem::take(&mut session.wait.pause_requested) {
+            let advances = session.lesson.take_advances();
+            renew_throttled |= !advances.is_empty();
+            progress::record_advances(advances, &session.lesson, &mut view);
+            if session.playback.wait_mut().take_pause_request() {
                 view.playing = false;
                 renew_throttled = true;
-                session.pause();
+                session.playback.pause();
             }
             update(&mut view, &mut session, renew_throttled);
             if renew_throttled {
@@ -272,13 +273,13 @@ fn first_view(session: &Session) -> View {
         written: Rc::default(),
         has_former: false,
         fresh_run: None,
-        start: session.start,
+        start: session.origin.start(),
         setup: Rc::new(session.setup().clone()),
         runs: 0,
         playing: false,
         speed: Speed::default(),
         step_kind: StepKind::Change,
-        live: session.live,
+        live: session.playback.is_live(),
         busy: session.is_busy(),
         now: throttled.now,
         end: session.visible_end(),
@@ -302,7 +303,7 @@ fn first_view(session: &Session) -> View {
 
 /// Updates what the view shows of the session.
 fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
-    session.follow_language();
+    session.lesson.follow_language();
     if let Some(notice) = session.notice.take() {
         view.notice = Some(Rc::new(notice));
     }
@@ -310,13 +311,13 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     if *view.setup != *session.setup() {
         view.setup = Rc::new(session.setup().clone());
     }
-    view.live = session.live;
+    view.live = session.playback.is_live();
     view.busy = session.is_busy();
-    view.now = session.picture.now;
+    view.now = session.playback.now();
     view.end = session.visible_end();
     view.window_start = session.window_start();
-    view.frame = session.picture.frame.clone();
-    view.replies = Rc::clone(&session.picture.replies);
+    view.frame = session.playback.frame().clone();
+    view.replies = Rc::clone(&session.playback.picture().replies);
     if !is_same(session.entries(), &view.entries) {
         view.entries = Rc::new(session.entries().cloned().collect());
     }

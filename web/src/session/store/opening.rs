@@ -115,7 +115,7 @@ impl Store {
             return Ok(());
         };
         let mut session = Session::open(recording, None)?;
-        (session.backup, session.has_real_data) = (Some(backup), true);
+        session.origin.begin_with(backup);
         self.replace_session(session, None, view);
         view.leave_presentation();
         (view.inspection, view.tab) = (Some(Inspection::Backup), Tab::Tables);
@@ -189,7 +189,7 @@ impl Store {
     ) -> Session {
         self.save_now();
         self.0.autosave.start_session(id);
-        view.start = session.start;
+        view.start = session.origin.start();
         view.setup = Rc::new(session.setup().clone());
         view.voice = stored_voice(view.setup.system);
         *self.0.linked.borrow_mut() = None;

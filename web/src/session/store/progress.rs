@@ -3,18 +3,18 @@
 use std::rc::Rc;
 
 use crate::model::{Advance, PageView, QuizAnswer};
-use crate::session::state::Session;
+use crate::session::lesson::Lesson;
 use crate::session::view::View;
 use crate::storage::store_advance;
 
-/// Stores what the student has done in the session.
-pub(super) fn record_advances(session: &mut Session, view: &mut View) {
-    for advance in std::mem::take(&mut session.advances) {
+/// Stores what the student has done in a lesson.
+pub(super) fn record_advances(advances: Vec<Advance>, lesson: &Lesson, view: &mut View) {
+    for advance in advances {
         if let Advance::Answered { question, is_right } = advance {
             if let Some(quiz) = &mut view.quiz
                 && quiz.question() == Some(question)
             {
-                let scene = session.scene.as_ref();
+                let scene = lesson.scene();
                 Rc::make_mut(quiz).answers.push(QuizAnswer {
                     question,
                     is_right,

@@ -15,7 +15,7 @@ use super::{RunLink, Store};
 impl Session {
     /// Whether address and database get the run by themselves.
     fn is_kept(&self) -> bool {
-        self.remote.is_none() && !self.has_real_data
+        self.remote.is_none() && !self.origin.has_real_data()
     }
 }
 
@@ -38,7 +38,9 @@ impl Store {
             self.moment_fragment(session)
         };
         self.0.exceeds_link.set(fragment.is_none());
-        if let Some(fragment) = fragment.filter(|_| !session.has_real_data || scene.is_some()) {
+        if let Some(fragment) =
+            fragment.filter(|_| !session.origin.has_real_data() || scene.is_some())
+        {
             self.0.address_bar.set(view.page.add_to(&fragment));
         }
     }
@@ -115,7 +117,7 @@ impl Store {
                 .unwrap_or_default(),
             playing: view.playing,
             speed: view.speed.name().to_owned(),
-            prepared: self.0.session.borrow().prepared as u64,
+            prepared: self.0.session.borrow().origin.prepared() as u64,
             ..SessionSummary::new(&session, SavedAt(browser::epoch_ms()))
         };
         (summary, session)
@@ -142,7 +144,7 @@ impl Store {
         if !autosave.has_changed(&fingerprint) {
             return;
         }
-        let is_complete = self.0.session.borrow().is_complete;
+        let is_complete = self.0.session.borrow().origin.is_complete();
         let (summary, session) = self.to_saved("");
         let store = self.clone();
         autosave.save(fingerprint, is_complete, summary, &session, move |error| {

@@ -5,13 +5,10 @@ use std::rc::Rc;
 
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{Shown, link};
-use glassraft_core::world::EventId;
 
 use crate::browser;
 use crate::model::{CommandError, PageView};
 use crate::session::film::{self, AHEAD_US, Film, Shot};
-use crate::session::narration::caption_at;
-use crate::session::picture::REPLY_SHOWN_US;
 use crate::session::state::Session;
 use crate::session::view::SceneView;
 use crate::session::work::SceneOpening;
@@ -36,7 +33,7 @@ impl Studio {
         is_wanted: &Cell<bool>,
     ) -> Result<Option<Self>, CommandError> {
         let (recording, shown, source) = page.query(|session| {
-            let source = session.scene.as_ref().map(|scene| scene.source.clone());
+            let source = session.lesson.scene().map(|scene| scene.source.clone());
             (session.recording().clone(), session.shown(), source)
         });
         let end = Shown {
@@ -66,21 +63,20 @@ impl Studio {
 
     /// The scene of the lesson.
     pub(crate) fn scene(&self) -> Option<SceneView> {
-        self.lesson.as_ref()?.query(|session| session.scene_view())
+        self.lesson.as_ref()?.query(Session::scene_view)
     }
 
     /// A store that shows a picture, until the next one is asked for.
     pub(crate) fn show(&self, shot: &Shot) -> Result<Store, CommandError> {
         let store = self.store(shot);
         let mut view = (*store.view()).clone();
-        store.query(|session| {
-            if let Some(pause) = shot.pause {
-                session.show_pause_at(pause)?;
-            }
-            session.show_with_replies(shot.moment());
-            update(&mut view, session, true);
-            Ok::<(), CommandError>(())
-        })?;
+        let session = &mut *store.0.session.borrow_mut();
+        if let Some(pause) = shot.pause {
+            session.show_pause_at(pause)?;
+        }
+        let run = session.branches.run();
+        session.playback.show_with_replies(run, shot.moment());
+        update(&mut view, session, true);
         *store.0.view.borrow_mut() = Rc::new(view);
         Ok(store.clone())
     }
@@ -89,7 +85,7 @@ impl Studio {
     pub(crate) fn fragment(&self, shot: &Shot) -> Option<String> {
         self.store(shot).query(|session| match shot.pause {
             Some(pause) => {
-                let scene = session.scene.as_ref()?.fragment.as_ref()?;
+                let scene = session.lesson.scene()?.fragment.as_ref()?;
                 Some(SceneSource::with_pause(scene, pause))
             }
             None => {
@@ -122,23 +118,4 @@ fn projected(session: Session, page: &Store) -> Store {
     (view.page, view.voice) = (PageView::Presenting, page.view().voice);
     *store.0.view.borrow_mut() = Rc::new(view);
     store
-}
-
-impl Session {
-    /// Shows a moment with what clients have heard shortly before.
-    fn show_with_replies(&mut self, Shown { events, at }: Shown) {
-        let run = self.branches.run();
-        let earlier = run.event_count_at(at.saturating_sub(REPLY_SHOWN_US));
-        let Ok(frame) = run.frame_after(earlier.unwrap_or(events).min(events)) else {
-            return;
-        };
-        let later = run.trace().since(EventId(frame.events));
-        self.picture.replace(frame, at, None);
-        for (_, event) in later.take_while(|(id, _)| id.0 < events) {
-            self.picture.apply(event, false);
-        }
-        self.picture.set_time(at);
-        let caption = caption_at(run, &self.picture.frame, at);
-        self.picture.captions.replace(caption);
-    }
 }

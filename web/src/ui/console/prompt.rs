@@ -6,7 +6,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{SessionCommand, Store, use_store, use_view};
+use crate::session::{Session, SessionCommand, Store, use_store, use_view};
 use crate::texts;
 use crate::ui::widgets::Select;
 use crate::words;
@@ -165,7 +165,7 @@ impl Typing<'_> {
     }
 
     fn recall(&self, recalled: &mut Recalled, steps: isize) {
-        let history = self.store.query(|session| session.history());
+        let history = self.store.query(Session::history);
         let before = recalled.back;
         recalled.back = before.saturating_add_signed(steps).min(history.len());
         if recalled.back == before {

@@ -8,7 +8,9 @@ use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::browser::use_size;
-use crate::session::{SessionCommand, Story as Drawn, StoryMessage, View, use_store, use_view};
+use crate::session::{
+    Session, SessionCommand, Story as Drawn, StoryMessage, View, use_store, use_view,
+};
 use crate::texts;
 use crate::ui::widgets::px;
 use crate::words;
@@ -94,9 +96,7 @@ pub(super) fn Story() -> Html {
             .filter(|_| has_story(view))
     });
     let key = explained.as_ref().map(|explanation| explanation.at.event);
-    let queried = use_memo(key, |key| {
-        key.and_then(|_| store.query(|session| session.story()))
-    });
+    let queried = use_memo(key, |key| key.and_then(|_| store.query(Session::story)));
     let drawn = explained.zip(queried.as_ref().as_ref());
     html! {
         <div class="moments-chart" ref={place}>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::ExportFormat;
-use crate::session::use_store;
+use crate::session::{Session, use_store};
 use crate::texts;
 use crate::ui::widgets::{Button, FileButton, OnFile};
 
@@ -15,7 +15,7 @@ pub(super) fn Files() -> Html {
     let save = {
         let store = store.clone();
         Callback::from(move |_: MouseEvent| {
-            let scenario = store.query(|session| session.scenario());
+            let scenario = store.query(Session::scenario);
             browser::download("glassraft.json", "application/json", scenario.as_bytes());
         })
     };

@@ -6,7 +6,7 @@ use glassraft_core::trace::NodeState;
 use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
-use crate::session::{use_store, use_view};
+use crate::session::{Session, use_store, use_view};
 use crate::ui::widgets::px;
 use crate::words::beginning;
 
@@ -40,7 +40,7 @@ pub(super) fn Ends(props: &EndsProps) -> Html {
             .then_some((view.throttled.branch, down))
     });
     let ends = use_memo(shown, |shown| match shown {
-        Some(_) => store.query(|session| session.program_ends()),
+        Some(_) => store.query(Session::program_ends),
         None => Vec::new(),
     });
     let layout = &props.layout;

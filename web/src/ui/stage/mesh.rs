@@ -12,7 +12,7 @@ use glassraft_core::world::{EventId, MAX_NODES, Service, SystemId, Topology};
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::session::{SessionCommand, View, use_store, use_view};
+use crate::session::{Session, SessionCommand, View, use_store, use_view};
 use crate::texts::numbers::{decimal, seconds};
 use crate::texts::{phrase, workloads};
 use crate::ui::widgets::px;
@@ -205,7 +205,7 @@ fn MeshFlights(props: &MeshFlightsProps) -> Html {
     let MeshFlightsProps { places, on_point } = props;
     let store = use_store();
     let (events, now) = use_view(|view| (view.frame.events, view.now));
-    let of_services = use_memo(events, |_| store.query(|session| session.service_flights()));
+    let of_services = use_memo(events, |_| store.query(Session::service_flights));
     let view = store.view();
     let flights = view.frame.in_flight.by_age();
     let calls = of_services

@@ -7,7 +7,7 @@ use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
-use crate::session::{STRAY_SHOWN_US, StrayMessage, use_store, use_view};
+use crate::session::{STRAY_SHOWN_US, Session, StrayMessage, use_store, use_view};
 use crate::ui::widgets::px;
 use crate::words;
 
@@ -30,7 +30,7 @@ pub(super) fn Strays(props: &StraysProps) -> Html {
         has_programs.then_some(view.frame.events)
     });
     let strays = use_memo(shown, |shown| match shown {
-        Some(_) => store.query(|session| session.stray_messages()),
+        Some(_) => store.query(Session::stray_messages),
         None => BTreeMap::new(),
     });
     let last: Option<Micros> = strays.values().map(|stray| stray.at).max();

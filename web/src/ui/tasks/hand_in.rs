@@ -6,7 +6,7 @@ use glassraft_core::task::Deed;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{TaskView, use_store};
+use crate::session::{Session, TaskView, use_store};
 use crate::texts;
 use crate::ui::widgets::{Button, CopyButton};
 
@@ -18,7 +18,7 @@ pub(super) struct HandInProps {
 #[component]
 pub(super) fn HandIn(props: &HandInProps) -> Html {
     let task = &props.task;
-    let Some(fragment) = use_store().query(|session| session.solution_fragment()) else {
+    let Some(fragment) = use_store().query(Session::solution_fragment) else {
         return html! { <p class="problem">{ texts::tasks::hand_in_too_long() }</p> };
     };
     let link = browser::address_with(&fragment);

@@ -1,0 +1,90 @@
+//! What views and queries remember between two calls, because finding it reads much of the trace.
+
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::ops::Range;
+use std::rc::Rc;
+
+use glassraft_core::check::{Explanation, RunObserver, explain, to_explain};
+use glassraft_core::promises::Promise;
+use glassraft_core::trace::{BranchId, Branches, EventFilter, Frame};
+use glassraft_core::world::EventId;
+
+use super::event_list::EventList;
+use super::object_requests::{ObjectRequest, ObjectRequests};
+use super::view::EventListing;
+
+/// An explanation, with the violation that it explains.
+type Explained = ((BranchId, Promise, EventId), Rc<Explanation>);
+
+/// Each cache notices by itself that another branch is active. Ids of branches are unique only within a run, so another
+/// run needs new caches.
+///
+/// Queries have only a shared reference to the session, so the caches are cells. No method returns a borrow of a cell or
+/// calls back while it holds one, so none can be borrowed twice.
+#[derive(Default)]
+pub(super) struct Caches {
+    event_list: RefCell<Option<EventList>>,
+    explained: RefCell<Option<Explained>>,
+    object_requests: RefCell<ObjectRequests>,
+}
+
+impl Caches {
+    /// Lists the events of the active branch that pass a filter. The listing counts those among the first `visible`
+    /// events, and finds the last one among the first `shown`.
+    pub(super) fn list_events(
+        &self,
+        branches: &Branches,
+        filter: &EventFilter,
+        shown: u64,
+        visible: u64,
+    ) -> EventListing {
+        let branch = branches.active();
+        let mut cached = self.event_list.borrow_mut();
+        cached.take_if(|list| !list.is_of(branch, filter));
+        let list = cached.get_or_insert_with(|| EventList::new(branch, filter.clone()));
+        list.update(branches.run().trace());
+        list.listing(shown, visible)
+    }
+
+    /// A part of the events that were listed last.
+    pub(super) fn listed_events(&self, range: Range<usize>) -> Vec<EventId> {
+        let list = self.event_list.borrow();
+        list.as_ref()
+            .map_or_else(Vec::new, |list| list.ids(range).collect())
+    }
+
+    /// The listed event `steps` after the last one among the first `shown` events, or before it if negative.
+    pub(super) fn listed_neighbour(&self, shown: u64, steps: isize) -> Option<EventId> {
+        self.event_list.borrow().as_ref()?.neighbour(shown, steps)
+    }
+
+    /// The moments that explain a promise that is broken in the active branch.
+    pub(super) fn explanation(
+        &self,
+        branches: &Branches,
+        observer: &RunObserver,
+    ) -> Option<Rc<Explanation>> {
+        let (promise, at) = to_explain(observer)?;
+        let key = (branches.active(), promise, at);
+        let mut explained = self.explained.borrow_mut();
+        if let Some((known, explanation)) = &*explained
+            && *known == key
+        {
+            return Some(Rc::clone(explanation));
+        }
+        let explanation = Rc::new(explain(branches.run(), observer)?);
+        *explained = Some((key, Rc::clone(&explanation)));
+        Some(explanation)
+    }
+
+    /// The newest requests of kube-apiserver up to a frame of the active branch, oldest first.
+    pub(super) fn object_requests(
+        &self,
+        branches: &Branches,
+        frame: &Frame,
+    ) -> Rc<VecDeque<ObjectRequest>> {
+        let mut requests = self.object_requests.borrow_mut();
+        requests.update(branches.active(), frame, branches.run().trace())
+    }
+}

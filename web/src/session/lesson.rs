@@ -1,0 +1,199 @@
+//! The scene or the task of a session, and what the student has achieved in it.
+
+use std::rc::Rc;
+
+use glassraft_core::scene::Pause;
+use glassraft_core::share::Shown;
+use glassraft_core::task::{Judge, PreparedTask, TaskSource, deeds_of};
+use glassraft_core::trace::Branches;
+
+use crate::model::{Advance, Item, TaskOwner, TaskToOpen};
+use crate::texts::{self, lessons};
+
+use super::pace::Pace;
+use super::scene_progress::SceneProgress;
+use super::task_progress::{EarlierAttempt, TaskProgress};
+
+/// What is taught on a run. Others can read the scene and the task, but only the methods here change them, so no
+/// achievement goes unrecorded. A method about a scene or a task does nothing if none is open.
+pub(super) struct Lesson {
+    scene: Option<SceneProgress>,
+    task: Option<TaskProgress>,
+    /// The tag of the language of the scene and the task.
+    language: &'static str,
+    /// What the student has done, until the store has recorded it.
+    advances: Vec<Advance>,
+}
+
+/// The solution that a student has just reached.
+pub(super) struct Solution {
+    pub(super) moment: Shown,
+    /// Whether all goals hold at the shown moment, too. The run may be beyond a solution that held only briefly.
+    pub(super) still_holds: bool,
+}
+
+impl Lesson {
+    /// A lesson with neither a scene nor a task, in the language of the page.
+    pub(super) fn new() -> Self {
+        Self {
+            scene: None,
+            task: None,
+            language: texts::language(),
+            advances: Vec::new(),
+        }
+    }
+
+    pub(super) fn scene(&self) -> Option<&SceneProgress> {
+        self.scene.as_ref()
+    }
+
+    pub(super) fn task(&self) -> Option<&TaskProgress> {
+        self.task.as_ref()
+    }
+
+    /// Whether a scene or a task is open.
+    pub(super) fn is_open(&self) -> bool {
+        self.scene.is_some() || self.task.is_some()
+    }
+
+    /// What the student has done since the last call.
+    pub(super) fn take_advances(&mut self) -> Vec<Advance> {
+        std::mem::take(&mut self.advances)
+    }
+
+    /// Translates the open scene or task, if the page has another language than at the last call.
+    pub(super) fn follow_language(&mut self) {
+        if std::mem::replace(&mut self.language, texts::language()) == texts::language() {
+            return;
+        }
+        if let Some(scene) = &mut self.scene {
+            let translation = lessons::translation(Item::of_scene(&scene.source));
+            Rc::make_mut(&mut scene.played).translate(&translation);
+        }
+        if let Some(task) = &mut self.task {
+            task.translation = lessons::translation(Item::of_task(&task.source));
+            Rc::make_mut(&mut task.prepared).translate(&task.translation);
+        }
+    }
+
+    pub(super) fn open_scene(&mut self, scene: SceneProgress) {
+        self.scene = Some(scene);
+    }
+
+    pub(super) fn leave_scene(&mut self) {
+        self.scene = None;
+    }
+
+    /// Makes a pause the present one. The run has yet to come to it.
+    pub(super) fn aim_at(&mut self, pause: usize) {
+        if let Some(scene) = &mut self.scene {
+            scene.current = pause;
+            scene.arrived = false;
+        }
+    }
+
+    /// Aims at the first pause of the shown run after `shown` events, unless the present one is still ahead.
+    pub(super) fn aim_after(&mut self, shown: u64) {
+        let Some(scene) = &self.scene else {
+            return;
+        };
+        let was_passed = scene.arrived || scene.pause().position.events < shown;
+        let is_next = |pause: &Pause| pause.run == scene.run && pause.position.events > shown;
+        if let Some(next) = scene.pauses.iter().position(is_next).filter(|_| was_passed) {
+            self.aim_at(next);
+        }
+    }
+
+    /// Records that the present pause is shown, and what this means for the student's progress.
+    pub(super) fn arrive(&mut self) {
+        if let Some(scene) = &mut self.scene {
+            self.advances.extend(scene.arrive());
+        }
+    }
+
+    /// Chooses an answer to the question of the present step.
+    pub(super) fn guess(&mut self, answer: usize) {
+        if let Some(scene) = &mut self.scene {
+            let step = scene.pause().step;
+            Rc::make_mut(&mut scene.guesses).insert(step, answer);
+        }
+    }
+
+    /// Exchanges the shown run for that of the present pause, and keeps it for later. Returns whether it was another.
+    pub(super) fn exchange_run(&mut self, shown: &mut Branches) -> bool {
+        let Some(scene) = &mut self.scene else {
+            return false;
+        };
+        let run = scene.pause().run;
+        let Some(next) = scene.other_runs.remove(&run) else {
+            return false;
+        };
+        shown.cancel();
+        let former = std::mem::replace(shown, next);
+        scene.other_runs.insert(scene.run, former);
+        scene.run = run;
+        scene.pace = Pace::of(shown.run().trace(), shown.run().setup());
+        true
+    }
+
+    pub(super) fn open_task(&mut self, source: TaskSource, task: PreparedTask, owner: TaskOwner) {
+        self.task = Some(TaskProgress::new(source, task, owner));
+    }
+
+    /// Ends the task. Returns what opens it again, if the student has tried anything.
+    pub(super) fn leave_task(&mut self) -> Option<TaskToOpen> {
+        let task = self.task.take()?;
+        let is_tried = !task.judge.deeds().is_empty() || !task.attempts.is_empty();
+        is_tried.then(|| TaskToOpen {
+            source: (*task.source).clone(),
+            owner: task.owner,
+        })
+    }
+
+    /// Judges what has happened in the active branch since the last call, and returns the solution if it is new. A
+    /// solution that a branch has already when it becomes active counts for the student's progress, but is not new.
+    pub(super) fn judge_task(&mut self, branches: &Branches, shown: Shown) -> Option<Solution> {
+        let task = self.task.as_mut()?;
+        let branch = branches.active();
+        let is_other_branch = task.branch.replace(branch) != Some(branch);
+        if is_other_branch {
+            task.judge = Judge::new(Rc::clone(&task.prepared));
+        }
+        if is_other_branch || task.branches != branches.list().count() {
+            task.branches = branches.list().count();
+            task.attempts = attempts(branches, &task.prepared);
+        }
+        let was_solved = task.judge.solved().is_some();
+        task.judge.observe(branches.run());
+        let solved = task.judge.solved().filter(|_| !was_solved)?;
+        if let (TaskSource::BuiltIn(built_in), TaskOwner::User) = (&*task.source, task.owner) {
+            self.advances.push(Advance::Solved(built_in));
+        }
+        if is_other_branch {
+            return None;
+        }
+        let goals = task.judge.goals_at(shown.events, shown.at);
+        Some(Solution {
+            moment: solved.moment,
+            still_holds: goals.iter().all(|goal| goal.holds),
+        })
+    }
+}
+
+/// The other branches in which the student has done something, newest first.
+fn attempts(branches: &Branches, task: &PreparedTask) -> Rc<[EarlierAttempt]> {
+    let others = branches
+        .list()
+        .filter(|branch| branch.id != branches.active());
+    let mut attempts: Vec<EarlierAttempt> = others
+        .filter_map(|branch| {
+            let deeds = deeds_of(&branches.recording(branch.id)?, task);
+            (!deeds.is_empty()).then_some(EarlierAttempt {
+                branch: branch.id,
+                deeds,
+            })
+        })
+        .collect();
+    attempts.reverse();
+    attempts.into()
+}

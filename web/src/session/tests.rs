@@ -1,0 +1,83 @@
+//! The parts of a session agree with each other after commands that change several of them.
+
+use glassraft_core::base::NodeId;
+use glassraft_core::share::Start;
+use glassraft_core::trace::{EventFilter, StepKind};
+use glassraft_core::world::{EventId, Setup};
+
+use crate::model::Speed;
+
+use super::glide::GlideTarget;
+use super::state::Session;
+
+fn fresh() -> Session {
+    Session::fresh(Start::default(), Setup::default()).expect("the setup is valid")
+}
+
+/// Crashes a node at the beginning of the run, which starts a branch.
+fn crash_at_the_beginning(session: &mut Session) {
+    session.seek(0).expect("it is recorded");
+    let node = NodeId::new(1).expect("1 is a node");
+    session.toggle_node(node).expect("the node is up");
+}
+
+#[test]
+fn playing_the_past_becomes_live_at_the_newest_moment() {
+    let mut session = fresh();
+    let newest = session.shown();
+    session.seek(newest.at / 2).expect("it is recorded");
+    assert!(!session.playback.is_live());
+    let played = session.advance(16.0, Some(Speed::Max), f64::INFINITY);
+    played.expect("it is recorded");
+    assert!(session.playback.is_live());
+    assert_eq!(session.shown(), newest);
+}
+
+#[test]
+fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
+    let mut session = fresh();
+    let newest = session.shown();
+    session.seek(0).expect("it is recorded");
+    let target = GlideTarget::Forward(StepKind::Event, EventId(newest.events - 1));
+    session.playback.start_glide(newest.at, target);
+    session.continue_glide(100.0).expect("it is recorded");
+    assert!((1..newest.at).contains(&session.shown().at));
+    assert!(!session.playback.is_live());
+    session.continue_glide(1_000.0).expect("it is recorded");
+    assert_eq!(session.shown().events, newest.events);
+    assert!(session.playback.is_live() && !session.playback.is_gliding());
+}
+
+#[test]
+fn a_branch_among_the_prepared_actions_belongs_to_the_user_and_has_its_own_event_list() {
+    let mut session = fresh();
+    let filter = EventFilter::default();
+    let before = session.filter_events(&filter).total;
+    assert!(session.origin.prepared() > 0);
+    crash_at_the_beginning(&mut session);
+    assert_eq!(session.origin.prepared(), 0);
+    let after = session.filter_events(&filter).total;
+    assert!((1..before).contains(&after), "{after} of {before}");
+    assert_eq!(session.event_rows(0..before).len(), after);
+}
+
+#[test]
+fn a_deleted_branch_takes_its_comparison_along_and_can_be_restored() {
+    let mut session = fresh();
+    let first = session.branch();
+    crash_at_the_beginning(&mut session);
+    let second = session.branch();
+    session.switch_branch(first).expect("it exists");
+    session
+        .compare_branches([first, second])
+        .expect("both exist");
+    assert!(session.findings.of_branches().comparison.is_some());
+
+    session.delete_branch(second).expect("it is not active");
+    let findings = session.findings.of_branches();
+    assert!(findings.comparison.is_none() && findings.deleted.is_some());
+
+    session.undelete_branch().expect("it was kept");
+    assert!(session.branches.get(second).is_some());
+    assert_eq!(session.findings.of_branches().deleted, None);
+}

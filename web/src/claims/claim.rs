@@ -1,5 +1,7 @@
 //! Words with a condition, and how a text is read.
 
+use std::sync::OnceLock;
+
 use glassraft_core::base::NodeId;
 use regex::{Captures, Regex};
 
@@ -58,8 +60,35 @@ const NUMBERS: [&str; 16] = [
     "twelve", "thirteen", "fourteen", "fifteen",
 ];
 
+/// Finds the words of a claim at the beginning of a text.
+pub(super) struct Pattern {
+    words: &'static str,
+    /// The longest part outside of braces. Looking for it is much faster than compiling and matching the expression.
+    literal: &'static str,
+    expression: OnceLock<Regex>,
+}
+
+impl Pattern {
+    pub(super) fn new(words: &'static str) -> Self {
+        let literals = words.split(['{', '}']).step_by(2);
+        Self {
+            words,
+            literal: literals.max_by_key(|part| part.len()).unwrap_or_default(),
+            expression: OnceLock::new(),
+        }
+    }
+
+    pub(super) fn captures<'t>(&self, text: &'t str) -> Option<Captures<'t>> {
+        if !text.contains(self.literal) {
+            return None;
+        }
+        let compiled = self.expression.get_or_init(|| expression(self.words));
+        compiled.captures(text)
+    }
+}
+
 /// The words of a claim as a regular expression, which matches at the beginning of a text.
-pub(super) fn expression(words: &str) -> Regex {
+fn expression(words: &str) -> Regex {
     let escaped = regex::escape(words);
     let numbers = format!(r"(\d+|(?i:{}))", NUMBERS.join("|"));
     let pattern = escaped

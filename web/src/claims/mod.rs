@@ -33,14 +33,12 @@ use std::ops::Range;
 use glassraft_core::task::{Task, built_in_tasks};
 use glassraft_core::world::SystemId;
 
-use played::{Findings, Part, check_run, check_runs, check_scenes};
+use played::{Findings, Scope, check_run, check_runs, check_scenes};
 
-/// Checks `runs` random runs of a system.
-fn check(system: SystemId, part: Part, runs: u64) {
-    conclude(
-        &format!("{system:?}"),
-        check_runs(system, part, seeds(runs)),
-    );
+/// Checks the sentences of 40 random runs of a system, and the pictures of the first `drawn` of them.
+fn check(system: SystemId, drawn: u64) {
+    let findings = check_runs(system, seeds(40), &seeds(drawn));
+    conclude(&format!("{system:?}"), findings);
 }
 
 /// The seeds of the runs that belong to the tests. `GLASSRAFT_SEEDS` replaces them: `100..2000`.
@@ -75,23 +73,23 @@ fn conclude(runs: &str, findings: Findings) {
 }
 
 #[test]
-fn sentences_about_etcd_are_true() {
-    check(SystemId::Etcd, Part::Headline, 40);
+fn sentences_and_pictures_of_etcd_are_true() {
+    check(SystemId::Etcd, 40);
 }
 
 #[test]
-fn sentences_about_redis_are_true() {
-    check(SystemId::Redis, Part::Headline, 40);
+fn sentences_and_pictures_of_redis_are_true() {
+    check(SystemId::Redis, 12);
 }
 
 #[test]
-fn sentences_about_zookeeper_are_true() {
-    check(SystemId::ZooKeeper, Part::Headline, 40);
+fn sentences_and_pictures_of_zookeeper_are_true() {
+    check(SystemId::ZooKeeper, 12);
 }
 
 #[test]
-fn sentences_about_consul_are_true() {
-    check(SystemId::Consul, Part::Headline, 40);
+fn sentences_and_pictures_of_consul_are_true() {
+    check(SystemId::Consul, 12);
 }
 
 #[test]
@@ -100,7 +98,7 @@ fn sentences_about_programs_are_true() {
     for seed in seeds(40) {
         let (run, name) = (programs::run(seed), format!("seed {seed}"));
         let end = run.now();
-        check_run(run, &[end], Part::Headline, &name, &mut findings);
+        check_run(run, &[end], Scope::Headline, &name, &mut findings);
     }
     conclude("Programs", findings);
 }
@@ -111,7 +109,7 @@ fn sentences_about_kubernetes_are_true() {
     for seed in seeds(20) {
         let (run, name) = (kubernetes::run(seed), format!("seed {seed}"));
         let end = run.now();
-        check_run(run, &[end], Part::Headline, &name, &mut findings);
+        check_run(run, &[end], Scope::Headline, &name, &mut findings);
     }
     let unsaid: Vec<&str> = sentences::ABOUT_KUBERNETES
         .iter()
@@ -123,25 +121,8 @@ fn sentences_about_kubernetes_are_true() {
 }
 
 #[test]
-fn sentences_of_scenes_are_true() {
-    conclude("Scenes", check_scenes(Part::Headline));
-}
-
-#[test]
-fn pictures_of_etcd_are_true() {
-    check(SystemId::Etcd, Part::Picture, 40);
-}
-
-#[test]
-fn pictures_of_other_systems_are_true() {
-    for system in [SystemId::Redis, SystemId::ZooKeeper, SystemId::Consul] {
-        check(system, Part::Picture, 12);
-    }
-}
-
-#[test]
-fn pictures_of_scenes_are_true() {
-    conclude("Scenes", check_scenes(Part::Picture));
+fn sentences_and_pictures_of_scenes_are_true() {
+    conclude("Scenes", check_scenes());
 }
 
 /// A student looks longest at the moment of the solution.
@@ -149,14 +130,13 @@ fn pictures_of_scenes_are_true() {
 fn sentences_and_pictures_of_solved_tasks_are_true() {
     let mut findings = Findings::default();
     for built_in in built_in_tasks() {
-        for part in [Part::Headline, Part::Picture] {
-            let solution = Task::parse(built_in.source)
-                .and_then(|task| task.check())
-                .expect("the solution solves the task");
-            let solved = solution.judge.solved().map(|solved| solved.moment.at);
-            let looks = [solved.expect("it was checked"), solution.run.now()];
-            check_run(solution.run, &looks, part, built_in.name, &mut findings);
-        }
+        let solution = Task::parse(built_in.source)
+            .and_then(|task| task.check())
+            .expect("the solution solves the task");
+        let solved = solution.judge.solved().map(|solved| solved.moment.at);
+        let looks = [solved.expect("it was checked"), solution.run.now()];
+        let scope = Scope::HeadlineAndPicture;
+        check_run(solution.run, &looks, scope, built_in.name, &mut findings);
     }
     conclude("Tasks", findings);
 }

@@ -32,11 +32,11 @@ const SENTENCES_PER_KIND: usize = 4;
 /// Only every fourth picture is checked, because drawing one takes much longer than reading a headline.
 const MOMENTS_PER_PICTURE: usize = 4;
 
-/// The part of the stage that is checked.
+/// What is checked of the stage.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Part {
+pub(super) enum Scope {
     Headline,
-    Picture,
+    HeadlineAndPicture,
 }
 
 /// What the runs have shown.
@@ -50,10 +50,15 @@ pub(super) struct Findings {
     pub(super) wrong: BTreeMap<String, String>,
 }
 
-/// Plays a random run for each seed, with all faults.
-pub(super) fn check_runs(system: SystemId, part: Part, seeds: Range<u64>) -> Findings {
+/// Plays a random run for each seed, with all faults. Only the runs of the seeds in `drawn` have their pictures checked.
+pub(super) fn check_runs(system: SystemId, seeds: Range<u64>, drawn: &Range<u64>) -> Findings {
     let mut findings = Findings::default();
     for seed in seeds {
+        let scope = if drawn.contains(&seed) {
+            Scope::HeadlineAndPicture
+        } else {
+            Scope::Headline
+        };
         let options = SoakOptions {
             system,
             nodes: None,
@@ -70,18 +75,18 @@ pub(super) fn check_runs(system: SystemId, part: Part, seeds: Range<u64>) -> Fin
             .expect("the workload is valid");
         run.advance(run.now() + SILENCE_US);
         let end = run.now();
-        check_run(run, &[end], part, &format!("seed {seed}"), &mut findings);
+        check_run(run, &[end], scope, &format!("seed {seed}"), &mut findings);
         if system == SystemId::Etcd {
             let (lesson, looks) = lecture(seed);
             let name = format!("lecture {seed}");
-            check_run(lesson, &looks, part, &name, &mut findings);
+            check_run(lesson, &looks, scope, &name, &mut findings);
         }
     }
     findings
 }
 
 /// Plays all scenes, and checks the stage at each pause.
-pub(super) fn check_scenes(part: Part) -> Findings {
+pub(super) fn check_scenes() -> Findings {
     let mut findings = Findings::default();
     for scene in built_in_scenes() {
         let parsed = Scene::parse(scene.source).expect("the scene is valid");
@@ -95,12 +100,8 @@ pub(super) fn check_scenes(part: Part) -> Findings {
             for pause in played.pauses() {
                 let at = format!("{} on {system:?}, step {}", scene.name, pause.step + 1);
                 let store = &stores[pause.run];
-                for voice in voices(*system) {
-                    store.show_still(pause.position.events, *voice);
-                    for screen in SCREENS {
-                        check_shown(store, part, screen, &at, &mut findings);
-                    }
-                }
+                store.show_still(pause.position.events);
+                check_shown(store, &SCREENS, &at, &mut findings);
             }
         }
     }
@@ -111,18 +112,20 @@ pub(super) fn check_scenes(part: Part) -> Findings {
 pub(super) fn check_run(
     run: Run,
     looks: &[Micros],
-    part: Part,
+    scope: Scope,
     name: &str,
     findings: &mut Findings,
 ) {
-    let voices = voices(run.setup().system);
     let store = Store::still(run);
+    // The pictures take turns on the screens.
+    let screen_of = |picture: usize| match scope {
+        Scope::Headline => None,
+        Scope::HeadlineAndPicture => Some(SCREENS[picture % SCREENS.len()]),
+    };
     for (place, look) in looks.iter().enumerate() {
-        for voice in voices {
-            store.show_time(*look, *voice);
-            let at = format!("{name}, {} ms, {}", look / 1_000, voice.name());
-            check_shown(&store, part, SCREENS[place % SCREENS.len()], &at, findings);
-        }
+        store.show_time(*look);
+        let at = format!("{name}, {} ms", look / 1_000);
+        check_shown(&store, screen_of(place).as_slice(), &at, findings);
     }
     let mut kinds = Vec::new();
     let of_each_kind = store.sentences().into_iter().filter_map(|(id, sentence)| {
@@ -131,17 +134,12 @@ pub(super) fn check_run(
         let count = kinds.iter().filter(|other| **other == kind).count();
         (count <= SENTENCES_PER_KIND).then_some(id)
     });
-    let step = match part {
-        Part::Headline => 1,
-        Part::Picture => MOMENTS_PER_PICTURE,
-    };
-    let moments: Vec<EventId> = of_each_kind.step_by(step).collect();
-    for (place, id) in moments.into_iter().enumerate() {
-        for voice in voices {
-            store.show_still(id.0 + 1, *voice);
-            let at = format!("{name}, event {}, {}", id.0, voice.name());
-            check_shown(&store, part, SCREENS[place % SCREENS.len()], &at, findings);
-        }
+    for (place, id) in of_each_kind.enumerate() {
+        store.show_still(id.0 + 1);
+        let is_drawn = place.is_multiple_of(MOMENTS_PER_PICTURE);
+        let screen = screen_of(place / MOMENTS_PER_PICTURE).filter(|_| is_drawn);
+        let at = format!("{name}, event {}", id.0);
+        check_shown(&store, screen.as_slice(), &at, findings);
     }
 }
 
@@ -153,10 +151,15 @@ fn voices(system: SystemId) -> &'static [Voice] {
     }
 }
 
-fn check_shown(store: &Store, part: Part, screen: Screen, at: &str, findings: &mut Findings) {
-    match part {
-        Part::Headline => check_headline(store, at, findings),
-        Part::Picture => check_picture(store, screen, at, findings),
+/// Checks the shown moment in each voice: its headline, and its picture on each of these screens.
+fn check_shown(store: &Store, screens: &[Screen], moment: &str, findings: &mut Findings) {
+    for voice in voices(store.view().setup.system) {
+        store.show_in(*voice);
+        let at = format!("{moment}, {}", voice.name());
+        check_headline(store, &at, findings);
+        for screen in screens {
+            check_picture(store, *screen, &at, findings);
+        }
     }
 }
 

@@ -18,9 +18,8 @@ pub(super) use kubernetes::CLAIMS as ABOUT_KUBERNETES;
 use std::sync::LazyLock;
 
 use glassraft_core::world::SystemId;
-use regex::Regex;
 
-use super::claim::{Args, Claim, expression};
+use super::claim::{Args, Claim, Pattern};
 use super::moment::Moment;
 
 /// The claims about etcd, by topic.
@@ -47,7 +46,7 @@ const OTHERS: &[&[Claim]] = &[
 ];
 
 /// Claims with the patterns of their words.
-type Patterns = Vec<(Regex, &'static Claim)>;
+type Patterns = Vec<(Pattern, &'static Claim)>;
 
 static PATTERNS: LazyLock<Vec<(SystemId, Patterns)>> = LazyLock::new(|| {
     let all = glassraft_core::systems::ALL
@@ -65,7 +64,7 @@ fn patterns(system: SystemId) -> Patterns {
     let claims = topics.into_iter().flatten();
     let words = claims.flat_map(|claim| claim.says.iter().map(move |words| (words, claim)));
     words
-        .map(|(words, claim)| (expression(words), claim))
+        .map(|(words, claim)| (Pattern::new(words), claim))
         .collect()
 }
 
@@ -83,8 +82,8 @@ pub(super) fn check(text: &str, moment: &Moment<'_>) -> Result<Vec<&'static str>
     let mut rest = text;
     let mut found = Vec::new();
     while !rest.is_empty() {
-        let claims = patterns.iter().filter_map(|(expression, claim)| {
-            let captures = expression.captures(rest)?;
+        let claims = patterns.iter().filter_map(|(pattern, claim)| {
+            let captures = pattern.captures(rest)?;
             Some((captures.get(0)?.end(), captures, claim))
         });
         let best = claims.max_by_key(|(end, captures, _)| {

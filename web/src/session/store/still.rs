@@ -44,21 +44,25 @@ impl Store {
     }
 
     /// Shows the moment after this many events.
-    pub(crate) fn show_still(&self, events: u64, voice: Voice) {
-        self.show(voice, |session| session.go_to(events));
+    pub(crate) fn show_still(&self, events: u64) {
+        self.show(|session| session.go_to(events));
     }
 
     /// Shows the moment at a time, between two events or after the last one.
-    pub(crate) fn show_time(&self, at: Micros, voice: Voice) {
-        self.show(voice, |session| session.seek(at));
+    pub(crate) fn show_time(&self, at: Micros) {
+        self.show(|session| session.seek(at));
     }
 
-    fn show(&self, voice: Voice, go: impl FnOnce(&mut Session) -> Result<(), CommandError>) {
+    /// Shows the same moment in a voice.
+    pub(crate) fn show_in(&self, voice: Voice) {
+        Rc::make_mut(&mut self.0.view.borrow_mut()).voice = voice;
+    }
+
+    fn show(&self, go: impl FnOnce(&mut Session) -> Result<(), CommandError>) {
         let mut view = (*self.view()).clone();
         let mut session = self.0.session.borrow_mut();
         go(&mut session).expect("the moment is still recorded");
         update(&mut view, &mut session, true);
-        view.voice = voice;
         *self.0.view.borrow_mut() = Rc::new(view);
     }
 }

@@ -6,7 +6,7 @@ use glassraft_core::systems;
 use glassraft_core::trace::{NodeState, Run};
 use glassraft_core::world::{Setup, SystemId};
 
-use crate::model::{Voice, WhatIf};
+use crate::model::WhatIf;
 use crate::session::{SessionCommand, Store};
 use crate::words::systems::{first_keys, write_line};
 
@@ -38,7 +38,7 @@ fn after(system: SystemId, seed: u64, question: WhatIf) -> (Run, NodeId) {
     let mut copy = Run::replay(run.recording()).expect("it was recorded");
     copy.advance(run.now());
     let store = Store::still(copy);
-    store.show_time(run.now(), Voice::Technical);
+    store.show_time(run.now());
     let Some(SessionCommand::RunLine(node, lines)) = try_what_if(&store.view(), question) else {
         panic!("{system:?}, seed {seed}: {question:?} is not possible");
     };

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use std::rc::Rc;
+use std::sync::LazyLock;
 use std::{env, fs};
 
 use fluent_bundle::FluentValue;
@@ -19,18 +21,26 @@ use super::{
     told,
 };
 
+/// All languages, read once for all tests.
+static LANGUAGES: LazyLock<Vec<Language>> =
+    LazyLock::new(|| glassraft_languages::all().unwrap_or_else(|error| panic!("{error:#}")));
+
+thread_local! {
+    /// The lessons and tasks with their English texts, parsed once for all languages. Threads cannot share a text.
+    static ITEMS: Rc<[(Item, Vec<Text>)]> = {
+        let topics = Topic::PATH.into_iter().chain(Topic::ASIDE);
+        let items = topics.flat_map(Topic::items);
+        items.map(|item| (item, texts_of(item))).collect()
+    };
+}
+
 fn languages() -> Vec<Language> {
-    glassraft_languages::all().unwrap_or_else(|error| panic!("{error:#}"))
+    LANGUAGES.clone()
 }
 
 fn language(tag: &str) -> Language {
-    let mut all = languages().into_iter();
-    all.find(|it| it.tag == tag).expect("the page has it")
-}
-
-fn items() -> impl Iterator<Item = Item> {
-    let topics = Topic::PATH.into_iter().chain(Topic::ASIDE);
-    topics.flat_map(Topic::items)
+    let found = LANGUAGES.iter().find(|it| it.tag == tag);
+    found.expect("the page has it").clone()
 }
 
 /// The English texts of a lesson on all its systems, or of a task.
@@ -88,9 +98,9 @@ fn stale(language: &Language, of_core: &BTreeSet<String>) -> BTreeSet<String> {
             add(format!("{file}.ftl"), id);
         }
     }
-    for item in items() {
+    for &(item, ref texts) in &*ITEMS.with(Rc::clone) {
         let (translation, file) = (lessons::translation(Some(item)), item.path_in_docs());
-        let lacking = texts_of(item).into_iter().filter(|it| !translation.has(it));
+        let lacking = texts.iter().filter(|it| !translation.has(it));
         lacking.for_each(|text| add(format!("{file}.po"), &text.to_string()));
     }
     let core = language.po_files.get("core");
@@ -191,9 +201,9 @@ fn no_text_of_a_lesson_shows_its_marks() {
     for language in languages() {
         let tag = add_language(language);
         set_language(tag);
-        for item in items() {
+        for &(item, ref texts) in &*ITEMS.with(Rc::clone) {
             let translation = lessons::translation(Some(item));
-            for mut text in texts_of(item) {
+            for mut text in texts.iter().cloned() {
                 translation.apply(&mut text);
                 assert!(!text.to_string().contains(['*', '`']), "{tag}: {text}");
             }

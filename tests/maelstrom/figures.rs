@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::check::spread::{Spread, Told};
+use glassraft_core::check::spread::{Novelty, Spread};
 use glassraft_core::console::Console;
 use glassraft_core::scene::{Scene, ScenePlayer, recorded_faults};
 use glassraft_core::share::{Start, link};
@@ -182,7 +182,7 @@ fn a_request_is_followed_by_its_number_or_else_by_its_causes() {
         let spread = Spread::of(cluster.run.trace(), request).expect("it is a request");
         assert_eq!(spread.is_certain, is_certain);
         assert_eq!(
-            [Told::First, Told::Again].map(|told| spread.count(told)),
+            [Novelty::First, Novelty::Again].map(|told| spread.count(told)),
             [24, 32]
         );
         assert_eq!(spread.parties().len(), 25);

@@ -6,7 +6,7 @@ use glassraft_core::etcd_api::{
     RangeRequest, Request, Response, RestoreConfig, StreamRequest, WatchCancelRequest,
     WatchCreateRequest, WatchProgressRequest, WatchRequest, WatchRequestUnion,
 };
-use glassraft_core::share::{Session, Shown};
+use glassraft_core::share::{Position, Session};
 use glassraft_core::trace::{Branches, Recording, ReplayTarget, Run};
 use glassraft_core::world::{
     Action, ClockChange, ConsistencyModel, DiskChange, DurationRange, EventId, Exercise, Latency,
@@ -382,7 +382,7 @@ pub(crate) fn session() -> Session {
         created_by: "0.1.0".to_owned(),
         notes: "Watch n2.\n\tThen n3: \u{1f4d6}".to_owned(),
         branches: branches.save(),
-        shown: Some(Shown {
+        shown: Some(Position {
             events: 77,
             at: 1_234_567,
         }),

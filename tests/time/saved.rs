@@ -1,6 +1,6 @@
 //! Saving and loading of branches.
 
-use glassraft_core::share::{Session, Shown, session};
+use glassraft_core::share::{Position, Session, session};
 use glassraft_core::trace::{
     BranchError, BranchId, Branches, Replay, ReplayTarget, RunPosition, SavedBranches, TraceLimits,
 };
@@ -50,7 +50,7 @@ fn saved_branches_can_be_loaded() {
     for seed in 0..4 {
         let mut branches = forked(seed);
         let written = Session {
-            shown: Some(Shown { events: 77, at: 99 }),
+            shown: Some(Position { events: 77, at: 99 }),
             typed: vec!["kill leader".to_owned()],
             branches: branches.save(),
             ..Session::of(branches.run().recording().clone(), "a lecture".to_owned())

@@ -6,7 +6,7 @@ use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::EntryId;
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::backup::Backup;
-use glassraft_core::share::{Shown, Start};
+use glassraft_core::share::{Position, Start};
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
@@ -32,7 +32,7 @@ pub(crate) enum SessionCommand {
     /// Pause, and show the moment after this many events.
     GoTo(u64),
     /// Pause, and show this moment.
-    ShowMoment(Shown),
+    ShowMoment(Position),
     /// Show the event or time that this text names, and run to it if it is in the future.
     GoToMoment(String),
     /// Show the newest moment.
@@ -77,7 +77,7 @@ pub(crate) enum SessionCommand {
     /// Return from the systems side by side to the run.
     CloseSideBySide,
     /// Show a moment of a recorded run, and go on from there.
-    GoOnFrom(Rc<Recording>, Shown),
+    GoOnFrom(Rc<Recording>, Position),
 
     /// A command about the path, a quiz or a task.
     Learn(LearnCommand),

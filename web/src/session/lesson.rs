@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::scene::Pause;
-use glassraft_core::share::Shown;
+use glassraft_core::share::Position;
 use glassraft_core::task::{Judge, PreparedTask, TaskSource, deeds_of};
 use glassraft_core::trace::Branches;
 
@@ -27,7 +27,7 @@ pub(super) struct Lesson {
 
 /// The solution that a student has just reached.
 pub(super) struct Solution {
-    pub(super) moment: Shown,
+    pub(super) moment: Position,
     /// Whether all goals hold at the shown moment, too. The run may be beyond a solution that held only briefly.
     pub(super) still_holds: bool,
 }
@@ -152,7 +152,7 @@ impl Lesson {
 
     /// Judges what has happened in the active branch since the last call, and returns the solution if it is new. A
     /// solution that a branch has already when it becomes active counts for the student's progress, but is not new.
-    pub(super) fn judge_task(&mut self, branches: &Branches, shown: Shown) -> Option<Solution> {
+    pub(super) fn judge_task(&mut self, branches: &Branches, shown: Position) -> Option<Solution> {
         let task = self.task.as_mut()?;
         let branch = branches.active();
         let is_other_branch = task.branch.replace(branch) != Some(branch);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::base::Micros;
 use glassraft_core::narration::{Sentence, describe, describe_message_step};
 use glassraft_core::promises::Promise;
-use glassraft_core::share::Shown;
+use glassraft_core::share::Position;
 use glassraft_core::trace::{Frame, Replay, ReplayTarget, Run, StepKind};
 use glassraft_core::world::{Event, EventId, SystemId};
 
@@ -103,7 +103,7 @@ impl Playback {
     }
 
     /// Shows a moment with what clients have heard shortly before, as a picture of a film.
-    pub(super) fn show_with_replies(&mut self, run: &Run, Shown { events, at }: Shown) {
+    pub(super) fn show_with_replies(&mut self, run: &Run, Position { events, at }: Position) {
         let earlier = run.event_count_at(at.saturating_sub(REPLY_SHOWN_US));
         let Ok(frame) = run.frame_after(earlier.unwrap_or(events).min(events)) else {
             return;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::share::scenario::{self, Scenario};
-use glassraft_core::share::{self, Shown, Start, session};
+use glassraft_core::share::{self, Position, Start, session};
 use glassraft_core::trace::{BranchUpdate, Branches, Recording, Replay, ReplayTarget};
 
 use crate::model::{CommandError, Notice, SessionToOpen};
@@ -15,7 +15,10 @@ use super::work::{RestoreStep, RestoreWork, Work};
 impl Session {
     /// Opens a recorded run at a moment, or else at its start. It is replayed first, which may take
     /// some animation frames.
-    pub(super) fn open(recording: Recording, shown: Option<Shown>) -> Result<Self, CommandError> {
+    pub(super) fn open(
+        recording: Recording,
+        shown: Option<Position>,
+    ) -> Result<Self, CommandError> {
         Self::open_recorded(recording, shown, false)
     }
 
@@ -23,14 +26,14 @@ impl Session {
     /// now.
     pub(super) fn open_recorded(
         recording: Recording,
-        shown: Option<Shown>,
+        shown: Option<Position>,
         is_older: bool,
     ) -> Result<Self, CommandError> {
         let start = Start::new(&recording.setup, recording.seed);
         let mut session = Self::new(start, recording.setup.clone())?;
         let last_action_at = recording.actions.last().map_or(0, |action| action.at);
         let target = match shown {
-            Some(Shown { at, .. }) if at > last_action_at => ReplayTarget::Time(at),
+            Some(Position { at, .. }) if at > last_action_at => ReplayTarget::Time(at),
             _ => ReplayTarget::LastAction,
         };
         if !recording.actions.is_empty() || shown.is_some() {
@@ -43,8 +46,8 @@ impl Session {
     }
 
     /// Shows a moment of a run that was replayed, or its start.
-    pub(super) fn show_opened(&mut self, shown: Option<Shown>) -> Result<(), CommandError> {
-        let Some(Shown { events, at }) = shown else {
+    pub(super) fn show_opened(&mut self, shown: Option<Position>) -> Result<(), CommandError> {
+        let Some(Position { events, at }) = shown else {
             return self.go_to(0);
         };
         let fits = self.is_moment(events, at);
@@ -77,8 +80,8 @@ impl Session {
     }
 
     /// The moment that is shown.
-    pub(super) fn shown(&self) -> Shown {
-        Shown {
+    pub(super) fn shown(&self) -> Position {
+        Position {
             events: self.playback.frame().events,
             at: self.playback.now(),
         }

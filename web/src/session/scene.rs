@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
-use glassraft_core::share::{Shown, Start, link};
+use glassraft_core::share::{Position, Start, link};
 use glassraft_core::trace::{BranchId, Branches, RunPosition};
 
 use crate::model::{CommandError, Item, Question, parsed};
@@ -164,7 +164,7 @@ impl Session {
             .lesson
             .scene()
             .map(|scene| scene.played.start_of(scene.run))
-            .map(|RunPosition { events, at, .. }| Shown { events, at });
+            .map(|RunPosition { events, at, .. }| Position { events, at });
         self.show_opened(start.filter(|start| start.events > 0))
     }
 

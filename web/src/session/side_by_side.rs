@@ -8,7 +8,7 @@ use glassraft_core::console::{ConsoleEntry, is_client_line};
 use glassraft_core::scene::{
     PlayedPart, PlayedScene, Scene, SceneError, ScenePlayer, SceneSource, Text,
 };
-use glassraft_core::share::Shown;
+use glassraft_core::share::Position;
 use glassraft_core::trace::{NodeFrame, Recording, Run};
 use glassraft_core::world::SystemId;
 
@@ -38,7 +38,7 @@ pub(crate) struct LaneStep {
     pub(crate) has_key: bool,
     /// What clients did.
     pub(crate) entries: Vec<Rc<ConsoleEntry>>,
-    pub(crate) shown: Shown,
+    pub(crate) shown: Position,
     /// How long the step took.
     pub(crate) duration: Micros,
 }
@@ -108,7 +108,7 @@ impl Lane {
                     .filter(|entry| is_client_line(system, &entry.line))
                     .cloned()
                     .collect(),
-                shown: Shown {
+                shown: Position {
                     events: end.events,
                     at: end.at,
                 },

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::share::{Shown, Start, link};
+use glassraft_core::share::{Position, Start, link};
 use glassraft_core::task::{PreparedTask, Task, TaskSource, deeds_of};
 use glassraft_core::trace::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
 
@@ -40,7 +40,7 @@ impl Session {
     pub(super) fn open_attempt(
         source: TaskSource,
         recording: Recording,
-        shown: Option<Shown>,
+        shown: Option<Position>,
         is_older: bool,
     ) -> Result<Self, CommandError> {
         let prepared = prepare_for(&source, &recording)?;
@@ -51,7 +51,7 @@ impl Session {
             TaskOwner::Other
         };
         let RunPosition { events, at, .. } = prepared.start;
-        let moment = shown.unwrap_or(Shown { events, at });
+        let moment = shown.unwrap_or(Position { events, at });
         let mut session = Self::open_recorded(recording, Some(moment), is_older)?;
         session.lesson.open_task(source, prepared, owner);
         Ok(session)
@@ -134,7 +134,7 @@ impl Session {
 
     pub(super) fn task_view(&self) -> Option<Rc<TaskView>> {
         let task = self.lesson.task()?;
-        let goals_at = |Shown { events, at }| task.judge.goals_at(events, at);
+        let goals_at = |Position { events, at }| task.judge.goals_at(events, at);
         let mut solved = task.judge.solved().cloned();
         for text in solved.iter_mut().flat_map(|solved| &mut solved.why) {
             task.translation.apply(text);

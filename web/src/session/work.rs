@@ -2,7 +2,7 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::scene::{ScenePlayer, SceneSource};
-use glassraft_core::share::{self, Shown};
+use glassraft_core::share::{self, Position};
 use glassraft_core::trace::{
     BranchId, BranchUpdate, Divergence, Replay, RunComparison, Search, StepKind,
 };
@@ -20,7 +20,7 @@ pub(super) enum Work {
     /// A replay to a moment whose events are no longer recorded.
     Seek(Box<Replay>),
     /// A replay of an opened recording, which is then shown at this moment, or from its start.
-    Replay(Box<Replay>, Option<Shown>),
+    Replay(Box<Replay>, Option<Position>),
     /// A replay of a saved session.
     Restore(Box<RestoreWork>),
     /// Playing a scene before it is shown.
@@ -63,7 +63,7 @@ pub(super) enum SceneOpening {
     /// It plays to its first pause.
     Start,
     /// It waits at the pause with this index, or at a moment in its place.
-    Pause(usize, Option<Shown>),
+    Pause(usize, Option<Position>),
     /// It plays the step with this index, for a quiz that asks its question.
     Question(usize),
 }

@@ -1,7 +1,7 @@
 //! Texts about tests of a student's program.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::check::spread::{Party, Telling, Told};
+use glassraft_core::check::spread::{Novelty, Party, Telling};
 use glassraft_core::systems::maelstrom::figures::{Broadcast, Figure, Rating};
 use glassraft_core::systems::maelstrom::line::MessageLine;
 use glassraft_core::systems::maelstrom::transactions::Dependency;
@@ -73,12 +73,12 @@ pub(crate) fn party(party: Party) -> String {
 }
 
 /// The name of what a message was to its receiver, also for styles.
-pub(crate) fn told_name(told: Told) -> &'static str {
+pub(crate) fn told_name(told: Novelty) -> &'static str {
     match told {
-        Told::First => "first",
-        Told::Again => "again",
-        Told::Exchange => "exchange",
-        Told::Lost => "lost",
+        Novelty::First => "first",
+        Novelty::Again => "again",
+        Novelty::Exchange => "exchange",
+        Novelty::Lost => "lost",
     }
 }
 

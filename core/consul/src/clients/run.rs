@@ -169,7 +169,7 @@ pub(super) fn continue_program(world: &mut World<Consul>, id: RequestId) {
         };
         world.environment.cause = cause;
         run(world, id, |task, steps| {
-            task.on_response(purpose, result, steps)
+            task.on_response(purpose, result, steps);
         });
     }
     run(world, id, Task::on_time);

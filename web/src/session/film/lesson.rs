@@ -1,6 +1,6 @@
 //! The film of a scene. At each pause it stands still for as long as its text takes to read.
 
-use glassraft_core::share::Shown;
+use glassraft_core::share::Position;
 use glassraft_core::trace::RunPosition;
 
 use crate::model::{FilmSubject, StepName};
@@ -48,12 +48,12 @@ pub(in crate::session) fn of_lesson(session: &mut Session) -> Option<Film> {
     Some(Film::new(FilmSubject::Lesson, shots, MAX_MOVING))
 }
 
-fn moment(RunPosition { events, at, .. }: RunPosition) -> Shown {
-    Shown { events, at }
+fn moment(RunPosition { events, at, .. }: RunPosition) -> Position {
+    Position { events, at }
 }
 
 /// A picture with a text.
-fn read(moment: Shown, text: Phrase) -> Shot {
+fn read(moment: Position, text: Phrase) -> Shot {
     let characters = u32::try_from(texts::width(&text.text())).unwrap_or(0);
     Shot {
         ms: LOOK_MS + characters * CHARACTER_MS,

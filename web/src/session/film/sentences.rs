@@ -2,7 +2,7 @@
 
 use glassraft_core::base::Micros;
 use glassraft_core::narration::Sentence;
-use glassraft_core::share::Shown;
+use glassraft_core::share::Position;
 use glassraft_core::trace::Run;
 use glassraft_core::world::EventId;
 
@@ -16,7 +16,7 @@ const PART_EVENTS: u64 = 1_000;
 const MAX_PARTS: usize = 40;
 
 /// A sentence with the moment after its event.
-pub(super) type TimedSentence = (Shown, Sentence);
+pub(super) type TimedSentence = (Position, Sentence);
 
 /// The sentences of the events from `first` to before `end`.
 fn told(run: &Run, first: u64, end: u64) -> Vec<TimedSentence> {
@@ -24,7 +24,7 @@ fn told(run: &Run, first: u64, end: u64) -> Vec<TimedSentence> {
     narrate(run, first, end, |id, sentence| {
         let at = run.trace().get(id).map_or(0, |event| event.at);
         let events = id.0 + 1;
-        all.push((Shown { events, at }, sentence));
+        all.push((Position { events, at }, sentence));
     });
     all
 }

@@ -1,7 +1,7 @@
 //! The pictures of a film: where it stands still, and the motion in between.
 
 use glassraft_core::narration::Subject;
-use glassraft_core::share::Shown;
+use glassraft_core::share::Position;
 use glassraft_core::trace::Run;
 
 use crate::model::{FilmSubject, StepName};
@@ -20,7 +20,7 @@ pub(super) const MAX_MOVING: usize = 700;
 /// A picture of a film.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Shot {
-    pub(super) moment: Shown,
+    pub(super) moment: Position,
     /// In a lesson, the pause at which it is taken, or to which it leads.
     pub(crate) pause: Option<usize>,
     /// What is written above the stage in place of the sentence about the moment.
@@ -33,7 +33,7 @@ pub(crate) struct Shot {
 
 impl Shot {
     /// A picture that is shown as briefly as any can be.
-    pub(super) fn at(moment: Shown) -> Self {
+    pub(super) fn at(moment: Position) -> Self {
         Self {
             moment,
             pause: None,
@@ -44,7 +44,7 @@ impl Shot {
     }
 
     /// The moment of the run.
-    pub(crate) fn moment(&self) -> Shown {
+    pub(crate) fn moment(&self) -> Position {
         self.moment
     }
 
@@ -89,11 +89,11 @@ impl Film {
 }
 
 /// The pictures between two moments, without these.
-pub(super) fn motion(run: &Run, pace: &Pace, from: Shown, to: Shown) -> Vec<Shot> {
+pub(super) fn motion(run: &Run, pace: &Pace, from: Position, to: Position) -> Vec<Shot> {
     let times = pace.times((from.at, to.at), FLIGHT_MS, PICTURE_MS.into());
     let shot = |at| {
         let events = run.event_count_at(at).ok()?;
-        Some(Shot::at(Shown { events, at }))
+        Some(Shot::at(Position { events, at }))
     };
     times.into_iter().filter_map(shot).collect()
 }

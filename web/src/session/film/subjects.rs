@@ -2,7 +2,7 @@
 
 use glassraft_core::base::Micros;
 use glassraft_core::narration::{Sentence, Subject};
-use glassraft_core::share::Shown;
+use glassraft_core::share::Position;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{Action, EventId, SystemId};
 
@@ -23,12 +23,12 @@ const RECENT_STEPS: usize = 6;
 const STEP_MS: u32 = 800;
 const END_MS: u32 = 2_000;
 
-type Step = (Shown, StepName);
+type Step = (Position, StepName);
 
 /// The films about a moment. The run has gone on for [`AHEAD_US`] since.
-pub(in crate::session) fn of_run(run: &Run, shown: Shown) -> Vec<Film> {
+pub(in crate::session) fn of_run(run: &Run, shown: Position) -> Vec<Film> {
     let pace = Pace::of(run.trace(), run.setup());
-    let film = |subject, start: Shown, mut steps: Vec<Step>| {
+    let film = |subject, start: Position, mut steps: Vec<Step>| {
         steps.sort_by_key(|(moment, _)| moment.events);
         steps.dedup_by_key(|(moment, _)| *moment);
         let mut shots = Vec::new();
@@ -60,7 +60,7 @@ pub(in crate::session) fn of_run(run: &Run, shown: Shown) -> Vec<Film> {
         .collect()
 }
 
-fn held(moment: Shown, step: Option<StepName>) -> Shot {
+fn held(moment: Position, step: Option<StepName>) -> Shot {
     Shot {
         ms: STEP_MS,
         step,
@@ -78,7 +78,7 @@ fn begun(sentence: &Sentence) -> Option<&Subject> {
 }
 
 /// The last write that began: what it writes, its first moment, and its steps.
-fn write(run: &Run, shown: Shown) -> Option<(Subject, Shown, Vec<Step>)> {
+fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
     let (last, sentence) = last_told(run, shown.events, |told| begun(told).is_some())?;
     let written = begun(&sentence)?.clone();
     let around = told_between(run, last.at.saturating_sub(AHEAD_US), last.at + AHEAD_US);
@@ -149,7 +149,7 @@ fn write(run: &Run, shown: Shown) -> Option<(Subject, Shown, Vec<Step>)> {
 }
 
 /// The moments at which one more node has applied a write that was just committed.
-fn applications(run: &Run, committed: Shown, written: &Subject) -> Option<Vec<Step>> {
+fn applications(run: &Run, committed: Position, written: &Subject) -> Option<Vec<Step>> {
     let mut frame = run.frame_after(committed.events).ok()?;
     let leader = frame.nodes.iter().max_by_key(|node| node.commit)?;
     let index = leader
@@ -166,7 +166,10 @@ fn applications(run: &Run, committed: Shown, written: &Subject) -> Option<Vec<St
             let (events, at) = (id.0 + 1, event.at);
             steps.resize(
                 count,
-                (settled(run, Shown { events, at }), StepName::Applied(count)),
+                (
+                    settled(run, Position { events, at }),
+                    StepName::Applied(count),
+                ),
             );
         }
     }
@@ -174,11 +177,11 @@ fn applications(run: &Run, committed: Shown, written: &Subject) -> Option<Vec<St
 }
 
 /// The moment at which a change is seen. The servers of other systems than etcd report their keys after it.
-fn settled(run: &Run, moment: Shown) -> Shown {
+fn settled(run: &Run, moment: Position) -> Position {
     let reports = run.setup().system != SystemId::Etcd;
     let later = run.event_count_at(moment.at).ok().filter(|_| reports);
     let events = later.unwrap_or(moment.events);
-    Shown { events, ..moment }
+    Position { events, ..moment }
 }
 
 /// What a sentence is in an election.
@@ -200,7 +203,7 @@ fn part_in_election(sentence: &Sentence) -> Option<StepName> {
 }
 
 /// The steps of the last election that began, or of the one that the last fault causes. There are at least two.
-fn election(run: &Run, shown: Shown) -> Option<Vec<Step>> {
+fn election(run: &Run, shown: Position) -> Option<Vec<Step>> {
     let is_fault = |sentence: &Sentence| part_in_election(sentence) == Some(StepName::Fault);
     let is_part = |sentence: &Sentence| part_in_election(sentence).is_some();
     // Not every fault causes one.
@@ -212,7 +215,7 @@ fn election(run: &Run, shown: Shown) -> Option<Vec<Step>> {
 }
 
 /// The steps of the election that a moment belongs to.
-fn election_at(run: &Run, moment: Shown) -> Option<Vec<Step>> {
+fn election_at(run: &Run, moment: Position) -> Option<Vec<Step>> {
     let around = told_between(
         run,
         moment.at.saturating_sub(AHEAD_US),
@@ -248,7 +251,7 @@ fn election_at(run: &Run, moment: Shown) -> Option<Vec<Step>> {
 }
 
 /// The beginning of the last seconds, and the most important moments in them.
-fn recent(run: &Run, shown: Shown) -> Option<(Shown, Vec<Step>)> {
+fn recent(run: &Run, shown: Position) -> Option<(Position, Vec<Step>)> {
     let at = shown.at.saturating_sub(RECENT_US);
     let events = run.event_count_at(at).ok().filter(|_| at < shown.at)?;
     let is_important = |(moment, sentence): &TimedSentence| {
@@ -264,12 +267,12 @@ fn recent(run: &Run, shown: Shown) -> Option<(Shown, Vec<Step>)> {
         is_news && (events + 1..shown.events).contains(&moment.events)
     };
     let told = told_between(run, at, shown.at).into_iter();
-    let all: Vec<Shown> = told
+    let all: Vec<Position> = told
         .filter(is_important)
         .map(|(moment, _)| moment)
         .collect();
     let every = all.len().div_ceil(RECENT_STEPS - 1).max(1);
     let moments = all.into_iter().step_by(every).chain([shown]);
     let steps = moments.map(|moment| (moment, StepName::Time(moment.at)));
-    Some((Shown { events, at }, steps.collect()))
+    Some((Position { events, at }, steps.collect()))
 }

@@ -3,7 +3,7 @@
 use glassraft_core::base::NodeId;
 use glassraft_core::console::Console;
 use glassraft_core::scene::{SceneSource, built_in_scenes};
-use glassraft_core::share::Shown;
+use glassraft_core::share::Position;
 use glassraft_core::systems;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{Setup, SystemId};
@@ -33,7 +33,7 @@ fn film(system: SystemId, seed: u64, lines: &[&str], subject: FilmSubject) -> (R
     }
     let (events, at) = (run.trace().len(), run.now());
     run.advance(at + AHEAD_US);
-    let mut films = of_run(&run, Shown { events, at }).into_iter();
+    let mut films = of_run(&run, Position { events, at }).into_iter();
     let found = films.find(|film| film.subject == subject);
     let film = found.unwrap_or_else(|| panic!("{system:?}, seed {seed}: no {subject:?}"));
     assert!(film.shots.is_sorted_by_key(|shot| shot.moment.events));

@@ -2,7 +2,7 @@
 
 use std::rc::{Rc, Weak};
 
-use glassraft_core::share::{Shown, link};
+use glassraft_core::share::{Position, link};
 
 use crate::browser;
 use crate::model::{ClassOrder, ClassReport, CommandError, Notice, PageView, VotePhase};
@@ -124,7 +124,7 @@ impl Store {
         let mut recording = session.recording().clone();
         recording.actions.truncate(part.actions);
         let run = link::encode(&recording).ok()?;
-        let shown = Shown {
+        let shown = Position {
             events: part.end.events,
             at: part.end.at,
         };

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::backup::Backup;
-use glassraft_core::share::{Shown, Start, link, read_session, wrapped_json};
+use glassraft_core::share::{Position, Start, link, read_session, wrapped_json};
 use glassraft_core::task::{TaskSource, is_task};
 use glassraft_core::trace::Recording;
 use glassraft_core::world::Setup;
@@ -51,7 +51,7 @@ impl Store {
     pub(super) fn go_on_from(
         &self,
         recording: &Recording,
-        shown: Shown,
+        shown: Position,
         view: &mut View,
     ) -> Result<(), CommandError> {
         self.replace_session(Session::open(recording.clone(), Some(shown))?, None, view);

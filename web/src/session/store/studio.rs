@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{Shown, link};
+use glassraft_core::share::{Position, link};
 
 use crate::browser;
 use crate::model::{CommandError, PageView};
@@ -36,7 +36,7 @@ impl Studio {
             let source = session.lesson.scene().map(|scene| scene.source.clone());
             (session.recording().clone(), session.shown(), source)
         });
-        let end = Shown {
+        let end = Position {
             events: u64::MAX,
             at: shown.at + AHEAD_US,
         };

@@ -1,7 +1,7 @@
 //! One request across all nodes: a row for each, below the one that told it first.
 
 use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::spread::{MAX_SEARCHED, Party, Spread, Telling, Told};
+use glassraft_core::check::spread::{MAX_SEARCHED, Novelty, Party, Spread, Telling};
 use glassraft_core::world::EventId;
 use yew::prelude::*;
 
@@ -56,7 +56,10 @@ pub(crate) fn Request(props: &RequestProps) -> Html {
         .filter(|one| !rows.contains(one))
         .collect();
     rows.extend(untold);
-    let again = spread.tellings.iter().find(|one| one.told == Told::Again);
+    let again = spread
+        .tellings
+        .iter()
+        .find(|one| one.told == Novelty::Again);
     let selected = chosen
         .or(again.or(spread.tellings.first()).map(|one| one.to))
         .unwrap_or(rows[0]);
@@ -68,7 +71,7 @@ pub(crate) fn Request(props: &RequestProps) -> Html {
         workloads::Reached,
         request,
         node = spread.node,
-        count = spread.count(Told::First)
+        count = spread.count(Novelty::First)
     );
     let left_out = spread.tellings.len().saturating_sub(MAX_DRAWN);
     let notes = [
@@ -101,7 +104,7 @@ fn diagram(
 ) -> Html {
     // Those that tell a node first are never left out.
     let mut drawn: Vec<&Telling> = spread.tellings.iter().collect();
-    drawn.sort_by_key(|one| one.told != Told::First);
+    drawn.sort_by_key(|one| one.told != Novelty::First);
     drawn.truncate(MAX_DRAWN);
     let span_us = drawn
         .iter()
@@ -122,7 +125,7 @@ fn diagram(
         let told = spread
             .tellings
             .iter()
-            .filter(|one| one.to == own && matches!(one.told, Told::First | Told::Again));
+            .filter(|one| one.to == own && matches!(one.told, Novelty::First | Novelty::Again));
         let (count, is_origin) = (told.clone().count(), own == Party::Node(spread.node));
         let since = if is_origin {
             Some(spread.at)
@@ -155,7 +158,7 @@ fn diagram(
     };
     let message = |one: &&Telling| {
         // A lost message ends on its way.
-        let reach = if one.told == Told::Lost { 0.5 } else { 1.0 };
+        let reach = if one.told == Novelty::Lost { 0.5 } else { 1.0 };
         let (x1, y1, x2) = (x(one.sent_at), y(one.from), x(one.ended_at));
         let y2 = y1 + (y(one.to) - y1) * reach;
         html! {

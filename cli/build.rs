@@ -78,23 +78,7 @@ fn contents(page: &Path) -> Result<String> {
 
 /// Builds the page, and returns its folder.
 fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
-    let rustc = env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
-    let library = Command::new(rustc)
-        .args(["--print", "target-libdir", "--target", TARGET])
-        .output()?;
-    if !Path::new(String::from_utf8(library.stdout)?.trim()).is_dir() {
-        let toolchain = env::var("RUSTUP_TOOLCHAIN").unwrap_or_default();
-        let toolchain = if toolchain.is_empty() {
-            String::new()
-        } else {
-            format!(" --toolchain {toolchain}")
-        };
-        println!(
-            "cargo::error=the page in this program needs Rust's target {TARGET}; add it, and try again: \
-             rustup target add{toolchain} {TARGET}"
-        );
-        std::process::exit(1);
-    }
+    ensure_target()?;
     for source in [
         "core",
         "web",
@@ -127,6 +111,38 @@ fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
         .args([&module, &page])
         .run()?;
     Ok(page)
+}
+
+/// Adds the standard library for the page if it is missing. Rustup does that by itself only in some cases: not for
+/// `cargo install --git`, and not if another toolchain overrides `rust-toolchain.toml`.
+fn ensure_target() -> Result<()> {
+    if has_target()? {
+        return Ok(());
+    }
+    tell(&format!("adding Rust's target {TARGET}, which its page needs"));
+    // Rustup passes on the toolchain of this build in the environment.
+    let added = Command::new("rustup").args(["target", "add", TARGET]).run();
+    if has_target()? {
+        return Ok(());
+    }
+    if let Err(error) = added {
+        eprintln!("rustup could not add the target: {error}");
+    }
+    let toolchain = env::var("RUSTUP_TOOLCHAIN").map(|name| format!(" --toolchain {name}"));
+    println!(
+        "cargo::error=the page in this program needs Rust's target {TARGET}; add it with your system's packages or with \
+         `rustup target add{} {TARGET}`, and try again",
+        toolchain.unwrap_or_default()
+    );
+    std::process::exit(1)
+}
+
+fn has_target() -> Result<bool> {
+    let rustc = env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
+    let library = Command::new(rustc)
+        .args(["--print", "target-libdir", "--target", TARGET])
+        .output()?;
+    Ok(Path::new(String::from_utf8(library.stdout)?.trim()).is_dir())
 }
 
 /// Tells who waits in front of a terminal what happens. Cargo shows what a script prints only if it fails.

@@ -1,5 +1,6 @@
 //! `cargo xtask test`: every check and test, in the order in which they fail soonest.
 
+use crate::api;
 use crate::build;
 use crate::clients;
 use crate::conformance;
@@ -23,7 +24,7 @@ struct Step {
     run: fn(&Shared) -> Result<()>,
 }
 
-const STEPS: [Step; 10] = [
+const STEPS: [Step; 11] = [
     Step {
         name: "fmt",
         what: "formatting",
@@ -43,6 +44,11 @@ const STEPS: [Step; 10] = [
         name: "native",
         what: "native tests",
         run: native,
+    },
+    Step {
+        name: "api",
+        what: "the Rust API against what was released",
+        run: |_| api::check(),
     },
     Step {
         name: "conformance",

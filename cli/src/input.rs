@@ -1,53 +1,21 @@
-//! Reads the values of options, lines, files and links.
+//! Reads lines, files and links.
 
 use std::collections::VecDeque;
 use std::ffi::OsStr;
-use std::fmt::Display;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read as _};
 use std::path::Path;
-use std::str::FromStr;
 
-use anyhow::{Context as _, anyhow, bail};
+use anyhow::{Context as _, bail};
 use glassraft_core::share::limits::Size;
 use glassraft_core::share::scenario::MAX_FILE_BYTES;
 use glassraft_core::share::{self, Session};
 use glassraft_core::stdio::{MAX_LINE_BYTES, TextError, decode_text};
 use glassraft_core::trace::{Recording, Run};
-use lexopt::{Parser, ValueExt};
 
 /// The largest file with a run: 1 GiB. One of `glassraft live` has at most 256 MiB of keys and values, some of them with
 /// escapes.
 const MAX_RUN_BYTES: usize = 1 << 30;
-
-/// Takes the value of an option, such as a number.
-///
-/// # Errors
-/// There is no value, or it is not of this type.
-pub(crate) fn value<T: FromStr<Err: Display>>(
-    arguments: &mut Parser,
-    option: &str,
-) -> anyhow::Result<T> {
-    parse(option, &arguments.value()?.string()?)
-}
-
-/// Parses the value of an option.
-///
-/// # Errors
-/// It is not of this type.
-pub(crate) fn parse<T: FromStr<Err: Display>>(option: &str, text: &str) -> anyhow::Result<T> {
-    text.parse()
-        .map_err(|error| anyhow!("--{option}: `{text}': {error}"))
-}
-
-/// Takes the value of a switch, as etcd does: `--pre-vote` means the same as `--pre-vote=true`.
-///
-/// # Errors
-/// The value is not UTF-8.
-pub(crate) fn switch_value(arguments: &mut Parser) -> anyhow::Result<String> {
-    let value = arguments.optional_value();
-    Ok(value.map_or(Ok("true".to_owned()), ValueExt::string)?)
-}
 
 /// Reads a recording from the text of a file or a link. A run that an earlier version has recorded is played, and a
 /// note says so if it can take another course than there.

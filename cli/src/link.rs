@@ -4,21 +4,29 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 
 use anyhow::Context as _;
+use clap::{ArgMatches, Command};
 use glassraft_core::share::{self, Scenario, scenario};
-use lexopt::{Arg, Parser};
 
-use crate::help;
+use crate::arguments::{path_operand, subcommand, value};
 use crate::input;
 use crate::output::Output;
+
+pub(crate) fn link_command() -> Command {
+    subcommand(
+        "link",
+        "convert a scenario or session file to a link",
+        "Prints the link for a scenario or session file: the part of the page's address after `#'.",
+    )
+    .override_usage("glassraft link FILE")
+    .arg(path_operand("file", "FILE").help("the file, or `-' for standard input"))
+}
 
 /// Prints the link for a file.
 ///
 /// # Errors
 /// The file is invalid, or too large for a link.
-pub(crate) fn link(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let Some(file) = only_argument(arguments, "FILE")? else {
-        return help::print(help::LINK);
-    };
+pub(crate) fn link(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let file: OsString = value(matches, "file").context("FILE is missing")?;
     let (name, text) = input::read_file(&file)?;
     let recording = input::read_recording(&text).with_context(|| name.clone())?;
     let link = share::link::encode(&recording).context(name)?;
@@ -28,14 +36,25 @@ pub(crate) fn link(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+pub(crate) fn unlink_command() -> Command {
+    subcommand(
+        "unlink",
+        "convert a link to a scenario file",
+        "Prints the scenario file for a link.",
+    )
+    .override_usage("glassraft unlink LINK")
+    .arg(
+        path_operand("link", "LINK")
+            .help("a whole address, the part after `#', or `-' for standard input"),
+    )
+}
+
 /// Prints the scenario file for a link.
 ///
 /// # Errors
 /// The link is invalid.
-pub(crate) fn unlink(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let Some(link) = only_argument(arguments, "LINK")? else {
-        return help::print(help::UNLINK);
-    };
+pub(crate) fn unlink(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let link: OsString = value(matches, "link").context("LINK is missing")?;
     let (name, text) = match link.to_str() {
         Some("-") => input::read_file(&link)?,
         Some(text) => ("LINK".to_owned(), text.to_owned()),
@@ -50,18 +69,4 @@ pub(crate) fn unlink(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
     let _reported_by_flush = scenario::write(&mut output, &scenario);
     output.flush()?;
     Ok(ExitCode::SUCCESS)
-}
-
-/// The only argument. `None` for `--help`.
-fn only_argument(arguments: &mut Parser, name: &str) -> anyhow::Result<Option<OsString>> {
-    let mut only = None;
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Short('h') | Arg::Long("help") => return Ok(None),
-            Arg::Value(value) if only.is_none() => only = Some(value),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    let value = only.with_context(|| format!("{name} is missing"))?;
-    Ok(Some(value))
 }

@@ -3,17 +3,18 @@
 //! Each subcommand has a module and a line in [`COMMANDS`]. Without one, the program serves its page. The exit
 //! status is 0, 1 if a promise was broken or a scene or task failed, or 2 for invalid input.
 
+mod arguments;
 mod backup;
 mod check;
 mod class;
 mod exec;
 mod files;
 mod grade;
-mod help;
 mod input;
 mod interrupt;
 mod link;
 mod live;
+mod manual;
 mod open;
 mod output;
 mod page;
@@ -29,82 +30,97 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use anyhow::bail;
-use glassraft_core::stdio::nearest;
-use lexopt::Parser;
+use clap::{ArgAction, ArgMatches, Command};
+
+use arguments::{effective_words, explain, switch, with_help};
 
 /// The exit status for invalid input.
 const INVALID_INPUT: u8 = 2;
 
-/// A subcommand: its name, its function and its help.
-type Command = (
-    &'static str,
-    fn(&mut Parser) -> anyhow::Result<ExitCode>,
-    &'static str,
-);
+/// The help is wrapped at the width of the terminal, or at this many columns if that is wider.
+const MAX_HELP_COLUMNS: usize = 110;
 
-const COMMANDS: [Command; 12] = [
-    ("exec", exec::exec, help::EXEC),
-    ("run", run::run, help::RUN),
-    ("scene", scene::scene, help::SCENE),
-    ("task", task::task, help::TASK),
-    ("check", check::check, help::CHECK),
-    ("soak", soak::soak, help::SOAK),
-    ("grade", grade::grade, help::GRADE),
-    ("class", class::class, help::CLASS),
-    ("open", open::open, help::OPEN),
-    ("live", live::live, help::LIVE),
-    ("link", link::link, help::LINK),
-    ("unlink", link::unlink, help::UNLINK),
+/// A subcommand: the function that declares its arguments, and the one that runs it.
+type Subcommand = (fn() -> Command, fn(&ArgMatches) -> anyhow::Result<ExitCode>);
+
+const COMMANDS: [Subcommand; 14] = [
+    (exec::command, exec::exec),
+    (run::command, run::run),
+    (scene::command, scene::scene),
+    (task::command, task::task),
+    (check::command, check::check),
+    (soak::command, soak::soak),
+    (grade::command, grade::grade),
+    (class::command, class::class),
+    (open::command, open::open),
+    (live::command, live::live),
+    (link::link_command, link::link),
+    (link::unlink_command, link::unlink),
+    (manual::completions_command, |matches| {
+        manual::completions(program(), matches)
+    }),
+    (manual::man_command, |matches| {
+        manual::man(program(), matches)
+    }),
 ];
 
 fn main() -> ExitCode {
-    run_command(Parser::from_env()).unwrap_or_else(|error| {
-        let hint = if error.is::<lexopt::Error>() {
-            "; `glassraft --help' shows the usage"
-        } else {
-            ""
-        };
-        let _stderr_closed = writeln!(std::io::stderr(), "glassraft: {error:#}{hint}");
+    run_command().unwrap_or_else(|error| {
+        let _stderr_closed = writeln!(std::io::stderr(), "glassraft: {error:#}");
         ExitCode::from(INVALID_INPUT)
     })
 }
 
-fn run_command(mut arguments: Parser) -> anyhow::Result<ExitCode> {
-    let subcommand = arguments
-        .raw_args()?
-        .next_if(|word| !word.as_encoded_bytes().starts_with(b"-"));
-    let Some(word) = subcommand else {
-        return page::page(&mut arguments);
-    };
-    let name = word.to_string_lossy();
-    if name == "help" {
-        let asked = arguments.raw_args()?.next();
-        let command = COMMANDS
-            .iter()
-            .find(|(known, ..)| asked.as_ref().is_some_and(|typed| typed == known));
-        return help::print(command.map_or(help::ALL, |(.., text)| text));
-    }
-    let names = COMMANDS.iter().map(|(known, ..)| *known);
-    match COMMANDS.iter().find(|(known, ..)| *known == name) {
-        Some((_, command, help)) => {
-            command(&mut arguments).map_err(|error| with_nearest_option(error, help))
-        }
-        None => match nearest(&name, names) {
-            Some(known) => bail!("there is no subcommand `{name}'; did you mean `{known}'?"),
-            None => bail!("there is no subcommand `{name}'; `glassraft --help' lists them"),
-        },
-    }
+/// The declaration of the whole command line.
+fn program() -> Command {
+    let general = arguments::subcommand(
+        "glassraft",
+        "shows and runs simulated etcd-like clusters",
+        "Shows and runs simulated etcd-like clusters. Without a subcommand, it serves the page on this machine, and \
+         opens it in the browser. `glassraft help SUBCOMMAND' describes a subcommand and its options.",
+    );
+    let version = switch("version").short('V').action(ArgAction::Version);
+    with_help(general.args(page::options()))
+        .bin_name("glassraft")
+        .no_binary_name(true)
+        .version(env!("CARGO_PKG_VERSION"))
+        .disable_version_flag(true)
+        .arg(version.help("print the version"))
+        .override_usage("glassraft SUBCOMMAND\n       glassraft [OPTIONS]")
+        .after_help("Exit status: 0; 1 if a promise was broken; 2 for invalid input.")
+        .max_term_width(MAX_HELP_COLUMNS)
+        .args_override_self(true)
+        .args_conflicts_with_subcommands(true)
+        .subcommand_help_heading("Subcommands")
+        .subcommand_value_name("SUBCOMMAND")
+        .subcommands(COMMANDS.map(|(declare, _)| with_help(declare())))
 }
 
-/// Names the option that was probably meant.
-fn with_nearest_option(error: anyhow::Error, help: &'static str) -> anyhow::Error {
-    let Some(lexopt::Error::UnexpectedOption(typed)) = error.downcast_ref() else {
-        return error;
+fn run_command() -> anyhow::Result<ExitCode> {
+    let mut program = program();
+    let words = effective_words(&program, std::env::args_os().skip(1).collect());
+    let matches = match program.try_get_matches_from_mut(&words) {
+        Ok(matches) => matches,
+        Err(error) if error.use_stderr() => {
+            let named = words.first().and_then(|name| program.find_subcommand(name));
+            bail!(explain(&error, named.unwrap_or(&program)))
+        }
+        // clap returns the help and the version as errors.
+        Err(text) => return output::print(&text.to_string()),
     };
-    let words = help.split(|letter: char| !letter.is_ascii_lowercase() && letter != '-');
-    let options = words.filter(|word| word.starts_with("--"));
-    match nearest(typed, options) {
-        Some(known) => anyhow::anyhow!("invalid option '{typed}'; did you mean `{known}'?"),
-        None => error,
+    for (command, (_, run)) in program.get_subcommands().zip(COMMANDS) {
+        if let Some(own) = matches.subcommand_matches(command.get_name()) {
+            return run(own);
+        }
+    }
+    page::page(&matches)
+}
+
+#[cfg(test)]
+mod tests {
+    /// clap checks a subcommand only when it is used, and only in a debug build.
+    #[test]
+    fn the_declarations_are_consistent() {
+        super::program().debug_assert();
     }
 }

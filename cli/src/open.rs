@@ -1,6 +1,6 @@
 //! `glassraft open`: the page with a saved run, a scene, a task or a backup.
 
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -8,15 +8,16 @@ use anyhow::{Context as _, anyhow, ensure};
 use axum::Router;
 use axum::routing::get;
 use bytes::Bytes;
+use clap::{ArgMatches, Command};
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{self, link};
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::Recording;
-use lexopt::{Arg, Parser};
 
+use crate::arguments::{path_operand, subcommand, switch, value};
 use crate::class::{Class, Listen};
 use crate::token::random_token;
-use crate::{backup, help, input, live, page};
+use crate::{backup, input, live, page};
 
 /// The longest link that the browser is started with. Windows has no room for a longer command.
 const MAX_LINK_CHARS: usize = 32_000;
@@ -31,23 +32,38 @@ enum Delivery {
     Pieces(Box<Recording>),
 }
 
+const DESCRIPTION: &str = "\
+Serves the page on this machine, and opens it in the browser with a scenario, a session, a scene or a task, as a file \
+or a link.
+
+For a file of `etcdctl snapshot save', it prints what takes the room. The page lists the keys, and starts a simulated \
+cluster with them.";
+
+const NOTES: &str = "\
+The page gets a run that is too large for an address in pieces, and shows its end first. `glassraft live FILE' \
+continues a run of etcd.";
+
+pub(crate) fn command() -> Command {
+    subcommand("open", "open a saved run in the page", DESCRIPTION)
+        .override_usage("glassraft open [OPTIONS] FILE|LINK")
+        .args([
+            path_operand("source", "FILE|LINK")
+                .help("what to open. A link can be a whole address, or the part after `#'"),
+            switch("keys-only")
+                .help("give the page no values of a snapshot: Kubernetes keeps secrets there"),
+        ])
+        .args(page::options())
+        .after_help(NOTES)
+}
+
 /// Serves the page until the process is interrupted.
 ///
 /// # Errors
 /// The options or the file are invalid, or the port is not free.
-pub(crate) fn open(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let (mut run, mut port, mut opens, mut keys_only) = (None, None, true, false);
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Value(file) if run.is_none() => run = Some(file),
-            Arg::Long("port") => port = Some(input::value(arguments, "port")?),
-            Arg::Long("no-open") => opens = false,
-            Arg::Long("keys-only") => keys_only = true,
-            Arg::Short('h') | Arg::Long("help") => return help::print(help::OPEN),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    let source = run.context("FILE is missing")?;
+pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let (port, opens) = (value(matches, "port"), !matches.get_flag("no-open"));
+    let keys_only = matches.get_flag("keys-only");
+    let source: OsString = value(matches, "source").context("FILE is missing")?;
     let delivery = if backup::is_backup(&source) {
         Delivery::File(backup::describe(&source, keys_only)?.to_json())
     } else {

@@ -2,8 +2,20 @@
 
 use std::fmt;
 use std::io::{self, BufWriter, Stdout, Write as _};
+use std::process::ExitCode;
 
 use anyhow::Context as _;
+
+/// Prints a text that is all that a command has to do.
+///
+/// # Errors
+/// Standard output cannot be written to.
+pub(crate) fn print(text: &str) -> anyhow::Result<ExitCode> {
+    let mut output = Output::new();
+    write!(output, "{text}");
+    output.flush()?;
+    Ok(ExitCode::SUCCESS)
+}
 
 /// Buffered standard output for the text of the core. The first error is kept until the next
 /// flush, and nothing is written after it.

@@ -8,32 +8,40 @@ use anyhow::Context as _;
 use axum::Router;
 use axum::extract::Path;
 use axum::routing::get;
-use lexopt::{Arg, Parser};
+use clap::{Arg, ArgMatches};
 use tokio::net::TcpListener;
 
+use crate::arguments::{option, parsed, switch, value};
 use crate::class::{self, Class, Listen};
+use crate::files;
 use crate::live::accept;
 use crate::output::Output;
-use crate::{files, help, input};
 
 /// The usual port. The browser keeps what users save by address, so it should stay the same.
 const PORT: u16 = 8080;
 
+/// The options `--port` and `--no-open`.
+pub(crate) fn options() -> [Arg; 2] {
+    [port_option("port"), no_open()]
+}
+
+/// An option for the port of the page.
+pub(crate) fn port_option(name: &'static str) -> Arg {
+    option(name, "P").value_parser(parsed::<u16>).help(format!(
+        "port of the page; the default is {PORT}, or any other if it is not free"
+    ))
+}
+
+pub(crate) fn no_open() -> Arg {
+    switch("no-open").help("open no browser")
+}
+
 /// Serves the page until the process is interrupted.
 ///
 /// # Errors
-/// The options are invalid, or the port is not free.
-pub(crate) fn page(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let (mut port, mut opens) = (None, true);
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Long("port") => port = Some(input::value(arguments, "port")?),
-            Arg::Long("no-open") => opens = false,
-            Arg::Short('h') | Arg::Long("help") => return help::print(help::ALL),
-            Arg::Short('V') | Arg::Long("version") => return help::print(help::VERSION),
-            other => return Err(other.unexpected().into()),
-        }
-    }
+/// The port is not free.
+pub(crate) fn page(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let (port, opens) = (value(matches, "port"), !matches.get_flag("no-open"));
     run(async || {
         serve(
             &Class::new(Listen::default()),

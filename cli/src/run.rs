@@ -6,15 +6,16 @@ use std::io::{self, Write as _};
 use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
+use clap::{ArgMatches, Command};
 use glassraft_core::console::{PlaybackError, PlaybackResult, Player, WaitResult};
 use glassraft_core::promises::Verdict;
 use glassraft_core::share::export::{self, Summary};
 use glassraft_core::trace::TraceLimits;
 use glassraft_core::world::{Event, EventId};
-use lexopt::{Arg, Parser, ValueExt as _};
 
+use crate::arguments::{one_of, option, path_operand, subcommand, switch, value};
 use crate::output::Output;
-use crate::{help, input, promises};
+use crate::{input, promises};
 
 /// The maximum number of events in the formats that need all events at once.
 const MAX_EXPORTED: usize = 1_000_000;
@@ -36,13 +37,43 @@ const FORMATS: [(&str, Format); 5] = [
     ("summary", Format::Summary),
 ];
 
-#[derive(Debug, Default)]
-struct Options {
-    /// The file or link to play.
-    source: Option<OsString>,
-    until: Option<String>,
-    format: Option<Format>,
-    hash: bool,
+const DESCRIPTION: &str = "\
+Plays a scenario file, a session file or a link, and prints its events. Time is virtual.
+
+Playback continues after the last action until no request is open and all running nodes have applied the same log, for \
+60 s at most.";
+
+const UNTIL_HELP: &str = "\
+play until a condition holds, as `until' in the console: \"leader changes\", \"commit >= 9 on n2\", \"event >= 900\", \
+\"time >= 30s\", \"a promise is broken within 10s\"; `help until' there lists all";
+
+const FORMAT_HELP: &str = "\
+the output:
+  text      one line an event (the default)
+  jsonl     one JSON object an event
+  shiviz    a log with vector clocks, for ShiViz
+  perfetto  trace-event JSON, for ui.perfetto.dev
+  summary   leaders, commits and results of requests";
+
+pub(crate) fn command() -> Command {
+    subcommand("run", "play a recording and print its events", DESCRIPTION)
+        .override_usage("glassraft run [OPTIONS] SCENARIO|LINK")
+        .args([
+            path_operand("source", "SCENARIO|LINK").help(
+                "a file, or `-' for standard input. A link can be a whole address, or the part after `#'",
+            ),
+            option("until", "COND").help(UNTIL_HELP),
+            option("format", "FORMAT")
+                .value_parser(one_of(FORMATS.to_vec()))
+                .hide_possible_values(true)
+                .help(FORMAT_HELP),
+            switch("hash").help("print the hash of the run; without --format, print nothing else"),
+        ])
+        .after_help(format!(
+            "shiviz and perfetto contain the last {MAX_EXPORTED} events. Broken promises are printed to standard \
+             error, with the event that broke them.\n\n\
+             Exit status: 0; 1 if a promise was broken; 2 for invalid input, or if COND did not hold in time."
+        ))
 }
 
 /// Plays a recording.
@@ -50,17 +81,15 @@ struct Options {
 /// # Errors
 /// The options or the recording are invalid, or the condition of `--until` does not come to
 /// hold.
-pub(crate) fn run(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let Some(options) = parse(arguments)? else {
-        return help::print(help::RUN);
-    };
-    let source = options
-        .source
-        .context("SCENARIO or LINK is missing; `-' is standard input")?;
+pub(crate) fn run(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let until: Option<String> = value(matches, "until");
+    let prints_hash = matches.get_flag("hash");
+    let source: OsString =
+        value(matches, "source").context("SCENARIO or LINK is missing; `-' is standard input")?;
     let (name, text) = input::read_file_or_link(&source)?;
     let recording = input::read_recording(&text).with_context(|| name.clone())?;
-    let format = match options.format {
-        None if !options.hash => Some(Format::Text),
+    let format = match value(matches, "format") {
+        None if !prints_hash => Some(Format::Text),
         format => format,
     };
     let limits = match format {
@@ -69,9 +98,9 @@ pub(crate) fn run(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
         },
         _ => TraceLimits::default(),
     };
-    let has_condition = options.until.is_some();
+    let has_condition = until.is_some();
     let mut player = Player::new(recording, limits);
-    if let Some(until) = options.until {
+    if let Some(until) = until {
         player = player.until(until);
     }
     let mut output = Output::new();
@@ -89,7 +118,7 @@ pub(crate) fn run(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
         played => played.context(name)?,
     };
     let _reported_by_flush = print_result(&mut output, format, &mut summary, &played);
-    if options.hash {
+    if prints_hash {
         writeln!(output, "{}", played.hash);
     }
     output.flush()?;
@@ -152,30 +181,4 @@ fn print_result(
         }
         Some(Format::Text | Format::JsonLines) | None => Ok(()),
     }
-}
-
-fn parse(arguments: &mut Parser) -> anyhow::Result<Option<Options>> {
-    let mut options = Options::default();
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Short('h') | Arg::Long("help") => return Ok(None),
-            Arg::Long("until") => options.until = Some(arguments.value()?.string()?),
-            Arg::Long("format") => {
-                options.format = Some(parse_format(&arguments.value()?.string()?)?);
-            }
-            Arg::Long("hash") => options.hash = true,
-            Arg::Value(source) if options.source.is_none() => options.source = Some(source),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    Ok(Some(options))
-}
-
-fn parse_format(name: &str) -> anyhow::Result<Format> {
-    let found = FORMATS.iter().find(|(known, _)| *known == name);
-    let (_, format) = *found.with_context(|| {
-        let names = FORMATS.map(|(known, _)| known).join(", ");
-        format!("--format: `{name}' is none of {names}")
-    })?;
-    Ok(format)
 }

@@ -4,51 +4,73 @@ use std::process::ExitCode;
 use std::sync::atomic::Ordering;
 
 use anyhow::Context as _;
+use clap::{Arg, ArgMatches, Command, ValueHint};
 use glassraft_core::scene::{
     PlayedPart, PlayedStep, Scene, SceneError, ScenePlayer, built_in_scenes, exercises,
 };
 use glassraft_core::systems::maelstrom::figures::Figure;
 use glassraft_core::world::SystemId;
-use lexopt::{Arg, Parser, ValueExt as _};
 
-use crate::help;
+use crate::arguments::{self, option, repeatable, subcommand, switch, value, values};
 use crate::input;
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
 use crate::programs::{End, Processes, ProgramPlayer, from_anywhere, no_scene};
 
+const USAGE: &str = "\
+glassraft scene [OPTIONS] FILE…
+       glassraft scene --program COMMAND FILE…
+       glassraft scene --list";
+
+const DESCRIPTION: &str = "\
+Plays scenes without a browser. A scene is a lesson in Markdown; docs/scenes/README.md describes the format. For each \
+step it prints the verdict, the time at which the step ends, and its heading.";
+
+const PROGRAM_HELP: &str = "\
+play an exercise on your own program, which runs on each node; docs/your-own-nodes.md describes it. The scene takes as \
+long as it says";
+
+const NOTES: &str = "\
+Exit status: 0; 1 if a step failed or a program ended by itself; 2 for invalid input; 130 after Ctrl-C with --program.";
+
+pub(crate) fn command() -> Command {
+    subcommand(
+        "scene",
+        "play scenes and check what they claim",
+        DESCRIPTION,
+    )
+    .override_usage(USAGE)
+    .args([
+        repeatable(Arg::new("files").value_name("FILE"))
+            .value_hint(ValueHint::AnyPath)
+            .help("a file with a scene, or the name of a built-in scene"),
+        option("seed", "S")
+            .value_parser(arguments::seed)
+            .help("play with this seed in place of the scene's own"),
+        switch("text").help("print the texts and console lines of each step, with their facts"),
+        switch("list").help("print the names of the built-in scenes, with their titles"),
+        option("program", "COMMAND").help(PROGRAM_HELP),
+    ])
+    .after_help(NOTES)
+}
+
 /// Plays the given scenes, and prints each step with its verdict.
 ///
 /// # Errors
 /// The options are invalid, or a file cannot be read.
-pub(crate) fn scene(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let mut seed = None;
-    let mut with_text = false;
-    let mut program = None;
-    let mut files = Vec::new();
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Short('h') | Arg::Long("help") => return help::print(help::SCENE),
-            Arg::Long("list") => return list(),
-            Arg::Long("text") => with_text = true,
-            Arg::Long("program") => program = Some(arguments.value()?.string()?),
-            Arg::Long("seed") => {
-                let value = arguments.value()?.string()?;
-                let number = value.parse::<u64>();
-                let error = || format!("--seed: `{value}' is not a whole number below 2^64");
-                seed = Some(number.with_context(error)?);
-            }
-            Arg::Value(file) => files.push(file.string()?),
-            other => return Err(other.unexpected().into()),
-        }
+pub(crate) fn scene(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    if matches.get_flag("list") {
+        return list();
     }
+    let (seed, with_text) = (value(matches, "seed"), matches.get_flag("text"));
+    let files: Vec<String> = values(matches, "files");
     anyhow::ensure!(
         !files.is_empty(),
         "scene needs a FILE or a name; `glassraft scene --list' lists the built-in scenes"
     );
     let mut output = Output::new();
     let mut all_hold = true;
-    if let Some(command) = program {
+    if let Some(command) = value::<String>(matches, "program") {
         return play_programs(&command, &files, seed, with_text, &mut output);
     }
     for file in files {

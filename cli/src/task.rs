@@ -4,37 +4,65 @@ use std::collections::BTreeMap;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, anyhow, bail};
+use clap::{Arg, ArgMatches, Command, ValueHint};
 use glassraft_core::share::link;
 use glassraft_core::share::scenario::MAX_FILE_BYTES;
 use glassraft_core::stdio::nearest;
 use glassraft_core::task::homework::{self, Marking, Row, Verdict};
 use glassraft_core::task::{Judge, Task, TaskSource, built_in_tasks};
-use lexopt::{Arg, Parser, ValueExt as _};
 
-use crate::help;
+use crate::arguments::{option, repeatable, subcommand, switch, value, values};
 use crate::input;
 use crate::output::Output;
 
 /// The length of the longest bar in the chart of actions.
 const BAR_CHARS: usize = 28;
 
+const USAGE: &str = "\
+glassraft task
+       glassraft task NAME|FILE…
+       glassraft task check FILE [OPTIONS]";
+
+const DESCRIPTION: &str = "\
+A task is a goal that a student reaches on the page, written in Markdown; docs/tasks/README.md describes the format. \
+Without arguments, this lists the built-in tasks. With a name or a file, it checks that the solution of the task solves \
+it, and that doing nothing does not. It prints the link of that solution: the part of the page's address after `#'.
+
+`task check' replays the links that a class has handed in. FILE has a link a line, with or without a name, or is a \
+table as learning platforms export it. `-' is standard input. Each line gets a verdict:
+  solved  the run reaches all goals
+  open    it does not, or there is no link; the note says what is missing
+  copy    an earlier line has the same run
+  error   the link is damaged, is for another task, or does not begin as the task does";
+
+const NOTES: &str =
+    "Exit status: 0; 1 if a task failed its check, or a line is not solved; 2 for invalid input.";
+
+pub(crate) fn command() -> Command {
+    let summary = "list or try tasks, or check the links that a class has handed in";
+    subcommand("task", summary, DESCRIPTION)
+        .override_usage(USAGE)
+        .args([
+            // `check` is no subcommand for clap, because options and `--` may stand before it.
+            repeatable(Arg::new("words").value_name("NAME|FILE"))
+                .value_hint(ValueHint::AnyPath)
+                .help("the tasks to try, or `check' and the file with the links"),
+            option("task", "NAME|FILE")
+                .value_hint(ValueHint::AnyPath)
+                .help("the task of the class; the default is the one that most links name"),
+            switch("csv").help("print a table for a spreadsheet"),
+        ])
+        .after_help(NOTES)
+}
+
 /// Does what the arguments ask for.
 ///
 /// # Errors
 /// The options are invalid, or a file cannot be read.
-pub(crate) fn task(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let mut class_task = None;
-    let mut as_csv = false;
-    let mut words = Vec::new();
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Short('h') | Arg::Long("help") => return help::print(help::TASK),
-            Arg::Long("task") => class_task = Some(arguments.value()?.string()?),
-            Arg::Long("csv") => as_csv = true,
-            Arg::Value(word) => words.push(word.string()?),
-            other => return Err(other.unexpected().into()),
-        }
-    }
+pub(crate) fn task(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let class_task: Option<String> = value(matches, "task");
+    let as_csv = matches.get_flag("csv");
+    let words: Vec<String> = values(matches, "words");
     let mut output = Output::new();
     let is_good = match &words[..] {
         [first, file] if first == "check" => {

@@ -9,14 +9,15 @@ mod maps;
 mod operation;
 
 use std::collections::BTreeMap;
+use std::ffi::OsString;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, bail, ensure};
 use bytes::Bytes;
+use clap::{ArgMatches, Command};
 use glassraft_core::check::{KeySpan, Linearizability, LinearizabilityChecker, Outcome};
-use lexopt::{Arg, Parser, ValueExt as _};
 
-use crate::help;
+use crate::arguments::{one_of, option, path_operand, repeatable, subcommand, value, values};
 use crate::input;
 use crate::output::Output;
 
@@ -36,26 +37,46 @@ const FORMATS: [(&str, Format, &str); 2] = [
     ),
 ];
 
+const DESCRIPTION: &str = "\
+Judges whether what clients saw of a key-value store is linearizable: as if each operation had taken effect in one \
+moment between its start and its end. For each file it prints a line with the name, a tab, and `linearizable', `not \
+linearizable' or `undecided' (the search was too long).";
+
+const FORMAT_HELP: &str = "\
+the histories; without it, the first operation of each file tells its format:
+  jepsen  registers, as Jepsen writes them to its log, history.txt and history.edn:
+          4 :invoke :cas [3 0]
+          {:process 4, :type :invoke, :f :cas, :value [3 0]}
+  kv      a key-value store, as in the tests of porcupine:
+          {:process 8, :type :ok, :f :get, :key \"9\", :value \"x\"}";
+
+const NOTES: &str = "\
+A file without operations, and a line that is none, are invalid input.
+
+Exit status: 0 if every file could be read; 2 for invalid input, with the file and the line.";
+
+pub(crate) fn command() -> Command {
+    let summary = "judge whether recorded histories are linearizable";
+    let formats = FORMATS.map(|(name, format, _)| (name, format));
+    subcommand("check", summary, DESCRIPTION)
+        .override_usage("glassraft check [OPTIONS] FILE…")
+        .args([
+            repeatable(path_operand("files", "FILE")).help("a history, or `-' for standard input"),
+            option("format", "FORMAT")
+                .value_parser(one_of(formats.to_vec()))
+                .hide_possible_values(true)
+                .help(FORMAT_HELP),
+        ])
+        .after_help(NOTES)
+}
+
 /// Judges each file.
 ///
 /// # Errors
 /// The options are invalid, or a file cannot be read.
-pub(crate) fn check(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let mut format = None;
-    let mut files = Vec::new();
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Short('h') | Arg::Long("help") => return help::print(help::CHECK),
-            Arg::Long("format") => {
-                let name = arguments.value()?.string()?;
-                let known = FORMATS.iter().find(|(known, ..)| *known == name);
-                let error = || format!("--format: `{name}' is none of jepsen, kv");
-                format = Some(known.with_context(error)?.1);
-            }
-            Arg::Value(file) => files.push(file),
-            other => return Err(other.unexpected().into()),
-        }
-    }
+pub(crate) fn check(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let format = value(matches, "format");
+    let files: Vec<OsString> = values(matches, "files");
     ensure!(!files.is_empty(), "FILE is missing; `-' is standard input");
     let mut output = Output::new();
     for file in files {

@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use tokio::net::TcpListener;
 
 /// The usual port.
-const PORT: u16 = 2378;
+pub(crate) const PHONES_PORT: u16 = 2378;
 
 /// An address that is reserved for documentation (RFC 5737). The route to it shows the network of this machine.
 const ELSEWHERE: (Ipv4Addr, u16) = (Ipv4Addr::new(192, 0, 2, 1), 9);
@@ -33,7 +33,7 @@ impl Listen {
         let bind = |port: u16| StdTcpListener::bind((self.ip, port));
         let listener = match self.port {
             Some(port) => bind(port),
-            None => bind(PORT).or_else(|_| bind(0)),
+            None => bind(PHONES_PORT).or_else(|_| bind(0)),
         }
         .with_context(|| format!("cannot listen at {}", self.ip))?;
         listener.set_nonblocking(true)?;

@@ -1,35 +1,59 @@
 //! The command `glassraft class`.
 
+use std::net::IpAddr;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
 use axum::Router;
+use clap::{Arg, ArgMatches, Command, ValueHint};
 use glassraft_core::scene::{Scene, SceneSource};
-use lexopt::{Arg, Parser, ValueExt as _};
 
-use crate::{help, input, page};
+use crate::arguments::{option, parsed, subcommand, value};
+use crate::{input, page};
 
-use super::{Class, Listen};
+use super::{Class, Listen, PHONES_PORT};
 
 /// The scene that is played by default.
 const DEFAULT_SCENE: &str = "minority-cannot-write";
+
+const DESCRIPTION: &str = "\
+Opens the page with a scene, and a code for the phones of a class. At each question, everybody votes before the run \
+shows what happens. Phones and this machine have to be in the same network. Ctrl-C ends the class.";
+
+const NOTES: &str = "\
+Everybody in the network can open the address of the phones, but not act on the scene. The page for the projector is \
+served to this machine alone.";
+
+pub(crate) fn command() -> Command {
+    let summary = "let a class vote with its phones while a scene plays";
+    subcommand("class", summary, DESCRIPTION)
+        .args([
+            Arg::new("scene")
+                .value_name("SCENE")
+                .value_hint(ValueHint::AnyPath)
+                .help("name of a built-in scene, or a Markdown file; `glassraft scene --list' lists the names"),
+            option("listen", "ADDRESS")
+                .value_parser(parsed::<IpAddr>)
+                .help("IP address for the phones; the default is that of this machine in its network"),
+            option("port", "P").value_parser(parsed::<u16>).help(format!(
+                "port for the phones; the default is {PHONES_PORT}, or any other if it is not free"
+            )),
+            page::no_open(),
+        ])
+        .after_help(NOTES)
+}
 
 /// Serves the page and the phones of a class until the process is interrupted.
 ///
 /// # Errors
 /// The options are invalid, there is no such scene, or no port is free.
-pub(crate) fn class(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let (mut scene, mut listen, mut opens) = (None, Listen::default(), true);
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Value(name) if scene.is_none() => scene = Some(name.string()?),
-            Arg::Long("listen") => listen.ip = input::value(arguments, "listen")?,
-            Arg::Long("port") => listen.port = Some(input::value(arguments, "port")?),
-            Arg::Long("no-open") => opens = false,
-            Arg::Short('h') | Arg::Long("help") => return help::print(help::CLASS),
-            other => return Err(other.unexpected().into()),
-        }
-    }
+pub(crate) fn class(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let scene: Option<String> = value(matches, "scene");
+    let listen = Listen {
+        ip: value(matches, "listen").unwrap_or(Listen::default().ip),
+        port: value(matches, "port"),
+    };
+    let opens = !matches.get_flag("no-open");
     let fragment = fragment(scene.as_deref().unwrap_or(DEFAULT_SCENE))?;
     page::run(async move || {
         let class = Class::new(listen);

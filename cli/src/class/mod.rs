@@ -20,8 +20,8 @@ use tokio::task::AbortHandle;
 
 use crate::output::Output;
 
-pub(crate) use address::Listen;
-pub(crate) use command::class;
+pub(crate) use address::{Listen, PHONES_PORT};
+pub(crate) use command::{class, command};
 pub(crate) use projector::{HEAD, routes};
 
 use room::Room;

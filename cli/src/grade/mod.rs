@@ -1,61 +1,42 @@
 //! `glassraft grade`: plays exercises on all programs of a folder.
 //!
+//! - `options.rs`: the command line;
 //! - `submissions.rs`: the programs of a folder, and their command lines;
 //! - `exercise.rs`: one exercise on one program;
 //! - `report.rs`: the table, JSON and `JUnit`.
 
 mod exercise;
+mod options;
 mod report;
 mod submissions;
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::channel;
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
-use anyhow::{Context as _, ensure};
-use lexopt::{Arg, Parser, ValueExt as _};
+use anyhow::Context as _;
+use clap::ArgMatches;
 
-use crate::help;
-use crate::input;
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
 
-use exercise::{Examiner, Exercise, Limits};
+use exercise::{Examiner, Exercise};
+use options::Options;
+pub(crate) use options::command;
 use report::Graded;
 use submissions::Submission;
-
-/// The programs mostly wait, so more clusters than processors can run at once.
-const DEFAULT_JOBS: usize = 6;
-
-struct Options {
-    folder: Option<PathBuf>,
-    exercises: Option<String>,
-    command: Option<String>,
-    json: Option<PathBuf>,
-    junit: Option<PathBuf>,
-    jobs: usize,
-    seed: u64,
-    limits: Limits,
-}
 
 /// Grades the programs, and prints a line for each.
 ///
 /// # Errors
 /// The options are invalid, or a file cannot be read or written.
-pub(crate) fn grade(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let Some(options) = parse(arguments)? else {
-        return help::print(help::GRADE);
-    };
-    let folder = options
-        .folder
-        .as_ref()
-        .context("grade needs a FOLDER with programs")?;
+pub(crate) fn grade(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let options = Options::read(matches)?;
     let exercises = Exercise::list(options.exercises.as_deref())?;
-    let programs = Submission::all_in(folder, options.command.as_deref())?;
+    let programs = Submission::all_in(&options.folder, options.command.as_deref())?;
     let examiner = Examiner::new(options.seed, options.limits, interrupt::flag()?);
     let write_files = |graded: &[Graded]| -> anyhow::Result<()> {
         let json = options
@@ -97,42 +78,6 @@ pub(crate) fn grade(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
     } else {
         ExitCode::SUCCESS
     })
-}
-
-/// `None` if the user asks for help.
-fn parse(arguments: &mut Parser) -> anyhow::Result<Option<Options>> {
-    let mut options = Options {
-        folder: None,
-        exercises: None,
-        command: None,
-        json: None,
-        junit: None,
-        jobs: DEFAULT_JOBS,
-        seed: 1,
-        limits: Limits {
-            time: Duration::from_secs(120),
-            memory_mb: 512,
-        },
-    };
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Short('h') | Arg::Long("help") => return Ok(None),
-            Arg::Long("exercises") => options.exercises = Some(arguments.value()?.string()?),
-            Arg::Long("program") => options.command = Some(arguments.value()?.string()?),
-            Arg::Long("json") => options.json = Some(arguments.value()?.into()),
-            Arg::Long("junit") => options.junit = Some(arguments.value()?.into()),
-            Arg::Long("jobs") => options.jobs = input::value(arguments, "jobs")?,
-            Arg::Long("seed") => options.seed = input::value(arguments, "seed")?,
-            Arg::Long("memory") => options.limits.memory_mb = input::value(arguments, "memory")?,
-            Arg::Long("time-limit") => {
-                options.limits.time = Duration::from_secs(input::value(arguments, "time-limit")?);
-            }
-            Arg::Value(folder) if options.folder.is_none() => options.folder = Some(folder.into()),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    ensure!(options.jobs > 0, "--jobs must be 1 or more");
-    Ok(Some(options))
 }
 
 /// Plays the exercises of one program after the other, `jobs` at a time. Calls `on_graded` when a program has had all.

@@ -38,12 +38,11 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::{Context as _, bail};
+use clap::ArgMatches;
 use glassraft_core::base::{MAX_NODES, NodeId};
-use lexopt::Parser;
 use tokio::net::TcpListener;
 use tokio::sync::Mutex;
 
-use crate::help;
 use crate::interrupt;
 use crate::output::Output;
 use cluster::{Cluster, start_of};
@@ -51,6 +50,7 @@ pub(crate) use endpoint::accept;
 use endpoint::{Addresses, Node};
 use feed::Publisher;
 use options::Options;
+pub(crate) use options::command;
 use page::{Followed, Page};
 pub(crate) use page::{foreign, is_foreign};
 use record::Record;
@@ -65,10 +65,11 @@ const FIRST: NodeId = NodeId::new(1).expect("1 is a valid number");
 ///
 /// # Errors
 /// The options are invalid, a port is not free, or the recording cannot be continued.
-pub(crate) fn live(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let Some(options) = Options::parse(arguments)? else {
-        return help::print(help::LIVE);
-    };
+pub(crate) fn live(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let options = Options::read(matches)?;
+    if options.exits_on_eof {
+        interrupt::end_with_input();
+    }
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()

@@ -1,20 +1,24 @@
 //! The options of `glassraft live`.
 
+use std::ffi::OsString;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail, ensure};
+use clap::{ArgMatches, Command};
 use glassraft_core::share::run_log::Reader;
 use glassraft_core::trace::Recording;
 use glassraft_core::world::{Setup, SystemId};
-use lexopt::{Arg, Parser, ValueExt as _};
 
 use super::attached::AccessOptions;
 use super::settings::Setting;
 use super::tls::TlsOptions;
+use crate::arguments::{
+    option, parsed, path_operand, path_option, repeatable, subcommand, switch, value,
+};
+use crate::input;
 use crate::programs::ProgramCommand;
 use crate::token::random_token;
-use crate::{input, interrupt};
 
 /// etcd's port for clients. The page has the port before it.
 const DEFAULT_PORT: u16 = 2379;
@@ -25,6 +29,87 @@ const DEFAULT_QUOTA_BYTES: u64 = 1 << 30;
 const DEFAULT_NODES: u8 = 3;
 
 const DEFAULT_SEED: u64 = 1;
+
+const USAGE: &str = "\
+glassraft live [OPTIONS]
+       glassraft live FILE|LINK [OPTIONS]
+       glassraft live --program COMMAND [OPTIONS]
+       glassraft live --attach [URL,URL…] [OPTIONS]";
+
+const DESCRIPTION: &str = "\
+Runs a cluster in real time. Each node has an address for etcd clients: gRPC, and the JSON gateway of etcd 3.7. Another \
+address serves the page, on which every browser sees the same cluster. Ctrl-C ends it.";
+
+const PROGRAM_HELP: &str = "\
+run your own program on each node, in place of etcd. It speaks the protocol of Maelstrom: lines of JSON. \
+docs/your-own-nodes.md describes it";
+
+const NOTES: &str = "\
+The address that it prints with `act' contains the token. Its page may inject faults, all others only watch. A program \
+injects them with a console line, which `glassraft exec --help' describes:
+
+  curl -H 'Authorization: Bearer TOKEN' -d 'kill leader' http://127.0.0.1:2378/lab
+
+The response has the output; the header X-Exit-Status has the exit status. With /lab?strict=yes, a line that fails is \
+an HTTP error. /state.json says who leads, /link is the run so far as a link, and /run.json as a scenario file.";
+
+pub(crate) fn command() -> Command {
+    let summary = "serve a cluster in real time to etcd clients and browsers";
+    subcommand("live", summary, DESCRIPTION)
+        .override_usage(USAGE)
+        .args([
+            path_operand("start", "FILE|LINK")
+                .help("continue a saved run: a scenario, a session or a link"),
+            // Further words are refused, but the message depends on whether they belong to `--program`.
+            repeatable(path_operand("surplus", "WORD")).hide(true),
+            option("port", "P").value_parser(parsed::<u16>).help(format!(
+                "port of the first node; the others follow, and the page has the port before it. The default is \
+                 {DEFAULT_PORT}; 0 stands for any free ports"
+            )),
+            option("listen", "ADDRESS")
+                .value_parser(parsed::<IpAddr>)
+                .help("IP address to listen at; the default is 127.0.0.1. 0.0.0.0 lets a class connect"),
+            option("token", "TOKEN")
+                .value_parser(parse_token)
+                .help("what a caller has to show to inject faults; the default is a random one"),
+            path_option("record", "FILE")
+                .help("write the run to FILE as it grows, and continue the run that is in it"),
+            switch("exit-on-eof")
+                .help("end when standard input ends, and so with the program that has opened it"),
+        ])
+        .next_help_heading("A new cluster")
+        .arg(option("program", "COMMAND").help(PROGRAM_HELP))
+        .args(Setting::arguments())
+        .next_help_heading("TLS for clients")
+        .args(TlsOptions::arguments())
+        .next_help_heading("A real cluster")
+        .args(AccessOptions::arguments())
+        .next_help_heading(None)
+        .after_help(NOTES)
+}
+
+fn parse_token(text: &str) -> anyhow::Result<String> {
+    ensure!(!text.is_empty(), "it is empty");
+    Ok(text.to_owned())
+}
+
+/// Reads the saved run that the command line names.
+fn read_start(matches: &ArgMatches) -> anyhow::Result<Option<Recording>> {
+    let Some(word) = value::<OsString>(matches, "start") else {
+        return Ok(None);
+    };
+    let place = |id| matches.index_of(id);
+    ensure!(
+        place("program").is_none() || place("start") < place("program"),
+        "--program: put the whole command into quotes, with `{}'",
+        word.display()
+    );
+    if let Some(surplus) = value::<OsString>(matches, "surplus") {
+        bail!("unexpected argument {surplus:?}; `glassraft --help' shows the usage");
+    }
+    let (name, text) = input::read_file_or_link(&word)?;
+    input::read_recording(&text).context(name).map(Some)
+}
 
 #[derive(Debug)]
 pub(super) struct Options {
@@ -39,6 +124,8 @@ pub(super) struct Options {
     /// The token that callers need to act on the cluster.
     pub(super) token: String,
     pub(super) record: Option<PathBuf>,
+    /// Whether the process ends with its standard input.
+    pub(super) exits_on_eof: bool,
     /// A saved run that the cluster continues.
     pub(super) start: Option<Recording>,
     /// The command line of the program on each node, which takes the place of etcd.
@@ -48,62 +135,28 @@ pub(super) struct Options {
 }
 
 impl Options {
-    /// Parses the options; `None` if the user asks for help.
+    /// Reads the options, and fills in the defaults.
     ///
     /// # Errors
     /// An option is invalid, or does not go with another.
-    pub(super) fn parse(arguments: &mut Parser) -> anyhow::Result<Option<Self>> {
+    pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<Self> {
         let mut options = Self {
             setup: Setup {
                 nodes: DEFAULT_NODES,
                 ..Setup::default()
             },
             seed: DEFAULT_SEED,
-            settings: Vec::new(),
-            port: DEFAULT_PORT,
-            listen: Ipv4Addr::LOCALHOST.into(),
-            tls: TlsOptions::default(),
-            token: String::new(),
-            record: None,
-            start: None,
-            program: None,
-            access: AccessOptions::default(),
+            settings: Setting::given(matches),
+            port: value(matches, "port").unwrap_or(DEFAULT_PORT),
+            listen: value(matches, "listen").unwrap_or(Ipv4Addr::LOCALHOST.into()),
+            tls: TlsOptions::read(matches),
+            token: value(matches, "token").unwrap_or_default(),
+            record: value::<OsString>(matches, "record").map(PathBuf::from),
+            exits_on_eof: matches.get_flag("exit-on-eof"),
+            start: read_start(matches)?,
+            program: value(matches, "program"),
+            access: AccessOptions::read(matches),
         };
-        while let Some(argument) = arguments.next()? {
-            match argument {
-                Arg::Short('h') | Arg::Long("help") => return Ok(None),
-                Arg::Long("port") => options.port = input::value(arguments, "port")?,
-                Arg::Long("listen") => options.listen = input::value(arguments, "listen")?,
-                Arg::Long("token") => {
-                    options.token = arguments.value()?.string()?;
-                    ensure!(!options.token.is_empty(), "--token is empty");
-                }
-                Arg::Long("exit-on-eof") => interrupt::end_with_input(),
-                Arg::Long("record") => options.record = Some(arguments.value()?.into()),
-                Arg::Long("program") => options.program = Some(arguments.value()?.string()?),
-                Arg::Value(word) if options.program.is_some() => bail!(
-                    "--program: put the whole command into quotes, with `{}'",
-                    word.display()
-                ),
-                Arg::Value(file) if options.start.is_none() => {
-                    let (name, text) = input::read_file_or_link(&file)?;
-                    let recording = input::read_recording(&text).context(name)?;
-                    options.start = Some(recording);
-                }
-                Arg::Long(name) => {
-                    let name = name.to_owned();
-                    if let Some(setting) = Setting::take(&name, arguments)? {
-                        options.settings.retain(|known| known.name != setting.name);
-                        options.settings.push(setting);
-                    } else if !options.tls.take(&name, arguments)?
-                        && !options.access.take(&name, arguments)?
-                    {
-                        return Err(lexopt::Error::UnexpectedOption(format!("--{name}")).into());
-                    }
-                }
-                other => return Err(other.unexpected().into()),
-            }
-        }
         options.check_combination()?;
         match &options.start {
             Some(start) => options.setup = start.setup.clone(),
@@ -126,7 +179,7 @@ impl Options {
         if options.token.is_empty() {
             options.token = random_token()?;
         }
-        Ok(Some(options))
+        Ok(options)
     }
 
     /// What each node runs, if that is a program.
@@ -141,9 +194,7 @@ impl Options {
     }
 
     fn counts_from_zero(&self) -> bool {
-        self.settings
-            .iter()
-            .any(|setting| setting.name == "node-count")
+        self.settings.iter().any(Setting::counts_from_zero)
     }
 
     /// Refuses options that would have no effect beside others, and invalid ones.
@@ -175,7 +226,7 @@ impl Options {
         if self.program.is_some() {
             let mut settings = self.settings.iter();
             if let Some(setting) = settings.find(|setting| setting.is_of_etcd()) {
-                bail!("--program: --{} is an option of etcd", setting.name);
+                bail!("--program: --{} is an option of etcd", setting.name());
             }
             ensure!(
                 !self.tls.is_used(),
@@ -217,7 +268,7 @@ impl Options {
             ensure!(
                 (&setup, seed) == (run.setup(), run.seed()),
                 "{file} continues a run that began with another --{}: leave the option out, or record to another file",
-                setting.name
+                setting.name()
             );
         }
         Ok(())

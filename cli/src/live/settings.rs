@@ -1,11 +1,13 @@
 //! The options for the nodes of a new cluster. Many have the names of etcd's own options.
 
+use std::str::FromStr;
+
 use anyhow::{Context as _, anyhow, bail};
+use clap::{Arg, ArgMatches};
 use glassraft_core::console::parse_duration_us;
 use glassraft_core::world::{DurationRange, Latency, LatencyShape, Setup};
-use lexopt::{Parser, ValueExt as _};
 
-use crate::input;
+use crate::arguments::{boolean, in_order, option};
 
 /// The latency of messages within a data centre, and the duration of a sync on its disks.
 const FAST_NETWORK: DurationRange = DurationRange {
@@ -17,48 +19,136 @@ const FAST_DISK: DurationRange = DurationRange {
     max_us: 1_000,
 };
 
-/// The options that every system has.
-const SHARED: [&str; 4] = ["nodes", "node-count", "seed", "network"];
+const NODE_COUNT: &str = "node-count";
 
-/// The options of etcd that need a value.
-const ETCD_VALUES: [&str; 3] = [
-    "quota-backend-bytes",
-    "snapshot-count",
-    "watch-progress-notify-interval",
+/// The declaration of a setting.
+#[derive(Debug)]
+struct Known {
+    /// Without `--`.
+    name: &'static str,
+    /// `None` for a Boolean option, which is true without a value.
+    value_name: Option<&'static str>,
+    help: &'static str,
+    /// Whether only nodes of etcd know the option.
+    is_of_etcd: bool,
+    /// Changes the setup or the seed.
+    set: fn(&mut Setup, &mut u64, &str) -> anyhow::Result<()>,
+}
+
+static KNOWN: [Known; 9] = [
+    Known {
+        name: "nodes",
+        value_name: Some("N"),
+        help: "number of nodes, 1 to 15, or 25 with --program; the default is 3",
+        is_of_etcd: false,
+        set: |setup, _, value| assign(&mut setup.nodes, value),
+    },
+    Known {
+        name: NODE_COUNT,
+        value_name: Some("N"),
+        help: "like --nodes, but the programs know their nodes as n0, n1 …, as in Maelstrom",
+        is_of_etcd: false,
+        set: |setup, _, value| assign(&mut setup.nodes, value),
+    },
+    Known {
+        name: "seed",
+        value_name: Some("S"),
+        help: "seed of the random numbers, below 2^64; the default is 1",
+        is_of_etcd: false,
+        set: |_, seed, value| assign(seed, value),
+    },
+    Known {
+        name: "network",
+        value_name: Some("SPEED"),
+        help: "visible (the default): messages take long enough to be seen; fast: as in a data centre",
+        is_of_etcd: false,
+        set: |setup, _, value| set_network(setup, value),
+    },
+    Known {
+        name: "quota-backend-bytes",
+        value_name: Some("N"),
+        help: "as in etcd: the size of the database at which writes are refused",
+        is_of_etcd: true,
+        set: |setup, _, value| {
+            match value.parse()? {
+                // As in etcd, this stands for the default.
+                0 => {}
+                bytes => setup.options.quota_bytes = bytes,
+            }
+            Ok(())
+        },
+    },
+    Known {
+        name: "snapshot-count",
+        value_name: Some("N"),
+        help: "as in etcd: the number of log entries between two snapshots",
+        is_of_etcd: true,
+        set: |setup, _, value| assign(&mut setup.options.snapshot_entries, value),
+    },
+    Known {
+        name: "pre-vote",
+        value_name: None,
+        help: "as in etcd: a node asks whether it could win before it starts an election",
+        is_of_etcd: true,
+        set: |setup, _, value| assign(&mut setup.options.pre_vote, value),
+    },
+    Known {
+        name: "strict-reconfig-check",
+        value_name: None,
+        help: "as in etcd: refuse changes of the members that could cost the majority; =false turns it off",
+        is_of_etcd: true,
+        set: |setup, _, value| assign(&mut setup.options.strict_reconfig_check, value),
+    },
+    Known {
+        name: "watch-progress-notify-interval",
+        value_name: Some("TIME"),
+        help: "as in etcd: the time between two progress notifications of a watch, such as 10m",
+        is_of_etcd: true,
+        set: |setup, _, value| {
+            let us = parse_duration_us(value);
+            setup.options.progress_notify_us = us.map_err(|error| anyhow!(error))?;
+            Ok(())
+        },
+    },
 ];
 
-/// The options of etcd that are true without a value.
-const ETCD_SWITCHES: [&str; 2] = ["pre-vote", "strict-reconfig-check"];
-
 /// An option with its value.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub(super) struct Setting {
-    /// Without `--`.
-    pub(super) name: &'static str,
+    known: &'static Known,
     value: String,
 }
 
 impl Setting {
-    /// Takes the value of an option; `None` if it is not one of these.
-    ///
-    /// # Errors
-    /// There is no value.
-    pub(super) fn take(name: &str, arguments: &mut Parser) -> anyhow::Result<Option<Self>> {
-        let find = |names: &[&'static str]| names.iter().find(|known| **known == name).copied();
-        if let Some(known) = find(&ETCD_SWITCHES) {
-            let value = input::switch_value(arguments)?;
-            return Ok(Some(Self { name: known, value }));
-        }
-        let Some(known) = find(&SHARED).or(find(&ETCD_VALUES)) else {
-            return Ok(None);
-        };
-        let value = arguments.value()?.string()?;
-        Ok(Some(Self { name: known, value }))
+    /// The declarations of these options. Their values are parsed when they are applied.
+    pub(super) fn arguments() -> impl Iterator<Item = Arg> {
+        KNOWN.iter().map(|known| match known.value_name {
+            Some(value_name) => option(known.name, value_name).help(known.help),
+            None => boolean(known.name).help(known.help),
+        })
+    }
+
+    /// The last setting of each name, in the order of the command line.
+    pub(super) fn given(matches: &ArgMatches) -> Vec<Self> {
+        in_order(matches, KNOWN.iter().map(|known| (known.name, known)))
+            .into_iter()
+            .map(|(known, value)| Self { known, value })
+            .collect()
+    }
+
+    /// Its name, without `--`.
+    pub(super) fn name(&self) -> &'static str {
+        self.known.name
     }
 
     /// Whether only nodes of etcd know the option.
     pub(super) fn is_of_etcd(&self) -> bool {
-        !SHARED.contains(&self.name)
+        self.known.is_of_etcd
+    }
+
+    /// Whether it lets programs know their nodes as n0, n1 ….
+    pub(super) fn counts_from_zero(&self) -> bool {
+        self.name() == NODE_COUNT
     }
 
     /// Sets what the option stands for.
@@ -66,33 +156,17 @@ impl Setting {
     /// # Errors
     /// The value is invalid.
     pub(super) fn apply(&self, setup: &mut Setup, seed: &mut u64) -> anyhow::Result<()> {
-        self.try_apply(setup, seed)
-            .with_context(|| format!("--{}: `{}'", self.name, self.value))
+        (self.known.set)(setup, seed, &self.value)
+            .with_context(|| format!("--{}: `{}'", self.name(), self.value))
     }
+}
 
-    fn try_apply(&self, setup: &mut Setup, seed: &mut u64) -> anyhow::Result<()> {
-        let value = &*self.value;
-        let options = &mut setup.options;
-        match self.name {
-            "nodes" | "node-count" => setup.nodes = value.parse()?,
-            "seed" => *seed = value.parse()?,
-            "network" => set_network(setup, value)?,
-            "quota-backend-bytes" => match value.parse()? {
-                // As in etcd, this stands for the default.
-                0 => {}
-                bytes => options.quota_bytes = bytes,
-            },
-            "snapshot-count" => options.snapshot_entries = value.parse()?,
-            "pre-vote" => options.pre_vote = value.parse()?,
-            "strict-reconfig-check" => options.strict_reconfig_check = value.parse()?,
-            "watch-progress-notify-interval" => {
-                let us = parse_duration_us(value);
-                options.progress_notify_us = us.map_err(|error| anyhow!(error))?;
-            }
-            _ => bail!("there is no such option"),
-        }
-        Ok(())
-    }
+fn assign<T: FromStr>(field: &mut T, value: &str) -> anyhow::Result<()>
+where
+    anyhow::Error: From<T::Err>,
+{
+    *field = value.parse()?;
+    Ok(())
 }
 
 fn set_network(setup: &mut Setup, speed: &str) -> anyhow::Result<()> {

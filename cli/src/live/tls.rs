@@ -2,6 +2,7 @@
 //!
 //! The options have the names and the effects of etcd's (`client/pkg/transport/listener.go`).
 
+use std::ffi::OsString;
 use std::fs;
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
@@ -9,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context as _, bail, ensure};
-use lexopt::Parser;
+use clap::{Arg, ArgMatches};
 use rcgen::{
     BasicConstraints, CertificateParams, CertifiedIssuer, DistinguishedName, DnType,
     ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose,
@@ -22,7 +23,7 @@ use tokio_rustls::rustls::server::WebPkiClientVerifier;
 use tokio_rustls::rustls::{RootCertStore, ServerConfig};
 use tokio_rustls::{TlsAcceptor, rustls};
 
-use crate::input;
+use crate::arguments::{boolean, parsed, path_option, switch, value};
 use crate::programs::word;
 
 /// What a node offers by ALPN: gRPC, and JSON for clients that know only HTTP/1.
@@ -58,23 +59,30 @@ impl TlsOptions {
         *self != Self::default()
     }
 
-    /// Takes an option with its value. Returns whether it is one of these.
-    ///
-    /// # Errors
-    /// There is no value.
-    pub(super) fn take(&mut self, name: &str, arguments: &mut Parser) -> anyhow::Result<bool> {
-        let mut file = || anyhow::Ok(Some(arguments.value()?.into()));
-        match name {
-            "tls" => self.is_automatic = true,
-            "cert-file" => self.cert_file = file()?,
-            "key-file" => self.key_file = file()?,
-            "trusted-ca-file" => self.trusted_ca_file = file()?,
-            "client-cert-auth" => {
-                self.client_cert_auth = input::parse(name, &input::switch_value(arguments)?)?;
-            }
-            _ => return Ok(false),
+    /// The declarations of these options.
+    pub(super) fn arguments() -> [Arg; 5] {
+        [
+            switch("tls")
+                .help("serve clients by TLS. It makes the certificates, and prints the flags for etcdctl"),
+            path_option("cert-file", "FILE").help("serve clients by TLS with this certificate"),
+            path_option("key-file", "FILE").help("the key of that certificate"),
+            path_option("trusted-ca-file", "FILE")
+                .help("demand certificates from clients that one of these authorities has signed"),
+            boolean("client-cert-auth")
+                .value_parser(parsed::<bool>)
+                .help("demand certificates from clients, as etcd does. With --tls, it makes one for them"),
+        ]
+    }
+
+    pub(super) fn read(matches: &ArgMatches) -> Self {
+        let file = |id| value::<OsString>(matches, id).map(PathBuf::from);
+        Self {
+            is_automatic: matches.get_flag("tls"),
+            cert_file: file("cert-file"),
+            key_file: file("key-file"),
+            trusted_ca_file: file("trusted-ca-file"),
+            client_cert_auth: value(matches, "client-cert-auth").unwrap_or(false),
         }
-        Ok(true)
     }
 
     /// Checks that the options belong together.

@@ -1,11 +1,11 @@
 //! `glassraft soak`: searches for broken promises in random runs.
 
+mod options;
 mod plan_options;
 mod programs;
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
-use std::num::NonZero;
 use std::ops::Range;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -13,24 +13,19 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, bail, ensure};
-use glassraft_core::base::{BrokenRule, BrokenRules};
+use anyhow::Context as _;
+use clap::ArgMatches;
+use glassraft_core::base::BrokenRule;
 use glassraft_core::share::{Scenario, Shown, link, scenario};
-use glassraft_core::soak::{PlanOptions, SoakOptions, SoakReport, shrink, soak as soak_one};
-use glassraft_core::world::{MAX_NODES, SystemId};
-use lexopt::{Arg, Parser, ValueExt as _};
+use glassraft_core::soak::{SoakOptions, SoakReport, shrink, soak as soak_one};
 
-use programs::ProgramSoak;
+use options::Request;
+pub(crate) use options::command;
 
-use crate::exec;
-use crate::help;
-use crate::input;
 use crate::output::Output;
 
 /// The time between two lines of progress.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
-
-const DEFAULT_EVENTS: u64 = 10_000;
 
 /// The numbers of all runs.
 #[derive(Debug, Default)]
@@ -65,118 +60,21 @@ type SeedResult = (u64, Summary, Option<Finding>);
 ///
 /// # Errors
 /// The options are invalid, or a file cannot be written.
-pub(crate) fn soak(arguments: &mut Parser) -> anyhow::Result<ExitCode> {
-    let mut seeds = None;
-    let mut jobs = None;
-    let mut options = SoakOptions {
-        system: SystemId::Etcd,
-        nodes: None,
-        events: DEFAULT_EVENTS,
-        broken_rules: BrokenRules::default(),
-    };
-    let mut broken_rules = Vec::new();
-    let mut program = None;
-    let mut file = None;
-    let mut plan = PlanOptions::default();
-    // The last option that has shaped it.
-    let mut shaped = None;
-    let mut plays_all = false;
-    let mut lines_limit = None;
-    let mut has_events = false;
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Short('h') | Arg::Long("help") => return help::print(help::SOAK),
-            Arg::Long("seeds") => seeds = Some(parse_seeds(&arguments.value()?.string()?)?),
-            Arg::Long("system") => options.system = exec::parse_system(arguments)?,
-            Arg::Long("nodes") => options.nodes = Some(input::value(arguments, "nodes")?),
-            Arg::Long("events") => {
-                options.events = input::value(arguments, "events")?;
-                has_events = true;
-            }
-            Arg::Long("break") => match arguments.value()?.string()?.as_str() {
-                "list" => return list_rules(),
-                name => broken_rules.push(parse_rule(name)?),
-            },
-            Arg::Long("jobs") => jobs = Some(input::value(arguments, "jobs")?),
-            Arg::Long("all") => plays_all = true,
-            Arg::Long("shorten") => {
-                let seconds: u32 = input::value(arguments, "shorten")?;
-                lines_limit = Some(Duration::from_secs(seconds.into()));
-            }
-            Arg::Long(name) if plan_options::NAMES.contains(&name) => {
-                let option = shaped.insert(name.to_owned());
-                plan_options::set(&mut plan, option, &arguments.value()?.string()?)?;
-            }
-            Arg::Long("program") => program = Some(arguments.value()?.string()?),
-            Arg::Value(name) if file.is_none() => file = Some(name),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    ensure!(jobs != Some(0), "--jobs must be 1 or more");
-    if let Some(program) = program {
-        ensure!(
-            options.system == SystemId::Etcd && broken_rules.is_empty() && !has_events,
-            "--program runs your own program: it takes no --system, --events or --break"
-        );
-        ensure!(
-            file.is_none() || options.nodes.is_none(),
-            "--nodes: a FILE has its own number of nodes"
-        );
-        if let Some(name) = shaped.filter(|_| file.is_some()) {
-            bail!("--{name}: a FILE has its own clients, nodes and faults");
-        }
-        ensure!(
-            file.is_none() || lines_limit.is_none(),
-            "--shorten: a FILE is repeated as it is"
-        );
-        return programs::soak(ProgramSoak {
-            program,
-            file,
+pub(crate) fn soak(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let summary = match Request::read(matches)? {
+        Request::ListRules => return list_rules(),
+        Request::Program(options) => return programs::soak(*options),
+        Request::Simulation {
             seeds,
-            plays_all,
-            plan: programs::with_nodes(plan, options.nodes)?,
             jobs,
-            lines_limit: lines_limit.unwrap_or(programs::DEFAULT_LINES_LIMIT),
-        });
-    }
-    ensure!(
-        file.is_none() && shaped.is_none() && !plays_all && lines_limit.is_none(),
-        "a FILE, --{}, --all and --shorten are for a program: --program is missing",
-        shaped.as_deref().unwrap_or("workload")
-    );
-    ensure!(
-        options
-            .nodes
-            .is_none_or(|nodes| (1..=MAX_NODES).contains(&nodes)),
-        "--nodes must be 1 to 15"
-    );
-    let threads = jobs.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get));
-    options.broken_rules = broken_rules.into();
-    ensure!(
-        options.system == SystemId::Etcd || options.broken_rules == BrokenRules::default(),
-        "--break needs the system etcd: its rules are those of Raft"
-    );
-    let range = seeds.context("--seeds is missing, as in `--seeds 0..1000'")?;
-    let summary = play_seeds(&range, threads, options)?;
+            options,
+        } => play_seeds(&seeds, jobs, options)?,
+    };
     print(&summary)?;
     Ok(match summary.broken {
         0 => ExitCode::SUCCESS,
         _ => ExitCode::FAILURE,
     })
-}
-
-/// `A..B`: the seeds from A on, without B.
-fn parse_seeds(text: &str) -> anyhow::Result<Range<u64>> {
-    let seeds = text.split_once("..").and_then(|(first, end)| {
-        let seeds = first.parse().ok()?..end.parse().ok()?;
-        (!seeds.is_empty()).then_some(seeds)
-    });
-    seeds.with_context(|| format!("--seeds: `{text}' is not a range like `0..1000'"))
-}
-
-fn parse_rule(name: &str) -> anyhow::Result<BrokenRule> {
-    let rule = BrokenRule::from_name(name);
-    rule.with_context(|| format!("--break: there is no rule `{name}'; `--break list' lists them"))
 }
 
 /// Prints the names of all rules, one a line.

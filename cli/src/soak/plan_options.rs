@@ -1,96 +1,214 @@
 //! The options of `soak --program` that shape its random runs. Most have the names of Maelstrom's.
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::anyhow;
+use clap::{Arg, ArgMatches};
 use glassraft_core::console::notation;
 use glassraft_core::soak::{FaultClass, PlanOptions};
 use glassraft_core::world::{ConsistencyModel, Exercise, Topology};
 
-/// Without `--`.
-pub(super) const NAMES: [&str; 9] = [
-    "workload",
-    "faults",
-    "nemesis",
-    "rate",
-    "latency",
-    "availability",
-    "topology",
-    "consistency-models",
-    "node-count",
-];
+use crate::arguments::{in_order, option, repeatable, suggesting};
 
 /// The highest rate that six clients can have.
 const MAX_RATE: u32 = 6_000;
 
-/// Sets the option with one of these names.
-pub(super) fn set(options: &mut PlanOptions, name: &str, value: &str) -> anyhow::Result<()> {
-    let not = |what: &str| format!("--{name}: `{value}' is not {what}");
-    let one_of = |names: &[&str]| not(&format!("one of {}", names.join(", ")));
-    match name {
-        "workload" if value == "lin-kv" => options.exercise = None,
-        "workload" => {
-            let names = [&["lin-kv"], &Exercise::ALL.map(Exercise::name)[..]].concat();
-            options.exercise = Some(Exercise::by_name(value).with_context(|| one_of(&names))?);
-        }
-        "faults" | "nemesis" => {
-            let words = value
-                .split([',', ' '])
-                .filter(|word| !["", "none"].contains(word));
-            let classes: Option<_> = words.map(FaultClass::by_name).collect();
-            options.faults =
-                Some(classes.with_context(|| {
-                    not("a list of partition, crash, pause and delay, or none")
-                })?);
-        }
-        "rate" => {
-            let rate = value
-                .trim_end_matches("/s")
-                .parse()
-                .ok()
-                .filter(|rate| (1..=MAX_RATE).contains(rate));
-            options.rate = Some(rate.with_context(|| not("a whole number from 1 to 6000"))?);
-        }
-        "latency" => {
-            // Maelstrom's option has no unit. No message here takes no time.
-            let typed = notation::parse_range(value)
-                .or_else(|| notation::parse_range(&format!("{value}ms")));
-            let mut range = typed.with_context(|| not("a time, such as 100ms or 40ms..120ms"))?;
-            (range.min_us, range.max_us) = (range.min_us.max(1), range.max_us.max(1));
-            options.latency = Some(notation::span(range));
-        }
-        "availability" => {
-            let percent = match (value, value.strip_suffix('%')) {
-                ("total", _) => Some(100.0),
-                (_, Some(number)) => number.parse().ok(),
-                _ => value.parse().ok().map(|share: f64| share * 100.0),
-            };
-            let valid = percent.filter(|number| (0.0..=100.0).contains(number));
-            options.properties.push(format!(
-                "availability {:.4}%",
-                valid.with_context(|| not("total, or a number from 0 to 1"))?
-            ));
-            options.faults.get_or_insert(vec![FaultClass::Partition]);
-        }
-        "topology" => {
-            let topology = Topology::by_name(value)
-                .with_context(|| one_of(&Topology::ALL.map(Topology::name)))?;
-            options
-                .properties
-                .push(format!("topology {}", topology.name()));
-        }
-        "consistency-models" => {
-            // The strongest of a list forbids all that the others do.
-            let models: Option<Vec<_>> = value.split(',').map(ConsistencyModel::by_name).collect();
-            let strongest = models.and_then(|all| all.into_iter().max());
-            let model = strongest
-                .with_context(|| one_of(&ConsistencyModel::ALL.map(ConsistencyModel::name)))?;
-            options.properties.push(format!("model {}", model.name()));
-        }
-        "node-count" => {
-            options.nodes = value.parse().with_context(|| not("a number of nodes"))?;
-            options.counts_from_zero = true;
-            ensure!(options.nodes > 0, not("a number of nodes"));
-        }
-        _ => bail!("--{name} is no option of a program"),
+/// The workload that is no [`Exercise`].
+const LIN_KV: &str = "lin-kv";
+
+struct PlanOption {
+    /// Without `--`.
+    name: &'static str,
+    /// Its name in Maelstrom, if that is another.
+    alias: Option<&'static str>,
+    value_name: &'static str,
+    help: &'static str,
+    /// The values that the help and completions offer.
+    choices: fn() -> Vec<&'static str>,
+    set: fn(&mut PlanOptions, &str) -> anyhow::Result<()>,
+}
+
+static OPTIONS: [PlanOption; 8] = [
+    PlanOption {
+        name: "workload",
+        alias: None,
+        value_name: "NAME",
+        help: "what the clients ask; the default is lin-kv",
+        choices: workloads,
+        set: set_workload,
+    },
+    PlanOption {
+        name: "faults",
+        alias: Some("nemesis"),
+        value_name: "LIST",
+        help: "some of partition, crash, pause and delay, with commas, or none. The default is all, but crashes only \
+               for lin-kv, echo and unique-ids, and with --availability only partitions. The alias is Maelstrom's name",
+        choices: Vec::new,
+        set: set_faults,
+    },
+    PlanOption {
+        name: "rate",
+        alias: None,
+        value_name: "N",
+        help: "the most requests of all clients in a second; the default is 60 for lin-kv, else 20",
+        choices: Vec::new,
+        set: set_rate,
+    },
+    PlanOption {
+        name: "latency",
+        alias: None,
+        value_name: "TIME",
+        help: "of all links, such as 100ms or 40ms..120ms; the default is 1ms..3ms",
+        choices: Vec::new,
+        set: set_latency,
+    },
+    PlanOption {
+        name: "availability",
+        alias: None,
+        value_name: "SHARE",
+        help: "how many requests have to succeed: total, or a number such as 0.99",
+        choices: Vec::new,
+        set: set_availability,
+    },
+    PlanOption {
+        name: "topology",
+        alias: None,
+        value_name: "NAME",
+        help: "the neighbours in a broadcast; the default is total",
+        choices: topologies,
+        set: set_topology,
+    },
+    PlanOption {
+        name: "consistency-models",
+        alias: None,
+        value_name: "NAME",
+        help: "for transactions; the default is strict-serializable",
+        choices: models,
+        set: set_model,
+    },
+    PlanOption {
+        name: "node-count",
+        alias: None,
+        value_name: "N",
+        help: "like --nodes, but the programs know their nodes as n0, n1 …, as in Maelstrom",
+        choices: Vec::new,
+        set: set_node_count,
+    },
+];
+
+/// The declarations of these options.
+pub(super) fn arguments() -> impl Iterator<Item = Arg> {
+    OPTIONS.iter().map(|known| {
+        // A value is valid if it can shape a plan.
+        let check = move |text: &str| {
+            (known.set)(&mut PlanOptions::default(), text).map(|()| text.to_owned())
+        };
+        repeatable(option(known.name, known.value_name))
+            .visible_aliases(known.alias)
+            .value_parser(suggesting((known.choices)(), check))
+            .help(known.help)
+    })
+}
+
+/// The plan that the given options shape, and the name of the last of them.
+///
+/// # Errors
+/// A value is invalid.
+pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<(PlanOptions, Option<&'static str>)> {
+    let (mut plan, mut last) = (PlanOptions::default(), None);
+    for (given, text) in in_order(matches, OPTIONS.iter().map(|known| (known.name, known))) {
+        (given.set)(&mut plan, &text)?;
+        last = Some(given.name);
     }
+    Ok((plan, last))
+}
+
+fn not(value: &str, what: &str) -> anyhow::Error {
+    anyhow!("`{value}' is not {what}")
+}
+
+fn none_of(value: &str, names: &[&str]) -> anyhow::Error {
+    not(value, &format!("one of {}", names.join(", ")))
+}
+
+fn workloads() -> Vec<&'static str> {
+    [&[LIN_KV], &Exercise::ALL.map(Exercise::name)[..]].concat()
+}
+
+fn topologies() -> Vec<&'static str> {
+    Topology::ALL.map(Topology::name).to_vec()
+}
+
+fn models() -> Vec<&'static str> {
+    ConsistencyModel::ALL.map(ConsistencyModel::name).to_vec()
+}
+
+fn set_workload(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+    plan.exercise = match value {
+        LIN_KV => None,
+        _ => Some(Exercise::by_name(value).ok_or_else(|| none_of(value, &workloads()))?),
+    };
+    Ok(())
+}
+
+fn set_faults(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+    let words = value
+        .split([',', ' '])
+        .filter(|word| !["", "none"].contains(word));
+    let classes: Option<_> = words.map(FaultClass::by_name).collect();
+    let expected = "a list of partition, crash, pause and delay, or none";
+    plan.faults = Some(classes.ok_or_else(|| not(value, expected))?);
+    Ok(())
+}
+
+fn set_rate(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+    let number = value.trim_end_matches("/s").parse().ok();
+    let rate = number.filter(|rate| (1..=MAX_RATE).contains(rate));
+    plan.rate = Some(rate.ok_or_else(|| not(value, "a whole number from 1 to 6000"))?);
+    Ok(())
+}
+
+fn set_latency(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+    // Maelstrom's option has no unit. No message here takes no time.
+    let typed =
+        notation::parse_range(value).or_else(|| notation::parse_range(&format!("{value}ms")));
+    let mut range = typed.ok_or_else(|| not(value, "a time, such as 100ms or 40ms..120ms"))?;
+    (range.min_us, range.max_us) = (range.min_us.max(1), range.max_us.max(1));
+    plan.latency = Some(notation::span(range));
+    Ok(())
+}
+
+fn set_availability(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+    let typed = match (value, value.strip_suffix('%')) {
+        ("total", _) => Some(100.0),
+        (_, Some(number)) => number.parse().ok(),
+        _ => value.parse().ok().map(|share: f64| share * 100.0),
+    };
+    let percent = typed
+        .filter(|number| (0.0..=100.0).contains(number))
+        .ok_or_else(|| not(value, "total, or a number from 0 to 1"))?;
+    plan.properties.push(format!("availability {percent:.4}%"));
+    plan.faults.get_or_insert(vec![FaultClass::Partition]);
+    Ok(())
+}
+
+fn set_topology(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+    let topology = Topology::by_name(value).ok_or_else(|| none_of(value, &topologies()))?;
+    plan.properties
+        .push(format!("topology {}", topology.name()));
+    Ok(())
+}
+
+fn set_model(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+    // The strongest of a list forbids all that the others do.
+    let listed: Option<Vec<_>> = value.split(',').map(ConsistencyModel::by_name).collect();
+    let strongest = listed.and_then(|all| all.into_iter().max());
+    let model = strongest.ok_or_else(|| none_of(value, &models()))?;
+    plan.properties.push(format!("model {}", model.name()));
+    Ok(())
+}
+
+fn set_node_count(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+    let nodes = value.parse().ok().filter(|count| *count > 0);
+    plan.nodes = nodes.ok_or_else(|| not(value, "a number of nodes"))?;
+    plan.counts_from_zero = true;
     Ok(())
 }

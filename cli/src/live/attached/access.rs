@@ -5,10 +5,10 @@ use std::env;
 use std::path::Path;
 
 use anyhow::{Context as _, bail, ensure};
+use clap::{Arg, ArgMatches, ValueHint};
 use glassraft_core::base::MAX_NODES;
-use lexopt::{Parser, ValueExt as _};
 
-use crate::input;
+use crate::arguments::{boolean, in_order, option, repeatable, value};
 
 /// etcdctl's flags with a value. Each has a variable: `ETCDCTL_CACERT`.
 const FLAGS: [&str; 6] = ["endpoints", "cacert", "cert", "key", "user", "password"];
@@ -37,31 +37,49 @@ pub(super) struct Access {
 }
 
 impl AccessOptions {
-    /// Takes an option with its value. Returns whether it is one of these.
-    ///
-    /// # Errors
-    /// There is no value.
-    pub(in crate::live) fn take(
-        &mut self,
-        name: &str,
-        arguments: &mut Parser,
-    ) -> anyhow::Result<bool> {
-        let (flag, value) = match name {
-            "attach" => {
-                self.is_attached = true;
-                let Some(list) = arguments.values().ok().and_then(|mut all| all.next()) else {
-                    return Ok(true);
-                };
-                ("endpoints", list.string()?)
-            }
-            SKIP_VERIFY | "cluster" | "keys-only" => (name, input::switch_value(arguments)?),
-            _ if name == "tls-server-name" || FLAGS.contains(&name) => {
-                (name, arguments.value()?.string()?)
-            }
-            _ => return Ok(false),
-        };
-        self.values.insert(flag.to_owned(), value);
-        Ok(true)
+    /// The declarations of these options.
+    pub(in crate::live) fn arguments() -> [Arg; 11] {
+        let file = |name| option(name, "FILE").value_hint(ValueHint::FilePath);
+        [
+            // A later `--attach` without addresses keeps those of an earlier one.
+            repeatable(option("attach", "URLS"))
+                .num_args(0..=1)
+                .allow_hyphen_values(false)
+                .help(
+                    "show the page of a real etcd cluster with these members. It offers no faults. The next options \
+                     say how to reach it, as with etcdctl, whose variables work, too: ETCDCTL_CACERT …",
+                ),
+            option("endpoints", "URLS").help(format!(
+                "the members, if --attach names none; the default is {DEFAULT_ENDPOINT}"
+            )),
+            file("cacert").help("the authorities that may sign the certificates of the members"),
+            file("cert").help("the certificate to show to the members"),
+            file("key").help("the key of that certificate"),
+            option("user", "NAME[:PASSWORD]").help("log in as this user"),
+            option("password", "PASSWORD").help("the password of that user"),
+            boolean(SKIP_VERIFY).help("accept any certificate of a member"),
+            option("tls-server-name", "NAME")
+                .help("the name in the certificates of the members, if a port-forward gives them another"),
+            boolean("cluster").help("ask all members, at the addresses in their list"),
+            boolean("keys-only").help("ask for no values: Kubernetes keeps secrets there"),
+        ]
+    }
+
+    pub(in crate::live) fn read(matches: &ArgMatches) -> Self {
+        let arguments = Self::arguments();
+        let flags = arguments.iter().map(|flag| flag.get_id().as_str());
+        let mut values: BTreeMap<String, String> = flags
+            .filter(|flag| *flag != "attach")
+            .filter_map(|flag| Some((flag.to_owned(), value(matches, flag)?)))
+            .collect();
+        // Both options name the members, and the last one wins.
+        if let Some(((), list)) = in_order(matches, [("attach", ()), ("endpoints", ())]).pop() {
+            values.insert("endpoints".to_owned(), list);
+        }
+        Self {
+            is_attached: matches.contains_id("attach"),
+            values,
+        }
     }
 
     /// Refuses these options for a simulated cluster.

@@ -1,0 +1,16 @@
+//! What all subcommands share to declare and read their arguments with clap.
+//!
+//! A subcommand declares each of its options once, beside the code that reads it. Its help, the suggestions after a
+//! typing error, the shell completions and the man page are generated from that declaration.
+
+mod declare;
+mod errors;
+mod values;
+mod words;
+
+pub(crate) use declare::{
+    boolean, option, path_operand, path_option, repeatable, subcommand, switch, with_help,
+};
+pub(crate) use errors::explain;
+pub(crate) use values::{in_order, one_of, parsed, seed, suggesting, system, value, values};
+pub(crate) use words::effective_words;

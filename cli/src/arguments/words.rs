@@ -1,0 +1,56 @@
+//! Requests for help or for a list, which take effect whatever follows them.
+
+use std::ffi::OsString;
+
+use clap::Command;
+
+/// The switches that only print something.
+const PRINTING_SWITCHES: [&str; 3] = ["--help", "--version", "--list"];
+
+/// The option that only prints something if it has this value.
+const PRINTING_OPTION: &str = "--break=list";
+
+/// The words of a command line that clap gets to see, without the name of the program.
+///
+/// A command line ends with its first request to print something, so `glassraft scene --list --oops` lists the
+/// scenes, and `glassraft help oops` prints the general help. clap would refuse both.
+pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Vec<OsString> {
+    let subcommand = |at: usize| words.get(at).and_then(|name| program.find_subcommand(name));
+    if words.first().is_some_and(|first| first == "help") {
+        let topic = subcommand(1).map(Command::get_name);
+        return topic
+            .into_iter()
+            .chain(["--help"])
+            .map(Into::into)
+            .collect();
+    }
+    let command = subcommand(0).unwrap_or(program);
+    let mut rest = words.iter().map(|word| word.to_string_lossy()).enumerate();
+    while let Some((at, mut word)) = rest.next().filter(|(_, word)| word != "--") {
+        if takes_next_word(command, &word)
+            && let Some((_, value)) = rest.next()
+        {
+            word = format!("{word}={value}").into();
+        }
+        let name = word.split('=').next();
+        let switch = PRINTING_SWITCHES.into_iter().find(|it| Some(*it) == name);
+        if let Some(request) = switch.or((word == PRINTING_OPTION).then_some(PRINTING_OPTION)) {
+            words.truncate(at);
+            words.push(request.into());
+            break;
+        }
+    }
+    words
+}
+
+/// Whether a word is an option that takes the next word as its value, whatever that looks like.
+fn takes_next_word(command: &Command, word: &str) -> bool {
+    let Some(name) = word.strip_prefix("--") else {
+        return false;
+    };
+    command
+        .get_arguments()
+        .filter(|option| option.is_allow_hyphen_values_set())
+        .flat_map(|option| option.get_long_and_visible_aliases().unwrap_or_default())
+        .any(|known| known == name)
+}

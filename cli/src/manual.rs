@@ -1,0 +1,104 @@
+//! `glassraft completions` and `glassraft man`: describe the command line to shells and to `man`.
+
+use std::ffi::OsString;
+use std::fs;
+use std::process::ExitCode;
+
+use anyhow::{Context as _, ensure};
+use clap::{Arg, ArgMatches, Command};
+use clap_complete::Shell;
+use clap_mangen::Man;
+
+use crate::arguments::{one_of, path_option, subcommand, value};
+use crate::output;
+
+const SHELLS: [(&str, Shell); 5] = [
+    ("bash", Shell::Bash),
+    ("elvish", Shell::Elvish),
+    ("fish", Shell::Fish),
+    ("powershell", Shell::PowerShell),
+    ("zsh", Shell::Zsh),
+];
+
+pub(crate) fn completions_command() -> Command {
+    subcommand(
+        "completions",
+        "print the script with which a shell completes these commands",
+        "Prints the script with which a shell completes subcommands, options and their values.",
+    )
+    .override_usage("glassraft completions SHELL")
+    .arg(
+        Arg::new("shell")
+            .value_name("SHELL")
+            .value_parser(one_of(SHELLS.to_vec()))
+            .help("the shell that will read the script"),
+    )
+    .after_help(
+        "Load it when the shell starts:
+  source <(glassraft completions bash)   in ~/.bashrc
+  source <(glassraft completions zsh)    in ~/.zshrc, after compinit
+  glassraft completions fish | source    in ~/.config/fish/config.fish",
+    )
+}
+
+/// Prints the completions of `program` for a shell.
+///
+/// # Errors
+/// The shell is missing, or standard output cannot be written to.
+pub(crate) fn completions(mut program: Command, matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let shell: Shell =
+        value(matches, "shell").context("SHELL is missing, as in `glassraft completions bash'")?;
+    let (name, mut script) = (program.get_name().to_owned(), Vec::new());
+    clap_complete::generate(shell, &mut program, name, &mut script);
+    output::print(&String::from_utf8(script)?)
+}
+
+pub(crate) fn man_command() -> Command {
+    subcommand(
+        "man",
+        "print a man page, or write all of them into a folder",
+        "Prints the man page of glassraft, or that of one of its subcommands.",
+    )
+    .override_usage("glassraft man [SUBCOMMAND]\n       glassraft man --folder FOLDER")
+    .arg(
+        Arg::new("subcommand")
+            .value_name("SUBCOMMAND")
+            .help("the subcommand whose page is printed"),
+    )
+    .arg(path_option("folder", "FOLDER").help("write all pages into this folder"))
+    .after_help(
+        "Read a page at once, or install all of them:
+  glassraft man live | man -l -
+  glassraft man --folder ~/.local/share/man/man1",
+    )
+}
+
+/// Prints a man page of `program`, or writes all of them.
+///
+/// # Errors
+/// There is no such subcommand, or a page cannot be written.
+pub(crate) fn man(program: Command, matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let topic: Option<String> = value(matches, "subcommand");
+    let mut documented = program.disable_help_subcommand(true);
+    if let Some(folder) = value::<OsString>(matches, "folder") {
+        ensure!(
+            topic.is_none(),
+            "--folder writes all pages, so it takes no SUBCOMMAND"
+        );
+        fs::create_dir_all(&folder)
+            .and_then(|()| clap_mangen::generate_to(documented, &folder))
+            .with_context(|| folder.display().to_string())?;
+        return Ok(ExitCode::SUCCESS);
+    }
+    // This gives the subcommands their full names, such as `glassraft-live`.
+    documented.build();
+    let command = match &topic {
+        Some(name) => documented.find_subcommand(name).with_context(|| {
+            format!("there is no subcommand `{name}'; `glassraft --help' lists them")
+        })?,
+        None => &documented,
+    };
+    let mut page = Vec::new();
+    Man::new(command.clone()).render(&mut page)?;
+    output::print(&String::from_utf8(page)?)
+}

@@ -12,6 +12,7 @@ mod files;
 mod grade;
 mod input;
 mod interrupt;
+mod lecture;
 mod link;
 mod live;
 mod manual;
@@ -22,6 +23,7 @@ mod programs;
 mod promises;
 mod run;
 mod scene;
+mod server;
 mod soak;
 mod task;
 mod token;
@@ -51,7 +53,7 @@ const COMMANDS: [Subcommand; 14] = [
     (check::command, check::check),
     (soak::command, soak::soak),
     (grade::command, grade::grade),
-    (class::command, class::class),
+    (lecture::command, lecture::class),
     (open::command, open::open),
     (live::command, live::live),
     (link::link_command, link::link),

@@ -17,7 +17,7 @@ use glassraft_core::trace::Recording;
 use crate::arguments::{path_operand, subcommand, switch, value};
 use crate::class::{Class, Listen};
 use crate::token::random_token;
-use crate::{backup, input, live, page};
+use crate::{backup, input, live, page, server};
 
 /// The longest link that the browser is started with. Windows has no room for a longer command.
 const MAX_LINK_CHARS: usize = 32_000;
@@ -76,7 +76,7 @@ pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     };
     let (fragment, routes) = match delivery {
         Delivery::Pieces(recording) => {
-            return page::run(async || live::show(&recording, port, opens).await);
+            return server::run(async || live::show(&recording, port, opens).await);
         }
         Delivery::Fragment(fragment) => (fragment, Router::new()),
         Delivery::File(text) => {
@@ -90,7 +90,7 @@ pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         }
     };
     let class = Class::new(Listen::default());
-    page::run(async || page::serve(&class, port, (&format!("#{fragment}"), routes), opens).await)
+    server::run(async || page::serve(&class, port, (&format!("#{fragment}"), routes), opens).await)
 }
 
 fn delivery_of(source: &OsStr) -> anyhow::Result<Delivery> {

@@ -2,6 +2,7 @@
 //! run so far.
 
 use std::collections::HashMap;
+use std::net::SocketAddr;
 use std::sync::{Arc, LazyLock, Mutex};
 use std::time::{Duration, Instant};
 
@@ -17,11 +18,11 @@ use tokio::sync::watch;
 use tokio::time::sleep_until;
 
 use crate::files;
-use crate::live::{accept, foreign, is_foreign};
+use crate::server::{accept, foreign, is_foreign};
 
 use super::compressed::Compressed;
 use super::room::{MAX_PHONES, PhoneId, Room};
-use super::{Class, lock};
+use super::state::{Class, lock};
 
 /// The page of a phone, in one file, so that it is there after one request.
 static PAGE: LazyLock<Compressed> = LazyLock::new(|| {
@@ -65,8 +66,16 @@ struct Phones {
     files: Arc<Mutex<HashMap<String, Compressed>>>,
 }
 
+/// Lets phones connect to a class. Returns their address.
+///
+/// # Errors
+/// No port is free, or this machine has no such address.
+pub(crate) fn admit_phones(class: &Class) -> anyhow::Result<SocketAddr> {
+    class.open(|listener, ended| tokio::spawn(serve(class.clone(), listener, ended)).abort_handle())
+}
+
 /// Serves phones until this is dropped.
-pub(super) async fn serve(class: Class, listener: TcpListener, ended: watch::Receiver<()>) {
+async fn serve(class: Class, listener: TcpListener, ended: watch::Receiver<()>) {
     let files = Arc::default();
     let phones = Router::new()
         .route("/", get(async || PAGE.clone()))

@@ -11,11 +11,12 @@ use axum::routing::get;
 use serde::Deserialize;
 use tokio::time::sleep;
 
-use crate::live::{foreign, is_foreign};
+use crate::server::{foreign, is_foreign};
 
-use super::Class;
+use super::phones::admit_phones;
 use super::room::Room;
 use super::screen::Screen;
+use super::state::Class;
 
 /// Tells the page that a class can vote.
 pub(crate) const HEAD: &str = "<meta name=\"glassraft-class\" content=\"class\">";
@@ -97,7 +98,7 @@ async fn follow(class: Class, mut socket: WebSocket) {
 
 fn execute(class: &Class, order: Order) -> anyhow::Result<()> {
     match order {
-        Order::Open => drop(class.open()?),
+        Order::Open => drop(admit_phones(class)?),
         Order::Start => class.change(|room| room.has_started = true),
         Order::Show(screen) => class.change(|room| room.show(*screen)),
         Order::CloseVote => class.change(Room::close_vote),

@@ -8,21 +8,20 @@ use axum::extract::{Request as HttpRequest, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse as _, Response as HttpResponse};
 use glassraft_core::etcd_api::gateway::{
-    KEEP_ALIVE_PATH, MessageSchema, UnmarshalError, WATCH_PATH, http_status,
-    parse_keep_alive_request, parse_watch_request, request_for_path, response_json,
-    stream_response_json,
+    KEEP_ALIVE_PATH, MessageSchema, UnmarshalError, WATCH_PATH, parse_keep_alive_request,
+    parse_watch_request, request_for_path, response_json, stream_response_json,
 };
 use glassraft_core::etcd_api::{Code, Request, Response, StreamRequest};
 use http_body_util::BodyExt as _;
-use serde_json::json;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 
 use super::cluster::{Caller, Refusal};
 use super::endpoint::Node;
+use super::json::{json_response, refused, status_of, stream_error};
 use super::message_size::check_size;
-use super::page::is_foreign;
 use super::{concurrency, grpc, health, snapshot};
+use crate::server::is_foreign;
 
 /// The largest body. etcd has a limit for the message in it only, which is the eighth part of this.
 const MAX_BODY_BYTES: usize = 16 * 1024 * 1024;
@@ -212,25 +211,4 @@ fn invalid(message: String) -> Refusal {
         code: Code::InvalidArgument,
         message,
     }
-}
-
-pub(super) fn refused(refusal: &Refusal) -> HttpResponse {
-    json_response(status_of(refusal), error_body(refusal))
-}
-
-fn error_body(refusal: &Refusal) -> String {
-    let Refusal { code, message } = refusal;
-    json!({"code": *code as u64, "message": message}).to_string()
-}
-
-fn status_of(refusal: &Refusal) -> StatusCode {
-    StatusCode::from_u16(http_status(refusal.code)).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
-}
-
-fn stream_error(refusal: &Refusal) -> String {
-    format!("{{\"error\":{}}}", error_body(refusal))
-}
-
-fn json_response(status: StatusCode, body: String) -> HttpResponse {
-    (status, [(header::CONTENT_TYPE, "application/json")], body).into_response()
 }

@@ -2,35 +2,31 @@
 //!
 //! The messages are encoded and decoded by the core, so the codec only passes their bytes on.
 
-use std::future::Future;
-use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
 use glassraft_core::etcd_api::{
-    Error, MAX_REQUEST_BYTES, RangeRequest, RangeResponse, RangeStreamResponse, Request, Response,
+    MAX_REQUEST_BYTES, RangeRequest, RangeResponse, RangeStreamResponse, Request, Response,
     SnapshotRequest, StreamRequest,
 };
 use prost::Message;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
+use tonic::Status;
 use tonic::codec::Streaming;
 use tonic::metadata::MetadataMap;
 use tonic::server::{Grpc, ServerStreamingService, StreamingService, UnaryService};
-use tonic::{Code, Status};
 
-use super::cluster::{Caller, Refusal};
+use super::cluster::Caller;
 use super::concurrency;
 use super::counted_codec::CountedCodec;
 use super::endpoint::Node;
+use super::grpc_answer::{Answer, MAX_BUFFERED, refuse_at_learner, respond, undecodable};
 use super::grpc_health as health;
 use super::message_size::limit_messages;
 use super::metrics::{Call, Watches, client_version};
 use super::snapshot;
-
-/// The responses that wait for the connection.
-const MAX_BUFFERED: usize = 16;
 
 /// The package of the services in [`Request::METHODS`].
 const PACKAGE: &str = "etcdserverpb.";
@@ -96,12 +92,6 @@ pub(super) async fn serve(node: Node, request: axum::extract::Request) -> axum::
     call.watch(response)
 }
 
-impl From<Refusal> for Status {
-    fn from(refusal: Refusal) -> Self {
-        Self::new(Code::from_i32(refusal.code as i32), refusal.message)
-    }
-}
-
 /// The caller of a call to a node, from the call's metadata.
 fn caller(node: &Node, metadata: &MetadataMap) -> Caller {
     let text = |name| metadata.get(name).and_then(|value| value.to_str().ok());
@@ -127,13 +117,6 @@ fn timeout(metadata: &MetadataMap) -> Option<Duration> {
         _ => return None,
     })
 }
-
-pub(super) fn undecodable() -> Status {
-    Status::internal("grpc: failed to unmarshal the received message")
-}
-
-pub(super) type Answer<T> =
-    Pin<Box<dyn Future<Output = Result<tonic::Response<T>, Status>> + Send>>;
 
 /// A method with one request and one response.
 #[derive(Clone, Copy, Debug)]
@@ -203,24 +186,6 @@ impl StreamingService<Bytes> for Stream {
         let (node, kind) = (self.node.clone(), self.kind);
         respond(async move |client| carry(&node, caller, kind, request.into_inner(), &client).await)
     }
-}
-
-/// Responds with the messages that `send` gives to the client, and with its error.
-pub(super) fn respond<F>(
-    send: impl FnOnce(mpsc::Sender<Result<Bytes, Status>>) -> F,
-) -> Answer<ReceiverStream<Result<Bytes, Status>>>
-where
-    F: Future<Output = Result<(), Status>> + Send + 'static,
-{
-    let (client, responses) = mpsc::channel(MAX_BUFFERED);
-    let sent = send(client.clone());
-    tokio::spawn(async move {
-        if let Err(status) = sent.await {
-            let _client_left = client.send(Err(status)).await;
-        }
-    });
-    let responses = tonic::Response::new(ReceiverStream::new(responses));
-    Box::pin(std::future::ready(Ok(responses)))
 }
 
 /// Carries the messages of a stream until one side ends it.
@@ -315,15 +280,6 @@ fn next_chunk_keys(keys: usize, bytes: usize) -> usize {
         (keys / 2).max(1)
     } else {
         keys
-    }
-}
-
-/// Refuses a call that a learner does not serve.
-pub(super) async fn refuse_at_learner(node: &Node) -> Result<(), Status> {
-    if super::health::status(node).await?.is_learner {
-        Err(Refusal::from(Error::NotSupportedForLearner).into())
-    } else {
-        Ok(())
     }
 }
 

@@ -8,7 +8,7 @@ use tonic::Status;
 use tonic::server::{ServerStreamingService, UnaryService};
 
 use super::endpoint::Node;
-use super::grpc::{Answer, refuse_at_learner, respond, undecodable};
+use super::grpc_answer::{Answer, refuse_at_learner, respond, undecodable};
 
 /// `SERVING` in the field `status` of a response.
 const SERVING: &[u8] = &[8, 1];

@@ -15,7 +15,7 @@ use serde_json::json;
 
 use super::cluster::{Caller, Refusal};
 use super::endpoint::Node;
-use super::gateway::refused;
+use super::json::refused;
 
 /// The checks of `/livez` and `/readyz`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,7 +8,6 @@
 //! instead.
 
 mod attached;
-mod authority;
 mod cluster;
 mod codec;
 mod concurrency;
@@ -18,8 +17,10 @@ mod endpoint;
 mod feed;
 mod gateway;
 mod grpc;
+mod grpc_answer;
 mod grpc_health;
 mod health;
+mod json;
 mod lines;
 mod message_size;
 mod metrics;
@@ -44,15 +45,13 @@ use tokio::net::TcpListener;
 use tokio::sync::Mutex;
 
 use crate::interrupt;
-use crate::output::Output;
+use crate::server::accept;
 use cluster::{Cluster, start_of};
-pub(crate) use endpoint::accept;
 use endpoint::{Addresses, Node};
 use feed::Publisher;
 use options::Options;
 pub(crate) use options::command;
 use page::{Followed, Page};
-pub(crate) use page::{foreign, is_foreign};
 use record::Record;
 use repeat::ProgramPage;
 pub(crate) use saved::show;
@@ -152,9 +151,9 @@ async fn serve(options: Options) -> anyhow::Result<()> {
             addresses.url(FIRST)
         )?;
     }
-    print_page(text, page_address, &options.token)?;
+    page::print_addresses(text, page_address, &options.token)?;
     tokio::select! {
-        () = endpoint::accept(&page_listener, |_| page.clone()) => {}
+        () = accept(&page_listener, |_| page.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,
     }
     cluster.programs.end_all();
@@ -202,14 +201,4 @@ fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Address
         ports: ports.into_iter().skip(1).collect(),
     };
     Ok((nonblocking.collect::<Result<_, _>>()?, addresses))
-}
-
-/// Prints a text, and after it the addresses of the page.
-fn print_page(mut text: String, page: SocketAddr, token: &str) -> anyhow::Result<()> {
-    let mut output = Output::new();
-    writeln!(text, "watch http://{page}/")?;
-    writeln!(text, "act   http://{page}/?token={token}")?;
-    output.write_str(&text)?;
-    output.flush()?;
-    Ok(())
 }

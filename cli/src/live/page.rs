@@ -1,5 +1,7 @@
 //! The page, and the way in which it and test programs act on the cluster.
 
+use std::fmt::Write as _;
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -17,6 +19,8 @@ use serde_json::json;
 use super::cluster::{Cluster, LineResult};
 use super::feed::{Feed, Position};
 use crate::files;
+use crate::output::Output;
+use crate::server::{foreign, is_foreign};
 
 /// What a page follows.
 #[derive(Clone, Copy, Debug)]
@@ -79,25 +83,6 @@ pub(super) fn lab(page: Page) -> Router {
         .route("/run.json", get(run_file))
         .route("/state.json", get(state))
         .with_state(page)
-}
-
-/// Whether a browser sends the request for a page of another website.
-pub(crate) fn is_foreign(headers: &HeaderMap) -> bool {
-    let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
-    let Some(origin) = text(header::ORIGIN) else {
-        return false;
-    };
-    let host = origin.split_once("://").map(|(_, host)| host);
-    host.is_none() || host != text(header::HOST)
-}
-
-/// The response to such a request.
-pub(crate) fn foreign() -> Response {
-    (
-        StatusCode::FORBIDDEN,
-        "the request comes from another website\n",
-    )
-        .into_response()
 }
 
 /// The page, unless its address has a wrong token.
@@ -313,4 +298,18 @@ async fn run_file(State(page): State<Page>) -> Response {
         Some(text) => ([(header::CONTENT_TYPE, "application/json")], text).into_response(),
         None => stopped(),
     }
+}
+
+/// Prints a text, and after it the addresses of the page.
+pub(super) fn print_addresses(
+    mut text: String,
+    page: SocketAddr,
+    token: &str,
+) -> anyhow::Result<()> {
+    let mut output = Output::new();
+    writeln!(text, "watch http://{page}/")?;
+    writeln!(text, "act   http://{page}/?token={token}")?;
+    output.write_str(&text)?;
+    output.flush()?;
+    Ok(())
 }

@@ -4,11 +4,11 @@ use glassraft_core::base::Micros;
 use glassraft_core::share::run_log::{self, Mark};
 use glassraft_core::trace::Recording;
 
-use super::endpoint::accept;
 use super::feed::Board;
 use super::page::{Followed, files};
 use super::record::log_of;
-use crate::{interrupt, page};
+use crate::interrupt;
+use crate::server::{self, accept};
 
 /// The run continues for so long after its last action, so that the page shows what it led to.
 const AFTER_US: Micros = 1_000_000;
@@ -26,7 +26,7 @@ pub(crate) async fn show(run: &Recording, port: Option<u16>, opens: bool) -> any
     let (_open, feed) = Board::new(&(log_of(run) + &run_log::mark_line(&end) + "\n"));
     // The run has ended. What a user does in the page begins a branch there.
     let page = files(feed, "", Followed::SavedRun);
-    let listener = page::start(port, "", opens)?;
+    let listener = server::start(port, "", opens)?;
     tokio::select! {
         () = accept(&listener, |_| page.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,

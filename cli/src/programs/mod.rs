@@ -3,6 +3,7 @@
 //! Whoever lets the run advance tells [`Programs`] its events, and so starts and ends the processes as their nodes
 //! start and crash. What a process prints comes back through a [`Listener`], and becomes an action in the run.
 
+mod channel;
 mod command_line;
 mod names;
 mod player;
@@ -11,7 +12,6 @@ mod trials;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::mpsc::SyncSender;
 
@@ -24,53 +24,11 @@ use glassraft_core::systems::maelstrom::{ENDED, ReportShortener};
 use glassraft_core::trace::{NodeState, Run};
 use glassraft_core::world::{Action, Event, EventKind, NodeEvent, Setup, Workload};
 
+pub(crate) use channel::{Heard, Listener, ProgramCommand, Said};
 pub(crate) use command_line::{from_anywhere, no_scene, quoted, word};
 pub(crate) use player::{End, ProgramPlayer};
 pub(crate) use process::Processes;
 pub(crate) use trials::{RunReport, TRIES, Trials};
-
-/// What a process has done.
-#[derive(Debug)]
-pub(crate) enum Said {
-    Line {
-        text: String,
-        is_error: bool,
-    },
-    /// It has ended, with this explanation.
-    Ended(String),
-}
-
-/// What was heard of the process of a node.
-#[derive(Debug)]
-pub(crate) struct Heard {
-    node: NodeId,
-    process: u64,
-    said: Said,
-}
-
-impl Heard {
-    /// Whether this is the answer to `init`.
-    fn is_start(&self) -> bool {
-        match &self.said {
-            Said::Line { text, is_error } => !is_error && text.contains("init_ok"),
-            Said::Ended(_) => false,
-        }
-    }
-}
-
-/// Gets what processes do, in threads of their own. Returns whether it wants to hear more.
-pub(crate) type Listener = Arc<dyn Fn(Heard) -> bool + Send + Sync>;
-
-/// What the programs run as.
-#[derive(Clone, Debug)]
-pub(crate) struct ProgramCommand {
-    /// The command line, for a shell.
-    pub(crate) line: String,
-    /// The working directory; `None` for that of this process.
-    pub(crate) folder: Option<PathBuf>,
-    /// Whether the programs know their nodes as n0, n1 ….
-    pub(crate) counts_from_zero: bool,
-}
 
 /// The programs on the nodes of one run.
 pub(crate) struct Programs {

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use glassraft_core::base::NodeId;
 use glassraft_core::systems::maelstrom::MESSAGES_LEFT_OUT;
 
-use super::{Heard, Listener, ProgramCommand, Said};
+use super::channel::{Heard, Listener, ProgramCommand, Said};
 
 /// The longest line that a program may print, in bytes. A longer one is replaced by a note, and its beginning.
 const MAX_LINE_BYTES: u64 = 1 << 20;

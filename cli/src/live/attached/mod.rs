@@ -30,8 +30,8 @@ use super::cluster::LineResult;
 use super::feed::Board;
 use super::options::Options;
 use super::page::{self, Followed, Purpose};
-use super::{endpoint, print_page};
 use crate::interrupt;
+use crate::server::accept;
 use access::Access;
 use client::{Client, WRONG_PASSWORD};
 use etcdctl::Etcdctl;
@@ -79,9 +79,9 @@ pub(super) async fn serve(options: Options) -> anyhow::Result<()> {
     };
     let lab = Router::new().route("/lab", post(run));
     let service = page::files(feed, &options.token, Followed::Cluster).merge(lab);
-    print_page(String::new(), listener.local_addr()?, &options.token)?;
+    page::print_addresses(String::new(), listener.local_addr()?, &options.token)?;
     tokio::select! {
-        () = endpoint::accept(&listener, |_| service.clone()) => {}
+        () = accept(&listener, |_| service.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,
     }
     Ok(())

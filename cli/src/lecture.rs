@@ -1,4 +1,4 @@
-//! The command `glassraft class`.
+//! `glassraft class`: a lecture with the page on the projector, and a class that votes with its phones.
 
 use std::net::IpAddr;
 use std::process::ExitCode;
@@ -9,9 +9,8 @@ use clap::{Arg, ArgMatches, Command, ValueHint};
 use glassraft_core::scene::{Scene, SceneSource};
 
 use crate::arguments::{option, parsed, subcommand, value};
-use crate::{input, page};
-
-use super::{Class, Listen, PHONES_PORT};
+use crate::class::{self, Class, Listen, PHONES_PORT};
+use crate::{input, page, server};
 
 /// The scene that is played by default.
 const DEFAULT_SCENE: &str = "minority-cannot-write";
@@ -55,9 +54,9 @@ pub(crate) fn class(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     };
     let opens = !matches.get_flag("no-open");
     let fragment = fragment(scene.as_deref().unwrap_or(DEFAULT_SCENE))?;
-    page::run(async move || {
+    server::run(async move || {
         let class = Class::new(listen);
-        class.open()?;
+        class::admit_phones(&class)?;
         page::serve(
             &class,
             None,

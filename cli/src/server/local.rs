@@ -1,0 +1,57 @@
+//! The address at which this machine's own browser gets the page.
+
+use std::net::{Ipv4Addr, TcpListener as StdTcpListener};
+use std::process::ExitCode;
+
+use anyhow::Context as _;
+use tokio::net::TcpListener;
+
+use crate::output::Output;
+
+/// The usual port. The browser keeps what users save by address, so it should stay the same.
+pub(crate) const PAGE_PORT: u16 = 8080;
+
+/// Runs a server until it ends.
+///
+/// # Errors
+/// The server fails.
+pub(crate) fn run(server: impl AsyncFnOnce() -> anyhow::Result<()>) -> anyhow::Result<ExitCode> {
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()?;
+    runtime.block_on(server())?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Listens on the loopback address. The default is the usual port, or any free one if that is taken.
+fn listen(port: Option<u16>) -> anyhow::Result<StdTcpListener> {
+    let bind = |number: u16| StdTcpListener::bind((Ipv4Addr::LOCALHOST, number));
+    match port {
+        Some(port) => bind(port).with_context(|| format!("--port {port}")),
+        None => bind(PAGE_PORT).or_else(|error| {
+            eprintln!(
+                "glassraft: port {PAGE_PORT} cannot be used ({error}), so the page has another. The browser keeps sessions \
+                 and progress by port: those of {PAGE_PORT} are back when it is free"
+            );
+            bind(0).context("no port is free")
+        }),
+    }
+}
+
+/// Listens for the page, prints its address, and opens it in the browser.
+///
+/// # Errors
+/// The port is not free.
+pub(crate) fn start(port: Option<u16>, fragment: &str, opens: bool) -> anyhow::Result<TcpListener> {
+    let listener = listen(port)?;
+    listener.set_nonblocking(true)?;
+    let listener = TcpListener::from_std(listener)?;
+    let url = format!("http://{}/{fragment}", listener.local_addr()?);
+    let mut output = Output::new();
+    writeln!(output, "Glassraft is at {url}\nEnd with Ctrl-C.");
+    output.flush()?;
+    if opens && let Err(error) = open::that_detached(&url) {
+        eprintln!("glassraft: no browser could be opened: {error}");
+    }
+    Ok(listener)
+}

@@ -1,0 +1,10 @@
+//! What the servers of the page, of a class and of a live cluster share.
+
+mod authority;
+mod connections;
+mod local;
+mod websites;
+
+pub(crate) use connections::{accept, accept_with};
+pub(crate) use local::{PAGE_PORT, run, start};
+pub(crate) use websites::{foreign, is_foreign};

@@ -29,7 +29,8 @@ impl ClassProcess {
     /// The program cannot be started, or ends before.
     pub fn start(program: impl AsRef<OsStr>, options: &[&str]) -> io::Result<Self> {
         let process = Command::new(program)
-            .args(["class", "--listen", "127.0.0.1", "--port", "0", "--no-open"])
+            .args(["class", "--listen", "127.0.0.1", "--no-open"])
+            .args(["--port", "0", "--page-port", "0"])
             .args(options)
             .stdout(Stdio::piped())
             .spawn()?;

@@ -37,6 +37,7 @@ pub(crate) fn command() -> Command {
             option("port", "P").value_parser(parsed::<u16>).help(format!(
                 "port for the phones; the default is {PHONES_PORT}, or any other if it is not free"
             )),
+            page::port_option("page-port"),
             page::no_open(),
         ])
         .after_help(NOTES)
@@ -59,7 +60,7 @@ pub(crate) fn class(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         class::admit_phones(&class)?;
         page::serve(
             &class,
-            None,
+            value(matches, "page-port"),
             (&format!("#{fragment}"), Router::new()),
             opens,
         )

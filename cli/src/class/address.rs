@@ -1,5 +1,6 @@
 //! Where phones can reach this machine.
 
+use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener as StdTcpListener, UdpSocket};
 
 use anyhow::Context as _;
@@ -30,14 +31,18 @@ impl Default for Listen {
 
 impl Listen {
     pub(super) fn bind(self) -> anyhow::Result<TcpListener> {
-        let bind = |port: u16| StdTcpListener::bind((self.ip, port));
-        let listener = match self.port {
+        let listener = self
+            .bind_with(|port| StdTcpListener::bind((self.ip, port)))
+            .with_context(|| format!("cannot listen at {}", self.ip))?;
+        listener.set_nonblocking(true)?;
+        Ok(TcpListener::from_std(listener)?)
+    }
+
+    fn bind_with<L>(self, bind: impl Fn(u16) -> io::Result<L>) -> io::Result<L> {
+        match self.port {
             Some(port) => bind(port),
             None => bind(PHONES_PORT).or_else(|_| bind(0)),
         }
-        .with_context(|| format!("cannot listen at {}", self.ip))?;
-        listener.set_nonblocking(true)?;
-        Ok(TcpListener::from_std(listener)?)
     }
 
     /// The address for phones.
@@ -67,4 +72,28 @@ fn own_address() -> IpAddr {
     let mut addresses = interfaces.into_iter().map(|interface| interface.ip());
     let own = addresses.find(|ip| ip.is_ipv4() && !ip.is_loopback());
     own.unwrap_or(Ipv4Addr::LOCALHOST.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The port that the phones get while another program has `taken`.
+    fn chosen(port: Option<u16>, taken: u16) -> Option<u16> {
+        let bind = |number| Some(number).filter(|it| *it != taken);
+        Listen {
+            port,
+            ..Listen::default()
+        }
+        .bind_with(|number| bind(number).ok_or(io::ErrorKind::AddrInUse.into()))
+        .ok()
+    }
+
+    #[test]
+    fn only_the_usual_port_is_replaced_if_it_is_taken() {
+        assert_eq!(chosen(None, 9000), Some(2378));
+        assert_eq!(chosen(None, 2378), Some(0));
+        assert_eq!(chosen(Some(9000), 2378), Some(9000));
+        assert_eq!(chosen(Some(9000), 9000), None);
+    }
 }

@@ -274,3 +274,19 @@ impl Options {
         Ok(())
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn by_default_three_nodes_listen_on_loopback_from_the_port_of_etcd() {
+        let options =
+            Options::read(&command().get_matches_from(["live"])).expect("no option is needed");
+        assert_eq!(options.setup.nodes, 3);
+        assert_eq!(
+            (options.listen, options.port),
+            (IpAddr::from([127, 0, 0, 1]), 2379)
+        );
+    }
+}

@@ -1,5 +1,6 @@
 //! The address at which this machine's own browser gets the page.
 
+use std::io;
 use std::net::{Ipv4Addr, TcpListener as StdTcpListener};
 use std::process::ExitCode;
 
@@ -23,9 +24,8 @@ pub(crate) fn run(server: impl AsyncFnOnce() -> anyhow::Result<()>) -> anyhow::R
     Ok(ExitCode::SUCCESS)
 }
 
-/// Listens on the loopback address. The default is the usual port, or any free one if that is taken.
-fn listen(port: Option<u16>) -> anyhow::Result<StdTcpListener> {
-    let bind = |number: u16| StdTcpListener::bind((Ipv4Addr::LOCALHOST, number));
+/// Listens with `bind`. The default is the usual port, or any free one if that is taken.
+fn listen<L>(port: Option<u16>, bind: impl Fn(u16) -> io::Result<L>) -> anyhow::Result<L> {
     match port {
         Some(port) => bind(port).with_context(|| format!("--port {port}")),
         None => bind(PAGE_PORT).or_else(|error| {
@@ -43,7 +43,9 @@ fn listen(port: Option<u16>) -> anyhow::Result<StdTcpListener> {
 /// # Errors
 /// The port is not free.
 pub(crate) fn start(port: Option<u16>, fragment: &str, opens: bool) -> anyhow::Result<TcpListener> {
-    let listener = listen(port)?;
+    let listener = listen(port, |number| {
+        StdTcpListener::bind((Ipv4Addr::LOCALHOST, number))
+    })?;
     listener.set_nonblocking(true)?;
     let listener = TcpListener::from_std(listener)?;
     let url = format!("http://{}/{fragment}", listener.local_addr()?);
@@ -54,4 +56,26 @@ pub(crate) fn start(port: Option<u16>, fragment: &str, opens: bool) -> anyhow::R
         eprintln!("glassraft: no browser could be opened: {error}");
     }
     Ok(listener)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The port that the page gets while another program has `taken`.
+    fn chosen(port: Option<u16>, taken: u16) -> Option<u16> {
+        let bind = |number| Some(number).filter(|it| *it != taken);
+        listen(port, |number| {
+            bind(number).ok_or(io::ErrorKind::AddrInUse.into())
+        })
+        .ok()
+    }
+
+    #[test]
+    fn only_the_usual_port_is_replaced_if_it_is_taken() {
+        assert_eq!(chosen(None, 9000), Some(8080));
+        assert_eq!(chosen(None, 8080), Some(0));
+        assert_eq!(chosen(Some(9000), 8080), Some(9000));
+        assert_eq!(chosen(Some(9000), 9000), None);
+    }
 }

@@ -124,7 +124,7 @@ fn a_real_snapshot_is_read_and_starts_a_cluster() {
 
     fs::write(&path, &file[..file.len() / 2]).expect("the folder can be written");
     let output = Command::new(PROGRAM)
-        .args(["open", "--no-open"])
+        .args(["open", "--port", "0", "--no-open"])
         .arg(&path)
         .output()
         .expect("the program starts");

@@ -53,8 +53,10 @@ impl Live {
 
     /// Returns why the program does not start with these options.
     pub(crate) fn fail(options: &[&str]) -> String {
-        let program = Command::new(PROGRAM).arg("live").args(options).output();
-        let output = program.expect("the program starts");
+        // Some options are refused only after the ports were taken. A later `--port` has priority.
+        let mut program = Command::new(PROGRAM);
+        program.args(["live", "--port", "0"]).args(options);
+        let output = program.output().expect("the program starts");
         assert!(!output.status.success(), "it has succeeded: {options:?}");
         String::from_utf8(output.stderr).expect("the output is UTF-8")
     }

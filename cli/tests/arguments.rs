@@ -1,12 +1,10 @@
 //! The forms that command lines can take, and the help, completions and man pages that describe them.
 
-mod process;
-
 use std::ffi::OsStr;
 use std::fs;
 use std::process::{Output, Stdio};
 
-use process::{glassraft, output, text};
+use crate::process::{glassraft, output, text};
 
 const HISTORY: &str = "0 :invoke :write 1\n0 :ok :write 1\n";
 

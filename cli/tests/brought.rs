@@ -1,10 +1,8 @@
 //! What people bring along: programs by their path, links out of a chat, and options that the simulation lacks.
 
-mod process;
-
 use std::fs;
 
-use process::{glassraft, output, text};
+use crate::process::{glassraft, output, text};
 
 /// What lines print on three nodes, and what the program prints as errors.
 fn run(arguments: &[&str], input: &str) -> String {

@@ -1,11 +1,9 @@
 //! `glassraft check` as a child process.
 
-mod process;
-
 use std::fs;
 use std::path::Path;
 
-use process::{output, text};
+use crate::process::{output, text};
 
 /// Short histories, each with one trap. Their names say which.
 const HISTORIES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/histories");

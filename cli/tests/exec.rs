@@ -1,11 +1,9 @@
 //! `glassraft exec` as a child process.
 
-mod process;
-
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Child, ChildStdin, ChildStdout, Stdio};
 
-use process::{glassraft, output, text};
+use crate::process::{glassraft, output, text};
 
 /// A running `glassraft exec`.
 #[derive(Debug)]

@@ -1,13 +1,11 @@
 //! `glassraft grade`, with programs in Python and JavaScript that solve the challenges or make a typical mistake.
 
-mod process;
-
 use std::fs;
 use std::path::Path;
 
 use serde_json::{Value, json};
 
-use process::{glassraft, output, text};
+use crate::process::{glassraft, output, text};
 
 /// Runs the solution of an exercise. The name of the folder says its language, and a mistake after a dot.
 const RUN: &str = r#"name=$(basename "$(dirname "$0")")

@@ -1,10 +1,8 @@
 //! Exercises and random faults for a program of one's own: `scene --program` and `soak --program`.
 
-mod process;
+use std::{fs, thread};
 
-use std::fs;
-
-use process::{glassraft, output, text};
+use crate::process::{glassraft, output, text};
 
 /// A program of `tests/programs/`, which are written in Python.
 fn program(arguments: &str) -> String {
@@ -22,18 +20,35 @@ fn play(command: &str, scenes: &[&str]) -> (Option<i32>, String) {
     (output.status.code(), printed)
 }
 
+/// Runs two jobs at once. Programs play in real time and mostly wait, so this takes only as long as the longer job.
+fn both<T: Send>(first: impl FnOnce() -> T + Send, second: impl FnOnce() -> T) -> [T; 2] {
+    thread::scope(|scope| {
+        let running = scope.spawn(first);
+        let other = second();
+        [running.join().expect("the first job does not panic"), other]
+    })
+}
+
 #[test]
 fn exercises_hold_for_a_right_program() {
-    let exercises = ["exercise-1", "exercise-2", "exercise-3", "exercise-4"];
-    let (status, printed) = play(&program("gossip.py"), &exercises);
-    assert_eq!(status, Some(0), "{printed}");
+    let gossip = program("gossip.py");
+    for (status, printed) in both(
+        || play(&gossip, &["exercise-1", "exercise-2", "exercise-4"]),
+        || play(&gossip, &["exercise-3"]),
+    ) {
+        assert_eq!(status, Some(0), "{printed}");
+    }
 }
 
 #[test]
 fn exercises_hold_for_a_right_raft() {
-    let exercises = ["exercise-5", "exercise-6", "exercise-7", "exercise-8"];
-    let (status, printed) = play(&program("raft.py"), &exercises);
-    assert_eq!(status, Some(0), "{printed}");
+    let raft = program("raft.py");
+    for (status, printed) in both(
+        || play(&raft, &["exercise-5", "exercise-7"]),
+        || play(&raft, &["exercise-6", "exercise-8"]),
+    ) {
+        assert_eq!(status, Some(0), "{printed}");
+    }
 }
 
 /// An answer that names no request is none, whatever it says.
@@ -212,9 +227,11 @@ fn a_number_that_a_node_misses_is_found() {
     let file = std::env::temp_dir().join(format!("glassraft-numbers-{}.md", std::process::id()));
     fs::write(&file, BROADCAST).expect("the folder can be written to");
     let name = file.to_str().expect("the name is text");
-    let passed = play(&program("gossip.py"), &[name]);
+    let [passed, (status, printed)] = both(
+        || play(&program("gossip.py"), &[name]),
+        || play(&program("gossip.py sends-once"), &[name]),
+    );
     assert_eq!(passed.0, Some(0), "{}", passed.1);
-    let (status, printed) = play(&program("gossip.py sends-once"), &[name]);
     assert_eq!(status, Some(1), "{printed}");
     assert!(printed.contains("broke Complete Broadcast"), "{printed}");
     let _left_behind = fs::remove_file(&file);

@@ -1,8 +1,6 @@
 //! Texts as people paste them from documentation, run by `glassraft exec`.
 
-mod process;
-
-use process::{output, text};
+use crate::process::{output, text};
 
 /// The lines that `zkCli.sh` prints when it starts.
 const GREETING: usize = 7;

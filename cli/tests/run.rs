@@ -1,12 +1,9 @@
 //! `glassraft run`, `link`, `unlink` and `task` as child processes.
 
-mod process;
-mod task;
-
+use crate::process::{output, text};
 use glassraft_core::share::{Scenario, link, scenario};
 use glassraft_core::trace::{RecordedAction, Recording, Run, TraceHash};
 use glassraft_core::world::{Action, Setup};
-use process::{output, text};
 
 /// Runs a command that must succeed, and returns its output.
 fn run_command(arguments: &[&str], input: &str) -> String {

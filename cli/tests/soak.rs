@@ -1,8 +1,6 @@
 //! `glassraft soak` as a child process.
 
-mod process;
-
-use process::{output, text};
+use crate::process::{output, text};
 
 #[test]
 fn random_runs_keep_all_promises() {

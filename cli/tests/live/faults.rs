@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use etcd_client::{Client, ConnectOptions};
 
-use crate::process::Live;
+use super::process::Live;
 
 /// How long the clients work; five minutes with `GLASSRAFT_LIVE_SECONDS=300`.
 const SECONDS: u64 = 30;

@@ -7,7 +7,7 @@ use etcd_client::{
     TxnOp, TxnOpResponse, TxnResponse, WatchOptions, WatchStream,
 };
 
-use crate::process::Live;
+use super::process::Live;
 
 const PREFIX: &str = "/registry/pods/";
 

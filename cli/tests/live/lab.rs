@@ -1,6 +1,6 @@
 //! What a client's test suite does: it injects faults, and keeps the run.
 
-use crate::process::{Live, get, post, wait_until};
+use super::process::{Live, get, post, wait_until};
 use std::io::{ErrorKind, Read as _};
 use std::net::TcpStream;
 

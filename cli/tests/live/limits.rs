@@ -3,7 +3,7 @@
 use etcd_client::{Client, Error};
 use glassraft_core::etcd_api::MAX_CLIENT_SEND_BYTES;
 
-use crate::process::{Live, post};
+use super::process::{Live, post};
 
 const MIB: usize = 1024 * 1024;
 

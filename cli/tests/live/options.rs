@@ -2,7 +2,7 @@
 
 use etcd_client::{Client, WatchOptions};
 
-use crate::process::Live;
+use super::process::Live;
 
 /// It would need three of four members, and two are connected.
 const ADD: &str = "etcdctl member add n4 --peer-urls=http://n4:2380";

@@ -1,0 +1,15 @@
+//! The tests that run `glassraft` as a child process. They are one program, so that they are linked only once.
+
+mod arguments;
+mod brought;
+mod check;
+mod class;
+mod exec;
+mod grade;
+mod live;
+mod own_program;
+mod pasted;
+mod process;
+mod run;
+mod soak;
+mod task;

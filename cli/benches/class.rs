@@ -7,8 +7,12 @@ use std::sync::{Arc, Barrier};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use glassraft_class_protocol::{
+    ClassOrder, ClassReport, PhoneQuestion, PhoneScreen, PhoneTexts, Vote,
+};
 use glassraft_tests::class_process::ClassProcess;
-use serde_json::{Value, json};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
 use tungstenite::{Message, WebSocket};
 
 const PHONES: usize = 300;
@@ -31,10 +35,13 @@ fn open(address: &str, path: &str) -> Result<WebSocket<TcpStream>> {
     Ok(opened.map_err(|error| error.to_string())?.0)
 }
 
-fn until(socket: &mut WebSocket<TcpStream>, condition: impl Fn(&Value) -> bool) -> Result<Value> {
+fn until<T: DeserializeOwned>(
+    socket: &mut WebSocket<TcpStream>,
+    condition: impl Fn(&T) -> bool,
+) -> Result<T> {
     loop {
         if let Message::Text(text) = socket.read()? {
-            let message: Value = serde_json::from_str(&text)?;
+            let message = serde_json::from_str(&text)?;
             if condition(&message) {
                 return Ok(message);
             }
@@ -53,8 +60,12 @@ fn vote(address: &str, number: usize, start: &Barrier) -> Result<Vec<Instant>> {
         seen = view["ballot"].clone();
         start.wait();
         taps.push(Instant::now());
-        let vote = json!({"ballot": seen, "vote": 0, "answer": number % 3});
-        phone.send(Message::text(vote.to_string()))?;
+        let vote = Vote {
+            ballot: seen.as_u64().ok_or("the ballot has no number")?,
+            vote: 0,
+            answer: number % 3,
+        };
+        phone.send(Message::text(serde_json::to_string(&vote)?))?;
     }
     Ok(taps)
 }
@@ -84,22 +95,31 @@ fn main() -> Result<()> {
             thread::spawn(move || vote(&address, number, &start))
         })
         .collect();
-    until(&mut projector, |report| report["phones"] == PHONES)?;
+    until(&mut projector, |report: &ClassReport| {
+        report.phones == PHONES
+    })?;
     let before = usage(class.id())?.0;
     let began = Instant::now();
     let mut counted = Vec::new();
     for question in 0..VOTES {
-        let screen = json!({ "show": {
-            "scene": "a scene",
-            "texts": { "question": [["Who?", ""]] },
-            "picture": "x".repeat(PICTURE_BYTES),
-            "question": { "name": question.to_string(), "answers": 3 },
-            "result": null,
-        } });
-        projector.send(Message::text(screen.to_string()))?;
         let name = question.to_string();
-        until(&mut projector, |report| {
-            report["question"] == *name && report["answered"] == PHONES
+        let order: ClassOrder = ClassOrder::Show(Box::new(PhoneScreen {
+            scene: "a scene".to_owned(),
+            texts: PhoneTexts {
+                question: vec![("Who?".to_owned(), String::new())],
+                ..PhoneTexts::default()
+            },
+            picture: "x".repeat(PICTURE_BYTES),
+            question: Some(PhoneQuestion {
+                name: name.clone(),
+                answers: 3,
+            }),
+            result: None,
+            translations: Vec::new(),
+        }));
+        projector.send(Message::text(serde_json::to_string(&order)?))?;
+        until(&mut projector, |report: &ClassReport| {
+            report.question.as_ref() == Some(&name) && report.answered == PHONES
         })?;
         counted.push(Instant::now());
     }

@@ -227,3 +227,36 @@ fn phones_can_only_vote() {
     }
     assert_eq!(class.get(""), 200);
 }
+
+/// The script of the phones reads these names, and no compiler checks it.
+#[test]
+fn the_messages_have_their_known_form() {
+    let process = ClassProcess::start(PROGRAM, &[]).expect("the program starts");
+    let mut phone = Socket::open(&process.phones, "vote?1");
+    assert_eq!(
+        phone.until("a blank screen", |_| true).1,
+        r#"{"answered":0,"of":1,"screen":null,"picture":null,"late":false}"#
+    );
+    let texts = json!({
+        "title": "An election", "step": "1 of 2", "dark": true,
+        "sentence": [["n2", "node"]], "question": [["Who?", ""]], "answers": [[["n1", "code"]]],
+    });
+    let result = json!({"right": [0], "reason": [["It is first.", "strong"]], "run": "nodes=3"});
+    let mut projector = Socket::open(&process.screen, "class");
+    projector.send(&json!({"show": {
+        "scene": "an election", "texts": texts, "picture": "", "question": {"name": "1", "answers": 1},
+        "result": result, "translations": [],
+    }}));
+    let (view, _) = phone.until("the screen", |view| view["screen"].is_object());
+    let expected_view = json!({
+        "answered": 0, "of": 1, "ballot": view["ballot"].as_u64(), "open": null, "closed": false,
+        "yours": [null, null], "result": result, "screen": texts, "picture": null, "late": false,
+    });
+    assert_eq!(view, expected_view);
+    let (report, _) = projector.until("the question", |report| report["question"] == "1");
+    let expected_report = json!({
+        "has_started": false, "phones": 1, "languages": [], "answered": 0, "question": "1", "phase": "done",
+        "votes": [[0], [0]], "so_far": [[0], [0]], "agrees": true, "address": host(&process.phones), "error": null,
+    });
+    assert_eq!(report, expected_report);
+}

@@ -199,8 +199,8 @@ async fn follow(
     let mut is_late = false;
     loop {
         let mut view = class.read(|room| room.view(id, language, &mut seen));
-        view["late"] = is_late.into();
-        let json = view.to_string();
+        view.late = is_late;
+        let json = serde_json::to_string(&view).expect("a view is plain data");
         if json != last && socket.send(Message::text(&json)).await.is_err() {
             return Ok(());
         }

@@ -8,14 +8,13 @@ use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
 use axum::http::HeaderMap;
 use axum::response::Response;
 use axum::routing::get;
-use serde::Deserialize;
+use glassraft_class_protocol::{ClassOrder, ClassReport};
 use tokio::time::sleep;
 
 use crate::server::{foreign, is_foreign};
 
 use super::phones::admit_phones;
 use super::room::Room;
-use super::screen::Screen;
 use super::state::Class;
 
 /// Tells the page that a class can vote.
@@ -26,22 +25,6 @@ const REPORT_INTERVAL: Duration = Duration::from_millis(30);
 
 /// How often the address of this machine is read again. It changes with the network.
 const ADDRESS_INTERVAL: Duration = Duration::from_secs(2);
-
-/// What the page asks for.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-enum Order {
-    /// Let phones connect.
-    Open,
-    /// The scene begins.
-    Start,
-    Show(Box<Screen>),
-    /// Close the open vote.
-    CloseVote,
-    AskAgain,
-    /// End the class.
-    Close,
-}
 
 /// The address for the projector's page. It is served to this machine only.
 pub(crate) fn routes(class: Class) -> Router {
@@ -65,10 +48,12 @@ async fn follow(class: Class, mut socket: WebSocket) {
     let mut error = None;
     let mut last = String::new();
     loop {
-        let mut report = class.read(Room::report);
-        report["address"] = class.address().map(|address| address.to_string()).into();
-        report["error"] = error.clone().into();
-        let json = report.to_string();
+        let report = ClassReport {
+            address: class.address().map(|address| address.to_string()),
+            error: error.clone(),
+            ..class.read(Room::report)
+        };
+        let json = serde_json::to_string(&report).expect("a report is plain data");
         if json != last && socket.send(Message::text(&json)).await.is_err() {
             return;
         }
@@ -96,14 +81,14 @@ async fn follow(class: Class, mut socket: WebSocket) {
     }
 }
 
-fn execute(class: &Class, order: Order) -> anyhow::Result<()> {
+fn execute(class: &Class, order: ClassOrder) -> anyhow::Result<()> {
     match order {
-        Order::Open => drop(admit_phones(class)?),
-        Order::Start => class.change(|room| room.has_started = true),
-        Order::Show(screen) => class.change(|room| room.show(*screen)),
-        Order::CloseVote => class.change(Room::close_vote),
-        Order::AskAgain => class.change(Room::ask_again),
-        Order::Close => class.close(),
+        ClassOrder::Open => drop(admit_phones(class)?),
+        ClassOrder::Start => class.change(|room| room.has_started = true),
+        ClassOrder::Show(screen) => class.change(|room| room.show((*screen).into())),
+        ClassOrder::CloseVote => class.change(Room::close_vote),
+        ClassOrder::AskAgain => class.change(Room::ask_again),
+        ClassOrder::Close => class.close(),
     }
     Ok(())
 }

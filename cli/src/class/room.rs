@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use glassraft_class_protocol::{BallotView, ClassReport, PhoneView, ScreenUpdate, Vote, VotePhase};
 
 use super::compressed::Compressed;
 use super::screen::Screen;
@@ -39,38 +38,13 @@ struct Phone {
     missed: u8,
 }
 
-/// How far the class has come with a question.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub(super) enum Phase {
-    /// Everyone answers alone.
-    First,
-    /// Nearly all agree, so there is no second vote.
-    Agreed,
-    /// Neighbours talk, and everyone answers again.
-    Second,
-    /// The votes are closed, and the run may show what happens.
-    Done,
-}
-
-impl Phase {
-    /// The index of the open vote.
-    fn open(self) -> Option<usize> {
-        match self {
-            Self::First => Some(0),
-            Self::Second => Some(1),
-            Self::Agreed | Self::Done => None,
-        }
-    }
-}
-
 /// The votes on a question.
 #[derive(Debug)]
 struct Ballot {
     /// Phones name it when they vote, so that no vote counts for a later one.
     number: u64,
     answers: usize,
-    phase: Phase,
+    phase: VotePhase,
     /// Whether phones could ever vote: not if the result was there before the question.
     was_open: bool,
     /// Of each phone, the answer in the first and in the second vote.
@@ -95,15 +69,6 @@ impl Ballot {
     fn has_vote_of(&self, phone: PhoneId) -> bool {
         self.votes.iter().any(|votes| votes.contains_key(&phone))
     }
-}
-
-/// An answer of a phone.
-#[derive(Debug, Deserialize)]
-pub(super) struct Vote {
-    ballot: u64,
-    /// 0 for the first vote, 1 for the second.
-    vote: usize,
-    answer: usize,
 }
 
 #[derive(Debug, Default)]
@@ -182,7 +147,7 @@ impl Room {
         if has_result
             && self
                 .ballot()
-                .is_some_and(|ballot| ballot.phase != Phase::Done)
+                .is_some_and(|ballot| ballot.phase != VotePhase::Done)
         {
             self.end_votes();
         }
@@ -193,7 +158,7 @@ impl Room {
         Ballot {
             number: self.numbered,
             answers: answers.min(MAX_ANSWERS),
-            phase: Phase::First,
+            phase: VotePhase::First,
             was_open: true,
             votes: Default::default(),
         }
@@ -214,12 +179,12 @@ impl Room {
         };
         let has_votes = !ballot.votes[0].is_empty();
         ballot.phase = match ballot.phase {
-            Phase::First if has_votes && ballot.has_agreement() => Phase::Agreed,
-            Phase::First if has_votes => Phase::Second,
-            Phase::Done => return,
-            _ => Phase::Done,
+            VotePhase::First if has_votes && ballot.has_agreement() => VotePhase::Agreed,
+            VotePhase::First if has_votes => VotePhase::Second,
+            VotePhase::Done => return,
+            _ => VotePhase::Done,
         };
-        if ballot.phase == Phase::Done {
+        if ballot.phase == VotePhase::Done {
             self.end_votes();
         }
     }
@@ -231,7 +196,7 @@ impl Room {
         let Some(ballot) = self.ballots.get_mut(&question.name) else {
             return;
         };
-        ballot.phase = Phase::Done;
+        ballot.phase = VotePhase::Done;
         if ballot.votes[0].is_empty() {
             // The lecturer has skipped it.
             return;
@@ -252,7 +217,7 @@ impl Room {
             .question
             .as_ref()
             .and_then(|question| self.ballots.get(&question.name));
-        let Some(ballot) = ballot.filter(|ballot| ballot.phase == Phase::Done) else {
+        let Some(ballot) = ballot.filter(|ballot| ballot.phase == VotePhase::Done) else {
             return;
         };
         for (id, phone) in &mut self.phones {
@@ -281,7 +246,7 @@ impl Room {
         let Some(ballot) = self.ballot_mut() else {
             return false;
         };
-        let is_open = ballot.number == vote.ballot && ballot.phase.open() == Some(vote.vote);
+        let is_open = ballot.number == vote.ballot && ballot.phase.open_vote() == Some(vote.vote);
         if !is_open || vote.answer >= ballot.answers {
             return false;
         }
@@ -295,7 +260,7 @@ impl Room {
     /// Whether phones may step through the run by themselves.
     pub(super) fn may_explore(&self) -> bool {
         self.ballot()
-            .is_none_or(|ballot| ballot.phase == Phase::Done)
+            .is_none_or(|ballot| ballot.phase == VotePhase::Done)
     }
 
     /// The number of phones in the class. One that sleeps is in it for two questions.
@@ -308,24 +273,28 @@ impl Room {
 
     fn answered(&self) -> usize {
         self.ballot()
-            .and_then(|ballot| Some(ballot.votes[ballot.phase.open()?].len()))
+            .and_then(|ballot| Some(ballot.votes[ballot.phase.open_vote()?].len()))
             .unwrap_or(0)
     }
 
     /// What the lecturer's page knows. The projector shows `votes`, and only the speaker's window shows `so_far`.
-    pub(super) fn report(&self) -> Value {
-        let done = self.ballot().filter(|ballot| ballot.phase == Phase::Done);
-        json!({
-            "has_started": self.has_started,
-            "phones": self.size(),
-            "languages": self.languages,
-            "answered": self.answered(),
-            "question": self.screen.question.as_ref().map(|question| &question.name),
-            "phase": self.ballot().map(|ballot| ballot.phase),
-            "votes": done.map(|ballot| [ballot.counts(0), ballot.counts(1)]),
-            "so_far": self.ballot().map(|ballot| [ballot.counts(0), ballot.counts(1)]),
-            "agrees": self.ballot().is_some_and(Ballot::has_agreement),
-        })
+    /// The room knows neither its address nor the result of the last order.
+    pub(super) fn report(&self) -> ClassReport {
+        let ballot = self.ballot();
+        let counts = |of: &Ballot| [of.counts(0), of.counts(1)];
+        ClassReport {
+            has_started: self.has_started,
+            phones: self.size(),
+            languages: self.languages.iter().map(|&tag| tag.to_owned()).collect(),
+            answered: self.answered(),
+            question: self.screen.question.as_ref().map(|it| it.name.clone()),
+            phase: ballot.map(|it| it.phase),
+            votes: ballot.filter(|it| it.phase == VotePhase::Done).map(counts),
+            so_far: ballot.map(counts),
+            agrees: ballot.is_some_and(Ballot::has_agreement),
+            address: None,
+            error: None,
+        }
     }
 
     /// The stage, if this is the present screen.
@@ -335,38 +304,78 @@ impl Room {
     }
 
     /// What a phone is told. `seen` is the number of the screen that it has.
-    pub(super) fn view(&self, phone: PhoneId, language: Option<&str>, seen: &mut u64) -> Value {
-        let (ballot, content) = (self.ballot(), self.screen.content(language));
-        let mut view = json!({ "answered": self.answered(), "of": self.size() });
-        if let Some(ballot) = ballot {
-            view["ballot"] = json!(ballot.number);
-            view["open"] = json!(ballot.phase.open());
-            view["closed"] = json!(ballot.was_open && ballot.phase.open().is_none());
-            view["yours"] = json!([ballot.votes[0].get(&phone), ballot.votes[1].get(&phone)]);
-            view["result"] = json!(content.result);
+    pub(super) fn view(&self, phone: PhoneId, language: Option<&str>, seen: &mut u64) -> PhoneView {
+        let content = self.screen.content(language);
+        let is_new = std::mem::replace(seen, self.screens) != self.screens;
+        PhoneView {
+            answered: self.answered(),
+            of: self.size(),
+            ballot: self.ballot().map(|ballot| BallotView {
+                ballot: ballot.number,
+                open: ballot.phase.open_vote(),
+                closed: ballot.was_open && ballot.phase.open_vote().is_none(),
+                yours: [0, 1].map(|vote| ballot.votes[vote].get(&phone).copied()),
+                result: content.result.clone(),
+            }),
+            update: is_new.then(|| ScreenUpdate {
+                screen: content.texts.clone(),
+                picture: (!content.picture.is_empty()).then_some(self.screens),
+            }),
+            late: false,
         }
-        if *seen != self.screens {
-            *seen = self.screens;
-            view["screen"] = content.texts.clone();
-            view["picture"] = json!((!content.picture.is_empty()).then_some(self.screens));
-        }
-        view
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use glassraft_class_protocol::{
+        PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, PhoneTranslation,
+    };
+
     use super::*;
 
-    fn question(name: &str, result: &Value) -> Screen {
-        let screen = json!({
-            "scene": "an election",
-            "texts": {"question": "Who?"},
-            "picture": "<svg/>",
-            "question": {"name": name, "answers": 3},
-            "result": result,
-        });
-        serde_json::from_value(screen).expect("the screen is valid")
+    fn titled(title: &str) -> PhoneTexts {
+        PhoneTexts {
+            title: title.to_owned(),
+            ..PhoneTexts::default()
+        }
+    }
+
+    /// The result that the second answer is right.
+    fn because(reason: &str) -> PhoneResult {
+        PhoneResult {
+            right: vec![1],
+            reason: vec![(reason.to_owned(), String::new())],
+            run: None,
+        }
+    }
+
+    fn sent(name: &str, result: Option<PhoneResult>) -> PhoneScreen {
+        PhoneScreen {
+            scene: "an election".to_owned(),
+            texts: titled("Who?"),
+            picture: "<svg/>".to_owned(),
+            question: Some(PhoneQuestion {
+                name: name.to_owned(),
+                answers: 3,
+            }),
+            result,
+            translations: Vec::new(),
+        }
+    }
+
+    fn question(name: &str) -> Screen {
+        sent(name, None).into()
+    }
+
+    fn with_result(name: &str) -> Screen {
+        sent(name, Some(because("n2 wins"))).into()
+    }
+
+    /// What the first phone knows of the votes.
+    fn ballot_view(room: &Room) -> BallotView {
+        let view = room.view(PhoneId(0), None, &mut 0);
+        view.ballot.expect("there is a question")
     }
 
     /// A class with this many phones, at its first question.
@@ -375,7 +384,7 @@ mod tests {
         for id in 0..phones {
             assert!(room.enter(PhoneId(id)));
         }
-        room.show(question("first", &Value::Null));
+        room.show(question("first"));
         room
     }
 
@@ -395,17 +404,17 @@ mod tests {
         for phone in 0..5 {
             assert!(answer(&mut room, phone, 0, usize::from(phone > 2)));
         }
-        assert_eq!(room.report()["answered"], 5);
-        assert_eq!(room.report()["votes"], Value::Null);
-        assert_eq!(room.report()["so_far"], json!([[3, 2, 0], [0, 0, 0]]));
-        assert_eq!(room.report()["agrees"], false);
+        assert_eq!(room.report().answered, 5);
+        assert_eq!(room.report().votes, None);
+        assert_eq!(room.report().so_far, Some([vec![3, 2, 0], vec![0, 0, 0]]));
+        assert!(!room.report().agrees);
         room.close_vote();
-        assert_eq!(room.report()["phase"], "second");
+        assert_eq!(room.report().phase, Some(VotePhase::Second));
         assert!(!answer(&mut room, 0, 0, 2), "the first vote is closed");
         assert!(answer(&mut room, 0, 1, 2));
         assert!(answer(&mut room, 0, 1, 1), "an answer can be changed");
         room.close_vote();
-        assert_eq!(room.report()["votes"], json!([[3, 2, 0], [0, 1, 0]]));
+        assert_eq!(room.report().votes, Some([vec![3, 2, 0], vec![0, 1, 0]]));
     }
 
     #[test]
@@ -415,16 +424,16 @@ mod tests {
             answer(&mut room, phone, 0, usize::from(phone == 4));
         }
         room.close_vote();
-        assert_eq!(room.report()["phase"], "agreed");
+        assert_eq!(room.report().phase, Some(VotePhase::Agreed));
         room.close_vote();
-        assert_eq!(room.report()["votes"], json!([[4, 1, 0], [0, 0, 0]]));
+        assert_eq!(room.report().votes, Some([vec![4, 1, 0], vec![0, 0, 0]]));
     }
 
     #[test]
     fn a_question_that_nobody_answers_has_one_vote() {
         let mut room = class(2);
         room.close_vote();
-        assert_eq!(room.report()["phase"], "done");
+        assert_eq!(room.report().phase, Some(VotePhase::Done));
     }
 
     #[test]
@@ -432,28 +441,32 @@ mod tests {
         let mut room = class(2);
         answer(&mut room, 0, 0, 0);
         answer(&mut room, 1, 0, 1);
-        while room.report()["phase"] != "done" {
+        while room.report().phase != Some(VotePhase::Done) {
             assert!(!room.may_explore());
             room.close_vote();
         }
-        assert_eq!(room.view(PhoneId(0), None, &mut 0)["result"], Value::Null);
-        room.show(question("first", &json!({"right": [1]})));
-        let view = room.view(PhoneId(0), None, &mut 0);
-        assert_eq!(view["result"]["right"], json!([1]));
-        assert_eq!(view["yours"], json!([0, null]));
+        assert_eq!(ballot_view(&room).result, None);
+        room.show(with_result("first"));
+        let view = ballot_view(&room);
+        assert_eq!(view.result, Some(because("n2 wins")));
+        assert_eq!(view.yours, [Some(0), None]);
     }
 
     #[test]
     fn a_vote_is_closed_only_after_it_was_open() {
-        let is_closed = |room: &Room| room.view(PhoneId(0), None, &mut 0)["closed"] == true;
+        let is_closed = |room: &Room| {
+            room.view(PhoneId(0), None, &mut 0)
+                .ballot
+                .is_some_and(|it| it.closed)
+        };
         let mut room = class(1);
         assert!(!is_closed(&room), "it is open");
         room.close_vote();
         assert!(is_closed(&room));
         room.show(Screen::default());
         assert!(!is_closed(&room), "there is no question");
-        room.show(question("second", &json!({"right": [1]})));
-        room.show(question("second", &Value::Null));
+        room.show(with_result("second"));
+        room.show(question("second"));
         assert!(!is_closed(&room), "the class has only seen the result");
     }
 
@@ -461,9 +474,9 @@ mod tests {
     fn a_result_ends_the_votes() {
         let mut room = class(2);
         answer(&mut room, 0, 0, 0);
-        room.show(question("first", &json!({"right": [1]})));
+        room.show(with_result("first"));
         assert!(!answer(&mut room, 1, 0, 1));
-        assert_eq!(room.report()["votes"], json!([[1, 0, 0], [0, 0, 0]]));
+        assert_eq!(room.report().votes, Some([vec![1, 0, 0], vec![0, 0, 0]]));
     }
 
     #[test]
@@ -471,16 +484,16 @@ mod tests {
         let mut room = class(3);
         room.leave(PhoneId(2));
         for name in ["first", "second"] {
-            room.show(question(name, &Value::Null));
-            assert_eq!(room.report()["phones"], 3);
+            room.show(question(name));
+            assert_eq!(room.report().phones, 3);
             answer(&mut room, 0, 0, 0);
             answer(&mut room, 1, 0, 0);
             room.close_vote();
             room.close_vote();
         }
-        assert_eq!(room.report()["phones"], 2);
+        assert_eq!(room.report().phones, 2);
         room.enter(PhoneId(2));
-        assert_eq!(room.report()["phones"], 3);
+        assert_eq!(room.report().phones, 3);
     }
 
     #[test]
@@ -489,49 +502,57 @@ mod tests {
         answer(&mut room, 0, 0, 2);
         room.close_vote();
         room.close_vote();
-        room.show(question("second", &Value::Null));
-        room.show(question("first", &Value::Null));
-        assert_eq!(room.report()["votes"], json!([[0, 0, 1], [0, 0, 0]]));
+        room.show(question("second"));
+        room.show(question("first"));
+        assert_eq!(room.report().votes, Some([vec![0, 0, 1], vec![0, 0, 0]]));
         room.ask_again();
-        assert_eq!(room.report()["phase"], "first");
-        assert_eq!(room.report()["answered"], 0);
+        assert_eq!(room.report().phase, Some(VotePhase::First));
+        assert_eq!(room.report().answered, 0);
     }
 
     #[test]
     fn a_question_that_is_asked_again_hides_its_result() {
         let mut room = class(1);
-        room.show(question("first", &json!({"right": [1]})));
+        room.show(with_result("first"));
         room.ask_again();
-        let view = room.view(PhoneId(0), None, &mut 0);
-        assert_eq!((&view["open"], &view["result"]), (&json!(0), &Value::Null));
+        let view = ballot_view(&room);
+        assert_eq!((view.open, view.result), (Some(0), None));
     }
 
     #[test]
     fn a_phone_gets_its_language_and_no_result_when_it_is_asked_again() {
         let mut room = class(1);
-        let screen = json!({
-            "scene": "an election", "question": {"name": "first", "answers": 3},
-            "texts": "Who?", "picture": "", "result": "n2 wins",
-            "translations": [{"language": "de", "texts": "Wer?", "picture": "", "result": "n2 gewinnt"}],
+        let mut screen = sent("first", Some(because("n2 wins")));
+        screen.translations.push(PhoneTranslation {
+            language: "de".to_owned(),
+            texts: titled("Wer?"),
+            picture: String::new(),
+            result: Some(because("n2 gewinnt")),
         });
-        room.show(serde_json::from_value(screen).expect("the screen is valid"));
+        room.show(screen.into());
         let told = |by: &Room, language| {
             let view = by.view(PhoneId(0), language, &mut 0);
-            json!([view["screen"], view["result"]])
+            Some((view.update?.screen?, view.ballot?.result))
         };
-        assert_eq!(told(&room, Some("de")), json!(["Wer?", "n2 gewinnt"]));
-        assert_eq!(told(&room, Some("ja")), json!(["Who?", "n2 wins"]));
+        assert_eq!(
+            told(&room, Some("de")),
+            Some((titled("Wer?"), Some(because("n2 gewinnt"))))
+        );
+        assert_eq!(
+            told(&room, Some("ja")),
+            Some((titled("Who?"), Some(because("n2 wins"))))
+        );
         room.ask_again();
-        assert_eq!(told(&room, Some("de")), json!(["Wer?", null]));
+        assert_eq!(told(&room, Some("de")), Some((titled("Wer?"), None)));
     }
 
     #[test]
     fn questions_without_any_answer_remove_no_phone() {
         let mut room = class(3);
         for name in ["first", "second", "third"] {
-            room.show(question(name, &Value::Null));
+            room.show(question(name));
             room.close_vote();
         }
-        assert_eq!(room.report()["phones"], 3);
+        assert_eq!(room.report().phones, 3);
     }
 }

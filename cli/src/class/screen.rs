@@ -1,38 +1,49 @@
-//! What phones show, as the page on the projector sends it.
+//! What phones show, by language.
 
-use serde::Deserialize;
-use serde_json::Value;
+use glassraft_class_protocol::{PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts};
 
-/// A screen in the language of the projector, with its translations.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+/// A screen in the language of the projector, with its translations. The default is the blank screen before the first.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Screen {
     /// Tells scenes apart. Another scene begins without votes.
     pub(super) scene: String,
-    pub(super) question: Option<Question>,
-    #[serde(flatten)]
+    pub(super) question: Option<PhoneQuestion>,
     pub(super) own: Content,
-    #[serde(default)]
     translations: Vec<Content>,
 }
 
 /// What differs between languages.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Content {
     /// The tag; `None` for that of the projector.
     pub(super) language: Option<String>,
-    /// The texts. They do not say which answer is right.
-    pub(super) texts: Value,
+    /// `None` on the blank screen.
+    pub(super) texts: Option<PhoneTexts>,
     /// The stage as an SVG file; empty for none.
     pub(super) picture: String,
-    /// Which answers are right, and why. The page sends it when the run has shown it.
-    pub(super) result: Option<Value>,
+    pub(super) result: Option<PhoneResult>,
 }
 
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-pub(super) struct Question {
-    /// Its name in the scene. The same name is the same question, also after a reload of the projector's page.
-    pub(super) name: String,
-    pub(super) answers: usize,
+impl From<PhoneScreen> for Screen {
+    fn from(sent: PhoneScreen) -> Self {
+        let translations = sent.translations.into_iter().map(|translation| Content {
+            language: Some(translation.language),
+            texts: Some(translation.texts),
+            picture: translation.picture,
+            result: translation.result,
+        });
+        Self {
+            scene: sent.scene,
+            question: sent.question,
+            own: Content {
+                language: None,
+                texts: Some(sent.texts),
+                picture: sent.picture,
+                result: sent.result,
+            },
+            translations: translations.collect(),
+        }
+    }
 }
 
 impl Screen {

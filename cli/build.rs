@@ -119,7 +119,9 @@ fn ensure_target() -> Result<()> {
     if has_target()? {
         return Ok(());
     }
-    tell(&format!("adding Rust's target {TARGET}, which its page needs"));
+    tell(&format!(
+        "adding Rust's target {TARGET}, which its page needs"
+    ));
     // Rustup passes on the toolchain of this build in the environment.
     let added = Command::new("rustup").args(["target", "add", TARGET]).run();
     if has_target()? {

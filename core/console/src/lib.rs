@@ -34,7 +34,7 @@ pub use client_program::is_misunderstood;
 pub use complete::complete;
 pub use entries::{ConsoleEntry, EntryId, OutputLimits};
 pub use etcdctl::parse_duration_us;
-pub use lab::condition::{ConditionContext, Course, Past, Progress};
+pub use lab::condition::{ConditionContext, Course, Past, Progress, limited_figures, rate_failure};
 pub use lab::wait::{ConditionWait, EventOrTime, WaitResult};
 pub use lab::{
     NOT_CERTAIN, command_name, is_client_line, is_valid_line, parse_actions, parse_settings,

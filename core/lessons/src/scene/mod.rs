@@ -13,6 +13,7 @@
 
 mod built_in;
 mod error;
+mod limits;
 mod link;
 mod markdown;
 mod names;

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_console::{Console, ConsoleEntry, EntryId, notation};
+use glassraft_maelstrom::figures::Rating;
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Run, RunPosition};
 use glassraft_world::{Action, ActionError, Setup};
@@ -161,6 +162,8 @@ pub struct ScenePlayer {
     shown: Vec<EntryId>,
     /// The first client command of the present part that its program did not understand.
     mistake: Option<SceneError>,
+    /// See [`Self::failure_rating`].
+    rating: Option<Rating>,
 }
 
 /// A part of a scene that is played without a pause.
@@ -216,6 +219,7 @@ impl ScenePlayer {
             waiting: None,
             shown: Vec::new(),
             mistake: None,
+            rating: None,
         }
     }
 
@@ -291,9 +295,17 @@ impl ScenePlayer {
         at: Micros,
         over_budget: impl FnMut() -> bool,
     ) -> Result<bool, SceneError> {
+        self.rating = None;
         let result = self.play(at.min(self.limit), over_budget);
         // What failed after a client command with a typo did so because of it.
         result.map_err(|error| self.mistake.take().unwrap_or(error))
+    }
+
+    /// If the last advance failed only because figures are not below their limits, the worst of their ratings.
+    /// [`Rating::Uncertain`] means that a busy computer may have caused the failure.
+    #[must_use]
+    pub fn failure_rating(&self) -> Option<Rating> {
+        self.rating
     }
 
     /// Takes an action in the run: what a program on a node has done.
@@ -443,6 +455,10 @@ impl ScenePlayer {
         }
         if entry.exit == Some(0) || is_client && entry.exit != Some(NOT_FOUND) {
             return Ok(());
+        }
+        if self.mistake.is_none() {
+            self.rating =
+                glassraft_console::rate_failure(&entry.line, &self.run, self.console.observer());
         }
         Err(SceneError::new(line, messages(entry)))
     }

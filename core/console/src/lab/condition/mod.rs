@@ -9,6 +9,7 @@ mod count;
 mod course;
 mod display;
 mod figure;
+mod limits;
 mod metric;
 mod parse;
 mod seen;
@@ -16,6 +17,7 @@ mod seen;
 pub use count::Past;
 pub use course::{Course, Progress};
 pub use figure::NOT_CERTAIN;
+pub use limits::{limited_figures, rate_failure};
 
 use glassraft_base::{Micros, NodeId, RequestId, Role};
 use glassraft_maelstrom::figures::{Figure, Figures};

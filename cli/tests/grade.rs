@@ -230,3 +230,55 @@ fn a_program_cannot_call_its_own_failure_uncertain() {
         grades.printed
     );
 }
+
+/// It takes as long for each message as a program on a busy computer, and passes numbers on late.
+const SLUGGISH: &str = r#"
+import json, sys, threading, time
+numbers, lock = [], threading.Lock()
+def send(dest, body):
+    with lock:
+        print(json.dumps({"src": me, "dest": dest, "body": body}), flush=True)
+for line in sys.stdin:
+    message = json.loads(line)
+    body, reply = message["body"], {}
+    if body["type"] == "init":
+        me, nodes = body["node_id"], body["node_ids"]
+    elif body["type"] == "read":
+        reply["messages"] = numbers
+    elif body["type"] in ("broadcast", "tell"):
+        numbers.append(body["message"])
+    if body["type"] == "broadcast":
+        for node in set(nodes) - {me}:
+            threading.Timer(1.5, send, [node, {"type": "tell", "message": body["message"]}]).start()
+    if body["type"] != "tell":
+        time.sleep(0.05)
+        send(message["src"], {**reply, "type": body["type"] + "_ok", "in_reply_to": body["msg_id"]})
+"#;
+
+#[test]
+fn a_failure_is_uncertain_only_if_a_busy_computer_explains_all_of_it() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    write(folder.path(), "sluggish.py", SLUGGISH);
+    for (name, condition) in [
+        ("late", "finished and max-latency < 300ms"),
+        (
+            "costly",
+            "max-latency < 300ms and messages-per-operation < 0.01",
+        ),
+    ] {
+        let scene = format!(
+            "---\ntitle: Late numbers\nsystem: your program\nnodes: 2\n---\n\n## The test\n\n```console\n\
+             clients 2 workload broadcast think 50ms..100ms\nsleep 3\nclients finish\nuntil finished\n\
+             expect {condition}\n```\n"
+        );
+        fs::write(folder.path().join(format!("{name}.md")), scene)
+            .expect("the folder can be written to");
+    }
+    let grades = grade_folder(folder.path(), "--exercises late.md,costly.md", &[]);
+    let program = &grades.json["programs"][0];
+    assert!(
+        program["uncertain"]["late"].is_string() && program["failed"]["costly"].is_string(),
+        "{}",
+        grades.printed
+    );
+}

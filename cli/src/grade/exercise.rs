@@ -1,14 +1,15 @@
 //! One exercise on one program.
 
 use std::collections::BTreeSet;
+use std::fmt;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
-use glassraft_core::console::NOT_CERTAIN;
-use glassraft_core::scene::{Scene, exercises};
+use glassraft_core::scene::{Scene, SceneError, exercises};
+use glassraft_core::systems::maelstrom::figures::{Figure, Rating};
 use glassraft_core::world::SystemId;
 
 use crate::input;
@@ -23,32 +24,44 @@ const CHALLENGE: &str = "challenge-";
 const MEMORY_INTERVAL: Duration = Duration::from_millis(500);
 
 /// A scene for a program.
+#[derive(Clone)]
 pub(super) struct Exercise {
     /// `3d` for a challenge.
     pub(super) name: String,
     source: String,
+    /// Whether it limits a latency, which other programs on the computer would make longer.
+    pub(super) runs_alone: bool,
 }
 
 impl Exercise {
+    fn new(name: &str, source: &str) -> Result<Self, SceneError> {
+        let scene = Scene::parse_for(source, Some(SystemId::Maelstrom))?;
+        Ok(Self {
+            name: name.to_owned(),
+            source: source.to_owned(),
+            runs_alone: scene.limits(Figure::MedianLatency) || scene.limits(Figure::MaxLatency),
+        })
+    }
+
     /// The exercises of a list with commas, or else all challenges. `3` stands for `3a` to `3e`.
     pub(super) fn list(typed: Option<&str>) -> anyhow::Result<Vec<Self>> {
-        let built_in = exercises().map(|scene| Self {
-            name: scene.name.trim_start_matches(CHALLENGE).to_owned(),
-            source: scene.source.to_owned(),
-        });
+        let built_in: Vec<Self> = exercises()
+            .map(|scene| Self::new(scene.name.trim_start_matches(CHALLENGE), scene.source))
+            .collect::<Result<_, _>>()?;
         let Some(names) = typed else {
             return Ok(built_in
+                .into_iter()
                 .filter(|one| one.name.starts_with(char::is_numeric))
                 .collect());
         };
         let mut all = Vec::new();
         for name in names.split([',', ' ']).filter(|name| !name.is_empty()) {
             let short = name.trim_start_matches(CHALLENGE);
-            let is_meant = |one: &Self| {
+            let is_meant = |one: &&Self| {
                 one.name == short || one.name.trim_end_matches(char::is_alphabetic) == short
             };
             let count = all.len();
-            all.extend(built_in.clone().filter(is_meant));
+            all.extend(built_in.iter().filter(is_meant).cloned());
             if all.len() == count {
                 let path = Path::new(name);
                 ensure!(
@@ -56,24 +69,31 @@ impl Exercise {
                     "--exercises: `{name}' is no file, and no exercise such as 3d or exercise-6"
                 );
                 let (_, source) = input::read_file(path.as_os_str())?;
-                Scene::parse_for(&source, Some(SystemId::Maelstrom))
-                    .with_context(|| name.to_owned())?;
                 let stem = path.file_stem().unwrap_or_default().to_string_lossy();
-                all.push(Self {
-                    name: stem.into_owned(),
-                    source,
-                });
+                all.push(Self::new(&stem, &source).with_context(|| name.to_owned())?);
             }
         }
         ensure!(!all.is_empty(), "--exercises is empty");
         Ok(all)
     }
+}
 
-    /// Whether it limits a latency, which other programs on the computer would make longer.
-    pub(super) fn runs_alone(&self) -> bool {
-        self.source.contains("-latency <")
+/// The failure of a console line of an exercise.
+#[derive(Debug)]
+struct LineFailure {
+    /// In one line.
+    reason: String,
+    /// How the figures compare with their limits, if they are the only cause.
+    rating: Option<Rating>,
+}
+
+impl fmt::Display for LineFailure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.reason)
     }
 }
+
+impl std::error::Error for LineFailure {}
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Limits {
@@ -143,15 +163,14 @@ impl Examiner {
         let Some(command) = program.command(&exercise.name) else {
             return Some(played);
         };
-        let _alone = exercise.runs_alone().then(|| self.computer.write());
-        let _beside_others = (!exercise.runs_alone()).then(|| self.computer.read());
+        let _alone = exercise.runs_alone.then(|| self.computer.write());
+        let _beside_others = (!exercise.runs_alone).then(|| self.computer.read());
         let broken = || self.broken.lock().unwrap_or_else(PoisonError::into_inner);
         if broken().contains(&command) {
             "the program does not start".clone_into(&mut played.reason);
             return Some(played);
         }
         let (started, processes) = (Instant::now(), Processes::default());
-        let mut may_be_uncertain = false;
         let result = self
             .start(exercise, &command, &processes)
             .and_then(|mut player| {
@@ -159,8 +178,6 @@ impl Examiner {
                 if player.check_start().is_err() {
                     broken().insert(command.clone());
                 }
-                // The text of any other failure can come from the program.
-                may_be_uncertain = exercise.runs_alone() && player.failure().is_none();
                 played.lines = player.last_lines(None);
                 result
             });
@@ -172,8 +189,13 @@ impl Examiner {
             .unwrap_or_default();
         played.mark = match result {
             Ok(()) => Mark::Passed,
-            Err(_) if may_be_uncertain && played.reason.contains(NOT_CERTAIN) => Mark::Uncertain,
-            Err(_) => Mark::Failed,
+            Err(error) => match error.downcast_ref() {
+                Some(LineFailure {
+                    rating: Some(Rating::Uncertain),
+                    ..
+                }) => Mark::Uncertain,
+                _ => Mark::Failed,
+            },
         };
         (!self.is_interrupted()).then_some(played)
     }
@@ -202,7 +224,11 @@ impl Examiner {
             if let Some(failure) = player.failure() {
                 bail!(failure);
             }
-            if result.map_err(|error| anyhow::anyhow!(error.reason.replace('\n', "; ")))? {
+            let has_ended = result.map_err(|error| LineFailure {
+                reason: error.reason.replace('\n', "; "),
+                rating: player.player.failure_rating(),
+            })?;
+            if has_ended {
                 break;
             }
             ensure!(
@@ -219,5 +245,45 @@ impl Examiner {
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_limit_on_a_latency_makes_an_exercise_run_alone() {
+        let all = Exercise::list(None).expect("the challenges are valid");
+        let alone = all.iter().filter(|one| one.runs_alone);
+        assert_eq!(alone.map(|one| &one.name).collect::<Vec<_>>(), ["3d", "3e"]);
+        let source = format!(
+            "{}\nLater, `max-latency < 600ms` has to hold.\n",
+            all[0].source
+        );
+        assert!(
+            !Exercise::new("1", &source)
+                .expect("it is a scene")
+                .runs_alone
+        );
+    }
+
+    #[test]
+    fn a_limit_counts_in_any_condition_and_nowhere_else() {
+        for (line, runs_alone) in [
+            ("expect max-latency < 600ms", true),
+            ("retry 5 expect median-latency<{limit}", true),
+            ("until {leader} is up and max-latency < 1s within 5s", true),
+            ("expect messages-per-operation < 30", false),
+            ("expect finished # max-latency < 600ms", false),
+            ("expect output max-latency < 600ms", false),
+            ("echo 'expect max-latency < 600ms'", false),
+        ] {
+            let source = format!(
+                "---\ntitle: A limit\nsystem: your program\n---\n\n## The end\n\n```console\n{line}\nexpect finished\n```\n"
+            );
+            let exercise = Exercise::new("limit", &source).expect("it is a scene");
+            assert_eq!(exercise.runs_alone, runs_alone, "{line}");
+        }
     }
 }

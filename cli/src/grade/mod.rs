@@ -89,7 +89,7 @@ fn play_all(
 ) -> anyhow::Result<()> {
     // Those that need the whole computer follow each other.
     let mut order: Vec<usize> = (0..exercises.len()).collect();
-    order.sort_by_key(|place| exercises[*place].runs_alone());
+    order.sort_by_key(|place| exercises[*place].runs_alone);
     let tasks: Vec<(usize, usize)> = (0..programs.len())
         .flat_map(|program| order.iter().map(move |place| (program, *place)))
         .collect();

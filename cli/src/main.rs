@@ -28,6 +28,7 @@ mod soak;
 mod task;
 mod token;
 
+use std::ffi::OsString;
 use std::io::Write as _;
 use std::process::ExitCode;
 
@@ -108,7 +109,10 @@ fn run_command() -> anyhow::Result<ExitCode> {
             bail!(explain(&error, named.unwrap_or(&program)))
         }
         // clap returns the help and the version as errors.
-        Err(text) => return output::print(&text.to_string()),
+        Err(text) => {
+            check_saved_run(&mut program, &words[..words.len() - 1])?;
+            return output::print(&text.to_string());
+        }
     };
     for (command, (_, run)) in program.get_subcommands().zip(COMMANDS) {
         if let Some(own) = matches.subcommand_matches(command.get_name()) {
@@ -116,6 +120,17 @@ fn run_command() -> anyhow::Result<ExitCode> {
         }
     }
     page::page(&matches)
+}
+
+/// Reads the saved run of `glassraft live`, if the words before a request for help name one. An invalid value is
+/// reported before the help, and this is the one value that clap cannot check.
+fn check_saved_run(program: &mut Command, words: &[OsString]) -> anyhow::Result<()> {
+    if let Ok(matches) = program.try_get_matches_from_mut(words)
+        && let Some(own) = matches.subcommand_matches("live")
+    {
+        live::read_start(own)?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -147,6 +147,7 @@ fn these_lines_are_refused() {
             "--rate: a FILE has its own",
         ),
         ("live --port=0 --token= --token a", "--token: it is empty"),
+        ("live none -h --oops", "none: "),
         ("live --port=0 --pre-vote false", "false: "),
         (
             "live --port=0 --client-cert-auth=1",

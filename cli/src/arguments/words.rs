@@ -32,6 +32,9 @@ pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Ve
         {
             word = format!("{word}={value}").into();
         }
+        if word.starts_with("-h") {
+            word = "--help".into();
+        }
         let name = word.split('=').next();
         let switch = PRINTING_SWITCHES.into_iter().find(|it| Some(*it) == name);
         if let Some(request) = switch.or((word == PRINTING_OPTION).then_some(PRINTING_OPTION)) {

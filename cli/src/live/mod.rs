@@ -50,7 +50,7 @@ use cluster::{Cluster, start_of};
 use endpoint::{Addresses, Node};
 use feed::Publisher;
 use options::Options;
-pub(crate) use options::command;
+pub(crate) use options::{command, read_start};
 use page::{Followed, Page};
 use record::Record;
 use repeat::ProgramPage;

@@ -94,7 +94,10 @@ fn parse_token(text: &str) -> anyhow::Result<String> {
 }
 
 /// Reads the saved run that the command line names.
-fn read_start(matches: &ArgMatches) -> anyhow::Result<Option<Recording>> {
+///
+/// # Errors
+/// It is invalid, or the word is a part of the command of `--program`.
+pub(crate) fn read_start(matches: &ArgMatches) -> anyhow::Result<Option<Recording>> {
     let Some(word) = value::<OsString>(matches, "start") else {
         return Ok(None);
     };

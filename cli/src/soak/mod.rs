@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 use clap::ArgMatches;
 use glassraft_core::base::BrokenRule;
-use glassraft_core::share::{Scenario, Shown, link, scenario};
+use glassraft_core::share::{Position, Scenario, link, scenario};
 use glassraft_core::soak::{SoakOptions, SoakReport, shrink, soak as soak_one};
 
 use options::Request;
@@ -147,7 +147,7 @@ fn find(seed: u64, report: &SoakReport) -> Option<Finding> {
         broken.evidence
     );
     let link = link::encode(&recording).map(|link| {
-        let shown = Shown {
+        let shown = Position {
             events: broken.at.0 + 1,
             at: broken.time,
         };

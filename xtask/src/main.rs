@@ -9,6 +9,7 @@ mod claims;
 mod clients;
 mod conformance;
 mod fuzz;
+mod head_start;
 mod help;
 mod kubernetes;
 mod package;

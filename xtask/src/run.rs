@@ -2,7 +2,7 @@
 
 use crate::ui::{Stopwatch, say};
 use anyhow::{Context, Result, bail};
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
@@ -28,9 +28,24 @@ pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
     command
 }
 
+/// Like [`command`], for a program that only gets the processors that others leave idle.
+pub(crate) fn patient_command(program: impl AsRef<OsStr>) -> Command {
+    if !cfg!(unix) {
+        return command(program);
+    }
+    let mut nice = command("nice");
+    nice.args(["-n", "19"]).arg(program);
+    nice
+}
+
+/// The file of the cargo that runs this chore.
+pub(crate) fn cargo_program() -> OsString {
+    std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
+}
+
 /// The cargo that runs this chore.
 pub(crate) fn cargo() -> Command {
-    command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+    command(cargo_program())
 }
 
 /// Runs a command to its end and shows its output.

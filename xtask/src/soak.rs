@@ -3,7 +3,7 @@
 //! These often wait or use one processor, so the random runs cost little time there.
 
 use crate::programs;
-use crate::run::{command, expect_success};
+use crate::run::{expect_success, patient_command};
 use anyhow::{Context, Result};
 use std::fs::{self, File};
 use std::ops::Range;
@@ -53,15 +53,7 @@ impl Half {
         let folder = crate::root().join("target");
         fs::create_dir_all(&folder)?;
         let log = folder.join(format!("soak-{}.log", seeds.start));
-        let program = programs::file("glassraft");
-        let mut soak = if cfg!(unix) {
-            command("nice")
-        } else {
-            command(&program)
-        };
-        if cfg!(unix) {
-            soak.args(["-n", "19"]).arg(&program);
-        }
+        let mut soak = patient_command(programs::file("glassraft"));
         soak.args([
             "soak",
             "--seeds",

@@ -4,10 +4,11 @@ use crate::api;
 use crate::build;
 use crate::clients;
 use crate::conformance;
+use crate::head_start::HeadStart;
 use crate::page;
 use crate::programs;
 use crate::run::{cargo, check, command};
-use crate::setup::{Need, Tools, set_up};
+use crate::setup::{Need, Tools, WASM, set_up};
 use crate::soak::Soak;
 use crate::ui::{Elapsed, Stopwatch, say};
 use crate::wasm;
@@ -120,6 +121,13 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
         soak: RefCell::new(None),
     };
     say(format_args!("set-up complete ({})", time.read()));
+    let has_step = |name: &str| steps.iter().any(|step| step.name == name);
+    let _head_start = if has_step("native") && has_step("wasm") {
+        let page = ["--target", WASM, "--bin", "glassraft-web"];
+        Some(HeadStart::start(page.into_iter().chain(wasm_tests()))?)
+    } else {
+        None
+    };
     let mut done: Vec<(&str, Elapsed)> = Vec::new();
     for (number, step) in steps.iter().enumerate() {
         println!();
@@ -232,14 +240,21 @@ fn conformance(all: &Shared) -> Result<()> {
 
 fn wasm(all: &Shared) -> Result<()> {
     let mut tests = wasm::tests(&all.tools)?;
-    // The step before has compiled the core by this profile, with the features that the page needs.
-    tests.args(["--profile", "web", "--package", "glassraft-web"]);
-    tests.args(["--package", "glassraft-tests"]);
-    tests.args(TESTS_IN_WASM.iter().flat_map(|name| ["--test", name]));
+    tests.args(wasm_tests());
     if !all.names.is_empty() {
         tests.arg("--").args(&all.names);
     }
     check(&mut tests)
+}
+
+/// Chooses the tests for wasm. With the profile and the features of the page, they share its compiled core.
+fn wasm_tests() -> impl Iterator<Item = &'static str> {
+    let packages = ["--package", "glassraft-web", "--package", "glassraft-tests"];
+    let tests = TESTS_IN_WASM.into_iter().flat_map(|name| ["--test", name]);
+    ["--profile", "web"]
+        .into_iter()
+        .chain(packages)
+        .chain(tests)
 }
 
 fn browser(all: &Shared) -> Result<()> {

@@ -1,0 +1,32 @@
+//! Compiles the page and the tests for wasm while the earlier steps of `cargo xtask test` run.
+//!
+//! Those steps often wait for a real cluster, and the last part of the page keeps only one processor busy. The steps
+//! that need the results build them as usual, and find little or nothing left to do.
+
+use crate::run::{cargo_program, patient_command};
+use anyhow::{Context, Result};
+use std::process::{Child, Stdio};
+
+/// The build. It stops when this is dropped.
+#[derive(Debug)]
+pub(crate) struct HeadStart(Child);
+
+impl HeadStart {
+    /// Starts `cargo build` with these arguments. Its errors are dropped, because a later step reports them.
+    pub(crate) fn start(arguments: impl IntoIterator<Item = &'static str>) -> Result<Self> {
+        let mut build = patient_command(cargo_program());
+        build.args(["build", "--locked"]).args(arguments);
+        build.stdin(Stdio::null());
+        build.stdout(Stdio::null()).stderr(Stdio::null());
+        let process = build.spawn().context("starting the build for wasm")?;
+        Ok(Self(process))
+    }
+}
+
+impl Drop for HeadStart {
+    fn drop(&mut self) {
+        // Both fail only if the process has exited already.
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}

@@ -4,9 +4,9 @@ use anyhow::{Context as _, Result, ensure};
 use serde_json::json;
 
 use crate::page::{Page, WINDOW, with_page};
-use crate::rooms::{LOW, PHONE, resize};
 use crate::scenes::{skip_to, wait_for_pause};
 use crate::systems::wait_for_lanes;
+use crate::viewports::{LOW, PHONE, resize};
 
 /// The variable in which `cargo xtask test` names the script of axe-core.
 const SCRIPT: &str = "GLASSRAFT_AXE";

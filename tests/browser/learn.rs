@@ -6,8 +6,8 @@ use serde_json::json;
 
 use crate::keyboard::press;
 use crate::page::{Page, with_page};
-use crate::rooms::PHONE;
 use crate::scenes::wait_for_pause;
+use crate::viewports::PHONE;
 
 /// Adds the days that a test has let pass to the browser's calendar.
 const CALENDAR: &str = "Date = class extends Date {

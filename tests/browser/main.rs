@@ -24,7 +24,6 @@ mod one_file;
 mod opening;
 mod page;
 mod program;
-mod rooms;
 mod scenes;
 mod sessions;
 mod settings;
@@ -34,6 +33,7 @@ mod stage;
 mod systems;
 mod tasks;
 mod time;
+mod viewports;
 
 use anyhow::{Context as _, Result, ensure};
 use glassraft_core::trace::Run;

@@ -1,4 +1,4 @@
-// Measures of the page for rooms.rs. The functions that it calls return a list of what is wrong.
+// Measures of the page for viewports.rs. The functions that it calls return a list of what is wrong.
 
 const all = selector => [...document.querySelectorAll(selector)];
 const id = name => `[data-testid="${name}"]`;

@@ -42,7 +42,7 @@ pub(crate) const LOW: [View; 4] = [
 const SETTLED: Duration = Duration::from_secs(3);
 
 /// The functions with which a page is measured. Each returns what is wrong.
-const MEASURES: &str = include_str!("rooms.js");
+const MEASURES: &str = include_str!("viewports.js");
 
 /// Changes the window, and waits until the picture has its new size.
 pub(crate) fn resize(page: &Page, view: View) -> Result<()> {
@@ -51,7 +51,7 @@ pub(crate) fn resize(page: &Page, view: View) -> Result<()> {
     Ok(())
 }
 
-/// Changes the window, and returns what an expression with the functions of `rooms.js` finds wrong there.
+/// Changes the window, and returns what an expression with the functions of `viewports.js` finds wrong there.
 fn faults(page: &Page, view: View, measure: &str) -> Result<Option<String>> {
     page.session().set_view(view)?;
     let View { name, height, .. } = view;

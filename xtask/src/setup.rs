@@ -26,6 +26,9 @@ use lexopt::{Arg, Parser};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
+
+pub(crate) use etcd::GO_BUILD_FAST;
 
 /// The target of the page.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
@@ -46,7 +49,7 @@ pub(crate) enum Need {
 }
 
 /// Where the tools are.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Tools {
     /// The folder of the programs of wasm-bindgen, one of which runs tests in a browser.
     wasm_bindgen: Option<PathBuf>,
@@ -117,44 +120,53 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
 pub(crate) fn set_up(need: Need) -> Result<Tools> {
     let mut missing = Missing::default();
     let cache = cache::Cache::open()?;
-    let programs = match need {
-        Need::Page | Need::Package | Need::Etcd => None,
-        Need::Browser | Need::Tests { .. } => chromium::find_or_install(&cache, &mut missing)?,
+    let mut missing_for_etcd = Missing::default();
+    // Go compiles etcd while the package managers download and unpack the other tools.
+    let (etcd, packaged) = thread::scope(|scope| {
+        let etcd = scope.spawn(|| match need {
+            Need::Etcd | Need::Tests { etcd: true } => {
+                etcd::find_or_install(&cache, &mut missing_for_etcd)
+            }
+            _ => Ok(None),
+        });
+        let packaged = packaged_tools(need, &cache, &mut missing);
+        (etcd.join().expect("a set-up does not panic"), packaged)
+    });
+    let mut tools = Tools {
+        etcd: etcd?,
+        ..packaged?
     };
-    let etcd = match need {
-        Need::Etcd | Need::Tests { etcd: true } => etcd::find_or_install(&cache, &mut missing)?,
-        _ => None,
-    };
-    if matches!(need, Need::Tests { .. }) {
-        firefox::find_or_install(&cache, &mut missing)?;
-        fonts::find_or_install(&cache, &mut missing)?;
-        readers::find_or_install(&cache, &mut missing)?;
-        protoc::find_or_install(&cache, &mut missing)?;
-    }
-    let axe = match need {
-        Need::Tests { .. } => axe::find_or_install(&cache, &mut missing)?,
-        _ => None,
-    };
-    if matches!(need, Need::Package | Need::Tests { .. }) {
-        python::find_or_install(&cache, &mut missing)?;
-    }
-    if need != Need::Etcd {
-        wasm_target(&mut missing)?;
-    }
+    missing.0.append(&mut missing_for_etcd.0);
     // Reported now, before the minutes that compiling takes.
     if !missing.0.is_empty() {
         bail!(missing.text());
     }
-    let wasm_bindgen = match need {
-        Need::Tests { .. } => Some(wasm_bindgen::find_or_install(&cache)?),
-        _ => None,
-    };
-    Ok(Tools {
-        wasm_bindgen,
-        etcd,
-        programs,
-        axe,
-    })
+    if matches!(need, Need::Tests { .. }) {
+        tools.wasm_bindgen = Some(wasm_bindgen::find_or_install(&cache)?);
+    }
+    Ok(tools)
+}
+
+/// Installs the missing tools that need no compiler.
+fn packaged_tools(need: Need, cache: &cache::Cache, missing: &mut Missing) -> Result<Tools> {
+    let mut tools = Tools::default();
+    if matches!(need, Need::Browser | Need::Tests { .. }) {
+        tools.programs = chromium::find_or_install(cache, missing)?;
+    }
+    if matches!(need, Need::Tests { .. }) {
+        firefox::find_or_install(cache, missing)?;
+        fonts::find_or_install(cache, missing)?;
+        readers::find_or_install(cache, missing)?;
+        protoc::find_or_install(cache, missing)?;
+        tools.axe = axe::find_or_install(cache, missing)?;
+    }
+    if matches!(need, Need::Package | Need::Tests { .. }) {
+        python::find_or_install(cache, missing)?;
+    }
+    if need != Need::Etcd {
+        wasm_target(missing)?;
+    }
+    Ok(tools)
 }
 
 fn wasm_target(missing: &mut Missing) -> Result<()> {

@@ -4,7 +4,7 @@
 use super::{folder, fresh_copy, run};
 use crate::programs;
 use crate::run::output;
-use crate::setup::clients;
+use crate::setup::{GO_BUILD_FAST, clients};
 use crate::ui::{Stopwatch, say};
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -87,6 +87,9 @@ pub(super) fn test() -> Result<()> {
     copy_tests(&downloaded()?, &suite)?;
     // Four folders at once, so that the last ends with the first, which takes longest. They mostly wait.
     go.args(["test", "-v", "-count=1", "-p=4"])
+        .args(GO_BUILD_FAST)
+        // Vet would analyse every dependency again, to judge packages that are mostly etcd's own.
+        .arg("-vet=off")
         .arg(format!("-skip=^({})$", SKIPPED.join("|")))
         .args(FILES.map(|(folder, _)| format!("./{folder}")))
         .current_dir(suite)

@@ -3,7 +3,7 @@
 
 use super::{etcd3, folder, run};
 use crate::run::{check, command};
-use crate::setup::{Tools, clients};
+use crate::setup::{GO_BUILD_FAST, Tools, clients};
 use crate::ui::say;
 use crate::{conformance, programs};
 use anyhow::Result;
@@ -78,7 +78,8 @@ fn clientv3(suite: &mut Command, _: &Path) -> Result<bool> {
     let program = folder()?.join(format!("steps{}", std::env::consts::EXE_SUFFIX));
     let source = crate::root().join("tests/clients/go");
     // The option -C has to be the first.
-    check(go.arg("-C").arg(source).args(["build", "-o"]).arg(&program))?;
+    go.arg("-C").arg(source).arg("build").args(GO_BUILD_FAST);
+    check(go.arg("-o").arg(&program))?;
     suite.arg(program);
     Ok(true)
 }

@@ -36,7 +36,7 @@ impl Cache {
         usually: &str,
         installer: impl FnOnce(&Path) -> Command,
     ) -> Result<PathBuf> {
-        let _lock = self.lock()?;
+        let _lock = self.lock(tool)?;
         if let Some(folder) = self.get(tool) {
             return Ok(folder);
         }
@@ -72,12 +72,12 @@ impl Cache {
         Ok(())
     }
 
-    /// Allows one installation at a time among all clones. The system releases the lock when
+    /// Allows one installation of a tool at a time among all threads and clones. The system releases the lock when
     /// the process ends.
-    fn lock(&self) -> Result<File> {
-        let file = File::create(self.folder.join("lock"))?;
+    fn lock(&self, tool: &str) -> Result<File> {
+        let file = File::create(self.folder.join(format!("{tool}.lock")))?;
         if file.try_lock().is_err() {
-            say("waiting for the set-up of another clone");
+            say(format_args!("waiting for another installation of {tool}"));
             file.lock()?;
         }
         Ok(file)

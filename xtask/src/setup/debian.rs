@@ -6,6 +6,10 @@ use anyhow::Result;
 use std::fs;
 use std::io::{IsTerminal as _, stdin};
 use std::process::Command;
+use std::sync::Mutex;
+
+/// Whether this process has updated apt's lists of packages. The lock also lets only one thread use apt at a time.
+static HAS_LISTS: Mutex<bool> = Mutex::new(false);
 
 /// Installs packages with apt. Returns whether apt can be used here.
 pub(crate) fn install(cache: &Cache, packages: &[&str], usually: &str) -> Result<bool> {
@@ -13,11 +17,15 @@ pub(crate) fn install(cache: &Cache, packages: &[&str], usually: &str) -> Result
         return Ok(false);
     };
     let what = packages.join("+");
-    cache.run(
-        &format!("{what}-list"),
-        "some seconds",
-        apt(&["update"]).env("LC_ALL", "C"),
-    )?;
+    let mut has_lists = HAS_LISTS.lock().expect("a set-up does not panic");
+    if !*has_lists {
+        cache.run(
+            &format!("{what}-list"),
+            "some seconds",
+            apt(&["update"]).env("LC_ALL", "C"),
+        )?;
+        *has_lists = true;
+    }
     let mut arguments = vec!["install", "--yes", "--no-install-recommends"];
     arguments.extend(packages);
     cache.run(&what, usually, &mut apt(&arguments))?;

@@ -6,7 +6,6 @@ use base64::Engine as _;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
-use std::thread;
 use std::time::{Duration, Instant};
 
 /// The timeout of a command. The slowest one starts the browser.
@@ -14,6 +13,10 @@ const COMMAND_LIMIT: Duration = Duration::from_secs(60);
 
 /// The interval at which [`Session::wait_for`] checks its condition.
 const POLL_INTERVAL: Duration = Duration::from_millis(25);
+
+/// How long the page checks a condition by itself before it answers. A command costs the browser and its driver far more
+/// than a check does.
+const POLL_IN_PAGE: Duration = Duration::from_secs(1);
 
 /// The key of an element's reference in WebDriver's JSON.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
@@ -90,15 +93,35 @@ impl Session {
     pub fn wait_for(&self, what: &str, limit: Duration, expression: &str) -> Result<Value> {
         let start = Instant::now();
         loop {
-            let value = self.eval(expression)?;
+            let value = self.poll(expression)?;
             if !value.is_null() && value != Value::Bool(false) {
                 return Ok(value);
             }
             if start.elapsed() > limit {
                 bail!("timed out after {} s: {what}", limit.as_secs());
             }
-            thread::sleep(POLL_INTERVAL);
         }
+    }
+
+    /// Evaluates an expression until it is neither null nor false, for at most [`POLL_IN_PAGE`]. Returns its last value.
+    fn poll(&self, expression: &str) -> Result<Value> {
+        let (interval_ms, limit_ms) = (POLL_INTERVAL.as_millis(), POLL_IN_PAGE.as_millis());
+        let script = format!(
+            "const check = async () => ({expression});
+            for (let polledMs = 0; ; polledMs += {interval_ms}) {{
+                const polled = await check().then(value => ({{ value }}), error => ({{ thrown: String(error) }}));
+                if (polled.thrown || (polled.value ?? false) !== false || polledMs >= {limit_ms}) return polled;
+                await new Promise(next => setTimeout(next, {interval_ms}));
+            }}"
+        );
+        // A navigation interrupts the script. Any other failure happens again.
+        let Ok(mut polled) = self.run(&script, &[]) else {
+            return self.eval(expression);
+        };
+        if let Some(error) = polled["thrown"].as_str() {
+            bail!("javascript error: {error}");
+        }
+        Ok(polled["value"].take())
     }
 
     /// Clicks the element that matches a CSS selector. Like for a mouse, it must be visible and

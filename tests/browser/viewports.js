@@ -4,6 +4,8 @@ const all = selector => [...document.querySelectorAll(selector)];
 const id = name => `[data-testid="${name}"]`;
 const one = name => document.querySelector(id(name));
 const NAMES = '[data-testid^="node-"] g > g:first-child > text';
+// The longest wait for the page. It is less than the browser's limit for a script.
+const LIMIT_MS = 20000;
 const box = it => it.getBoundingClientRect();
 const unless = (isRight, fault) => (isRight ? [] : [fault]);
 const overlap = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
@@ -122,19 +124,57 @@ function crowded() {
   ];
 }
 
-// What a measure finds wrong in each language but English, to which the page returns.
-async function inOtherLanguages(height, measure) {
-  const LIMIT_MS = 20000;
+// Waits until a condition holds, and returns whether it did so in time.
+async function until(isMet, limitMs) {
+  const end = performance.now() + limitMs;
+  while (!isMet()) {
+    if (performance.now() > end) return false;
+    await new Promise(next => setTimeout(next, 4));
+  }
+  return true;
+}
+
+// What a measure finds wrong in a window of a new size, for which the page takes some frames.
+async function afterResize(height, measure) {
+  const SETTLED_MS = 3000;
+  if (!(await until(() => unsettled(height).length === 0, LIMIT_MS))) return unsettled(height);
+  let found;
+  await until(() => (found = [...unsettled(height), ...measure()]).length === 0, SETTLED_MS);
+  return found;
+}
+
+// Changes the language, and returns whether the page has been made anew in it.
+async function showLanguage(tag, height) {
+  const MAX_MICROTASKS = 20;
+  const before = one('picture');
+  const isShown = () => document.documentElement.lang === tag && !before.isConnected && unsettled(height).length === 0;
+  // After 16 ms of work, Yew lets the browser paint the unfinished page, which no measure needs. While Yew's clock
+  // stands still, it finishes the page within the microtasks of this task.
+  const [clock, now] = [Date.now, Date.now()];
+  Date.now = () => now;
+  glassraftLanguages.choose(tag);
+  dispatchEvent(new Event('hashchange'));
+  for (let turn = 0; turn < MAX_MICROTASKS; turn++) await null;
+  Date.now = clock;
+  return until(isShown, LIMIT_MS);
+}
+
+// What a measure finds wrong in each language, in a window of a new size. A change of language is expensive, so this
+// begins with the one that is shown, and leaves the page in the last one.
+async function inAllLanguages(height, measure) {
   const tags = all('meta[name="glassraft-language"]').map(it => it.lang);
-  const found = unless(tags.length > 1, 'the page has no other language');
-  for (const tag of [...tags.filter(it => it !== 'en'), 'en']) {
-    glassraftLanguages.choose(tag);
-    dispatchEvent(new Event('hashchange'));
-    const isShown = () => document.documentElement.lang === tag && unsettled(height).length === 0;
-    const end = performance.now() + LIMIT_MS;
-    while (!isShown() && performance.now() < end) await new Promise(next => setTimeout(next));
-    const faults = isShown() ? measure() : ['the page has not changed its language'];
-    found.push(...faults.map(fault => `${tag}: ${fault}`));
+  const shown = tags.indexOf(document.documentElement.lang);
+  const found = unless(tags.length > 1 && shown >= 0, 'the page does not name its languages');
+  const add = (tag, faults) => found.push(...faults.map(fault => `${tag}: ${fault}`));
+  add(tags[shown], await afterResize(height, measure));
+  for (const tag of [...tags.slice(shown + 1), ...tags.slice(0, shown)]) {
+    add(tag, (await showLanguage(tag, height)) ? measure() : ['the page has not changed its language']);
   }
   return found;
+}
+
+// Returns to English, in which the tests find their way through the page.
+async function inEnglish() {
+  const isShown = document.documentElement.lang === 'en' || (await showLanguage('en', innerHeight));
+  return unless(isShown, 'the page has not returned to English');
 }

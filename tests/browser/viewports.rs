@@ -4,7 +4,6 @@ use anyhow::{Result, ensure};
 use glassraft_core::scene::{Scene, built_in_scenes};
 use glassraft_webdriver::View;
 use serde_json::json;
-use std::time::Duration;
 
 use crate::keyboard::{press, wait_for_focus};
 use crate::languages::{languages, wait_for_language};
@@ -38,9 +37,6 @@ pub(crate) const LOW: [View; 4] = [
     room("1093x504", 1093, 504),
 ];
 
-/// How long the page takes for a new layout, at most.
-const SETTLED: Duration = Duration::from_secs(3);
-
 /// The functions with which a page is measured. Each returns what is wrong.
 const MEASURES: &str = include_str!("viewports.js");
 
@@ -53,31 +49,26 @@ pub(crate) fn resize(page: &Page, view: View) -> Result<()> {
 
 /// Changes the window, and returns what an expression with the functions of `viewports.js` finds wrong there.
 fn faults(page: &Page, view: View, measure: &str) -> Result<Option<String>> {
-    page.session().set_view(view)?;
-    let View { name, height, .. } = view;
-    let found = format!(
-        "(() => {{ {MEASURES}; return [...unsettled({height}), ...{measure}].join(', ') }})()"
-    );
-    // A new window size takes some frames.
-    let fits = format!("{found} === ''");
-    if page
-        .session()
-        .wait_for("the layout", SETTLED, &fits)
-        .is_ok()
-    {
-        return Ok(None);
-    }
-    Ok(Some(format!("{name}: {}", page.session().eval(&found)?)))
+    faults_by(page, view, "afterResize", measure)
 }
 
-/// The same in every language.
+/// The same in every language. Afterwards the page may be in any of them.
 fn faults_in_languages(page: &Page, view: View, measure: &str) -> Result<Option<String>> {
-    let in_english = faults(page, view, measure)?;
+    faults_by(page, view, "inAllLanguages", measure)
+}
+
+/// Changes the window, and lets a function of `viewports.js` decide when to measure.
+fn faults_by(page: &Page, view: View, function: &str, measure: &str) -> Result<Option<String>> {
+    page.session().set_size(view)?;
     let View { name, height, .. } = view;
-    let script = format!("{MEASURES}; return inOtherLanguages({height}, () => {measure})");
-    let others: Vec<String> = serde_json::from_value(page.session().run(&script, &[])?)?;
-    let in_others = (!others.is_empty()).then(|| format!("{name}: {}", others.join(", ")));
-    Ok(in_english.or(in_others))
+    let found = call(page, &format!("{function}({height}, () => {measure})"))?;
+    Ok((!found.is_empty()).then(|| format!("{name}: {}", found.join(", "))))
+}
+
+/// What a call of a function of `viewports.js` finds wrong.
+fn call(page: &Page, call: &str) -> Result<Vec<String>> {
+    let script = format!("{MEASURES}; return {call}");
+    Ok(serde_json::from_value(page.session().run(&script, &[])?)?)
 }
 
 /// What is wrong with the present pause in any room and language. The explanation may scroll only in a low window, and to make room
@@ -98,6 +89,7 @@ fn faults_of_pause(page: &Page, is_wrong: bool) -> Result<Vec<String>> {
             "[...pause(true), ...low(260)]",
         )?);
     }
+    found.extend(call(page, "inEnglish()")?);
     Ok(found)
 }
 
@@ -184,6 +176,35 @@ fn every_pause_of_the_even_scenes_fits_the_room() -> Result<()> {
 #[test]
 fn every_pause_of_the_odd_scenes_fits_the_room() -> Result<()> {
     check_scenes(1)
+}
+
+/// Measures that miss a language or a size would pass the tests above, too.
+#[test]
+fn a_fault_is_found_in_just_its_language_and_size() -> Result<()> {
+    with_page("room-works", "#scene=an-election&pause=1", |page| {
+        wait_for_pause(page, 1)?;
+        let tags = languages(page)?;
+        let views: Vec<View> = ROOMS.into_iter().chain(LOW).collect();
+        // Each size breaks in another language.
+        let cases = || views.iter().zip(tags.iter().cycle());
+        let rule = |(view, tag): (&View, &String)| {
+            let button = format!("[data-testid=scene-back]:lang({tag})");
+            let height = view.height;
+            format!("@media (height: {height}px) {{ {button} {{ translate: -200vw }} }}")
+        };
+        let add = "const sheet = new CSSStyleSheet();
+            sheet.replaceSync(arguments[0]);
+            document.adoptedStyleSheets = [sheet];";
+        let rules: String = cases().map(rule).collect();
+        page.session().run(add, &[json!(rules)])?;
+        let fault = "[data-testid=\"scene-back\"] is out of sight";
+        let expected: Vec<String> = cases()
+            .map(|(view, tag)| format!("{}: {tag}: {fault}", view.name))
+            .collect();
+        let found = faults_of_pause(page, false)?;
+        ensure!(found == expected, "{found:#?}");
+        Ok(())
+    })
 }
 
 /// The page may scroll down, but never sideways, and the verdicts can be asked for without a keyboard.

@@ -71,9 +71,19 @@ pub const VIEWS: [View; 8] = [
 ];
 
 impl Session {
-    /// Sets the viewport and the colour scheme of all following pages. Narrow viewports emulate a
-    /// phone.
+    /// Sets the viewport and the colour scheme of all following pages.
     pub fn set_view(&self, view: View) -> Result<()> {
+        self.set_size(view)?;
+        let scheme = if view.dark { "dark" } else { "light" };
+        self.developer_tools(
+            "Emulation.setEmulatedMedia",
+            &json!({ "features": [{ "name": "prefers-color-scheme", "value": scheme }] }),
+        )?;
+        Ok(())
+    }
+
+    /// Sets only the viewport. Narrow viewports emulate a phone.
+    pub fn set_size(&self, view: View) -> Result<()> {
         self.developer_tools(
             "Emulation.setDeviceMetricsOverride",
             &json!({
@@ -82,11 +92,6 @@ impl Session {
                 "deviceScaleFactor": 1,
                 "mobile": view.width < 600,
             }),
-        )?;
-        let scheme = if view.dark { "dark" } else { "light" };
-        self.developer_tools(
-            "Emulation.setEmulatedMedia",
-            &json!({ "features": [{ "name": "prefers-color-scheme", "value": scheme }] }),
         )?;
         Ok(())
     }

@@ -15,7 +15,7 @@ use crate::setup::{Tools, python};
 use crate::ui::{Stopwatch, say};
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::io::{BufRead as _, BufReader, Lines};
 use std::path::{Path, PathBuf};
@@ -29,31 +29,42 @@ const SKIPPED_BY_RUST: [&str; 1] = ["test_auth"];
 /// Runs the tests of all clients at once, because most of them wait for time to pass.
 pub(crate) fn test(tools: &Tools) -> Result<()> {
     programs::build(&["glassraft", conformance::PROGRAM])?;
-    let python = python::clients()?;
+    // The examples of `docs/test-suites.md` need the program on the search path.
+    let path = with_path(programs::file("glassraft").parent().context("a folder")?)?;
     thread::scope(|scope| {
-        let suites = [
-            scope.spawn(|| aetcd(&python)),
-            scope.spawn(|| etcd3gw(&python)),
-            scope.spawn(etcd_client),
-            scope.spawn(|| etcd3::test(&python)),
-            scope.spawn(clientv3::test),
-            scope.spawn(etcd3_for_javascript::test),
-            scope.spawn(|| steps::test(tools, &python)),
-        ];
-        let results = suites.map(|suite| suite.join().expect("a suite does not panic"));
-        results.into_iter().collect::<Result<()>>()
+        // This suite takes longest, so it begins at once, and the fixtures do not wait for it.
+        let clientv3 = scope.spawn(clientv3::test);
+        let others = python::clients().and_then(|python| {
+            shorter_suites(tools, &python)?;
+            fixtures::test(&python, &path)
+        });
+        others.and(clientv3.join().expect("a suite does not panic"))
     })?;
-    examples(&python)
+    example_in_rust(&path)
 }
 
-/// The examples of `docs/test-suites.md`, with the program on the search path.
-fn examples(clients: &Path) -> Result<()> {
-    let path = with_path(programs::file("glassraft").parent().context("a folder")?)?;
-    fixtures::test(clients, &path)?;
+/// Runs all suites but that of the client for Go.
+fn shorter_suites(tools: &Tools, python: &Path) -> Result<()> {
+    thread::scope(|scope| {
+        let suites = [
+            scope.spawn(|| aetcd(python)),
+            scope.spawn(|| etcd3gw(python)),
+            scope.spawn(etcd_client),
+            scope.spawn(|| etcd3::test(python)),
+            scope.spawn(etcd3_for_javascript::test),
+            scope.spawn(|| steps::test(tools, python)),
+        ];
+        let results = suites.map(|suite| suite.join().expect("a suite does not panic"));
+        results.into_iter().collect()
+    })
+}
+
+/// Cargo may replace the file of the program, so this must not run while a suite starts clusters.
+fn example_in_rust(path: &OsStr) -> Result<()> {
     let mut suite = programs::test();
     suite.args(programs::ANY_TEST);
     suite.args(["--test", "example", "--", "a_write_survives_the_leader"]);
-    run("example in Rust", suite.env("PATH", &path))
+    run("example in Rust", suite.env("PATH", path))
 }
 
 /// The search path, with another folder first.
@@ -214,6 +225,11 @@ fn etcd_client() -> Result<()> {
         "CARGO_TARGET_DIR",
         folder.with_file_name("etcd-client-target"),
     );
+    // Nobody debugs or edits this copy.
+    suite.envs([
+        ("CARGO_PROFILE_DEV_DEBUG", "false"),
+        ("CARGO_INCREMENTAL", "0"),
+    ]);
     run("etcd-client", &mut suite)
 }
 

@@ -357,6 +357,8 @@ fn a_session_is_saved_after_the_browser_has_closed_the_database() -> Result<()> 
     with_page("session-closed", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
         pause(page)?;
+        // On a busy machine the election is over by now, and a step to the next change would find none.
+        page.step_by("event")?;
         wait_until_saved(page)?;
         page.session().run(
             "const begin = IDBDatabase.prototype.transaction;

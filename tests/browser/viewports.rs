@@ -207,27 +207,40 @@ fn a_fault_is_found_in_just_its_language_and_size() -> Result<()> {
     })
 }
 
+/// Opens a scene for several systems without loading the page again, and waits until all have played it.
+fn open_side_by_side(page: &Page, address: &str, language: &str) -> Result<()> {
+    let table = "document.querySelector('[data-testid=\"side-by-side\"]')";
+    let open = format!("window.tableBefore = {table}; location.hash = arguments[0]");
+    page.session().run(&open, &[json!(address)])?;
+    page.wait_for(address, &format!("{table} !== window.tableBefore"))?;
+    wait_for_language(page, language)?;
+    wait_for_lanes(page)
+}
+
 /// The page may scroll down, but never sideways, and the verdicts can be asked for without a keyboard.
 #[test]
 fn systems_side_by_side_fit_a_low_window_and_a_phone() -> Result<()> {
     with_page("room-systems", "", |page| {
         let mut found = Vec::new();
+        let mut names = Vec::new();
         for built_in in built_in_scenes() {
             let parsed = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
-            if parsed.systems().len() == 1 {
-                continue;
+            if parsed.systems().len() > 1 {
+                names.push(built_in.name);
             }
-            for language in languages(page)? {
-                let address = format!("#scene={}&lang={language}", built_in.name);
-                page.open(&address)?;
-                wait_for_language(page, &language)?;
-                wait_for_lanes(page)?;
+        }
+        for language in languages(page)? {
+            for name in &names {
+                let address = format!("#scene={name}&lang={language}");
+                open_side_by_side(page, &address, &language)?;
                 for is_covered in [true, false] {
+                    if !is_covered {
+                        press(page, "ArrowRight")?;
+                    }
                     for view in LOW.into_iter().chain([PHONE]) {
                         let fault = faults(page, view, &format!("systems({is_covered})"))?;
                         found.extend(fault.map(|fault| format!("{address}, {fault}")));
                     }
-                    press(page, "ArrowRight")?;
                 }
             }
         }

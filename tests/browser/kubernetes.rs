@@ -3,7 +3,7 @@
 use anyhow::Result;
 use glassraft_core::base::NodeId;
 use glassraft_core::etcd_api::Request;
-use glassraft_core::share::{Shown, link};
+use glassraft_core::share::{Position, link};
 use glassraft_core::world::Action;
 use glassraft_tests::objects::{self, DEPLOYMENT};
 use glassraft_tests::{Lab, n};
@@ -142,7 +142,7 @@ fn the_page_tells_what_kubectl_says() -> Result<()> {
     ] {
         lab.run_for(after_us);
         let link = link::encode(lab.run.recording()).expect("the run fits a link");
-        let shown = Shown {
+        let shown = Position {
             events: lab.run.trace().len(),
             at: lab.run.now(),
         };

@@ -14,8 +14,8 @@ use std::process::{Command, Stdio};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 
-/// The cargo profile of the page.
-const PROFILE: &str = "web";
+/// The cargo profile of the page. It is served on this machine, so a short build matters more than a small download.
+const PROFILE: &str = "serve";
 
 /// What cargo and the user set for the program, and not for the page.
 const OUTER_SETTINGS: [&str; 6] = [
@@ -161,7 +161,8 @@ fn cargo(root: &Path, target: &Path) -> Command {
         cargo.env_remove(name);
     }
     cargo.current_dir(root).env("CARGO_TARGET_DIR", target);
-    cargo.arg("--locked");
+    // Nothing here is built a second time.
+    cargo.env("CARGO_INCREMENTAL", "0").arg("--locked");
     cargo
 }
 

@@ -11,14 +11,11 @@ use glassraft_world::{
     ScheduledEvent, World,
 };
 
-use super::Maelstrom;
 use super::message::{self, Body};
 use super::reply::{examine, long_identifier, understand};
 use super::request::{self, text, value};
 use super::state::{Client, ClientTimer};
-
-/// The programs that a client can start.
-pub(super) const PROGRAMS: &[&str] = &["client"];
+use super::{INFO, Maelstrom};
 
 /// What a client prints of an answer that names no request.
 const WITHOUT_REQUEST: &str = "this answers no request: it has no in_reply_to";
@@ -33,7 +30,7 @@ const FINAL_POLL_US: Micros = 1_000;
 const EMPTY_POLL_US: Micros = 20_000;
 
 impl ProgramHandler<Maelstrom> for Client {
-    const NAMES: &'static [&'static str] = PROGRAMS;
+    const NAMES: &'static [&'static str] = INFO.programs;
 
     fn start(world: &mut World<Maelstrom>, id: RequestId, node: NodeId, words: Vec<String>) {
         let line = words[1..].to_vec();

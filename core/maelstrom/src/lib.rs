@@ -73,7 +73,7 @@ pub const ENDED: &str = "the program has ended";
 
 /// What the list of systems says about such nodes.
 pub const INFO: SystemInfo = SystemInfo {
-    programs: clients::PROGRAMS,
+    programs: &["client"],
     split_line: Some(request::split_line),
     help: "\
 read KEY                    read a key

@@ -1,6 +1,6 @@
 //! The layers of `web/`, each of which uses only lower ones, and circles between the files of any crate.
 //!
-//! The layers of `core/` are crates, so the compiler keeps them in order.
+//! The layers of `core/` are crates, so the compiler holds their code to their manifests.
 //!
 //! A module is a file. It *uses* another module if its code or its tests name an item of that
 //! module, in an import, a path or the arguments of a macro. Links in documentation do not count.

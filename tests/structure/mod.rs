@@ -1,6 +1,7 @@
 //! Rules about the project's own files.
 //!
 //! - [`layers`]: a module of `web/` uses only lower layers, and no crate has a circle;
+//! - [`manifests`]: a crate of `core/` depends only on lower ones;
 //! - [`documents`]: paths in documents exist;
 //! - [`items`]: public items of `core/` are documented;
 //! - [`names`]: a name keeps its meaning within a block;
@@ -12,6 +13,7 @@
 mod documents;
 mod items;
 mod layers;
+mod manifests;
 mod names;
 mod sources;
 mod tidy;
@@ -27,6 +29,11 @@ fn expect_none(complaints: &[String]) {
 /// The complaints of a rule about each crate in `core/`.
 fn in_core(rule: fn(&Sources) -> Vec<String>) -> Vec<String> {
     Sources::of_core().values().flat_map(rule).collect()
+}
+
+#[test]
+fn a_crate_of_the_core_depends_only_on_lower_ones() {
+    expect_none(&manifests::upward_dependencies(&Sources::tracked()));
 }
 
 #[test]

@@ -1,0 +1,77 @@
+//! The order of the crates in `core/`.
+//!
+//! The compiler holds the code of a crate to its manifest, and cargo forbids circles. Neither objects to a system that
+//! depends on another one, or to a page that reaches behind the facade.
+
+use super::sources::Sources;
+
+/// The crates behind the facade by their folders, lowest layer first. Those of one layer do not use each other.
+const LAYERS: &[&[&str]] = &[
+    &["base"],
+    &["world", "catalog"],
+    &["etcd", "redis", "zookeeper", "consul", "maelstrom"],
+    &["run"],
+    &["console", "share"],
+    &["lessons"],
+];
+
+/// Complaints about manifests that name a crate of the core which is not below them.
+pub(crate) fn upward_dependencies(sources: &Sources) -> Vec<String> {
+    let height = |name: &str| LAYERS.iter().position(|layer| layer.contains(&name));
+    let mut complaints = Vec::new();
+    for (file, text) in sources.iter() {
+        let Some(folder) = file.strip_suffix("/Cargo.toml").filter(|it| *it != "core") else {
+            continue;
+        };
+        let own = folder.strip_prefix("core/").and_then(height);
+        let named = text
+            .lines()
+            .filter_map(|line| line.strip_prefix("glassraft-"));
+        for name in named.filter_map(|rest| rest.split(['.', ' ']).next()) {
+            if height(name).is_some_and(|used| own.is_none_or(|own| used >= own)) {
+                complaints.push(format!("{file} must not depend on glassraft-{name}"));
+            }
+        }
+    }
+    complaints
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_lower_crates_may_be_used() {
+        for (file, line, is_allowed) in [
+            (
+                "core/redis/Cargo.toml",
+                "glassraft-world.workspace = true",
+                true,
+            ),
+            (
+                "core/Cargo.toml",
+                "glassraft-lessons.workspace = true",
+                true,
+            ),
+            ("web/Cargo.toml", "glassraft-core.workspace = true", true),
+            (
+                "core/redis/Cargo.toml",
+                "glassraft-etcd.workspace = true",
+                false,
+            ),
+            (
+                "core/unlisted/Cargo.toml",
+                "glassraft-base.workspace = true",
+                false,
+            ),
+            (
+                "web/Cargo.toml",
+                "glassraft-base = { path = \"../core/base\" }",
+                false,
+            ),
+        ] {
+            let complaints = upward_dependencies(&Sources::made_up(&[(file, line)]));
+            assert_eq!(complaints.is_empty(), is_allowed, "{file}: {line}");
+        }
+    }
+}

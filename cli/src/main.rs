@@ -40,7 +40,7 @@ use arguments::{effective_words, explain, switch, with_help};
 /// The exit status for invalid input.
 const INVALID_INPUT: u8 = 2;
 
-/// The help is wrapped at the width of the terminal, or at this many columns if that is wider.
+/// The help is wrapped at the width of the terminal, but at no more than this many columns.
 const MAX_HELP_COLUMNS: usize = 110;
 
 /// A subcommand: the function that declares its arguments, and the one that runs it.

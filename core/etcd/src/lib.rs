@@ -39,7 +39,7 @@ pub fn start(
 /// the member back.
 type Host<'a> = NodeHost<'a, Etcd>;
 
-/// What the list of systems says about etcd. `etcdctl` runs on the console (`console/etcdctl/`).
+/// What the list of systems says about etcd. `etcdctl` runs on the console (`core/console/src/etcdctl/`).
 pub const INFO: SystemInfo = SystemInfo {
     programs: &[],
     split_line: None,

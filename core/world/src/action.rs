@@ -18,7 +18,7 @@ pub const MAX_WORDS: usize = 1_024;
 /// and its actions.
 ///
 /// The names of variants and fields are part of the format of scenario files. Variants with
-/// `#[serde(skip)]` are written in a shorter form, which `share/scenario/action.rs` defines.
+/// `#[serde(skip)]` are written in a shorter form, which `core/share/src/scenario/action.rs` defines.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(
     rename_all = "snake_case",

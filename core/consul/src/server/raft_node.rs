@@ -1,7 +1,7 @@
 //! The raft crate's node, with access to its log.
 //!
 //! No other file of this crate touches the fields of the raft crate, so this is the one to check when that
-//! crate is updated.
+//! crate is updated, along with the helper [`campaign_as_only_voter`] that etcd and Consul share.
 
 use raft::eraftpb::{Message, MessageType};
 use raft::{Config, INVALID_ID, RawNode, Ready, StateRole};

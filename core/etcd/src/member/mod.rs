@@ -216,7 +216,7 @@ impl Member {
 
     /// Handles a client's request. `token` authenticates the client; it may be empty.
     ///
-    /// The response follows by [`Host::respond`], in this call or in a later one. After a crash
+    /// The response follows by [`crate::clients::respond`], in this call or in a later one. After a crash
     /// there is none.
     pub(crate) fn request(
         &mut self,
@@ -244,7 +244,7 @@ impl Member {
 
     /// Handles a client's request on a stream; the first one opens the stream.
     ///
-    /// Responses follow by [`Host::respond_on_stream`] until the stream is closed or the node
+    /// Responses follow by [`crate::clients::respond_on_stream`] until the stream is closed or the node
     /// stops.
     pub(crate) fn stream_request(
         &mut self,

@@ -40,7 +40,7 @@ static OPTIONS: [PlanOption; 8] = [
         alias: Some("nemesis"),
         value_name: "LIST",
         help: "some of partition, crash, pause and delay, with commas, or none. The default is all, but crashes only \
-               for lin-kv, echo and unique-ids, and with --availability only partitions",
+               for lin-kv, echo and unique-ids, and with --availability only partitions. Maelstrom calls it --nemesis",
         choices: Vec::new,
         set: set_faults,
     },

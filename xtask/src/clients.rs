@@ -26,7 +26,7 @@ use std::thread;
 const SKIPPED_BY_PYTHON: [&str; 1] = ["tests/integration/test_auth.py::test_auth"];
 const SKIPPED_BY_RUST: [&str; 1] = ["test_auth"];
 
-/// Runs the tests of all clients at once, because most of them wait for time to pass.
+/// Runs the tests of the clients side by side, because most of them wait for time to pass.
 pub(crate) fn test(tools: &Tools) -> Result<()> {
     programs::build(&["glassraft", conformance::PROGRAM])?;
     // The examples of `docs/test-suites.md` need the program on the search path.
@@ -36,6 +36,9 @@ pub(crate) fn test(tools: &Tools) -> Result<()> {
         let clientv3 = scope.spawn(clientv3::test);
         let others = python::clients().and_then(|python| {
             shorter_suites(tools, &python)?;
+            // One of these tests allows a lease one second and the client two milliseconds, so it must not compete
+            // with the compilers of the other suites.
+            etcd3_for_javascript::test()?;
             fixtures::test(&python, &path)
         });
         others.and(clientv3.join().expect("a suite does not panic"))
@@ -43,7 +46,7 @@ pub(crate) fn test(tools: &Tools) -> Result<()> {
     example_in_rust(&path)
 }
 
-/// Runs all suites but that of the client for Go.
+/// Runs the suites of the clients for Python and Rust, and the steps that all clients have in common.
 fn shorter_suites(tools: &Tools, python: &Path) -> Result<()> {
     thread::scope(|scope| {
         let suites = [
@@ -51,7 +54,6 @@ fn shorter_suites(tools: &Tools, python: &Path) -> Result<()> {
             scope.spawn(|| etcd3gw(python)),
             scope.spawn(etcd_client),
             scope.spawn(|| etcd3::test(python)),
-            scope.spawn(etcd3_for_javascript::test),
             scope.spawn(|| steps::test(tools, python)),
         ];
         let results = suites.map(|suite| suite.join().expect("a suite does not panic"));

@@ -4,6 +4,7 @@
 //! that need the results build them as usual, and find little or nothing left to do.
 
 use crate::run::{cargo_program, patient_command};
+use crate::setup::WASM;
 use anyhow::{Context, Result};
 use std::process::{Child, Stdio};
 
@@ -12,10 +13,12 @@ use std::process::{Child, Stdio};
 pub(crate) struct HeadStart(Child);
 
 impl HeadStart {
-    /// Starts `cargo build` with these arguments. Its errors are dropped, because a later step reports them.
+    /// Starts `cargo build` for wasm with these arguments. Its errors are dropped, because a later step reports them.
     pub(crate) fn start(arguments: impl IntoIterator<Item = &'static str>) -> Result<Self> {
         let mut build = patient_command(cargo_program());
-        build.args(["build", "--locked"]).args(arguments);
+        build
+            .args(["build", "--locked", "--target", WASM])
+            .args(arguments);
         build.stdin(Stdio::null());
         build.stdout(Stdio::null()).stderr(Stdio::null());
         let process = build.spawn().context("starting the build for wasm")?;

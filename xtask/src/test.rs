@@ -8,7 +8,7 @@ use crate::head_start::HeadStart;
 use crate::page;
 use crate::programs;
 use crate::run::{cargo, check, command};
-use crate::setup::{Need, Tools, WASM, set_up};
+use crate::setup::{Need, Tools, set_up};
 use crate::soak::Soak;
 use crate::ui::{Elapsed, Stopwatch, say};
 use crate::wasm;
@@ -122,12 +122,17 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
     };
     say(format_args!("set-up complete ({})", time.read()));
     let has_step = |name: &str| steps.iter().any(|step| step.name == name);
-    let _head_start = if has_step("native") && has_step("wasm") {
-        let page = ["--target", WASM, "--bin", "glassraft-web"];
-        Some(HeadStart::start(page.into_iter().chain(wasm_tests()))?)
-    } else {
-        None
-    };
+    let mut head_starts = Vec::new();
+    if has_step("native") && has_step("wasm") {
+        // One build for both would give the page other features than its own step does.
+        head_starts.push(HeadStart::start([
+            "--profile",
+            "web",
+            "--package",
+            "glassraft-web",
+        ])?);
+        head_starts.push(HeadStart::start(wasm_tests())?);
+    }
     let mut done: Vec<(&str, Elapsed)> = Vec::new();
     for (number, step) in steps.iter().enumerate() {
         println!();

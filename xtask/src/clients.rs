@@ -227,7 +227,7 @@ fn etcd_client() -> Result<()> {
         "CARGO_TARGET_DIR",
         folder.with_file_name("etcd-client-target"),
     );
-    // Nobody debugs or edits this copy.
+    // This copy is built once, and never debugged.
     suite.envs([
         ("CARGO_PROFILE_DEV_DEBUG", "false"),
         ("CARGO_INCREMENTAL", "0"),

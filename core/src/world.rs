@@ -7,8 +7,9 @@ pub use glassraft_world::{
     DurationRange, Event, EventId, EventKind, Exercise, Latency, LatencyShape, LeaseDeadline,
     LinkChange, LossReason, MAX_GROUPS_PER_PARTITION, MAX_NODES, MAX_WORDS, MaelstromOptions,
     Measurements, MessageFault, MessageKind, NetworkSetup, NodeEvent, Outcome, Output, Packet,
-    ProgramAction, ProgramEvent, RestoredState, Service, ServiceMessage, Setup, SetupError, Slot,
-    Staleness, StreamEvent, SystemId, SystemInfo, Topology, Workload, share_group,
+    PeerProgress, ProgramAction, ProgramEvent, ProgressState, RaftMessage, RestoredState, Service,
+    ServiceMessage, Setup, SetupError, Slot, Staleness, StreamEvent, SystemId, SystemInfo,
+    Topology, Workload, share_group,
 };
 
 /// Another name for [`ProgramAction`], which older programs use.

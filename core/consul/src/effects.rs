@@ -2,7 +2,7 @@
 
 use glassraft_base::{LocalTime, Micros, NodeId};
 use glassraft_world::raft_log::EntryPool;
-use glassraft_world::{DurationRange, NodeEvent, RandomStream};
+use glassraft_world::{DurationRange, NodeEvent, Note, RandomStream};
 
 use super::call::CallId;
 use super::http::Response;
@@ -17,6 +17,8 @@ pub(super) enum Effect {
     Respond(CallId, Response),
     /// An event of the node.
     Event(NodeEvent),
+    /// A fact that is recorded beside the events.
+    Note(Note),
     /// The start of a disk write.
     Write,
 }
@@ -86,6 +88,10 @@ impl<'a> Effects<'a> {
 
     pub(super) fn event(&mut self, event: NodeEvent) {
         self.list.push(Effect::Event(event));
+    }
+
+    pub(super) fn note(&mut self, note: Note) {
+        self.list.push(Effect::Note(note));
     }
 
     pub(super) fn write(&mut self) {

@@ -130,6 +130,13 @@ impl glassraft_world::Message for Message {
         }
     }
 
+    fn in_full(&self, packet: Packet) -> Option<glassraft_world::RaftMessage> {
+        match &self.0 {
+            Body::Raft(message, _) => glassraft_world::Message::in_full(&**message, packet),
+            _ => None,
+        }
+    }
+
     fn size(&self) -> u64 {
         match &self.0 {
             // An estimate: keys and values are a few dozen bytes each.

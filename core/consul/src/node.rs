@@ -5,8 +5,8 @@ use raft::eraftpb::ConfState;
 use glassraft_base::{Clock, LocalTime, Micros, NodeId};
 use glassraft_world::raft_log::{EntryPool, LogStorage};
 use glassraft_world::{
-    Node, NodeClock, NodeEvent, NodeHost, Parts, RandomPurpose, RandomStream, Setup, ShownContents,
-    System, World,
+    Node, NodeClock, NodeEvent, NodeHost, Parts, PeerProgress, RandomPurpose, RandomStream, Setup,
+    ShownContents, System, World,
 };
 
 use super::Consul;
@@ -121,9 +121,11 @@ impl ConsulNode {
     }
 
     fn finish(&mut self, effects: Vec<Effect>, host: &mut NodeHost<'_, Consul>) {
+        let is_idle = effects.is_empty();
         for effect in effects {
             match effect {
                 Effect::Event(event) => host.emit(event),
+                Effect::Note(note) => host.note(note),
                 Effect::Write => host.start_write(),
                 Effect::Respond(call, response) => on_response(host.environment, call, response),
                 Effect::Send(to, body) => host.send(to, &mut Message(body)),
@@ -133,6 +135,10 @@ impl ConsulNode {
             let contents = contents_of(server, &self.clock.time);
             self.shown
                 .update(contents, ConsulContents::is_same_as, host);
+            // A message that waits in the inbox has not reached Raft, which therefore has not ignored it either.
+            if !is_idle || server.inbox.is_empty() {
+                host.end_raft_step(server.raft.progress());
+            }
         }
         self.schedule(host);
     }
@@ -175,6 +181,13 @@ fn contents_of(server: &Server, time: &LocalTime) -> ConsulContents {
 impl Node<Consul> for ConsulNode {
     fn is_running(&self) -> bool {
         matches!(self.program, Program::Running(_))
+    }
+
+    fn progress(&self) -> Vec<PeerProgress> {
+        match &self.program {
+            Program::Running(server) => server.raft.progress().collect(),
+            Program::Stopped(_) => Vec::new(),
+        }
     }
 
     fn next_tick_us(&self) -> Micros {
@@ -228,6 +241,7 @@ impl Node<Consul> for ConsulNode {
                 for to in NodeId::first(self.nodes).filter(|to| *to != self.node) {
                     host.send(to, &mut Message(Body::Closed));
                 }
+                host.end_raft_step(std::iter::empty());
             }
             stopped @ Program::Stopped(_) => self.program = stopped,
         }

@@ -10,6 +10,7 @@
 //! | read the present state of the cluster | [`Run::frame`] |
 //! | go to another moment | [`Run::frame_after`], [`Run::frame_at`] |
 //! | find an event of a kind | [`Run::next_event_of`], [`Run::previous_event_of`], [`Search`] |
+//! | see what a node decided, and from which values | [`Run::raft_step_at`], [`RaftStepTracker`] |
 //! | ask why something happened | [`Trace::causes`], [`Trace::effects`] |
 //! | act in the past, and keep both runs | [`Branches`] |
 //! | compare two runs | [`RunComparison`], [`TraceHash`] |
@@ -58,7 +59,8 @@ pub use frame::{
 };
 pub use replay::{Replay, ReplayError, ReplayProgress, ReplayTarget};
 pub use run::{
-    KeyHistory, KeyVersion, MAX_ACTIONS, MAX_KEY_VERSIONS, ProgramUpdate, Receipt, RecordedAction,
-    Recording, Run, SEARCH_LIMIT_US, Search, SearchProgress, SeekError, StepKind, StepMatcher,
+    KeyHistory, KeyVersion, MAX_ACTIONS, MAX_KEY_VERSIONS, MAX_RAFT_LOOK_BACK, ProgramUpdate,
+    RaftStep, RaftStepTracker, RaftTrigger, Receipt, RecordedAction, Recording, Run,
+    SEARCH_LIMIT_US, Search, SearchProgress, SeekError, StepBy, StepKind, StepMatcher,
 };
 pub use text::{EventField, TraceHash, event_fields};

@@ -1,5 +1,7 @@
 //! Everything around the members: time, the queue, the network, disks, clients and events.
 
+use std::rc::Rc;
+
 use glassraft_base::{Behaviour, Clock, HaltReason, Micros, NodeId};
 
 use super::clients::{Programs, WorkloadClients};
@@ -7,7 +9,9 @@ use super::faults::Backlog;
 use super::network::Network;
 use super::nodes::Disk;
 use super::queue::{EventQueue, ScheduledEvent};
-use super::{Event, EventId, EventKind, Measurements, Parts, Setup};
+use super::{
+    Event, EventId, EventKind, Measurements, Message as _, Note, Packet, Parts, PeerProgress, Setup,
+};
 
 /// The state of a node outside its member.
 #[derive(Debug)]
@@ -25,6 +29,8 @@ pub struct NodeEnv<I> {
     pub(crate) timer_set_by: Option<EventId>,
     /// The cause of the member's last call to `wake_at`.
     pub(crate) wake_set_by: Option<EventId>,
+    /// The progress that was last noted; empty unless the node led then.
+    pub(crate) progress: Rc<[PeerProgress]>,
 }
 
 /// A node that failed in the current step.
@@ -59,6 +65,12 @@ pub struct Environment<S: Parts> {
     pub(crate) measurements: Option<Box<Measurements>>,
     next_event: EventId,
     first_event_of_step: EventId,
+    /// The event after the last Raft step that has ended.
+    after_raft_step: EventId,
+    /// The notes that have no event yet. They go to the last event of their step or, if that has none, of the next step.
+    pub(crate) notes: Vec<Note>,
+    /// Room in which a leader's progress is sorted, so that comparing it allocates nothing.
+    pub(crate) sorted_progress: Vec<PeerProgress>,
     pub pool: S::Pool,
 }
 
@@ -73,6 +85,7 @@ impl<S: Parts> Environment<S> {
             up_since: None,
             timer_set_by: None,
             wake_set_by: None,
+            progress: Rc::default(),
         });
         Self {
             behaviour: setup.behaviour,
@@ -91,6 +104,9 @@ impl<S: Parts> Environment<S> {
             measurements: None,
             next_event: EventId(0),
             first_event_of_step: EventId(0),
+            after_raft_step: EventId(0),
+            notes: Vec::new(),
+            sorted_progress: Vec::new(),
             pool: S::Pool::default(),
         }
     }
@@ -119,6 +135,52 @@ impl<S: Parts> Environment<S> {
             self.cause = Some(id);
         }
         id
+    }
+
+    /// Records an event about a message, and beside it the fields that the packet lacks.
+    #[inline]
+    pub(crate) fn emit_about(
+        &mut self,
+        packet: Packet,
+        message: &S::Message,
+        kind: EventKind,
+    ) -> EventId {
+        let id = self.emit(kind);
+        if let Some(full) = message.in_full(packet)
+            && let Some(event) = self.events.last_mut()
+        {
+            event.add_note(Note::Message(full));
+        }
+        id
+    }
+
+    /// Marks the events since the last Raft step, as far as they belong to this group, as a step of a node. Returns
+    /// whether there are any.
+    pub(crate) fn mark_raft_step(&mut self, node: NodeId) -> bool {
+        let first = self.first_event_of_step.max(self.after_raft_step);
+        self.after_raft_step = self.next_event;
+        let count = usize::try_from(self.next_event.0 - first.0).unwrap_or(usize::MAX);
+        let earlier = self.events.len().saturating_sub(count);
+        let step = &mut self.events[earlier..];
+        if let Some(event) = step.first_mut() {
+            event.begins_step_of = node.number();
+        }
+        if let Some(event) = step.last_mut() {
+            event.ends_step = true;
+        }
+        !step.is_empty()
+    }
+
+    /// Moves the notes to the last event. Nobody may have read that event yet.
+    #[inline]
+    pub(crate) fn attach_notes(&mut self) {
+        if !self.notes.is_empty()
+            && let Some(last) = self.events.last_mut()
+        {
+            for note in self.notes.drain(..) {
+                last.add_note(note);
+            }
+        }
     }
 
     /// Schedules an event for `delay_us` from now.

@@ -2,27 +2,42 @@
 
 use std::rc::Rc;
 
+use smallvec::SmallVec;
+
 use crate::NodeEvent;
 use glassraft_base::etcd_api::{Error, Request, Response, StreamRequest, StreamResponse};
 use glassraft_base::{Micros, NodeId, RequestId};
 
-use super::{Action, EventId, ProgramEvent, Slot};
+use super::{Action, EventId, Note, Packet, ProgramEvent, RaftMessage, Slot};
 
 /// An event with its time and cause.
 ///
 /// A trace holds hundreds of thousands of events, and each fits a cache line.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Event {
     /// The time, in µs since the run began.
     pub at: Micros,
-    /// The number of the event that caused this one, or [`NO_CAUSE`]. An `Option` would take
-    /// 8 bytes more.
-    cause: u64,
+    /// The number of the event that caused this one, or [`NO_CAUSE`], least significant byte first. No run
+    /// comes near 2⁴⁸ events, and the two bytes that this saves mark the steps.
+    cause: [u8; 6],
+    /// The number of the node whose Raft step begins with this event, or 0.
+    pub(crate) begins_step_of: u8,
+    /// Whether a Raft step ends with this event.
+    pub(crate) ends_step: bool,
     /// The kind, with its data.
     pub kind: EventKind,
+    /// Oldest first. Most events have none.
+    notes: Option<Rc<SmallVec<[Note; 1]>>>,
 }
 
-const NO_CAUSE: u64 = u64::MAX;
+const NO_CAUSE: [u8; 6] = [u8::MAX; 6];
+
+/// Compares what the trace shows. The notes of an event depend on the rest of its step, so they do not count.
+impl PartialEq for Event {
+    fn eq(&self, other: &Self) -> bool {
+        self.at == other.at && self.cause == other.cause && self.kind == other.kind
+    }
+}
 
 /// The kinds of events.
 #[derive(Clone, Debug, PartialEq)]
@@ -138,15 +153,65 @@ impl Event {
     pub fn new(at: Micros, cause: Option<EventId>, kind: EventKind) -> Self {
         Self {
             at,
-            cause: cause.map_or(NO_CAUSE, |id| id.0),
+            cause: cause.map_or(NO_CAUSE, |id| {
+                let [low @ .., _, _] = id.0.to_le_bytes();
+                low
+            }),
+            begins_step_of: 0,
+            ends_step: false,
             kind,
+            notes: None,
         }
     }
 
     /// The event that caused this one; `None` for the first events of the run and for actions.
     #[must_use]
     pub fn cause(&self) -> Option<EventId> {
-        (self.cause != NO_CAUSE).then_some(EventId(self.cause))
+        let mut bytes = [0; 8];
+        bytes[..self.cause.len()].copy_from_slice(&self.cause);
+        (self.cause != NO_CAUSE).then_some(EventId(u64::from_le_bytes(bytes)))
+    }
+
+    /// The message that was sent, delivered or lost, with all its fields.
+    #[must_use]
+    pub fn message(&self) -> Option<RaftMessage> {
+        let (EventKind::Sent { packet, .. }
+        | EventKind::Delivered { packet, .. }
+        | EventKind::Lost { packet, .. }) = &self.kind
+        else {
+            return None;
+        };
+        let noted = self.notes().iter().find_map(|note| match note {
+            Note::Message(message) => Some(*message),
+            _ => None,
+        });
+        Some(noted.unwrap_or((*packet).into()))
+    }
+
+    /// What was recorded beside the event.
+    #[doc(hidden)]
+    #[inline]
+    #[must_use]
+    pub fn notes(&self) -> &[Note] {
+        self.notes.as_ref().map_or(&[], |notes| notes)
+    }
+
+    pub(crate) fn add_note(&mut self, note: Note) {
+        Rc::make_mut(self.notes.get_or_insert_default()).push(note);
+    }
+
+    /// The node whose Raft step begins with this event.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn begins_raft_step(&self) -> Option<NodeId> {
+        NodeId::new(self.begins_step_of)
+    }
+
+    /// Whether a Raft step ends with this event.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ends_raft_step(&self) -> bool {
+        self.ends_step
     }
 
     /// The node at which the event happened.
@@ -204,127 +269,6 @@ impl LossReason {
             Self::OtherMember => "other-member",
         }
     }
-}
-
-/// The kind of a message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum MessageKind {
-    /// A follower forwards a proposal to the leader.
-    Proposal,
-    /// The leader replicates entries, or probes where a follower's log matches (AppendEntries).
-    Append,
-    /// The response to an append.
-    AppendResponse,
-    /// A candidate requests a vote (RequestVote).
-    VoteRequest,
-    /// The response to a vote request.
-    VoteResponse,
-    /// A node asks whether it could win an election, before it starts one (thesis §9.6).
-    PreVoteRequest,
-    /// The response to a pre-vote request.
-    PreVoteResponse,
-    /// The leader's heartbeat.
-    Heartbeat,
-    /// The response to a heartbeat.
-    HeartbeatResponse,
-    /// The leader sends a snapshot (InstallSnapshot).
-    Snapshot,
-    /// A follower requests the index for a linearizable read.
-    ReadIndex,
-    /// The response to a read-index request.
-    ReadIndexResponse,
-    /// The leader tells a node to start an election at once.
-    TimeoutNow,
-    /// A follower asks the leader to transfer its leadership.
-    TransferLeader,
-    /// A follower forwards a client's request about a lease to the leader.
-    LeaseRequest,
-    /// The response to a lease request.
-    LeaseResponse,
-}
-
-impl MessageKind {
-    /// Whether it is a heartbeat or the response to one.
-    #[must_use]
-    pub fn is_heartbeat(self) -> bool {
-        matches!(self, Self::Heartbeat | Self::HeartbeatResponse)
-    }
-
-    /// Whether it is a vote or a pre-vote, also one that refuses.
-    #[must_use]
-    pub fn is_vote(self) -> bool {
-        matches!(self, Self::VoteResponse | Self::PreVoteResponse)
-    }
-
-    /// Whether only a leader sends it, so that it restarts the receiver's election timer.
-    #[must_use]
-    pub fn is_from_leader(self) -> bool {
-        matches!(self, Self::Append | Self::Heartbeat | Self::Snapshot)
-    }
-
-    /// Whether it responds to another message.
-    #[must_use]
-    pub fn is_response(self) -> bool {
-        matches!(
-            self,
-            Self::AppendResponse
-                | Self::VoteResponse
-                | Self::PreVoteResponse
-                | Self::HeartbeatResponse
-                | Self::ReadIndexResponse
-                | Self::LeaseResponse
-        )
-    }
-
-    /// The name in the text trace.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Proposal => "proposal",
-            Self::Append => "append",
-            Self::AppendResponse => "append-answer",
-            Self::VoteRequest => "vote-request",
-            Self::VoteResponse => "vote",
-            Self::PreVoteRequest => "pre-vote-request",
-            Self::PreVoteResponse => "pre-vote",
-            Self::Heartbeat => "heartbeat",
-            Self::HeartbeatResponse => "heartbeat-answer",
-            Self::Snapshot => "snapshot",
-            Self::ReadIndex => "read-index",
-            Self::ReadIndexResponse => "read-index-answer",
-            Self::TimeoutNow => "timeout-now",
-            Self::TransferLeader => "transfer-leader",
-            Self::LeaseRequest => "lease-question",
-            Self::LeaseResponse => "lease-answer",
-        }
-    }
-}
-
-/// The summary of a message, without its entries. The numbers are narrower than those of the
-/// raft crate; no run grows beyond them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Packet {
-    /// The kind of the message.
-    pub kind: MessageKind,
-    /// The sender.
-    pub from: NodeId,
-    /// The receiver.
-    pub to: NodeId,
-    /// Whether a response rejects the request.
-    pub reject: bool,
-    /// The sender's term; 0 where the raft crate sends none (proposals, read index).
-    pub term: u32,
-    /// Of an append, the index of the entry before the new ones (prevLogIndex); of a snapshot,
-    /// its last included index; of a response, the index that it acknowledges.
-    pub index: u32,
-    /// The term of the entry at `index` (prevLogTerm, lastIncludedTerm).
-    pub log_term: u32,
-    /// The leader's commit index.
-    pub commit: u32,
-    /// The number of entries, at most 65 535.
-    pub entries: u16,
-    /// Stands for the system's own name of the message (`systems::message_name`); 0 for that of its kind.
-    pub label: u8,
 }
 
 #[cfg(test)]

@@ -23,6 +23,7 @@
 //! - `run.rs`: a world of any system, as a run uses it;
 //! - `environment.rs`: everything around the programs, which is the state of the simulation;
 //! - `raft_message.rs`: the messages of the raft crate, for the systems that use it;
+//! - `note.rs`: what is recorded beside the events, such as a leader's nextIndex;
 //! - `queue.rs`: the scheduled events;
 //! - `nodes/`: starts and crashes of nodes, their clocks and disks, and how programs and world call
 //!   each other;
@@ -50,6 +51,8 @@ mod measurements;
 mod network;
 mod node_event;
 mod nodes;
+mod note;
+mod packet;
 pub mod promises;
 mod queue;
 pub mod raft_log;
@@ -70,12 +73,14 @@ pub use clients::{
     ConsistencyModel, Exercise, MaelstromOptions, Operation, Outcome, Output, ProgramAction,
     ProgramEvent, Topology, Workload,
 };
-pub use event::{Event, EventKind, LossReason, MessageKind, Packet, StreamEvent};
+pub use event::{Event, EventKind, LossReason, StreamEvent};
 pub use ids::{EventId, Slot};
 pub use measurements::Measurements;
 pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};
 pub use nodes::{Node, NodeClock, NodeHost, ShownContents, report_start};
-pub use raft_message::{LEASE_REQUEST, LEASE_RESPONSE};
+pub use note::{Note, PeerProgress, ProgressState};
+pub use packet::{MessageKind, Packet, RaftMessage};
+pub use raft_message::{LEASE_REQUEST, LEASE_RESPONSE, notes_of_outgoing};
 pub use run::Simulation;
 pub use service::{Service, ServiceMessage, Staleness};
 pub use setup::{

@@ -5,7 +5,7 @@ use raft::eraftpb::{Message, MessageType};
 
 use glassraft_base::NodeId;
 
-use super::{MessageKind, Packet};
+use super::{Message as _, MessageKind, Note, Packet, RaftMessage};
 
 /// The type of a message that forwards a call about a lease to the leader.
 pub const LEASE_REQUEST: MessageType = MessageType::MsgUnreachable;
@@ -16,7 +16,6 @@ pub const LEASE_RESPONSE: MessageType = MessageType::MsgSnapStatus;
 /// The numbers of a packet are narrower than those of the raft crate; no run grows beyond them.
 impl super::Message for Message {
     fn packet(&self, from: NodeId, to: NodeId) -> Packet {
-        let narrow = |number: u64| u32::try_from(number).unwrap_or(u32::MAX);
         let kind = kind_of(self.get_msg_type());
         let (index, log_term) = match kind {
             MessageKind::Snapshot => {
@@ -39,9 +38,45 @@ impl super::Message for Message {
         }
     }
 
+    #[inline]
+    fn in_full(&self, packet: Packet) -> Option<RaftMessage> {
+        let is_rejection = packet.kind == MessageKind::AppendResponse && packet.reject;
+        let is_transfer =
+            packet.kind == MessageKind::VoteRequest && self.context == raft::CAMPAIGN_TRANSFER;
+        (is_rejection || is_transfer).then(|| RaftMessage {
+            packet,
+            reject_hint: is_rejection.then(|| narrow(self.reject_hint)),
+            is_transfer,
+        })
+    }
+
     fn size(&self) -> u64 {
         self.encoded_len() as u64
     }
+}
+
+fn narrow(number: u64) -> u32 {
+    u32::try_from(number).unwrap_or(u32::MAX)
+}
+
+/// What to note about a message that the raft crate has just produced at a node, and that `waits` for the disk or not.
+/// Responses to heartbeats are left out, so that they cost nothing.
+pub fn notes_of_outgoing(
+    from: NodeId,
+    message: &Message,
+    waits: bool,
+) -> impl Iterator<Item = Note> {
+    let kind = message.get_msg_type();
+    let is_rejection = kind == MessageType::MsgAppendResponse && message.reject;
+    let is_noted = waits && kind != MessageType::MsgHeartbeatResponse;
+    // A node that is the only voter sends its own vote through its disk.
+    let to = NodeId::from_raft(message.to).filter(|to| is_noted && *to != from);
+    let waiting = to.map(|to| {
+        let packet = message.packet(from, to);
+        Note::Waiting(message.in_full(packet).unwrap_or(packet.into()))
+    });
+    let rejected = is_rejection.then_some(Note::Rejected(from));
+    waiting.into_iter().chain(rejected)
 }
 
 fn kind_of(message: MessageType) -> MessageKind {

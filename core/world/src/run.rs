@@ -4,7 +4,7 @@ use std::any::Any;
 
 use glassraft_base::{Micros, NodeId, RequestId};
 
-use super::{Action, ActionError, Event, Measurements};
+use super::{Action, ActionError, Event, Measurements, PeerProgress};
 
 /// A world, whichever system lives in it.
 ///
@@ -44,6 +44,9 @@ pub trait Simulation {
 
     /// The program on a node, for tests that compare it with what its events say.
     fn program(&self, node: NodeId) -> Option<&dyn Any>;
+
+    /// The progress that a leader holds, in no order; empty for other nodes.
+    fn progress(&self, node: NodeId) -> Vec<PeerProgress>;
 
     /// Since when two nodes can reach each other; `None` if they cannot.
     fn connected_since(&self, one: NodeId, other: NodeId) -> Option<Micros>;

@@ -178,6 +178,12 @@ impl SystemId {
         }
     }
 
+    /// Whether its nodes run the raft crate, so that a run records their Raft steps and the progress of their leaders.
+    #[must_use]
+    pub fn has_raft_log(self) -> bool {
+        matches!(self, Self::Etcd | Self::Consul)
+    }
+
     fn is_etcd(&self) -> bool {
         *self == Self::Etcd
     }

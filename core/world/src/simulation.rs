@@ -11,7 +11,8 @@ use super::environment::Environment;
 use super::nodes::{Node, NodeHost};
 use super::queue::ScheduledEvent;
 use super::{
-    Action, ActionError, Event, EventKind, Measurements, Parts, Setup, SetupError, Simulation,
+    Action, ActionError, Event, EventKind, Measurements, Parts, PeerProgress, Setup, SetupError,
+    Simulation,
 };
 
 /// A system whose nodes and clients live in a world: etcd, or one of its alternatives.
@@ -139,7 +140,11 @@ impl<S: System> World<S> {
     /// Runs `f` and appends the events that it emits to `events`.
     fn with_event_sink<R>(&mut self, events: &mut Vec<Event>, f: impl FnOnce(&mut Self) -> R) -> R {
         std::mem::swap(events, &mut self.environment.events);
+        let earlier = self.environment.events.len();
         let result = f(self);
+        if self.environment.events.len() > earlier {
+            self.environment.attach_notes();
+        }
         std::mem::swap(events, &mut self.environment.events);
         result
     }
@@ -278,6 +283,11 @@ impl<S: System> Simulation for World<S> {
     fn program(&self, node: NodeId) -> Option<&dyn Any> {
         let member = self.members.get(node.index())?;
         Some(member)
+    }
+
+    fn progress(&self, node: NodeId) -> Vec<PeerProgress> {
+        let member = self.members.get(node.index());
+        member.map_or_else(Vec::new, Node::progress)
     }
 
     fn connected_since(&self, one: NodeId, other: NodeId) -> Option<Micros> {

@@ -4,7 +4,7 @@ use std::fmt::Debug;
 
 use glassraft_base::{Micros, NodeId};
 
-use super::Packet;
+use super::{Packet, RaftMessage};
 
 /// The types of a system.
 pub trait Parts: Sized + 'static {
@@ -38,6 +38,11 @@ pub trait Parts: Sized + 'static {
 pub trait Message: Clone + Default + Debug {
     /// The summary for events.
     fn packet(&self, from: NodeId, to: NodeId) -> Packet;
+
+    /// The summary with the fields that it lacks; `None` if there are none.
+    fn in_full(&self, _packet: Packet) -> Option<RaftMessage> {
+        None
+    }
 
     /// The size on the network, in bytes.
     fn size(&self) -> u64;

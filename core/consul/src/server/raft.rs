@@ -22,7 +22,7 @@ use crate::state::{Command, State};
 use glassraft_base::etcd_api::Changes;
 use glassraft_base::{Behaviour, Change, Configuration, NodeId, Role, TimerKind};
 use glassraft_world::raft_log::{Entries, LogEntry, LogSnapshot as _, LogStorage, OwnSnapshot};
-use glassraft_world::{DurableState, NodeEvent};
+use glassraft_world::{DurableState, NodeEvent, notes_of_outgoing};
 
 use super::raft_node::RaftNode;
 use super::state::{Calls, Leadership, Reported, Server};
@@ -315,13 +315,15 @@ impl Server {
         let number = ready.number();
         self.last_update = number;
         self.send_all(ready.take_messages(), effects);
+        let mut waiting = ready.take_persisted_messages();
+        let must_wait = ready.must_sync() || self.raft.log().is_writing();
+        self.note_messages(&mut waiting, must_wait, effects);
         let log = self.raft.log_mut();
         if let Some(hard_state) = ready.hs() {
             log.set_hard_state(hard_state.clone());
         }
         let has_snapshot = ready.snapshot().get_metadata().index > 0;
         let installed = self.received.take_if(|_| has_snapshot);
-        let waiting = ready.take_persisted_messages();
         if ready.must_sync() {
             let mut entries = ready.take_entries();
             let entries = log.write(installed.clone(), &mut entries, waiting, effects.pool);
@@ -368,14 +370,7 @@ impl Server {
     fn send_all(&mut self, mut messages: Vec<Message>, effects: &mut Effects<'_>) {
         messages.sort_by_key(|message| message.to);
         for mut message in messages {
-            let is_about_vote = matches!(
-                message.get_msg_type(),
-                MessageType::MsgRequestVote | MessageType::MsgRequestVoteResponse
-            );
-            if is_about_vote && self.behaviour.has(Change::ConsulVotes) {
-                // Candidates of `hashicorp/raft` learn nothing about committed entries.
-                (message.commit, message.commit_term) = (0, 0);
-            }
+            self.make_vote_plain(&mut message);
             let is_snapshot = message.get_msg_type() == MessageType::MsgSnapshot;
             let snapshot = self
                 .raft
@@ -386,6 +381,27 @@ impl Server {
             if let Some(to) = NodeId::from_raft(message.to) {
                 effects.send(to, Body::Raft(Box::new(message), snapshot));
             }
+        }
+    }
+
+    /// Notes what a node that does not lead has decided to send, and whether it `waits` for the disk.
+    fn note_messages(&self, messages: &mut [Message], waits: bool, effects: &mut Effects<'_>) {
+        for message in messages {
+            if message.to != self.node.raft_id() {
+                self.make_vote_plain(message);
+            }
+            notes_of_outgoing(self.node, message, waits).for_each(|note| effects.note(note));
+        }
+    }
+
+    fn make_vote_plain(&self, message: &mut Message) {
+        let is_about_vote = matches!(
+            message.get_msg_type(),
+            MessageType::MsgRequestVote | MessageType::MsgRequestVoteResponse
+        );
+        if is_about_vote && self.behaviour.has(Change::ConsulVotes) {
+            // Candidates of `hashicorp/raft` learn nothing about committed entries.
+            (message.commit, message.commit_term) = (0, 0);
         }
     }
 

@@ -9,6 +9,7 @@ use raft::{Config, INVALID_ID, RawNode, Ready, StateRole};
 use crate::snapshot::Snapshot;
 use glassraft_base::{NodeId, Role};
 use glassraft_world::raft_log::{LogStorage, campaign_as_only_voter};
+use glassraft_world::{PeerProgress, ProgressState};
 
 pub(crate) struct RaftNode {
     raw: RawNode<LogStorage<Snapshot>>,
@@ -68,6 +69,26 @@ impl RaftNode {
 
     pub(super) fn is_log_durable(&self) -> bool {
         self.raw.raft.raft_log.persisted >= self.last_index()
+    }
+
+    /// What a leader believes about the log of each member, itself included, in no order. Other nodes have none.
+    pub(crate) fn progress(&self) -> impl Iterator<Item = PeerProgress> {
+        let raft = &self.raw.raft;
+        let members = (raft.state == StateRole::Leader).then(|| raft.prs().iter());
+        members.into_iter().flatten().filter_map(|(id, progress)| {
+            let state = match progress.state {
+                raft::ProgressState::Probe => ProgressState::Probe,
+                raft::ProgressState::Replicate => ProgressState::Replicate,
+                raft::ProgressState::Snapshot => ProgressState::Snapshot,
+            };
+            let peer = NodeId::from_raft(*id)?;
+            Some(PeerProgress::new(
+                peer,
+                state,
+                progress.next_idx,
+                progress.matched,
+            ))
+        })
     }
 
     pub(super) fn campaign(&mut self) {

@@ -51,7 +51,7 @@ use glassraft_base::{
     BrokenRule, Change, Clock, Configuration, HaltReason, Micros, NodeId, NodeOptions, RequestId,
     Role,
 };
-use glassraft_world::{Node, NodeEvent};
+use glassraft_world::{Node, NodeEvent, PeerProgress};
 
 use database::DataDir;
 use identity::{Identity, InitialCluster, JoinRecord};
@@ -176,6 +176,8 @@ impl Member {
                 self.removed_at = Some(requested_at);
             }
             self.halt(reason, host);
+        } else {
+            host.end_raft_step(server.progress());
         }
     }
 
@@ -440,6 +442,13 @@ impl Node<Etcd> for Member {
         known.is_some_and(|known| self.replaced_ids.contains(&known.id))
     }
 
+    fn progress(&self) -> Vec<PeerProgress> {
+        self.server()
+            .into_iter()
+            .flat_map(Server::progress)
+            .collect()
+    }
+
     fn next_tick_us(&self) -> Micros {
         self.next_options.as_ref().unwrap_or(self.options()).tick_us
     }
@@ -498,6 +507,7 @@ impl Node<Etcd> for Member {
             }
             crashed @ State::Crashed(_) => crashed,
         };
+        host.end_raft_step(std::iter::empty());
     }
 
     /// Stops the node because of a fatal error or its removal. As in a crash, writes that were not

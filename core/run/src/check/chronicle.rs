@@ -1,4 +1,4 @@
-//! What has happened in a run, as far as conditions ask for it: crashes, elections, reads and writes.
+//! What has happened in a run, as far as conditions ask for it: crashes, elections, rejections, reads and writes.
 
 use std::collections::VecDeque;
 
@@ -6,10 +6,10 @@ use crate::systems;
 use glassraft_base::etcd_api::{RangeRequest, Request, RequestUnion, Response, TxnRequest};
 use glassraft_base::{HaltReason, Micros, NodeId, RequestId, Role};
 use glassraft_world::{
-    Event, EventId, EventKind, KeyAccess, NodeEvent, Outcome, Output, ProgramEvent, SystemId,
+    Event, EventId, EventKind, KeyAccess, NodeEvent, Note, Outcome, Output, ProgramEvent, SystemId,
 };
 
-/// The maximum number of crashes, of elections, and of reads and writes together. The oldest are forgotten.
+/// The maximum number of crashes, of elections, of rejections, and of reads and writes together. The oldest are forgotten.
 const MAX_RECORDS: usize = 1_000;
 
 /// The longest key or value that is kept. A longer one counts as unknown.
@@ -64,6 +64,8 @@ pub struct Chronicle {
     pub crashes: VecDeque<(EventId, NodeId)>,
     /// The nodes that became leaders.
     pub elections: VecDeque<(EventId, NodeId)>,
+    /// The nodes that rejected an append because their logs did not match.
+    pub rejections: VecDeque<(EventId, NodeId)>,
     pub accesses: VecDeque<Access>,
     /// The node that is about to stop because it was removed, which is no crash.
     leaving: Option<NodeId>,
@@ -75,6 +77,11 @@ impl Chronicle {
     /// Reads the next event of a run.
     pub fn observe(&mut self, system: SystemId, id: EventId, event: &Event) {
         self.now = event.at;
+        for note in event.notes() {
+            if let Note::Rejected(node) = note {
+                record(&mut self.rejections, (id, *node));
+            }
+        }
         match &event.kind {
             EventKind::Node { node, event: inner } => self.observe_node(id, *node, inner),
             EventKind::Requested {

@@ -2,10 +2,12 @@
 
 mod causes;
 mod filter;
+mod raft_steps;
 mod timeline;
 
 pub use causes::{Causes, ChainEnd};
 pub use filter::{EventClass, EventFilter, FilteredEvents};
+pub(crate) use raft_steps::{is_notable, is_of_raft};
 pub use timeline::{MarkKind, MarkedAction, Timeline, TimelineCut, TimelineMark, TimelineSpan};
 
 use std::collections::VecDeque;

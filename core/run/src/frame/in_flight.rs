@@ -1,7 +1,7 @@
 //! Messages in flight.
 
 use glassraft_base::Micros;
-use glassraft_world::{EventId, Packet, Slot};
+use glassraft_world::{EventId, Packet, RaftMessage, Slot};
 
 /// A message that was sent and has not arrived.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -22,6 +22,9 @@ pub struct InFlightMessage {
     rescheduled_at: Micros,
     /// The progress at `rescheduled_at`.
     progress_before: f32,
+    /// See [`RaftMessage`].
+    reject_hint: Option<u32>,
+    is_transfer: bool,
 }
 
 impl InFlightMessage {
@@ -35,7 +38,18 @@ impl InFlightMessage {
             is_delayed: false,
             rescheduled_at: sent_at,
             progress_before: 0.0,
+            reject_hint: None,
+            is_transfer: false,
         }
+    }
+
+    /// The message with the fields that its packet lacks.
+    #[must_use]
+    pub fn message(&self) -> RaftMessage {
+        let mut message = RaftMessage::from(self.packet);
+        message.reject_hint = self.reject_hint;
+        message.is_transfer = self.is_transfer;
+        message
     }
 
     /// How far it has travelled at `now`: 0 at the sender, 1 at the receiver. Its speed is
@@ -113,6 +127,14 @@ impl InFlightMessages {
             self.0.resize(index + 1, None);
         }
         self.0[index] = Some(message);
+    }
+
+    /// Adds the fields that the packet of a message lacks.
+    pub(super) fn complete(&mut self, slot: Slot, full: &RaftMessage) {
+        if let Some(Some(message)) = self.0.get_mut(slot as usize) {
+            message.reject_hint = full.reject_hint;
+            message.is_transfer = full.is_transfer;
+        }
     }
 
     pub(super) fn reschedule(&mut self, slot: Slot, now: Micros, arrives_at: Option<Micros>) {

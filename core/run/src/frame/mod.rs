@@ -18,6 +18,7 @@ mod merge;
 mod news;
 mod node;
 mod programs;
+mod progress;
 mod report;
 mod shared_keyspace;
 mod shared_log;
@@ -48,7 +49,7 @@ use glassraft_base::etcd_api::{self, MemberInfo, Response};
 use glassraft_base::{BrokenRules, Micros, NodeId, NodeOptions, RequestId, Role};
 use glassraft_world::{
     Action, Event, EventId, EventKind, Exercise, LossReason, MessageFault, NodeEvent, Packet,
-    ProgramEvent, StreamEvent, Topology, Workload,
+    PeerProgress, ProgramEvent, StreamEvent, Topology, Workload,
 };
 
 /// How long a lost message stays in the frame.
@@ -121,6 +122,8 @@ pub struct Frame {
     last_original: Option<(EventId, Packet)>,
     /// The rules that nodes were set to break during the run.
     newly_broken: BrokenRules,
+    /// The progress of each leader, as of the end of its last step.
+    progress: Rc<BTreeMap<NodeId, Rc<[PeerProgress]>>>,
 }
 
 impl Frame {
@@ -150,6 +153,7 @@ impl Frame {
             messages_sent: 0,
             last_original: None,
             newly_broken: BrokenRules::default(),
+            progress: Rc::default(),
         }
     }
 
@@ -241,6 +245,9 @@ impl Frame {
                 }
             }
             _ => self.apply_rare(id, event),
+        }
+        if !event.notes().is_empty() {
+            self.apply_notes(event);
         }
     }
 

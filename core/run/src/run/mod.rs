@@ -4,6 +4,7 @@ mod changes;
 mod inbox;
 mod key_history;
 mod own_work;
+mod raft_step;
 mod recording;
 mod search;
 mod seek;
@@ -11,10 +12,11 @@ mod steps;
 
 pub use inbox::ProgramUpdate;
 pub use key_history::{KeyHistory, KeyVersion, MAX_KEY_VERSIONS};
+pub use raft_step::{MAX_RAFT_LOOK_BACK, RaftStep, RaftStepTracker, RaftTrigger};
 pub use recording::{Receipt, RecordedAction, Recording};
 pub use search::{SEARCH_LIMIT_US, Search, SearchProgress};
 pub use seek::SeekError;
-pub use steps::{StepKind, StepMatcher};
+pub use steps::{StepBy, StepKind, StepMatcher};
 
 use std::fmt;
 
@@ -22,7 +24,9 @@ use crate::systems;
 use glassraft_base::etcd_api::{RequestResult, StatusResponse, StreamUpdate};
 use glassraft_base::{Behaviour, Micros, NodeId, RequestId};
 use glassraft_etcd::member::{Member, MemberView};
-use glassraft_world::{Action, ActionError, EventId, Measurements, Setup, SetupError, Simulation};
+use glassraft_world::{
+    Action, ActionError, EventId, Measurements, PeerProgress, Setup, SetupError, Simulation,
+};
 
 use super::frame::KeyFrames;
 use super::{Frame, Timeline, Trace, TraceLimits};
@@ -184,6 +188,15 @@ impl Run {
     pub fn view(&self, node: NodeId) -> Option<MemberView<'_>> {
         let member: &Member = self.world.program(node)?.downcast_ref()?;
         Some(member.view())
+    }
+
+    /// The progress that a leader really holds, by ascending peer, for tests that compare a frame with it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn real_progress(&self, leader: NodeId) -> Vec<PeerProgress> {
+        let mut peers = self.world.progress(leader);
+        peers.sort_unstable_by_key(PeerProgress::peer);
+        peers
     }
 
     /// What a member of etcd says of itself, read without a request; `None` while it is down.

@@ -1,9 +1,10 @@
 //! Stepping from one event of a kind to the next or the previous one.
 
+use crate::Trace;
 use glassraft_base::Micros;
-use glassraft_world::EventId;
+use glassraft_world::{Event, EventId};
 
-use super::steps::{StepKind, StepMatcher};
+use super::steps::{StepBy, StepKind, StepMatcher};
 use super::{Run, STEPS_PER_CHECK, SeekError};
 
 /// How far a [`Search`] lets the world run, in µs. Most requests end within this time, and an
@@ -17,7 +18,15 @@ impl Run {
     /// # Errors
     /// Events in between were dropped, or there are fewer than `events` events.
     pub fn next_event_of(&self, kind: StepKind, events: u64) -> Result<Option<EventId>, SeekError> {
-        let mut matcher = self.matcher_after(kind, events)?;
+        self.next_step_end(kind.into(), events)
+    }
+
+    /// The last event of the next step after the first `events` events; `None` if there is none yet.
+    ///
+    /// # Errors
+    /// Events in between were dropped, or there are fewer than `events` events.
+    pub fn next_step_end(&self, by: StepBy, events: u64) -> Result<Option<EventId>, SeekError> {
+        let mut matcher = self.step_ends_after(by, events)?;
         let mut later = self.trace.since(EventId(events));
         let next = later.find(|(id, event)| matcher.matches(&self.trace, *id, event));
         Ok(next.map(|(id, _)| id))
@@ -57,6 +66,34 @@ impl Run {
         Ok(None)
     }
 
+    /// The last event of the latest step that has ended among the first `events - 1` events; `None` if there is none.
+    ///
+    /// # Errors
+    /// Events in between were dropped, or there are fewer than `events` events.
+    pub fn previous_step_end(&self, by: StepBy, events: u64) -> Result<Option<EventId>, SeekError> {
+        if let Some(kind) = by.kind() {
+            return self.previous_event_of(kind, events);
+        }
+        if events > self.frame.events {
+            return Err(SeekError::Future);
+        }
+        let dropped = self.trace.dropped();
+        let mut earlier = (dropped..events.saturating_sub(1)).rev().map(EventId);
+        match earlier.find(|id| self.trace.raft_step_ending(*id).is_some()) {
+            None if dropped > 0 => Err(SeekError::Dropped),
+            found => Ok(found),
+        }
+    }
+
+    fn step_ends_after(&self, by: StepBy, events: u64) -> Result<StepEnds, SeekError> {
+        match by {
+            StepBy::Kind(kind) => self.matcher_after(kind, events).map(StepEnds::Kind),
+            StepBy::Raft if events < self.trace.dropped() => Err(SeekError::Dropped),
+            StepBy::Raft if events > self.frame.events => Err(SeekError::Future),
+            StepBy::Raft => Ok(StepEnds::Raft),
+        }
+    }
+
     /// A matcher for the events after the first `events`.
     fn matcher_after(&self, kind: StepKind, events: u64) -> Result<StepMatcher, SeekError> {
         if events < self.trace.dropped() {
@@ -68,6 +105,22 @@ impl Run {
             return Ok(StepMatcher::new(kind, &self.frame));
         }
         Ok(StepMatcher::new(kind, &self.frame_after(events)?))
+    }
+}
+
+/// Tells which events end a step. It has to be shown every event.
+#[derive(Clone, Debug)]
+enum StepEnds {
+    Kind(StepMatcher),
+    Raft,
+}
+
+impl StepEnds {
+    fn matches(&mut self, trace: &Trace, id: EventId, event: &Event) -> bool {
+        match self {
+            Self::Kind(matcher) => matcher.matches(trace, id, event),
+            Self::Raft => event.ends_raft_step() && trace.raft_step_ending(id).is_some(),
+        }
     }
 }
 
@@ -85,7 +138,7 @@ pub enum SearchProgress {
 /// A search for the next event of a kind that lets the world run on where the trace ends.
 #[derive(Clone, Debug)]
 pub struct Search {
-    matcher: StepMatcher,
+    matcher: StepEnds,
     /// The number of events searched so far.
     searched: u64,
     until: Micros,
@@ -97,8 +150,16 @@ impl Search {
     /// # Errors
     /// Later events were dropped, or there are fewer than `events` events.
     pub fn new(run: &Run, kind: StepKind, events: u64) -> Result<Self, SeekError> {
+        Self::by(run, kind.into(), events)
+    }
+
+    /// Starts a search for the end of the next step after the first `events` events.
+    ///
+    /// # Errors
+    /// Later events were dropped, or there are fewer than `events` events.
+    pub fn by(run: &Run, by: StepBy, events: u64) -> Result<Self, SeekError> {
         Ok(Self {
-            matcher: run.matcher_after(kind, events)?,
+            matcher: run.step_ends_after(by, events)?,
             searched: events,
             until: run.now().saturating_add(SEARCH_LIMIT_US),
         })

@@ -29,6 +29,33 @@ pub enum StepKind {
     Change,
 }
 
+/// What to step by.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StepBy {
+    /// Events of a kind.
+    Kind(StepKind),
+    /// The [steps of Raft](crate::RaftStep) that change or decide something. Only etcd and Consul have them.
+    Raft,
+}
+
+impl StepBy {
+    /// The kind of events, if it is one.
+    #[must_use]
+    pub fn kind(self) -> Option<StepKind> {
+        match self {
+            Self::Kind(kind) => Some(kind),
+            Self::Raft => None,
+        }
+    }
+}
+
+impl From<StepKind> for StepBy {
+    fn from(kind: StepKind) -> Self {
+        Self::Kind(kind)
+    }
+}
+
 /// Tells whether an event is of a kind. It has to be shown every event, because a change of role
 /// or commit index depends on the state before.
 #[derive(Clone, Debug)]

@@ -82,7 +82,11 @@ impl<S: System> World<S> {
             let link = (packet.from, packet.to);
             *measured.received_bytes.entry(link).or_default() += message.size();
         }
-        environment.emit(EventKind::Delivered { sent, packet, slot });
+        environment.emit_about(
+            packet,
+            &message,
+            EventKind::Delivered { sent, packet, slot },
+        );
         member.deliver(packet.from, &mut message, &mut environment.host(to));
         environment.network.recycle(message);
     }
@@ -111,11 +115,15 @@ impl<S: Parts> Environment<S> {
             return;
         }
         let slot = self.network.next_slot();
-        let sent = self.emit(EventKind::Sent {
+        let sent = self.emit_about(
             packet,
-            arrives_at,
-            slot,
-        });
+            message,
+            EventKind::Sent {
+                packet,
+                arrives_at,
+                slot,
+            },
+        );
         let in_flight = InFlight::undisturbed(sent, packet, arrives_at);
         let arrival = in_flight.scheduled_arrival(slot);
         self.network.insert(in_flight, message);
@@ -148,11 +156,15 @@ impl<S: Parts> Environment<S> {
         message: &mut S::Message,
     ) -> EventId {
         let slot = self.network.next_slot();
-        let sent = self.emit(EventKind::Sent {
+        let sent = self.emit_about(
             packet,
-            arrives_at: transmission.arrives_at,
-            slot,
-        });
+            message,
+            EventKind::Sent {
+                packet,
+                arrives_at: transmission.arrives_at,
+                slot,
+            },
+        );
         let lost = match transmission.outcome {
             TransmissionOutcome::LostAtSend(reason) => Some(reason),
             TransmissionOutcome::Arrives | TransmissionOutcome::LostAt(_) => {
@@ -161,12 +173,16 @@ impl<S: Parts> Environment<S> {
             }
         };
         if let Some(reason) = lost {
-            self.emit(EventKind::Lost {
-                sent,
+            self.emit_about(
                 packet,
-                slot,
-                reason,
-            });
+                message,
+                EventKind::Lost {
+                    sent,
+                    packet,
+                    slot,
+                    reason,
+                },
+            );
             return sent;
         }
         let in_flight = InFlight::new(sent, packet, transmission);
@@ -182,13 +198,14 @@ impl<S: Parts> Environment<S> {
             return;
         };
         let (sent, packet) = (in_flight.sent, in_flight.packet);
-        self.network.recycle(boxed);
-        self.emit(EventKind::Lost {
+        let lost = EventKind::Lost {
             sent,
             packet,
             slot,
             reason,
-        });
+        };
+        self.emit_about(packet, &boxed, lost);
+        self.network.recycle(boxed);
     }
 
     /// Loses all messages from a node and to it, as it has moved to another cluster.

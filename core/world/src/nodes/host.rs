@@ -1,8 +1,10 @@
 //! The environment as one member sees it.
 
+use std::rc::Rc;
+
 use crate::environment::{Environment, FailedNode};
 use crate::queue::ScheduledEvent;
-use crate::{EventKind, Message as _, NodeEvent, Parts};
+use crate::{EventKind, Message as _, NodeEvent, Note, Parts, PeerProgress};
 use glassraft_base::{Clock, HaltReason, Micros, NodeId};
 
 /// The program on a node, as the world calls it.
@@ -23,6 +25,11 @@ pub trait Node<S: Parts> {
     /// Whether another node takes this one for a removed one that it replaces. It then refuses the other's messages.
     fn is_mistaken_by(&self, _sender: &Self) -> bool {
         false
+    }
+
+    /// The progress that a Raft leader holds, in no order. Tests compare frames with it.
+    fn progress(&self) -> Vec<PeerProgress> {
+        Vec::new()
     }
 
     /// The time between two ticks of the clock from the next start on, in µs.
@@ -96,6 +103,49 @@ impl<S: Parts> NodeHost<'_, S> {
     /// The virtual time. It does not change during a call to a node.
     pub fn now(&self) -> Micros {
         self.environment.now
+    }
+
+    /// The node that is called.
+    pub fn node(&self) -> NodeId {
+        self.node
+    }
+
+    /// Records a fact beside the events of the present Raft step.
+    pub fn note(&mut self, note: Note) {
+        self.environment.notes.push(note);
+    }
+
+    /// Ends a Raft step: the node has done everything that follows from one input. `progress` is what it holds now, in
+    /// any order, and is empty unless the node leads.
+    #[inline]
+    pub fn end_raft_step(&mut self, progress: impl Iterator<Item = PeerProgress>) {
+        let (environment, node) = (&mut *self.environment, self.node);
+        let present = &mut environment.sorted_progress;
+        present.clear();
+        present.extend(progress);
+        present.sort_unstable_by_key(PeerProgress::peer);
+        let noted = &mut environment.nodes[node.index()].progress;
+        if **noted != **present {
+            let is_other = |progress: &&PeerProgress| progress.peer() != node;
+            let is_about_others = noted
+                .iter()
+                .filter(is_other)
+                .ne(present.iter().filter(is_other));
+            *noted = Rc::from(&present[..]);
+            environment.notes.push(Note::Progress {
+                leader: node,
+                peers: Rc::clone(noted),
+                is_about_others,
+            });
+        }
+        if environment.mark_raft_step(node) {
+            environment.attach_notes();
+        } else {
+            // They would count as messages of the step whose event takes the notes.
+            environment
+                .notes
+                .retain(|note| !matches!(note, Note::Waiting(_)));
+        }
     }
 
     /// Records an event inside the node.

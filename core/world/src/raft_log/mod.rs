@@ -251,6 +251,11 @@ impl<S: LogSnapshot> LogStorage<S> {
         });
     }
 
+    /// Whether a write is pending, so that messages have to wait.
+    pub fn is_writing(&self) -> bool {
+        !self.writes.is_empty()
+    }
+
     /// Lets messages wait for the newest write. Returns them if no write is pending.
     pub fn wait_for_write(&mut self, messages: Vec<Message>) -> Option<Vec<Message>> {
         let Some(newest) = self.writes.back_mut() else {

@@ -25,7 +25,7 @@ use crate::member::database::{DataDir, Database, Stored, before_last_write};
 use glassraft_base::etcd_api::{Error, HashKvResponse, MemberInfo, Response, ResponseHeader};
 use glassraft_base::{BrokenRule, Change, Clock, Configuration, HaltReason, Micros, NodeId, Role};
 use glassraft_catalog::Catalog;
-use glassraft_world::NodeEvent;
+use glassraft_world::{NodeEvent, PeerProgress};
 
 use super::MemberView;
 use super::identity::Identity;
@@ -329,6 +329,11 @@ impl Server {
     /// The role and the known leader.
     pub(crate) fn role(&self) -> (Role, Option<NodeId>) {
         (self.reported.role, self.reported.leader)
+    }
+
+    /// What a leader believes about the log of each member.
+    pub(crate) fn progress(&self) -> impl Iterator<Item = PeerProgress> {
+        self.raft.progress()
     }
 
     /// Whether clients can connect.

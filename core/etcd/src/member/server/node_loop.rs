@@ -27,7 +27,7 @@ use raft::Ready;
 use raft::eraftpb::{Message, MessageType};
 
 use crate::Host;
-use crate::message::send_message;
+use crate::message::{note_messages, send_message};
 use glassraft_base::{BrokenRule, Clock, HaltReason};
 use glassraft_world::{LEASE_REQUEST, LEASE_RESPONSE, NodeEvent};
 
@@ -163,7 +163,10 @@ impl Server {
         let may_serve_reads = !has_only_messages(&ready);
         let committed = ready.take_committed_entries();
         let read_states = ready.take_read_states();
-        let (mut at_once, after_write) = self.take_messages(&mut ready);
+        let (mut at_once, mut after_write) = self.take_messages(&mut ready);
+        let must_wait = ready.must_sync() || self.raft.log().is_writing();
+        note_messages(host, &mut at_once, false);
+        note_messages(host, &mut after_write, must_wait);
 
         // 1. Persist. The messages come back if no write is pending, so that they have nothing to wait for.
         let released = self.persist(&mut ready, after_write, host);

@@ -7,12 +7,13 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use raft::eraftpb::{ConfChange, ConfChangeV2, ConfState, Entry, Message, MessageType};
-use raft::{Config, ProgressState, RawNode, ReadOnlyOption, Ready, SnapshotStatus, StateRole};
+use raft::{Config, RawNode, ReadOnlyOption, Ready, SnapshotStatus, StateRole};
 
 use crate::member::identity::Identity;
 use crate::member::snapshot::{Log, SnapshotState};
 use glassraft_base::{BrokenRule, Change, NodeId, Role, TimerKind};
 use glassraft_world::raft_log::{Entries, EntryPool, OwnSnapshot, campaign_as_only_voter};
+use glassraft_world::{PeerProgress, ProgressState};
 
 /// The maximum number of read index requests that a new leader keeps. It drops others, and their senders repeat them.
 const MAX_EARLY_READS: usize = 1_000;
@@ -128,10 +129,30 @@ impl RaftNode {
         Some(self.raw.raft.prs().get(member)?.matched)
     }
 
+    /// What a leader believes about the log of each member, itself included, in no order. Other nodes have none.
+    pub(super) fn progress(&self) -> impl Iterator<Item = PeerProgress> {
+        let raft = &self.raw.raft;
+        let members = (raft.state == StateRole::Leader).then(|| raft.prs().iter());
+        members.into_iter().flatten().filter_map(|(id, progress)| {
+            let state = match progress.state {
+                raft::ProgressState::Probe => ProgressState::Probe,
+                raft::ProgressState::Replicate => ProgressState::Replicate,
+                raft::ProgressState::Snapshot => ProgressState::Snapshot,
+            };
+            let peer = NodeId::from_raft(*id)?;
+            Some(PeerProgress::new(
+                peer,
+                state,
+                progress.next_idx,
+                progress.matched,
+            ))
+        })
+    }
+
     /// Whether a member has yet to acknowledge a snapshot that this leader has sent.
     pub(super) fn awaits_snapshot_response(&self, member: u64) -> bool {
         let progress = self.raw.raft.prs().get(member);
-        progress.is_some_and(|progress| progress.state == ProgressState::Snapshot)
+        progress.is_some_and(|progress| progress.state == raft::ProgressState::Snapshot)
     }
 
     pub(super) fn report_lost_snapshot(&mut self, member: u64) {

@@ -1,0 +1,101 @@
+//! What is recorded beside the events. Notes have no number, and are part of no text, hash or export, so new kinds of
+//! them leave old runs as they were.
+
+use std::rc::Rc;
+
+use glassraft_base::NodeId;
+
+use super::RaftMessage;
+
+/// A fact that an event carries along.
+#[derive(Clone, Debug)]
+pub enum Note {
+    /// The message of the event, if its packet does not tell everything.
+    Message(RaftMessage),
+    /// A message that the node has produced in this step, and that leaves once its disk has synced.
+    Waiting(RaftMessage),
+    /// The node has rejected an append, because its log does not match.
+    Rejected(NodeId),
+    /// A leader's progress has changed.
+    Progress {
+        leader: NodeId,
+        /// By ascending peer; empty if the node no longer leads.
+        peers: Rc<[PeerProgress]>,
+        /// Whether more has changed than the leader's record of its own disk.
+        is_about_others: bool,
+    },
+}
+
+/// How a leader sends entries to a member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ProgressState {
+    /// The leader does not know where the logs match, so it sends one append at a time.
+    Probe,
+    /// The logs match, so the leader sends entries without waiting for acknowledgements.
+    Replicate,
+    /// The leader has sent a snapshot, and waits for the response.
+    Snapshot,
+}
+
+impl ProgressState {
+    /// The name in the console.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Probe => "probe",
+            Self::Replicate => "replicate",
+            Self::Snapshot => "snapshot",
+        }
+    }
+}
+
+/// What a leader believes about the log of one member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PeerProgress {
+    peer: NodeId,
+    state: ProgressState,
+    /// The indexes are as narrow as those of a packet, because a trace holds many of them.
+    next_index: u32,
+    match_index: u32,
+}
+
+impl PeerProgress {
+    /// The progress as a system reads it from the raft crate.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn new(peer: NodeId, state: ProgressState, next_index: u64, match_index: u64) -> Self {
+        let narrow = |index: u64| u32::try_from(index).unwrap_or(u32::MAX);
+        Self {
+            peer,
+            state,
+            next_index: narrow(next_index),
+            match_index: narrow(match_index),
+        }
+    }
+
+    /// The member.
+    #[must_use]
+    pub fn peer(&self) -> NodeId {
+        self.peer
+    }
+
+    /// The index of the next entry to send (nextIndex). Unlike in the paper, a leader that replicates raises it as
+    /// soon as it sends entries.
+    #[must_use]
+    pub fn next_index(&self) -> u64 {
+        self.next_index.into()
+    }
+
+    /// The index of the last entry that the member is known to have (matchIndex).
+    #[must_use]
+    pub fn match_index(&self) -> u64 {
+        self.match_index.into()
+    }
+
+    /// How the leader sends entries to the member.
+    #[must_use]
+    pub fn state(&self) -> ProgressState {
+        self.state
+    }
+}

@@ -31,6 +31,9 @@ You can combine conditions with `and' and negate them with `not':
   leader with majority                             a leader that a majority still follows
   term | commit | applied | last | synced | snapshot | revision   (or: commit index, …)
       = != > >= < <= NUMBER [on NODE|leader|all]   without `on', the highest value on any node
+  next-index NODE | match-index NODE               the leader's nextIndex or matchIndex for NODE
+      = != > >= < <= NUMBER [on NODE]              without `on', the leader with the highest term
+  rejections [of NODE] = != > >= < <= NUMBER       AppendEntries that have failed the consistency check
   event = != > >= < <= NUMBER                      the latest event, numbered as in `trace'
   time = != > >= < <= TIME                         the time since the start of the run
   NODE is up|down|paused|removed|ROLE              role NODE ROLE
@@ -189,23 +192,27 @@ topics! {
         ["until leader", "until leader with majority", "until leader changes", "until no leader within 10s", "until commit >= 9 on n2",
         "until value /k = v on all and quiet", "until term > 3", "until request 7 answered", "until role n3 candidate",
         "until a property is violated within 5s", "until event >= 900", "until time >= 30s",
-        "until leaders >= 2", "until no leader for 5s", "until failed writes > 0 while no majority", "until no leader then leader"],
+        "until leaders >= 2", "until no leader for 5s", "until failed writes > 0 while no majority", "until no leader then leader",
+        "until next-index n3 = 5", "until rejections of n3 >= 1"],
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
         "request", "quiet", "a", "property", "violated", "changes", "with", "majority", "on", "and", "within", "all", "is",
         "logged", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections", "writes", "reads",
-        "ok", "failed", "lost", "stale", "for", "while"];
+        "ok", "failed", "lost", "stale", "for", "while", "next-index", "match-index", "rejections"];
     Expect: "time", "expect", ["expect CONDITION", "expect output [%JOB] TEXT", "expect exit STATUS"], "check a condition, or a client's output or exit status", CONDITIONS,
         ["expect leader n2", "expect not value /k = v on n2", "expect n3 is down", "expect revision >= 5 on all",
         "expect no property is violated", "expect time < 1m", "expect output OK", "expect output %1 OK",
-        "expect exit 0", "expect crashes <= 2", "expect stale reads = 0", "expect logged /k = v on 3 nodes"],
+        "expect exit 0", "expect crashes <= 2", "expect stale reads = 0", "expect logged /k = v on 3 nodes",
+        "expect match-index n3 >= 4 on n1", "expect rejections = 0"],
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
         "request", "quiet", "property", "violated", "on", "and", "all", "is", "output", "exit",
         "logged", "majority", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections",
-        "writes", "reads", "ok", "failed", "lost", "stale"];
+        "writes", "reads", "ok", "failed", "lost", "stale", "next-index", "match-index", "rejections"];
 
-    Show: "looking", "show", ["show [KEY]"], "print each node's state, or its value for a key",
+    Show: "looking", "show", ["show [KEY]", "show --progress"], "print each node's state, or its value for a key",
         "Without KEY, it also reports any violated properties, in the line labelled `promises'.\n\
-         A Kubernetes object is printed field by field.", ["show", "show /shelf/4"], [];
+         A Kubernetes object is printed field by field. --progress prints the nextIndex and matchIndex\n\
+         that each leader of etcd or Consul keeps for its peers.",
+        ["show", "show /shelf/4", "show --progress"], ["--progress"];
     Log: "looking", "log", ["log NODE [COUNT]"], "print the last entries of a node's log", "", ["log n2", "log leader 5"], ["leader"];
     Messages: "looking", "messages", ["messages [COUNT]"], "print the messages in flight", "", ["messages", "messages 5"], [];
     Trace: "looking", "trace", ["trace [COUNT]"], "print the most recent events", "", ["trace", "trace 50"], [];

@@ -19,9 +19,13 @@ use super::command::{LabCommand, LabResult};
 const DEFAULT_LINES: usize = 20;
 const MAX_LINES: usize = 1_000;
 
-/// `show [KEY]`.
+/// `show [KEY]` and `show --progress`.
 pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) -> LabResult {
     let frame = args.frame();
+    if args.take("--progress") {
+        args.end()?;
+        return progress(run.setup().system, frame).map(LabCommand::Print);
+    }
     if !args.is_empty() {
         let key = args.parse("a key", |word| Some(word.to_owned()))?;
         args.end()?;
@@ -44,6 +48,34 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
         promises(run, observer),
     );
     Ok(LabCommand::Print(text))
+}
+
+/// What each leader believes about the logs of its peers.
+fn progress(system: SystemId, frame: &Frame) -> Result<String, LabError> {
+    if !system.has_raft_log() {
+        let message = "only the leaders of etcd and Consul report nextIndex and matchIndex";
+        return Err(LabError::failed(message));
+    }
+    if frame.leader().is_none() {
+        return Ok("there is no leader\n".to_owned());
+    }
+    let mut rows =
+        vec![["leader", "term", "peer", "nextIndex", "matchIndex", "state"].map(str::to_owned)];
+    for leader in &frame.nodes {
+        let members = frame.progress_of(leader.node).iter();
+        let peers = members.filter(|progress| progress.peer() != leader.node);
+        rows.extend(peers.map(|progress| {
+            [
+                leader.node.to_string(),
+                leader.term.to_string(),
+                progress.peer().to_string(),
+                progress.next_index().to_string(),
+                progress.match_index().to_string(),
+                progress.state().name().to_owned(),
+            ]
+        }));
+    }
+    Ok(table(&rows))
 }
 
 /// What each node has of a key. An object of Kubernetes is shown with its fields.

@@ -29,6 +29,14 @@ impl Past<'_> {
         self.nodes_of(&self.chronicle.elections)
     }
 
+    /// The number of appends that a node, or any, has rejected.
+    pub(super) fn rejections(self, of: Option<NodeId>) -> usize {
+        let nodes = self.nodes_of(&self.chronicle.rejections).into_iter();
+        nodes
+            .filter(|node| of.is_none_or(|wanted| wanted == *node))
+            .count()
+    }
+
     fn nodes_of(self, records: &VecDeque<(EventId, NodeId)>) -> Vec<NodeId> {
         let recent = records.iter().filter(|(event, _)| *event >= self.since);
         recent.map(|(_, node)| *node).collect()
@@ -43,6 +51,8 @@ pub(crate) enum Counted {
     Crashes(Option<NodeId>),
     /// The elections that a node has won.
     Elections,
+    /// The appends that one node, or any, has rejected because its log did not match.
+    Rejections(Option<NodeId>),
     Accesses(AccessFilter),
 }
 
@@ -106,6 +116,10 @@ impl Counted {
             let node = args.take("of").then(|| args.node()).transpose()?;
             return Ok(Some(Self::Crashes(node)));
         }
+        if args.take("rejections") {
+            let node = args.take("of").then(|| args.node()).transpose()?;
+            return Ok(Some(Self::Rejections(node)));
+        }
         if args.take("elections") {
             return Ok(Some(Self::Elections));
         }
@@ -122,6 +136,7 @@ impl Counted {
             Self::Crashes(None) => past.crashes().len(),
             Self::Crashes(Some(node)) => past.crashes().iter().filter(|of| *of == node).count(),
             Self::Elections => past.winners().len(),
+            Self::Rejections(node) => past.rejections(*node),
             Self::Accesses(filter) => filter.matching(frame, past).len(),
         }
     }
@@ -226,6 +241,8 @@ impl fmt::Display for Counted {
             Self::Crashes(None) => f.write_str("crashes"),
             Self::Crashes(Some(node)) => write!(f, "crashes of {node}"),
             Self::Elections => f.write_str("elections"),
+            Self::Rejections(None) => f.write_str("rejections"),
+            Self::Rejections(Some(node)) => write!(f, "rejections of {node}"),
             Self::Accesses(filter) => {
                 if let Some((name, _)) = FATES.iter().find(|(_, fate)| Some(*fate) == filter.fate) {
                     write!(f, "{name} ")?;

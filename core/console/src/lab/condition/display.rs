@@ -75,7 +75,7 @@ impl Condition {
                 None => "no property is violated".to_owned(),
                 Some((property, at)) => format!("event {} violated {}", at.0, property.name()),
             },
-            Self::Logged { .. } | Self::Majority(_) | Self::Count(..) => {
+            Self::Logged { .. } | Self::Majority(_) | Self::Count(..) | Self::Index(..) => {
                 self.seen(context, wording!("yet")).to_string()
             }
             Self::Not(condition) => condition.describe_actual(context),
@@ -120,6 +120,11 @@ impl fmt::Display for Condition {
             } => {
                 write!(f, "{} {} {value}", metric.name(), comparison.symbol())?;
                 write_selector(f, *on)
+            }
+            Self::Index(index, comparison, value) => {
+                let (name, symbol) = (index.kind.name(), comparison.symbol());
+                write!(f, "{name} {} {symbol} {value}", index.peer)?;
+                write_selector(f, index.leader.map(NodeSelector::Node))
             }
             Self::Event(comparison, number) => write!(f, "event {} {number}", comparison.symbol()),
             Self::Time(comparison, time) => {

@@ -12,6 +12,7 @@ mod figure;
 mod limits;
 mod metric;
 mod parse;
+mod progress;
 mod seen;
 
 pub use count::Past;
@@ -29,6 +30,7 @@ use glassraft_world::promises::Promise;
 use cluster::{has_logged, is_quiet, reach};
 use count::Counted;
 use metric::{Comparison, NodeMetric};
+use progress::PeerIndex;
 
 /// The state of a run that a condition is evaluated on.
 #[derive(Clone, Copy, Debug)]
@@ -89,6 +91,8 @@ pub(crate) enum Condition {
         value: u64,
         on: Option<NodeSelector>,
     },
+    /// A leader's nextIndex or matchIndex for a peer.
+    Index(PeerIndex, Comparison, u64),
     /// The number of the last event.
     Event(Comparison, u64),
     /// The time since the start of the run.
@@ -186,6 +190,10 @@ impl Condition {
                 let found = metric.of(node);
                 found.is_some_and(|found| comparison.holds(found, *value))
             }),
+            Self::Index(index, comparison, value) => {
+                let found = index.value(frame);
+                found.is_some_and(|found| comparison.holds(found, *value))
+            }
             Self::Event(comparison, number) => {
                 let last = frame.events.checked_sub(1);
                 last.is_some_and(|last| comparison.holds(last, *number))

@@ -8,6 +8,7 @@ use glassraft_maelstrom::figures::Figure;
 use super::count::Counted;
 use super::figure::parse_limit;
 use super::metric::{Comparison, METRICS, NodeMetric};
+use super::progress::{IndexKind, PeerIndex};
 use super::{Condition, NodeSelector, STATES};
 
 /// The maximum number of conditions in one line.
@@ -60,6 +61,9 @@ impl Condition {
         args.next();
         if let Some((_, metric)) = METRICS.iter().find(|(name, _)| *name == word) {
             return Self::parse_metric(args, *metric);
+        }
+        if let Some(kind) = IndexKind::ALL.into_iter().find(|kind| kind.name() == word) {
+            return Self::parse_index(args, kind);
         }
         if let Some(figure) = Figure::ALL.into_iter().find(|known| known.name() == word) {
             args.parse("`<', as in `max-latency < 600ms'", |sign| {
@@ -149,6 +153,17 @@ impl Condition {
             value: args.number("a whole number")?,
             on: parse_selector(args)?,
         })
+    }
+
+    /// The rest of `next-index n3 = 5 [on n1]`.
+    fn parse_index(args: &mut Arguments<'_>, kind: IndexKind) -> Result<Self, LabError> {
+        let peer = args.node()?;
+        let comparison = args.parse(COMPARISON, Comparison::parse)?;
+        let value = args.number("a whole number")?;
+        let names_node = args.take("on") && !args.take("leader");
+        let leader = names_node.then(|| args.node()).transpose()?;
+        let index = PeerIndex { kind, peer, leader };
+        Ok(Self::Index(index, comparison, value))
     }
 
     fn parse_state(args: &mut Arguments<'_>) -> Result<Self, LabError> {

@@ -28,6 +28,7 @@ impl Condition {
                 _ => leader(frame),
             },
             Self::Metric { metric, on, .. } => numbers(frame, *metric, *on),
+            Self::Index(index, ..) => index.seen(frame),
             Self::Event(_, number) if frame.events > *number => {
                 wording!("event {number} has happened", number = *number)
             }
@@ -242,6 +243,14 @@ fn count(counted: &Counted, context: ConditionContext<'_>, period: Wording) -> W
             [node] => wording!("{node} has won an election", node = *node),
             winners => wording!("{count} elections have been won", count = winners.len()),
         },
+        Counted::Rejections(node) => {
+            let at = node.map_or("".into(), at_node);
+            match past.rejections(*node) {
+                0 => wording!("no rejection{at} {period}", at = at, period = period),
+                1 => wording!("one rejection{at}", at = at),
+                count => wording!("{count} rejections{at}", count = count, at = at),
+            }
+        }
         Counted::Accesses(filter) => accesses(filter, context, period),
     }
 }

@@ -12,6 +12,7 @@
 //! seed (`names.rs`).
 
 mod built_in;
+mod command;
 mod error;
 mod limits;
 mod link;
@@ -19,6 +20,8 @@ mod markdown;
 mod names;
 mod paper;
 mod parse;
+mod picture;
+mod pictures;
 mod player;
 mod recorded;
 mod text;
@@ -28,14 +31,14 @@ pub use built_in::{BuiltInScene, CHECKED_SEEDS, built_in_scenes, exercises};
 pub use error::SceneError;
 pub use link::SceneSource;
 pub use parse::{MAX_SCENE_BYTES, Scene};
+pub use picture::Picture;
 pub use player::{Pause, PlayedPart, PlayedQuestion, PlayedScene, PlayedStep, ScenePlayer};
 pub use recorded::{FaultRecorder, clients_line, recorded_faults};
 pub use text::{Span, SpanStyle, Text};
 pub use translation::Translation;
 
 // Tasks are read and prepared as scenes are.
+pub(crate) use command::{Command, commands};
 pub(crate) use markdown::{Block, BlockKind, LocatedText, blocks};
 pub(crate) use names::Names;
-pub(crate) use parse::{
-    Command, NUMBER_OF_NODES, commands, number_of_nodes, read_systems, with_plain_blanks,
-};
+pub(crate) use parse::{NUMBER_OF_NODES, number_of_nodes, read_systems, with_plain_blanks};

@@ -10,10 +10,11 @@ use glassraft_console::notation;
 use glassraft_run::systems;
 use glassraft_world::{DurationRange, MAX_NODES, Setup, SystemId};
 
-use super::SceneError;
+use super::command::{Command, commands, take_picture};
 use super::markdown::{self, Answer, Block, BlockKind, LocatedText};
 use super::paper;
 use super::text::Text;
+use super::{Picture, SceneError};
 
 /// The longest scene, in bytes.
 pub const MAX_SCENE_BYTES: usize = 64 * 1024;
@@ -41,6 +42,8 @@ pub struct Scene {
     latency: Option<DurationRange>,
     /// Whether the programs know their nodes as n0, n1 …, as with Maelstrom's `--node-count`.
     pub counts_from_zero: bool,
+    /// The view at the start.
+    pub(super) picture: Option<Picture>,
     /// The text before the first step.
     pub(super) intro: Vec<LocatedText>,
     /// What is played before the scene begins.
@@ -65,6 +68,8 @@ pub(super) struct Step {
 pub(super) struct Part {
     pub(super) text: Vec<LocatedText>,
     pub(super) commands: Vec<Command>,
+    /// The view from this part on.
+    pub(super) picture: Option<Picture>,
 }
 
 /// A question at the pause of a step.
@@ -78,15 +83,6 @@ pub(super) struct Question {
     pub(super) right: usize,
     /// The part after the class has answered, which explains the answer.
     pub(super) reveal: Part,
-}
-
-/// A console line with its here-document.
-#[derive(Clone, Debug)]
-pub(crate) struct Command {
-    pub(super) line: usize,
-    /// The node before `$`, which may be a `{name}`; `None` without a prompt.
-    pub(super) prompt: Option<String>,
-    pub(super) text: String,
 }
 
 impl Scene {
@@ -160,6 +156,7 @@ impl Scene {
             seed: 1,
             latency: None,
             counts_from_zero: false,
+            picture: None,
             intro: Vec::new(),
             preparation,
             steps: Vec::new(),
@@ -275,12 +272,15 @@ impl Scene {
             (BlockKind::Paragraph(text), None) => self.intro.push(text),
             (BlockKind::Paragraph(text), Some(step)) => step.last_part().text.push(text),
             (BlockKind::Console(lines), Some(step)) => {
-                step.last_part()
-                    .commands
-                    .extend(commands(system, line + 1, &lines));
+                let part = step.last_part();
+                let all = commands(system, line + 1, &lines);
+                part.commands
+                    .extend(take_picture(all, system, &mut part.picture)?);
             }
             (BlockKind::Console(lines), None) => {
-                self.preparation.extend(commands(system, line + 1, &lines));
+                let all = commands(system, line + 1, &lines);
+                self.preparation
+                    .extend(take_picture(all, system, &mut self.picture)?);
             }
             (BlockKind::Answers(answers), Some(step)) => step.ask(line, answers)?,
             (BlockKind::Settings(_), Some(_)) => {
@@ -332,6 +332,7 @@ impl Scene {
         let names_programs =
             |line: &str| line.starts_with("system") && line.contains(SystemId::Maelstrom.name());
         let is_for_programs = settings.lines().any(names_programs);
+        let mut picture = None;
         for (line, setting) in (first + 1..).zip(settings.lines()) {
             let (name, after_colon) = setting.split_once(':').unwrap_or((setting, ""));
             let value = after_colon.trim();
@@ -382,18 +383,24 @@ impl Scene {
                 }
                 "settings" => glassraft_console::parse_settings(value, &mut self.setup.options)
                     .map_err(|reason| SceneError::new(line, reason))?,
+                "picture" => picture = Some((line, value)),
                 "remember" => {
                     let text = Text::plain(value);
                     self.remember = (!value.is_empty()).then_some(LocatedText { line, text });
                 }
                 "" => {}
                 other => {
-                    let known = "title, minutes, paper, system, nodes, seed, settings and remember";
+                    let known = "title, minutes, paper, system, nodes, seed, settings, picture and remember";
                     let reason =
                         format!("`{other}' is not a lesson setting; the settings are {known}");
                     return Err(SceneError::new(line, reason));
                 }
             }
+        }
+        // The systems may come later in the file.
+        if let Some((line, name)) = picture {
+            let read = Picture::read(name, &self.systems);
+            self.picture = Some(read.map_err(|reason| SceneError::new(line, reason))?);
         }
         Ok(())
     }
@@ -555,32 +562,4 @@ impl Step {
             Err(SceneError::new(self.heading.line, reason))
         }
     }
-}
-
-impl Command {
-    /// The name of the command, also if `timeout` or `retry` runs it.
-    pub(super) fn name(&self) -> &str {
-        glassraft_console::command_name(&self.text)
-    }
-
-    /// The settings after `again`, which begins the run anew; `None` for other lines.
-    fn again(&self) -> Option<&str> {
-        let settings = self.text.strip_prefix("again")?;
-        let is_word = settings.is_empty() || settings.starts_with(char::is_whitespace);
-        (is_word && self.prompt.is_none()).then(|| settings.trim())
-    }
-}
-
-/// The commands of a console block whose first line is `line`.
-pub(crate) fn commands(system: SystemId, line: usize, lines: &str) -> Vec<Command> {
-    let commands = glassraft_console::text_commands(system, lines)
-        .into_iter()
-        .filter(|found| !found.text.is_empty() && !found.text.starts_with('#'));
-    commands
-        .map(|found| Command {
-            line: line + found.offset,
-            prompt: found.prompt,
-            text: found.text,
-        })
-        .collect()
 }

@@ -9,8 +9,9 @@ use glassraft_run::check::RunObserver;
 use glassraft_run::{Run, RunPosition};
 use glassraft_world::{Action, ActionError, Setup};
 
+use super::command::Command;
 use super::markdown::LocatedText;
-use super::parse::{Command, Part, Scene, Step};
+use super::parse::{Part, Scene, Step};
 use super::text::Text;
 use super::{Names, SceneError};
 

@@ -3,7 +3,7 @@
 use pulldown_cmark::HeadingLevel;
 
 use crate::scene::{
-    self, Block, BlockKind, Command, LocatedText, MAX_SCENE_BYTES, NUMBER_OF_NODES, Scene,
+    self, Block, BlockKind, Command, LocatedText, MAX_SCENE_BYTES, NUMBER_OF_NODES, Picture, Scene,
     SceneError, Text,
 };
 use glassraft_base::stdio::clean_text;
@@ -32,6 +32,7 @@ pub struct Task {
     pub(super) setup: Setup,
     pub(super) seed: u64,
     pub(super) allowed: Allowed,
+    pub(super) picture: Option<Picture>,
     pub(super) intro: Vec<LocatedText>,
     /// What is played before the student takes over.
     pub(super) preparation: Vec<Command>,
@@ -153,6 +154,12 @@ impl Task {
         self.setup.system
     }
 
+    /// The view in which it opens; `None` if it does not choose one.
+    #[must_use]
+    pub fn picture(&self) -> Option<Picture> {
+        self.picture
+    }
+
     /// Reads the `name: value` lines at the start of the file.
     fn with_settings(first: usize, settings: &str) -> Result<Self, SceneError> {
         let mut named: Vec<(usize, &str, &str)> = Vec::new();
@@ -191,11 +198,12 @@ impl Task {
                 self.seed = seed.ok_or_else(|| is_not("a whole number below 2^64"))?;
             }
             "settings" => glassraft_console::parse_settings(value, &mut self.setup.options)?,
+            "picture" => self.picture = Some(Picture::read(value, &[self.setup.system])?),
             "allow" => self.allowed.change(value, true)?,
             "forbid" => self.allowed.change(value, false)?,
             "" => {}
             _ => {
-                let known = "title, system, nodes, seed, settings, allow and forbid";
+                let known = "title, system, nodes, seed, settings, picture, allow and forbid";
                 return Err(format!(
                     "`{name}' is not a task setting; the settings are {known}"
                 ));
@@ -248,6 +256,11 @@ impl Task {
 
     fn add_lines(&mut self, section: Section, first: usize, lines: &str) -> Result<(), String> {
         let commands = || scene::commands(self.setup.system, first, lines);
+        if commands().iter().any(|command| command.picture().is_some()) {
+            return Err(
+                "a task chooses its view in its settings, as in `picture: logs'".to_owned(),
+            );
+        }
         match (section, self.goals.last_mut()) {
             (Section::Intro, _) => self.preparation.extend(commands()),
             (Section::Solution, _) => self.solution.extend(commands()),

@@ -1,6 +1,6 @@
 //! Plays a task up to the moment at which the student takes over.
 
-use crate::scene::{LocatedText, Names, SceneError, ScenePlayer, Text, Translation};
+use crate::scene::{LocatedText, Names, Picture, SceneError, ScenePlayer, Text, Translation};
 use glassraft_base::{Behaviour, MAX_NODES};
 use glassraft_console::Course;
 use glassraft_run::{Frame, Recording, Run, RunPosition};
@@ -32,9 +32,16 @@ pub struct PreparedTask {
     /// It gets its facts when the task is solved.
     pub(super) why: Vec<LocatedText>,
     pub(super) names: Names,
+    picture: Option<Picture>,
 }
 
 impl PreparedTask {
+    /// The view in which it opens; `None` if it does not choose one.
+    #[must_use]
+    pub fn picture(&self) -> Option<Picture> {
+        self.picture
+    }
+
     /// Translates its texts. Why it worked is a part of the solution.
     pub fn translate(&mut self, translation: &Translation) {
         let lists = [&mut self.intro, &mut self.goals, &mut self.hints];
@@ -95,6 +102,7 @@ impl Task {
             allowed: self.allowed.clone(),
             why: self.why.clone(),
             names,
+            picture: self.picture,
         };
         Ok((run, prepared))
     }

@@ -1,0 +1,56 @@
+//! The view that a lesson or a task chooses: its setting `picture:`, and a lesson's console line `picture`.
+
+use glassraft_world::SystemId;
+
+/// A view of a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Picture {
+    /// The nodes with their links and catalogs.
+    #[default]
+    Cluster,
+    /// The Raft logs, one above the other.
+    Logs,
+    /// A sequence diagram of the messages.
+    Sequence,
+}
+
+impl Picture {
+    /// All views.
+    pub const ALL: &'static [Self] = &[Self::Cluster, Self::Logs, Self::Sequence];
+
+    /// Its name in lessons and addresses.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Cluster => "cluster",
+            Self::Logs => "logs",
+            Self::Sequence => "sequence",
+        }
+    }
+
+    /// The view with this name.
+    #[must_use]
+    pub fn parse(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|known| known.name() == name)
+    }
+
+    /// Whether it can show a run of a system.
+    #[must_use]
+    pub fn suits(self, system: SystemId) -> bool {
+        self != Self::Logs || system.has_raft_log()
+    }
+
+    /// Reads the name of a view that has to suit all of these systems.
+    pub(crate) fn read(name: &str, systems: &[SystemId]) -> Result<Self, String> {
+        let picture = Self::parse(name)
+            .ok_or_else(|| format!("`{name}' is not a view; choose cluster, logs or sequence"))?;
+        match systems.iter().find(|system| !picture.suits(**system)) {
+            Some(system) => Err(format!(
+                "the view `{name}' shows the Raft logs of etcd or Consul, so it cannot show {}",
+                system.name()
+            )),
+            None => Ok(picture),
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! Which view a lesson shows at each of its pauses.
+
+use super::parse::Scene;
+use super::{Pause, Picture};
+
+impl Scene {
+    /// The view at the start; `None` if the lesson does not choose one.
+    #[must_use]
+    pub fn picture(&self) -> Option<Picture> {
+        self.picture
+    }
+
+    /// The view at a pause; `None` if the lesson has not chosen one up to there.
+    #[must_use]
+    pub fn picture_at(&self, pause: &Pause) -> Option<Picture> {
+        let wanted = (pause.step, pause.answered);
+        let earlier = self.choices().take_while(|(at, _)| *at <= wanted);
+        earlier.fold(self.picture, |shown, (_, chosen)| chosen.or(shown))
+    }
+
+    /// The view at each of the [pauses](super::PlayedScene::pauses).
+    #[must_use]
+    pub fn pictures(&self) -> Vec<Option<Picture>> {
+        let mut shown = self.picture;
+        let at_pauses = self.choices().map(|(_, chosen)| {
+            shown = chosen.or(shown);
+            shown
+        });
+        at_pauses.collect()
+    }
+
+    /// For each pause its step, whether it follows an answer, and the view that its part chooses.
+    fn choices(&self) -> impl Iterator<Item = ((usize, bool), Option<Picture>)> {
+        self.steps.iter().enumerate().flat_map(|(index, step)| {
+            let question = step.question.as_ref();
+            let answer = question.map(|asked| ((index, true), asked.reveal.picture));
+            [((index, false), step.part.picture)]
+                .into_iter()
+                .chain(answer)
+        })
+    }
+}

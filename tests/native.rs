@@ -3,6 +3,7 @@
 
 mod catalog;
 mod check;
+mod chosen_views;
 mod clients;
 mod console;
 mod consul;

@@ -2,6 +2,7 @@
 
 mod branches;
 mod inspect;
+mod raft_steps;
 mod saved;
 mod seek;
 mod steps;

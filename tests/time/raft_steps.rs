@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use glassraft_core::base::{BrokenRules, NodeId, Role};
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{
-    Frame, MAX_RAFT_LOOK_BACK, NodeFrame, RaftStep, RaftStepTracker, RaftTrigger, Run, Search,
-    SearchProgress, SeekError, StepBy,
+    Frame, InFlightMessage, MAX_RAFT_LOOK_BACK, NodeFrame, RaftStep, RaftStepTracker, RaftTrigger,
+    Run, Search, SearchProgress, SeekError, StepBy,
 };
 use glassraft_core::world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, ProgressState,
@@ -169,7 +170,7 @@ fn a_message_keeps_its_hint_on_its_way() {
                 _ => after
                     .in_flight
                     .get(EventId(after.events - 1))
-                    .map(|flying| flying.message()),
+                    .map(InFlightMessage::message),
             };
             assert_eq!(same, Some(message), "{what}");
         });
@@ -185,7 +186,7 @@ fn a_message_keeps_its_hint_on_its_way() {
 fn raft_state(frame: &Frame, node: &NodeFrame) -> impl PartialEq + std::fmt::Debug + use<> {
     let mut peers = frame.progress_of(node.node).to_vec();
     peers.retain(|progress| progress.peer() != node.node);
-    let last = node.entry(node.last_index()).map(|entry| entry.term());
+    let last = node.entry(node.last_index()).map(LogEntry::term);
     (
         node.role(),
         node.term,
@@ -236,7 +237,7 @@ fn the_reply_to_an_append_fits_the_log() {
             }
             let what = format!("{}, events {:?}", name(run), step.events);
             let reply = step.reply().unwrap_or_else(|| panic!("{what}: no reply"));
-            let term_at = |at: u64| node.entry(at).map(|entry| entry.term());
+            let term_at = |at: u64| node.entry(at).map(LogEntry::term);
             let matches = term_at(index) == Some(append.log_term.into());
             assert_eq!(reply.packet.reject, !matches, "{what}");
             let acknowledged = append.index + u32::from(append.entries) * u32::from(matches);
@@ -451,8 +452,8 @@ fn conditions_follow_the_repair_of_a_log() {
     let last = rejection.before.last_index();
     assert_eq!((rejection.node, hint.map(u64::from)), (n(3), Some(last)));
 
-    let (_, _, step) = type_line(&format!("until next-index n3 = {}", last + 1));
-    let retry = step.expect("n2 has tried again");
+    let (_, _, latest) = type_line(&format!("until next-index n3 = {}", last + 1));
+    let retry = latest.expect("n2 has tried again");
     assert_eq!(retry.received(), rejection.reply());
     assert_eq!(u64::from(retry.sent[0].packet.index), last);
     let (_, table, _) = type_line("show --progress");
@@ -462,16 +463,13 @@ fn conditions_follow_the_repair_of_a_log() {
         .map(|line| line.split_whitespace().collect::<Vec<_>>().join(" "));
     assert!(rows.any(|shown| shown == row), "{table}");
 
-    let (exit, printed, _) = type_line("expect match-index n3 > 0");
-    assert!(
-        exit == Some(1) && printed.contains("n2 has match-index 0 for n3"),
-        "{printed}"
-    );
-    let (exit, printed, _) = type_line("expect match-index n3 = 0 on n1");
-    assert!(
-        exit == Some(1) && printed.contains("n1 keeps no match-index for n3"),
-        "{printed}"
-    );
+    for (condition, actual) in [
+        ("match-index n3 > 0", "n2 has match-index 0 for n3"),
+        ("match-index n3 = 0 on n1", "n1 keeps no match-index for n3"),
+    ] {
+        let (exit, printed, _) = type_line(&format!("expect {condition}"));
+        assert!(exit == Some(1) && printed.contains(actual), "{printed}");
+    }
     let repaired = format!("until match-index n3 = {} on n2", retry.after.last_index());
     for line in [
         &*repaired,

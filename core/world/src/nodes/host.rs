@@ -126,7 +126,7 @@ impl<S: Parts> NodeHost<'_, S> {
         present.sort_unstable_by_key(PeerProgress::peer);
         let noted = &mut environment.nodes[node.index()].progress;
         if **noted != **present {
-            let is_other = |progress: &&PeerProgress| progress.peer() != node;
+            let is_other = |member: &&PeerProgress| member.peer() != node;
             let is_about_others = noted
                 .iter()
                 .filter(is_other)

@@ -2,7 +2,7 @@
 
 use raft::eraftpb::ConfState;
 
-use glassraft_base::{Clock, LocalTime, Micros, NodeId};
+use glassraft_base::{Clock, LocalTime, Micros, NodeId, Role};
 use glassraft_world::raft_log::{EntryPool, LogStorage};
 use glassraft_world::{
     Node, NodeClock, NodeEvent, NodeHost, Parts, PeerProgress, RandomPurpose, RandomStream, Setup,
@@ -136,8 +136,11 @@ impl ConsulNode {
             self.shown
                 .update(contents, ConsulContents::is_same_as, host);
             // A message that waits in the inbox has not reached Raft, which therefore has not ignored it either.
-            if !is_idle || server.inbox.is_empty() {
-                host.end_raft_step(server.raft.progress());
+            let is_deferred = is_idle && !server.inbox.is_empty();
+            match (is_deferred, server.raft.role()) {
+                (true, _) => {}
+                (false, Role::Leader) => host.end_leader_step(server.raft.progress()),
+                (false, _) => host.end_raft_step(),
             }
         }
         self.schedule(host);
@@ -241,7 +244,7 @@ impl Node<Consul> for ConsulNode {
                 for to in NodeId::first(self.nodes).filter(|to| *to != self.node) {
                     host.send(to, &mut Message(Body::Closed));
                 }
-                host.end_raft_step(std::iter::empty());
+                host.end_raft_step();
             }
             stopped @ Program::Stopped(_) => self.program = stopped,
         }

@@ -29,8 +29,8 @@ pub struct NodeEnv<I> {
     pub(crate) timer_set_by: Option<EventId>,
     /// The cause of the member's last call to `wake_at`.
     pub(crate) wake_set_by: Option<EventId>,
-    /// The progress that was last noted; empty unless the node led then.
-    pub(crate) progress: Rc<[PeerProgress]>,
+    /// The progress that was last noted; `None` unless the node led then.
+    pub(crate) progress: Option<Rc<[PeerProgress]>>,
 }
 
 /// A node that failed in the current step.
@@ -85,7 +85,7 @@ impl<S: Parts> Environment<S> {
             up_since: None,
             timer_set_by: None,
             wake_set_by: None,
-            progress: Rc::default(),
+            progress: None,
         });
         Self {
             behaviour: setup.behaviour,
@@ -154,9 +154,21 @@ impl<S: Parts> Environment<S> {
         id
     }
 
-    /// Marks the events since the last Raft step, as far as they belong to this group, as a step of a node. Returns
-    /// whether there are any.
-    pub(crate) fn mark_raft_step(&mut self, node: NodeId) -> bool {
+    /// Makes the events since the last Raft step, as far as they belong to this group, a step of a node. Most ticks of
+    /// a clock have none.
+    #[inline]
+    pub(crate) fn end_raft_step(&mut self, node: NodeId) {
+        let next = self.next_event.0;
+        if next > self.first_event_of_step.0 && next > self.after_raft_step.0 {
+            self.mark_raft_step(node);
+            self.attach_notes();
+        } else if !self.notes.is_empty() {
+            // They would count as messages of the step whose event takes the notes.
+            self.notes.retain(|note| !matches!(note, Note::Waiting(_)));
+        }
+    }
+
+    fn mark_raft_step(&mut self, node: NodeId) {
         let first = self.first_event_of_step.max(self.after_raft_step);
         self.after_raft_step = self.next_event;
         let count = usize::try_from(self.next_event.0 - first.0).unwrap_or(usize::MAX);
@@ -168,7 +180,6 @@ impl<S: Parts> Environment<S> {
         if let Some(event) = step.last_mut() {
             event.ends_step = true;
         }
-        !step.is_empty()
     }
 
     /// Moves the notes to the last event. Nobody may have read that event yet.

@@ -177,7 +177,7 @@ impl Member {
             }
             self.halt(reason, host);
         } else {
-            host.end_raft_step(server.progress());
+            server.end_step(host);
         }
     }
 
@@ -507,7 +507,7 @@ impl Node<Etcd> for Member {
             }
             crashed @ State::Crashed(_) => crashed,
         };
-        host.end_raft_step(std::iter::empty());
+        host.end_raft_step();
     }
 
     /// Stops the node because of a fatal error or its removal. As in a crash, writes that were not

@@ -115,37 +115,44 @@ impl<S: Parts> NodeHost<'_, S> {
         self.environment.notes.push(note);
     }
 
-    /// Ends a Raft step: the node has done everything that follows from one input. `progress` is what it holds now, in
-    /// any order, and is empty unless the node leads.
+    /// Ends the Raft step of a node that does not lead: it has done everything that follows from one input.
     #[inline]
-    pub fn end_raft_step(&mut self, progress: impl Iterator<Item = PeerProgress>) {
-        let (environment, node) = (&mut *self.environment, self.node);
+    pub fn end_raft_step(&mut self) {
+        if self.environment.node(self.node).progress.is_some() {
+            self.note_progress(None);
+        }
+        self.environment.end_raft_step(self.node);
+    }
+
+    /// Ends the Raft step of a leader. `progress` is what it holds now, in any order.
+    pub fn end_leader_step(&mut self, progress: impl Iterator<Item = PeerProgress>) {
+        let environment = &mut *self.environment;
         let present = &mut environment.sorted_progress;
         present.clear();
         present.extend(progress);
         present.sort_unstable_by_key(PeerProgress::peer);
-        let noted = &mut environment.nodes[node.index()].progress;
-        if **noted != **present {
-            let is_other = |member: &&PeerProgress| member.peer() != node;
-            let is_about_others = noted
-                .iter()
-                .filter(is_other)
-                .ne(present.iter().filter(is_other));
-            *noted = Rc::from(&present[..]);
-            environment.notes.push(Note::Progress {
-                leader: node,
-                peers: Rc::clone(noted),
-                is_about_others,
-            });
+        if environment.nodes[self.node.index()].progress.as_deref() != Some(present) {
+            let peers = Rc::from(&present[..]);
+            self.note_progress(Some(peers));
         }
-        if environment.mark_raft_step(node) {
-            environment.attach_notes();
-        } else {
-            // They would count as messages of the step whose event takes the notes.
-            environment
-                .notes
-                .retain(|note| !matches!(note, Note::Waiting(_)));
-        }
+        self.environment.end_raft_step(self.node);
+    }
+
+    fn note_progress(&mut self, present: Option<Rc<[PeerProgress]>>) {
+        let leader = self.node;
+        let peers = present.clone().unwrap_or_default();
+        let earlier = std::mem::replace(&mut self.environment.node(leader).progress, present);
+        let is_other = |member: &&PeerProgress| member.peer() != leader;
+        let others = earlier
+            .as_deref()
+            .unwrap_or_default()
+            .iter()
+            .filter(is_other);
+        self.note(Note::Progress {
+            leader,
+            is_about_others: others.ne(peers.iter().filter(is_other)),
+            peers,
+        });
     }
 
     /// Records an event inside the node.

@@ -331,6 +331,16 @@ impl Server {
         (self.reported.role, self.reported.leader)
     }
 
+    /// Tells the world that the node has done everything that follows from one input.
+    #[inline]
+    pub(crate) fn end_step(&self, host: &mut Host<'_>) {
+        if self.raft.is_leader() {
+            host.end_leader_step(self.raft.progress());
+        } else {
+            host.end_raft_step();
+        }
+    }
+
     /// What a leader believes about the log of each member.
     pub(crate) fn progress(&self) -> impl Iterator<Item = PeerProgress> {
         self.raft.progress()

@@ -149,7 +149,7 @@ impl<S: Parts> Environment<S> {
         if let Some(full) = message.in_full(packet)
             && let Some(event) = self.events.last_mut()
         {
-            event.add_note(Note::Message(full));
+            event.annotation.add_notes([Note::Message(full)]);
         }
         id
     }
@@ -175,10 +175,14 @@ impl<S: Parts> Environment<S> {
         let earlier = self.events.len().saturating_sub(count);
         let step = &mut self.events[earlier..];
         if let Some(event) = step.first_mut() {
-            event.begins_step_of = node.number();
+            event
+                .annotation
+                .change_marks(|marks| marks.begins_step_of = Some(node));
         }
         if let Some(event) = step.last_mut() {
-            event.ends_step = true;
+            event
+                .annotation
+                .change_marks(|marks| marks.ends_step = true);
         }
     }
 
@@ -188,9 +192,7 @@ impl<S: Parts> Environment<S> {
         if !self.notes.is_empty()
             && let Some(last) = self.events.last_mut()
         {
-            for note in self.notes.drain(..) {
-                last.add_note(note);
-            }
+            last.annotation.add_notes(self.notes.drain(..));
         }
     }
 

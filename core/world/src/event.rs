@@ -8,6 +8,7 @@ use crate::NodeEvent;
 use glassraft_base::etcd_api::{Error, Request, Response, StreamRequest, StreamResponse};
 use glassraft_base::{Micros, NodeId, RequestId};
 
+use super::annotation::{Annotation, Marks};
 use super::{Action, EventId, Note, Packet, ProgramEvent, RaftMessage, Slot};
 
 /// An event with its time and cause.
@@ -17,25 +18,15 @@ use super::{Action, EventId, Note, Packet, ProgramEvent, RaftMessage, Slot};
 pub struct Event {
     /// The time, in µs since the run began.
     pub at: Micros,
-    /// The number of the event that caused this one, or [`NO_CAUSE`], least significant byte first. No run
-    /// comes near 2⁴⁸ events, and the two bytes that this saves mark the steps.
-    cause: [u8; 6],
-    /// The number of the node whose Raft step begins with this event, or 0.
-    pub(crate) begins_step_of: u8,
-    /// Whether a Raft step ends with this event.
-    pub(crate) ends_step: bool,
     /// The kind, with its data.
     pub kind: EventKind,
-    /// Oldest first. Most events have none.
-    notes: Option<Rc<SmallVec<[Note; 1]>>>,
+    pub(crate) annotation: Annotation,
 }
-
-const NO_CAUSE: [u8; 6] = [u8::MAX; 6];
 
 /// Compares what the trace shows. The notes of an event depend on the rest of its step, so they do not count.
 impl PartialEq for Event {
     fn eq(&self, other: &Self) -> bool {
-        self.at == other.at && self.cause == other.cause && self.kind == other.kind
+        self.at == other.at && self.cause() == other.cause() && self.kind == other.kind
     }
 }
 
@@ -151,25 +142,21 @@ impl Event {
     /// world.
     #[must_use]
     pub fn new(at: Micros, cause: Option<EventId>, kind: EventKind) -> Self {
+        let marks = Marks {
+            cause,
+            ..Marks::default()
+        };
         Self {
             at,
-            cause: cause.map_or(NO_CAUSE, |id| {
-                let [low @ .., _, _] = id.0.to_le_bytes();
-                low
-            }),
-            begins_step_of: 0,
-            ends_step: false,
             kind,
-            notes: None,
+            annotation: Annotation::new(marks, SmallVec::new()),
         }
     }
 
     /// The event that caused this one; `None` for the first events of the run and for actions.
     #[must_use]
     pub fn cause(&self) -> Option<EventId> {
-        let mut bytes = [0; 8];
-        bytes[..self.cause.len()].copy_from_slice(&self.cause);
-        (self.cause != NO_CAUSE).then_some(EventId(u64::from_le_bytes(bytes)))
+        self.annotation.marks().cause
     }
 
     /// The message that was sent, delivered or lost, with all its fields.
@@ -193,25 +180,21 @@ impl Event {
     #[inline]
     #[must_use]
     pub fn notes(&self) -> &[Note] {
-        self.notes.as_ref().map_or(&[], |notes| notes)
-    }
-
-    pub(crate) fn add_note(&mut self, note: Note) {
-        Rc::make_mut(self.notes.get_or_insert_default()).push(note);
+        self.annotation.notes()
     }
 
     /// The node whose Raft step begins with this event.
     #[doc(hidden)]
     #[must_use]
     pub fn begins_raft_step(&self) -> Option<NodeId> {
-        NodeId::new(self.begins_step_of)
+        self.annotation.marks().begins_step_of
     }
 
     /// Whether a Raft step ends with this event.
     #[doc(hidden)]
     #[must_use]
     pub fn ends_raft_step(&self) -> bool {
-        self.ends_step
+        self.annotation.marks().ends_step
     }
 
     /// The node at which the event happened.

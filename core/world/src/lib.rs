@@ -41,6 +41,7 @@
 
 mod action;
 mod action_error;
+mod annotation;
 mod clients;
 mod deprecated;
 mod environment;

@@ -55,6 +55,9 @@ const MOMENT: &str = "&at=";
 /// Begins the language in which the page opens.
 const LANGUAGE: &str = "lang=";
 
+/// Begins the view in which the run is drawn.
+const PICTURE: &str = "picture=";
+
 /// How often a link can have been encoded: by a platform, and again by a mail filter.
 const MAX_ENCODINGS: usize = 2;
 
@@ -177,11 +180,11 @@ pub fn unescaped(text: &str) -> String {
 }
 
 /// The fragment of an address as it comes out of a chat or a wiki: with `&amp;`, or with the end of a sentence. Its
-/// language is left out, because it changes nothing of what the address opens.
+/// language and its picture are left out, because they change nothing of what the address opens.
 #[must_use]
 pub fn fragment_of(address: &str) -> String {
     let mut kept = parameters(address);
-    kept.retain(|parameter| !parameter.starts_with(LANGUAGE));
+    kept.retain(|parameter| !parameter.starts_with(LANGUAGE) && !parameter.starts_with(PICTURE));
     kept.join("&")
 }
 
@@ -194,6 +197,21 @@ pub fn with_language_of(fragment: &str, address: &str) -> String {
         Some(language) => format!("{fragment}&{language}"),
         None => fragment.to_owned(),
     }
+}
+
+/// The name of the picture that an address asks for: `logs` in `seed=7&picture=logs`.
+#[must_use]
+pub fn picture_of(address: &str) -> Option<String> {
+    let all = parameters(address);
+    all.iter()
+        .find_map(|it| it.strip_prefix(PICTURE))
+        .map(str::to_owned)
+}
+
+/// Adds the name of a picture to a fragment without one.
+#[must_use]
+pub fn with_picture(fragment: &str, name: &str) -> String {
+    format!("{fragment}&{PICTURE}{name}")
 }
 
 fn parameters(address: &str) -> Vec<String> {

@@ -1,5 +1,6 @@
 //! Time, random numbers, storage, the address and the user's preferences.
 
+use glassraft_core::scene::Picture;
 use glassraft_core::share::link;
 use gloo::utils::{document, window};
 use js_sys::{Date, Object, Promise, Reflect};
@@ -107,6 +108,12 @@ pub(crate) fn random() -> u64 {
 pub(crate) fn fragment() -> String {
     let hash = window().location().hash().unwrap_or_default();
     link::fragment_of(&hash)
+}
+
+/// The picture that the address asks for.
+pub(crate) fn picture_in_address() -> Option<Picture> {
+    let hash = window().location().hash().unwrap_or_default();
+    Picture::parse(&link::picture_of(&hash)?)
 }
 
 /// A fragment with `#`, and with the language that the address has.

@@ -28,9 +28,9 @@ pub(crate) use dom::{
 pub(crate) use encoder::{Encoder, can_write};
 pub(crate) use environment::{
     address_with, copy, epoch_ms, error_text, format_date, fragment, is_file, is_hidden,
-    is_low_window, is_phone, keep_storage, ms_until, next_task, now_ms, prefers_dark,
-    prefers_reduced_motion, print, public_address, random, random_seed, reload, set_fragment,
-    sleep, store, stored, today, with_own_language,
+    is_low_window, is_phone, keep_storage, ms_until, next_task, now_ms, picture_in_address,
+    prefers_dark, prefers_reduced_motion, print, public_address, random, random_seed, reload,
+    set_fragment, sleep, store, stored, today, with_own_language,
 };
 pub(crate) use file::{
     ReadFile, download, read_chosen_bytes, read_chosen_text, read_dropped_bytes,

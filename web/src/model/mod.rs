@@ -16,6 +16,7 @@ mod node;
 mod notice;
 mod page;
 mod path;
+mod picture;
 mod progress;
 mod quiz;
 mod saved_session;
@@ -38,6 +39,7 @@ pub(crate) use node::{DisplayState, MessageFlag};
 pub(crate) use notice::{CommandError, Notice};
 pub(crate) use page::{ExportFormat, PageDialog, PageView, Tab};
 pub(crate) use path::{Item, Topic, parsed};
+pub(crate) use picture::{PictureChoice, next_picture, pictures_of};
 pub(crate) use progress::{Advance, Day, Place, Progress};
 pub(crate) use quiz::{Question, Quiz, QuizAnswer, QuizKind, shuffle_answers};
 pub(crate) use saved_session::{

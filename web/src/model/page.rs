@@ -64,6 +64,8 @@ pub(crate) enum Tab {
     Learn,
     /// How the newest value spreads.
     Write,
+    /// The rules of Raft at the current step.
+    Rules,
     /// The logs and catalogs of all nodes.
     Tables,
     /// Watches and leases.
@@ -76,9 +78,10 @@ pub(crate) enum Tab {
 
 impl Tab {
     /// In the order of the page.
-    pub(crate) const ALL: [Self; 6] = [
+    pub(crate) const ALL: [Self; 7] = [
         Self::Learn,
         Self::Write,
+        Self::Rules,
         Self::Tables,
         Self::Streams,
         Self::Events,
@@ -93,6 +96,7 @@ impl Tab {
         match self {
             Self::Learn => "tab-scenes",
             Self::Write => "tab-write",
+            Self::Rules => "tab-rules",
             Self::Tables => "tab-tables",
             Self::Streams => "tab-streams",
             Self::Events => "tab-events",

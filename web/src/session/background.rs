@@ -1,6 +1,6 @@
 //! Running work in the background.
 
-use glassraft_core::trace::{Branches, ReplayProgress, SearchProgress};
+use glassraft_core::trace::{Branches, ReplayProgress, SearchProgress, StepKind};
 
 use crate::browser;
 use crate::model::CommandError;
@@ -42,27 +42,28 @@ impl Session {
             return Ok(());
         };
         match work {
-            Work::LookAhead(mut copy, kind) => {
+            Work::LookAhead(mut copy, by) => {
                 let progress = copy.advance(over_budget).map_err(CommandError::Run)?;
                 if !progress.done {
-                    self.work = Some(Work::LookAhead(copy, kind));
+                    self.work = Some(Work::LookAhead(copy, by));
                     return Ok(());
                 }
-                let next = copy.run().next_event_of(kind, self.playback.frame().events);
+                let next = copy.run().next_step_end(by, self.playback.frame().events);
                 self.playback.keep_copy(copy);
                 if next != Ok(None) {
-                    return self.search(kind);
+                    return self.search(by);
                 }
+                let kind = by.kind().unwrap_or(StepKind::Change);
                 self.playback.wait_mut().report_nothing_follows(kind);
             }
-            Work::Search(mut search, kind) => {
+            Work::Search(mut search, by) => {
                 match search.advance(self.branches.run_mut(), &mut over_budget) {
                     SearchProgress::Found(id) => {
-                        return self.start_glide(GlideTarget::Forward(kind, id));
+                        return self.start_glide(GlideTarget::Forward(by, id));
                     }
                     SearchProgress::NotFound => self.catch_up(),
                     SearchProgress::Searching => {
-                        self.work = Some(Work::Search(search, kind));
+                        self.work = Some(Work::Search(search, by));
                     }
                 }
             }

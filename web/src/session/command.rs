@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::EntryId;
-use glassraft_core::scene::SceneSource;
+use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::backup::Backup;
 use glassraft_core::share::{Position, Start};
 use glassraft_core::task::TaskSource;
@@ -27,6 +27,8 @@ pub(crate) enum SessionCommand {
     /// Pause, and show the previous event of the chosen kind.
     StepBack,
     SetStepKind(StepKind),
+    /// Shows the same moment in another view.
+    ShowPicture(Picture),
     /// Pause, and show the moment at this time.
     Seek(Micros),
     /// Pause, and show the moment after this many events.

@@ -4,7 +4,7 @@
 //! eye can follow.
 
 use glassraft_core::base::Micros;
-use glassraft_core::trace::{Frame, StepKind};
+use glassraft_core::trace::{Frame, StepBy};
 use glassraft_core::world::EventId;
 
 /// How long the animation takes, in ms.
@@ -54,9 +54,9 @@ impl Glide {
 #[derive(Clone, Copy)]
 pub(super) enum GlideTarget {
     /// The step by this kind ends with this event.
-    Forward(StepKind, EventId),
+    Forward(StepBy, EventId),
     /// The moment after this many events.
-    Back(StepKind, u64),
+    Back(StepBy, u64),
 }
 
 #[expect(

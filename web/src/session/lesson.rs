@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::Pause;
+use glassraft_core::scene::{Pause, Picture};
 use glassraft_core::share::Position;
 use glassraft_core::task::{Judge, PreparedTask, TaskSource, deeds_of};
 use glassraft_core::trace::Branches;
@@ -49,6 +49,16 @@ impl Lesson {
 
     pub(super) fn task(&self) -> Option<&TaskProgress> {
         self.task.as_ref()
+    }
+
+    /// The view that the scene wants at its current pause, or that the task wants.
+    pub(super) fn picture(&self) -> Option<Picture> {
+        let of_scene = self
+            .scene
+            .as_ref()
+            .map(|scene| scene.pictures[scene.current]);
+        let wanted = of_scene.or_else(|| Some(self.task.as_ref()?.prepared.picture()))?;
+        Some(wanted.unwrap_or_default())
     }
 
     /// Whether a scene or a task is open.

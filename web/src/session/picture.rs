@@ -6,7 +6,7 @@ use std::rc::Rc;
 use glassraft_core::base::Micros;
 use glassraft_core::etcd_api::{Error, Response};
 use glassraft_core::narration::Narrator;
-use glassraft_core::trace::Frame;
+use glassraft_core::trace::{Frame, RaftStepTracker};
 use glassraft_core::world::{Event, EventKind, SystemId};
 
 use crate::browser;
@@ -30,6 +30,7 @@ pub(super) struct Picture {
     pub(super) captions: CaptionScheduler,
     /// Replies to clients, oldest first.
     pub(super) replies: Rc<VecDeque<ClientReply>>,
+    pub(super) steps: RaftStepTracker,
     narrator: Narrator,
 }
 
@@ -41,6 +42,7 @@ impl Picture {
             now: 0,
             captions: CaptionScheduler::default(),
             replies: Rc::default(),
+            steps: RaftStepTracker::default(),
             narrator: Narrator::default(),
         }
     }
@@ -50,6 +52,7 @@ impl Picture {
     pub(super) fn apply(&mut self, event: &Event, force_caption: bool) {
         let before = self.frame.clone();
         self.frame.apply(event);
+        self.steps.observe(event, &before, &self.frame);
         if let EventKind::Responded {
             id,
             node,

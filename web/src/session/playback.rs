@@ -6,7 +6,7 @@ use glassraft_core::base::Micros;
 use glassraft_core::narration::{Sentence, describe, describe_message_step};
 use glassraft_core::promises::Promise;
 use glassraft_core::share::Position;
-use glassraft_core::trace::{Frame, Replay, ReplayTarget, Run, StepKind};
+use glassraft_core::trace::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
 use glassraft_core::world::{Event, EventId, SystemId};
 
 use crate::browser;
@@ -92,6 +92,7 @@ impl Playback {
         self.wait.cancel();
         let now = at.unwrap_or(frame.at);
         let caption = caption_at(run, &frame, now);
+        self.picture.steps = RaftStepTracker::at(run, frame.events);
         self.picture.replace(frame, now, caption);
         self.live = self.is_at_end(run);
     }
@@ -109,6 +110,7 @@ impl Playback {
             return;
         };
         let later = run.trace().since(EventId(frame.events));
+        self.picture.steps = RaftStepTracker::at(run, frame.events);
         self.picture.replace(frame, at, None);
         for (_, event) in later.take_while(|(id, _)| id.0 < events) {
             self.picture.apply(event, false);
@@ -194,23 +196,23 @@ impl Playback {
     }
 
     /// Shows all events up to and including this one, with which a step ends.
-    pub(super) fn show_step(&mut self, run: &Run, kind: StepKind, id: EventId) {
+    pub(super) fn show_step(&mut self, run: &Run, by: StepBy, id: EventId) {
         let events = run.trace().since(EventId(self.picture.frame.events));
         for (_, event) in events.take_while(|(each, _)| *each <= id) {
             self.picture.apply(event, true);
         }
         self.picture.set_time(self.picture.frame.at);
-        self.describe_step(run, kind);
+        self.describe_step(run, by);
         self.live |= self.picture.frame.events == run.trace().len();
     }
 
     /// Names the last step in the headline, unless the narrator already did.
-    pub(super) fn describe_step(&mut self, run: &Run, kind: StepKind) {
+    pub(super) fn describe_step(&mut self, run: &Run, by: StepBy) {
         let events = self.picture.frame.events;
         let Some(last) = events.checked_sub(1).map(EventId) else {
             return;
         };
-        let trace = run.trace();
+        let (trace, kind) = (run.trace(), by.kind().unwrap_or(StepKind::Change));
         let first = match kind {
             StepKind::Message | StepKind::Change => trace.trigger(last),
             _ => last,

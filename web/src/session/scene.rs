@@ -53,6 +53,7 @@ impl Session {
         source: SceneSource,
         opening: SceneOpening,
     ) -> Result<Self, CommandError> {
+        let pictures = scene.pictures();
         let player = ScenePlayer::new(scene).map_err(CommandError::Scene)?;
         let recording = player.run().recording();
         let start = Start::new(&recording.setup, recording.seed);
@@ -60,6 +61,7 @@ impl Session {
         session.start_work(Work::Scene(Box::new(SceneWork {
             source,
             player,
+            pictures,
             opening,
         })))?;
         Ok(session)
@@ -78,6 +80,7 @@ impl Session {
         let SceneWork {
             source,
             player,
+            pictures,
             opening,
         } = *work;
         let (mut runs, mut played) = player.into_runs();
@@ -115,6 +118,7 @@ impl Session {
             counted: BTreeSet::new(),
             played: Rc::new(played),
             pauses,
+            pictures,
             run: 0,
             other_runs: branches,
             branch: self.branch(),

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::scene::{BuiltInScene, Pause, PlayedScene, SceneSource};
+use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene, SceneSource};
 use glassraft_core::trace::{BranchId, Branches};
 
 use crate::model::{Advance, Place, Question};
@@ -20,6 +20,8 @@ pub(super) struct SceneProgress {
     pub(super) counted: BTreeSet<usize>,
     pub(super) played: Rc<PlayedScene>,
     pub(super) pauses: Rc<[Pause]>,
+    /// The view that the scene chooses for each pause.
+    pub(super) pictures: Vec<Option<Picture>>,
     /// The number of the run that the session shows: a step can begin the run anew.
     pub(super) run: usize,
     /// The other runs by their numbers, with the branches that the user has started there.

@@ -178,6 +178,7 @@ impl Session {
             frame: frame.clone(),
             now: *now,
             situation: Rc::new(Situation::of(frame, self.setup().system)),
+            step: self.playback.picture().steps.latest().cloned(),
             caption: captions.shown().cloned(),
             announcement: captions.announced().cloned(),
             timeline: Rc::new(TimelineWindow::around(

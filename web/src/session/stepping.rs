@@ -1,6 +1,6 @@
 //! Steps, forwards and back, and their animation.
 
-use glassraft_core::trace::{SEARCH_LIMIT_US, Search, StepKind};
+use glassraft_core::trace::{SEARCH_LIMIT_US, Search, StepBy, StepKind};
 use glassraft_core::world::EventId;
 
 use crate::browser;
@@ -13,18 +13,18 @@ use super::work::Work;
 impl Session {
     /// Shows the next event of a kind. If it has not happened yet, the run continues up to it,
     /// unless no such event follows soon.
-    pub(super) fn step(&mut self, kind: StepKind) -> Result<(), CommandError> {
+    pub(super) fn step(&mut self, by: StepBy) -> Result<(), CommandError> {
         self.playback.wait_mut().cancel();
         let shown = self.playback.frame().events;
-        match self.run().next_event_of(kind, shown) {
-            Ok(Some(id)) => self.start_glide(GlideTarget::Forward(kind, id)),
+        match self.run().next_step_end(by, shown) {
+            Ok(Some(id)) => self.start_glide(GlideTarget::Forward(by, id)),
             // The next event has not happened yet.
             Ok(None) if self.follows() => Ok(()),
-            Ok(None) if kind == StepKind::Event => self.search(kind),
+            Ok(None) if by == StepKind::Event.into() => self.search(by),
             Ok(None) => {
                 let limit = self.end() + SEARCH_LIMIT_US;
                 let copy = self.playback.take_copy(self.branches.run(), limit)?;
-                self.start_work(Work::LookAhead(copy, kind))
+                self.start_work(Work::LookAhead(copy, by))
             }
             // The next events are no longer recorded, so their kinds are unknown.
             Err(_) => self.go_to(shown + 1),
@@ -32,18 +32,18 @@ impl Session {
     }
 
     /// Lets the run continue up to the next event of a kind.
-    pub(super) fn search(&mut self, kind: StepKind) -> Result<(), CommandError> {
+    pub(super) fn search(&mut self, by: StepBy) -> Result<(), CommandError> {
         let shown = self.playback.frame().events;
-        match Search::new(self.run(), kind, shown) {
-            Ok(search) => self.start_work(Work::Search(search, kind)),
+        match Search::by(self.run(), by, shown) {
+            Ok(search) => self.start_work(Work::Search(search, by)),
             Err(_) => self.go_to(shown + 1),
         }
     }
 
     /// Shows the previous event of a kind. Before the first one is the beginning of the run.
-    pub(super) fn step_back(&mut self, kind: StepKind) -> Result<(), CommandError> {
+    pub(super) fn step_back(&mut self, by: StepBy) -> Result<(), CommandError> {
         let shown = self.playback.frame().events;
-        let events = match self.run().previous_event_of(kind, shown) {
+        let events = match self.run().previous_step_end(by, shown) {
             Ok(Some(id)) => id.0 + 1,
             Ok(None) => 0,
             Err(_) => shown.saturating_sub(1),
@@ -53,7 +53,7 @@ impl Session {
             .event_count_at(0)
             .is_ok_and(|first| events <= first);
         self.start_glide(GlideTarget::Back(
-            kind,
+            by,
             if is_at_beginning { 0 } else { events },
         ))
     }
@@ -97,16 +97,16 @@ impl Session {
 
     fn show_target(&mut self, target: GlideTarget) -> Result<(), CommandError> {
         match target {
-            GlideTarget::Forward(kind, id) => {
-                self.playback.show_step(self.branches.run(), kind, id);
+            GlideTarget::Forward(by, id) => {
+                self.playback.show_step(self.branches.run(), by, id);
                 if self.playback.frame().events == self.event_count() {
                     self.console.poll(self.branches.run_mut());
                 }
                 Ok(())
             }
-            GlideTarget::Back(kind, events) => {
+            GlideTarget::Back(by, events) => {
                 self.go_to(events)?;
-                self.playback.describe_step(self.branches.run(), kind);
+                self.playback.describe_step(self.branches.run(), by);
                 Ok(())
             }
         }

@@ -40,7 +40,7 @@ fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
     let mut session = fresh();
     let newest = session.shown();
     session.seek(0).expect("it is recorded");
-    let target = GlideTarget::Forward(StepKind::Event, EventId(newest.events - 1));
+    let target = GlideTarget::Forward(StepKind::Event.into(), EventId(newest.events - 1));
     session.playback.start_glide(newest.at, target);
     session.continue_glide(100.0).expect("it is recorded");
     assert!((1..newest.at).contains(&session.shown().at));

@@ -9,18 +9,18 @@ use glassraft_core::check::Explanation;
 use glassraft_core::console::{ConsoleEntry, EntryId};
 use glassraft_core::narration::{Sentence, Situation};
 use glassraft_core::promises::Promise;
-use glassraft_core::scene::{BuiltInScene, Pause, PlayedScene, SceneSource};
+use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene, SceneSource};
 use glassraft_core::share::Start;
 use glassraft_core::trace::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeComparison,
-    NodeState, Run, StepKind, TimelineSpan,
+    NodeState, RaftStep, Run, StepBy, StepKind, TimelineSpan,
 };
 use glassraft_core::world::{EventId, Setup};
 
 use crate::browser;
 use crate::model::{
-    ClassReport, Day, Draft, Inspection, Notice, PageView, Progress, Prompt, Question, Quiz, Speed,
-    Tab, Theme, UntilResult, Voice,
+    ClassReport, Day, Draft, Inspection, Notice, PageView, PictureChoice, Progress, Prompt,
+    Question, Quiz, Speed, Tab, Theme, UntilResult, Voice,
 };
 
 use super::captions::Caption;
@@ -33,6 +33,10 @@ use super::timeline::TimelineWindow;
 pub(crate) struct View {
     /// How much of the page is shown.
     pub(crate) page: PageView,
+    /// The view in which the run is drawn.
+    pub(crate) picture: Picture,
+    /// Who wants to see which view.
+    pub(crate) picture_choice: PictureChoice,
     /// The scene that is shown on several systems side by side, in place of the run.
     pub(crate) side_by_side: Option<Rc<SceneSource>>,
     /// Whether the verdicts on these systems are shown. The class guesses first.
@@ -109,6 +113,8 @@ pub(crate) struct ThrottledView {
     pub(crate) now: Micros,
     /// What is most worth knowing about the cluster.
     pub(crate) situation: Rc<Situation>,
+    /// The latest step in which a node of the raft crate changed or decided something.
+    pub(crate) step: Option<Rc<RaftStep>>,
     /// The sentence above the stage.
     pub(crate) caption: Option<Rc<Caption>>,
     /// The sentence for screen readers.
@@ -170,6 +176,19 @@ impl View {
     /// The number of nodes at the shown moment.
     pub(crate) fn nodes(&self) -> u8 {
         u8::try_from(self.frame.nodes.len()).unwrap_or(u8::MAX)
+    }
+
+    /// What a step goes to. In the Logs view, whatever a node decides is a change.
+    pub(crate) fn step_by(&self) -> StepBy {
+        match (self.picture, self.step_kind) {
+            (Picture::Logs, StepKind::Change) => StepBy::Raft,
+            (_, kind) => kind.into(),
+        }
+    }
+
+    /// Adds the view of the run and that of the page to a fragment without them.
+    pub(crate) fn address_of(&self, fragment: &str, page: PageView) -> String {
+        page.add_to(&self.picture_choice.add_to(fragment, self.setup.system))
     }
 
     /// Shows the whole page again, but not in a frame of another page.

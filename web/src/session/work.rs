@@ -1,10 +1,10 @@
 //! Work that takes longer than an animation frame.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::scene::{ScenePlayer, SceneSource};
+use glassraft_core::scene::{Picture, ScenePlayer, SceneSource};
 use glassraft_core::share::{self, Position};
 use glassraft_core::trace::{
-    BranchId, BranchUpdate, Divergence, Replay, RunComparison, Search, StepKind,
+    BranchId, BranchUpdate, Divergence, Replay, RunComparison, Search, StepBy,
 };
 use glassraft_core::world::Action;
 
@@ -12,9 +12,9 @@ use glassraft_core::world::Action;
 pub(super) enum Work {
     /// A search for the next event of a kind. It uses a copy of the run, so that the run itself stays where it is if
     /// no such event follows soon.
-    LookAhead(Box<Replay>, StepKind),
+    LookAhead(Box<Replay>, StepBy),
     /// A step to an event that has not happened yet.
-    Search(Search, StepKind),
+    Search(Search, StepBy),
     /// A replay of a branch that becomes the active one.
     ActivateBranch(Deferred),
     /// A replay to a moment whose events are no longer recorded.
@@ -54,6 +54,7 @@ pub(super) struct RestoreWork {
 pub(super) struct SceneWork {
     pub(super) source: SceneSource,
     pub(super) player: ScenePlayer,
+    pub(super) pictures: Vec<Option<Picture>>,
     pub(super) opening: SceneOpening,
 }
 

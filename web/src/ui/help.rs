@@ -62,12 +62,13 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 21] = [
+    let all: [(&[&'static str], &'static str); 22] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
         (&[keys::home(), keys::end()], texts::help::go_to_ends()),
         (&["."], texts::help::play_or_darken()),
+        (&[","], texts::views::next()),
         (&["A", "…", "D"], texts::help::answer()),
         (&["W", "C"], texts::help::write_or_cut()),
         (&["L", "R", "B"], texts::help::crash_or_restart_presenting()),

@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use crate::browser;
-use crate::model::{Inspection, PageDialog, PageView, Prompt, WhatIf};
+use crate::model::{Inspection, PageDialog, PageView, Prompt, WhatIf, next_picture};
 use crate::session::{
     LearnCommand, LectureCommand, SceneView, SessionCommand, Store, View, WaitStatus,
 };
@@ -240,6 +240,7 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         " " | "." => SessionCommand::TogglePlay,
         "ArrowRight" | "PageDown" => SessionCommand::Step,
         "ArrowLeft" | "PageUp" => SessionCommand::StepBack,
+        "," => SessionCommand::ShowPicture(next_picture(view.picture, view.setup.system)),
         "Home" => SessionCommand::GoTo(0),
         "End" => SessionCommand::ToLive,
         "+" | "=" => SessionCommand::SetSpeed(view.speed.shifted(1)),

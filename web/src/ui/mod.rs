@@ -36,6 +36,8 @@ mod playback;
 mod presenting;
 mod quick_actions;
 mod repeat;
+mod rules;
+mod rules_on_request;
 mod scenes;
 mod sessions;
 mod share;

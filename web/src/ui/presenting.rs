@@ -1,8 +1,9 @@
 //! The view for a projector: the sentence, the stage, a thin timeline, and the keys; or what a class votes on.
 
+use glassraft_core::scene::Picture;
 use yew::prelude::*;
 
-use crate::model::PageView;
+use crate::model::{PageView, Tab};
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::actions::ask_for_value;
@@ -10,6 +11,7 @@ use crate::ui::class::{Vote, is_voting};
 use crate::ui::key_line::KeyLine;
 use crate::ui::lecture::Prompted;
 use crate::ui::playback::ThinTimeline;
+use crate::ui::rules::RuleLine;
 use crate::ui::scenes::SceneQuestion;
 use crate::ui::stage::{Stage, StageKind};
 use crate::ui::widgets::{key_button, use_lost_focus};
@@ -33,6 +35,10 @@ pub(crate) fn Presenting() -> Html {
             store.send(ask_for_value(&store.view()));
         })
     };
+    let shows_rule = use_view(|view| {
+        view.setup.system.has_raft_log()
+            && (view.picture == Picture::Logs || view.tab == Tab::Rules)
+    });
     let main = use_lost_focus();
     let is_voting_now = vote.is_some();
     let content = vote.unwrap_or_else(|| {
@@ -40,6 +46,7 @@ pub(crate) fn Presenting() -> Html {
             <>
                 <Stage kind={StageKind::Projected} {on_sentence}>
                     <Prompted />
+                    if shows_rule { <RuleLine /> }
                     if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
                 </Stage>
                 if let Some(scene) = scene { <SceneQuestion {scene} /> }

@@ -10,6 +10,7 @@ use crate::texts;
 use crate::ui::events::Events;
 use crate::ui::lab::Lab;
 use crate::ui::learn::{Path, PathCover, QuizPanel};
+use crate::ui::rules::RulesPanel;
 use crate::ui::scenes::ScenePanel;
 use crate::ui::tables::{CatalogTable, ContentsTable, LogTable, ProgramOutput, Promises};
 use crate::ui::tasks::TaskPanel;
@@ -68,10 +69,12 @@ fn Tabs() -> Html {
     let has_tab = |tab: Tab| match tab {
         Tab::Streams => is_etcd,
         Tab::Write => has_story,
+        Tab::Rules => system.has_raft_log(),
         _ => true,
     };
     let shown = match selected {
         Tab::Write if !has_story => Tab::Learn,
+        Tab::Rules if !system.has_raft_log() => Tab::Learn,
         Tab::Streams if !is_etcd => Tab::Tables,
         tab => tab,
     };
@@ -91,6 +94,7 @@ fn Tabs() -> Html {
     let all: Vec<_> = [
         button(Tab::Learn),
         button(Tab::Write),
+        button(Tab::Rules),
         details,
         button(Tab::Lab),
     ]
@@ -115,6 +119,7 @@ fn Tabs() -> Html {
         Tab::Learn => html! { <Path /> },
         Tab::Write => html! { <WriteStory {written} /> },
         Tab::Tables => html! { <><LogTable /><CatalogTable /><Promises /></> },
+        Tab::Rules => html! { <RulesPanel /> },
         Tab::Streams => html! { <Streams /> },
         Tab::Events => html! { <Events /> },
         Tab::Lab => html! { <Lab /> },

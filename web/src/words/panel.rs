@@ -21,6 +21,7 @@ pub(crate) fn tab(system: SystemId, tab: Tab) -> &'static str {
         Tab::Tables => systems::tables(system),
         Tab::Streams => texts::panel::watches(),
         Tab::Events => texts::panel::events(),
+        Tab::Rules => texts::views::rules(),
         Tab::Lab => texts::panel::lab(),
     }
 }

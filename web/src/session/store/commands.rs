@@ -43,9 +43,10 @@ impl Store {
             }
             SessionCommand::TogglePlay => toggle_play(&mut session(), view)?,
             SessionCommand::SetSpeed(speed) => view.speed = speed,
-            SessionCommand::Step => session().step(view.step_kind)?,
-            SessionCommand::StepBack => session().step_back(view.step_kind)?,
+            SessionCommand::Step => session().step(view.step_by())?,
+            SessionCommand::StepBack => session().step_back(view.step_by())?,
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
+            SessionCommand::ShowPicture(picture) => view.picture_choice.choose(Some(picture)),
             SessionCommand::Seek(at) => session().seek(at)?,
             SessionCommand::GoTo(events) => session().go_to(events)?,
             SessionCommand::ShowMoment(moment) => session().show_opened(Some(moment))?,

@@ -124,6 +124,7 @@ impl Store {
         if let Some(question) = quiz.question() {
             let session = Session::open_question(question, browser::random())?;
             self.replace_session(session, None, view);
+            view.picture_choice.choose(None);
             view.quiz = Some(Rc::new(quiz));
         }
         Ok(())

@@ -25,13 +25,14 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 
+use glassraft_core::scene::Picture;
 use glassraft_core::trace::{BranchId, StepKind};
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
-use crate::model::{Day, PageView, Speed, Tab, Theme, Voice};
+use crate::model::{Day, PageView, PictureChoice, Speed, Tab, Theme, Voice};
 use crate::storage::{Autosave, SessionStorage, StartupState, stored_progress};
 use crate::texts;
 
@@ -100,7 +101,7 @@ impl Store {
         session.judge_task();
         let autosave = Autosave::new(storage);
         autosave.start_session(initial.id);
-        let view = View {
+        let mut view = View {
             page: initial.page,
             side_by_side: initial.side_by_side,
             tab: initial::first_tab(session.origin.start().system),
@@ -114,6 +115,8 @@ impl Store {
             today: browser::today(),
             ..first_view(&session)
         };
+        view.picture_choice.choose(browser::picture_in_address());
+        update_picture(&mut view, &session);
         browser::set_root_attribute("data-theme", view.theme.name());
         let store = Self::new(
             session,
@@ -234,6 +237,8 @@ impl Store {
             // Some browsers send this event also when the page itself changes the address.
             if store.0.address_bar.take_change() {
                 store.send(SessionCommand::OpenAddress);
+            } else if let Some(picture) = browser::picture_in_address() {
+                store.send(SessionCommand::ShowPicture(picture));
             }
             spawn_local(store.clone().show_wanted_language());
         });
@@ -261,6 +266,8 @@ fn first_view(session: &Session) -> View {
     let throttled = Rc::new(session.throttled_view());
     View {
         page: PageView::default(),
+        picture: Picture::default(),
+        picture_choice: PictureChoice::default(),
         side_by_side: None,
         shows_verdicts: false,
         tab: Tab::default(),
@@ -311,6 +318,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     if *view.setup != *session.setup() {
         view.setup = Rc::new(session.setup().clone());
     }
+    update_picture(view, session);
     view.live = session.playback.is_live();
     view.busy = session.is_busy();
     view.now = session.playback.now();
@@ -331,6 +339,20 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
         let throttled = reuse_unchanged(session.throttled_view(), &view.throttled);
         view.throttled = Rc::new(throttled);
     }
+}
+
+fn update_picture(view: &mut View, session: &Session) {
+    view.picture_choice.follow(session.lesson.picture());
+    // The members of a real cluster report neither logs nor messages.
+    let is_real = session
+        .remote
+        .as_ref()
+        .is_some_and(|remote| remote.report.is_some());
+    view.picture = if is_real {
+        Picture::Cluster
+    } else {
+        view.picture_choice.shown(view.setup.system)
+    };
 }
 
 /// Reuses the old `Rc` of each unchanged part, so that comparing views is cheap.

@@ -36,6 +36,7 @@ impl Store {
             return Ok(());
         }
         self.replace_session(Session::open_scene(source, opening)?, None, view);
+        view.picture_choice.choose(None);
         Ok(())
     }
 
@@ -45,6 +46,7 @@ impl Store {
         view: &mut View,
     ) -> Result<(), CommandError> {
         self.replace_session(Session::open_task(source)?, None, view);
+        view.picture_choice.choose(None);
         Ok(())
     }
 
@@ -90,6 +92,7 @@ impl Store {
         match open_fragment(fragment, default_start()) {
             Ok(opened) => {
                 self.show_opened(opened, view);
+                view.picture_choice.choose(browser::picture_in_address());
                 view.page = page;
             }
             Err(error) => {
@@ -198,6 +201,7 @@ impl Store {
         view.side_by_side = None;
         view.playing = true;
         view.notice = None;
+        view.picture_choice.forget_lesson();
         view.inspection = None;
         view.prompt = None;
         self.0.session.replace(session)

@@ -41,7 +41,9 @@ impl Store {
         if let Some(fragment) =
             fragment.filter(|_| !session.origin.has_real_data() || scene.is_some())
         {
-            self.0.address_bar.set(view.page.add_to(&fragment));
+            self.0
+                .address_bar
+                .set(view.address_of(&fragment, view.page));
         }
     }
 
@@ -64,12 +66,12 @@ impl Store {
             self.moment_fragment(&session)
         };
         let fragment = moment.unwrap_or_else(|| self.last_fragment());
-        browser::address_with(&page.add_to(&fragment))
+        browser::address_with(&self.view().address_of(&fragment, page))
     }
 
-    /// The last fragment, without the view of the page.
+    /// The last fragment, without the views of the run and of the page.
     fn last_fragment(&self) -> String {
-        let fragment = self.0.address_bar.fragment();
+        let fragment = link::fragment_of(&self.0.address_bar.fragment());
         PageView::split(&fragment).0.to_owned()
     }
 

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::narration::Sentence;
+use glassraft_core::scene::Picture;
 use glassraft_core::share::Start;
 use glassraft_core::trace::{Branches, Run};
 use glassraft_core::world::EventId;
@@ -56,6 +57,14 @@ impl Store {
     /// Shows the same moment in a voice.
     pub(crate) fn show_in(&self, voice: Voice) {
         Rc::make_mut(&mut self.0.view.borrow_mut()).voice = voice;
+    }
+
+    /// Shows the same moment in a view.
+    pub(crate) fn show_as(&self, picture: Picture) {
+        Rc::make_mut(&mut self.0.view.borrow_mut())
+            .picture_choice
+            .choose(Some(picture));
+        self.show(|_| Ok(()));
     }
 
     fn show(&self, go: impl FnOnce(&mut Session) -> Result<(), CommandError>) {

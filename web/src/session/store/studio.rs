@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use glassraft_core::scene::SceneSource;
+use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::{Position, link};
 
 use crate::browser;
@@ -52,11 +52,11 @@ impl Studio {
                 return Ok(None);
             }
             films.extend(film::of_lesson(&mut scene));
-            lesson = Some(projected(scene, page));
+            lesson = Some(projected(scene, page, page.view().picture_choice.chosen()));
         }
         Ok(Some(Self {
             films: films.into_iter().map(Rc::new).collect(),
-            run: projected(copy, page),
+            run: projected(copy, page, Some(page.view().picture)),
             lesson,
         }))
     }
@@ -76,6 +76,8 @@ impl Studio {
         }
         let run = session.branches.run();
         session.playback.show_with_replies(run, shot.moment());
+        // The lesson does not override a view that was chosen for all its pictures.
+        view.picture_choice.forget_lesson();
         update(&mut view, session, true);
         *store.0.view.borrow_mut() = Rc::new(view);
         Ok(store.clone())
@@ -111,11 +113,13 @@ async fn finish(session: &mut Session, is_wanted: &Cell<bool>) -> Result<bool, C
     Ok(is_wanted.get())
 }
 
-/// A store that shows a session as a projector does, in the voice of the page.
-fn projected(session: Session, page: &Store) -> Store {
+/// A store that shows a session as a projector does, in the voice of the page. Without a `picture`, each pause has
+/// that of its lesson.
+fn projected(session: Session, page: &Store, picture: Option<Picture>) -> Store {
     let store = Store::detached(session);
     let mut view = (*store.view()).clone();
     (view.page, view.voice) = (PageView::Presenting, page.view().voice);
+    view.picture_choice.choose(picture);
     *store.0.view.borrow_mut() = Rc::new(view);
     store
 }

@@ -32,7 +32,7 @@ pub(crate) fn ForPhones() -> Html {
     let store = use_store();
     let shown = use_view(|view| {
         let scene = view.throttled.scene.clone();
-        let moment = (view.runs, view.throttled.frame.events);
+        let moment = (view.runs, view.throttled.frame.events, view.picture);
         let look = (view.theme, languages(view));
         (scene, moment, look, headline(view), view.playing)
     });

@@ -19,6 +19,8 @@ const STYLES: &str = concat!(
     include_str!("../../../style/base.css"),
     include_str!("../../../style/stage.css"),
     include_str!("../../../style/figures.css"),
+    include_str!("../../../style/logs.css"),
+    include_str!("../../../style/sequence.css"),
     include_str!("../../../style/in-files.css"),
 );
 

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::model::{Item, Question};
 use crate::session::{LearnCommand, SceneView, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
+use crate::ui::rules_on_request::RulesOnRequest;
 use crate::ui::widgets::{Button, use_lost_focus};
 use crate::words::{self, clipped};
 
@@ -91,6 +92,7 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
                     if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
                     <div class="explanation" data-testid="explanation">{ paragraphs(explanation) }</div>
                     { commands(part, &step.part, answered || !pause.answered && scene.arrived) }
+                    <RulesOnRequest />
                 </div>
                 if let Some(open) = open { { open } }
                 { remember.map(remember_html) }

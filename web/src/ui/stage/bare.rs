@@ -2,15 +2,18 @@
 
 use std::rc::Rc;
 
+use glassraft_core::scene::Picture;
 use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::browser::Size;
 use crate::session::use_view;
 
-use super::Picture;
+use super::ClusterPicture;
 use super::layout::Layout;
+use super::logs::LogsPicture;
 use super::measures::StageKind;
+use super::sequence::SequencePicture;
 use super::sides::Sides;
 
 #[derive(PartialEq, Properties)]
@@ -34,8 +37,13 @@ pub(crate) fn BarePicture(props: &BarePictureProps) -> Html {
         let sides = Sides::of(&view.frame);
         Layout::new(view.frame.nodes.len(), &sides, size, kind, has_catalogs)
     });
-    html! {
-        <Picture layout={Rc::new(layout)} {names_only} glides=false shows_all=false on_point={Callback::noop()}
+    let picture = use_view(|view| view.picture);
+    match picture {
+        Picture::Logs => html! { <LogsPicture {size} {kind} /> },
+        Picture::Sequence => html! { <SequencePicture {size} {kind} /> },
+        _ => html! {
+            <ClusterPicture layout={Rc::new(layout)} {names_only} glides=false shows_all=false on_point={Callback::noop()}
             on_entry={Callback::noop()} on_key={None::<Callback<_>>} open_menu={Callback::noop()} />
+        },
     }
 }

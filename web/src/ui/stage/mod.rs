@@ -17,6 +17,7 @@ mod labels;
 mod layout;
 mod leases;
 mod links;
+mod logs;
 mod measures;
 mod mesh;
 mod mesh_places;
@@ -26,11 +27,13 @@ mod note;
 mod partition;
 mod paths;
 mod queues;
+mod sequence;
 mod shapes;
 mod sides;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) mod still;
 mod strays;
+mod switch;
 mod text_width;
 mod timer;
 mod vitals;
@@ -46,6 +49,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::{BrokenRule, NodeId};
 use glassraft_core::etcd_api::Key;
+use glassraft_core::scene::Picture;
 use glassraft_core::world::{EventId, SystemId};
 use yew::prelude::*;
 
@@ -72,13 +76,16 @@ use labels::Labels;
 use layout::Layout;
 use leases::Leases;
 use links::Links;
+use logs::LogsPicture;
 use mesh::Mesh;
 use messages::Flights;
 use node::Node;
 use note::Note;
 use partition::{LostAtCut, Partition};
+use sequence::SequencePicture;
 use sides::Sides;
 use strays::Strays;
+use switch::PictureSwitch;
 use timer::Timer;
 use vitals::Vitals;
 
@@ -130,6 +137,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         })
     };
     let kind = props.kind;
+    let shown = use_view(|view| view.picture);
     let is_network = use_view(is_mesh);
     let has_catalogs = use_view(|view| view.setup.system != SystemId::Maelstrom);
     // A window that becomes low changes the size of the picture, so this is asked again.
@@ -176,11 +184,16 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         <section class="card stage" aria-label={texts::stage::label()}>
             <CaptionBar onclick={props.on_sentence.clone()} />
             <Causes />
-            <div class="picture" data-testid="picture" ref={picture} {inert} {onpointermove}>
-                if is_drawn && is_network {
+            if !inert { <PictureSwitch /> }
+            <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture} {inert} {onpointermove}>
+                if is_drawn && shown == Picture::Logs {
+                    <LogsPicture {size} {kind} />
+                } else if is_drawn && shown == Picture::Sequence {
+                    <SequencePicture {size} {kind} />
+                } else if is_drawn && is_network {
                     <Mesh {size} on_point={on_point.clone()} />
                 } else if is_drawn {
-                    <Picture {layout} {glides} {names_only} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
+                    <ClusterPicture {layout} {glides} {names_only} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
                 }
                 if let Some(open) = *menu {
                     <Menu {open} room={(size.width, size.height)} on_change={change_menu} />
@@ -197,7 +210,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct PictureProps {
+struct ClusterPictureProps {
     layout: Rc<Layout>,
     /// Whether nodes move to their new places slowly.
     glides: bool,
@@ -215,8 +228,8 @@ struct PictureProps {
 }
 
 #[component]
-fn Picture(props: &PictureProps) -> Html {
-    let PictureProps {
+fn ClusterPicture(props: &ClusterPictureProps) -> Html {
+    let ClusterPictureProps {
         layout,
         glides,
         shows_all,

@@ -10,6 +10,7 @@ use crate::session::{
     EarlierAttempt, LearnCommand, SessionCommand, Store, TaskView, use_store, use_view,
 };
 use crate::texts::{self, phrase};
+use crate::ui::rules_on_request::RulesOnRequest;
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::widgets::{Button, use_lost_focus};
 use crate::words;
@@ -60,6 +61,7 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
                     <div aria-live="polite">{ for prepared.hints[..hints].iter().map(hint) }</div>
                 }
                 { attempts(&store, &task.attempts) }
+                <RulesOnRequest />
             </div>
             if task.owner == TaskOwner::Other {
                 <div class="scene-buttons">

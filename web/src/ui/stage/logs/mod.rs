@@ -1,0 +1,19 @@
+//! The Logs view.
+
+use yew::prelude::*;
+
+use crate::browser::Size;
+use crate::ui::widgets::px;
+
+use super::measures::StageKind;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct LogsPictureProps {
+    pub(super) size: Size,
+    pub(super) kind: StageKind,
+}
+
+#[component]
+pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
+    html! { <svg width={px(props.size.width)} height={px(props.size.height)} /> }
+}

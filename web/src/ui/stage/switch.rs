@@ -1,0 +1,53 @@
+//! The switch between the Cluster, Logs and Sequence views.
+
+use glassraft_core::scene::Picture;
+use yew::prelude::*;
+
+use crate::model::{next_picture, pictures_of};
+use crate::session::{SessionCommand, use_store, use_view};
+use crate::texts;
+
+/// A button for each view. In a small window, the style sheet shows a single button that goes through them instead.
+#[component]
+pub(super) fn PictureSwitch() -> Html {
+    let store = use_store();
+    let (shown, system) = use_view(|view| (view.picture, view.setup.system));
+    let show = |picture| store.on_click(SessionCommand::ShowPicture(picture));
+    let button = |picture: Picture| {
+        html! {
+            <button key={picture.name()} type="button" data-testid={format!("picture-{}", picture.name())}
+                aria-pressed={(picture == shown).to_string()} onclick={show(picture)}>{ name(picture) }</button>
+        }
+    };
+    let next = next_picture(shown, system);
+    let to_next = texts::views::switch_to(name(next)).text();
+    html! {
+        <>
+            <div class="picture-switch" role="group" aria-label={texts::views::label()} title={texts::views::hint()}>
+                { for pictures_of(system).map(button) }
+            </div>
+            <button type="button" class="next-picture" data-testid="next-picture" aria-label={to_next.clone()} title={to_next} onclick={show(next)}>
+                <svg viewBox="0 0 20 20" width="22" height="22" aria-hidden="true"><path d={icon(next)} /></svg>
+            </button>
+        </>
+    }
+}
+
+fn name(picture: Picture) -> &'static str {
+    match picture {
+        Picture::Logs => texts::views::logs(),
+        Picture::Sequence => texts::views::sequence(),
+        _ => texts::views::cluster(),
+    }
+}
+
+/// The outline of a small drawing of the view.
+fn icon(picture: Picture) -> &'static str {
+    match picture {
+        Picture::Logs => "M2 3h16v5H2zM7 3v5M13 3v5M2 12h11v5H2zM7 12v5",
+        Picture::Sequence => "M1 4h18M1 16h18M4 4l5 12l6-12",
+        _ => {
+            "M7 5a3 3 0 1 0 6 0a3 3 0 1 0-6 0M1 15a3 3 0 1 0 6 0a3 3 0 1 0-6 0M13 15a3 3 0 1 0 6 0a3 3 0 1 0-6 0"
+        }
+    }
+}

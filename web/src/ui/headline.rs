@@ -3,6 +3,7 @@
 use glassraft_core::base::Micros;
 
 use crate::session::{SceneView, View};
+use crate::ui::rules;
 use crate::words::{self, Phrase};
 
 /// A broken promise is the subject of the page for this long, in µs.
@@ -15,6 +16,9 @@ pub(crate) fn headline(view: &View) -> Option<Phrase> {
     }
     if let Some(explained) = explained(view) {
         return Some(explained);
+    }
+    if let Some(step) = rules::headline(view) {
+        return Some(step);
     }
     let caption = view.throttled.caption.as_ref()?;
     let system = view.setup.system;

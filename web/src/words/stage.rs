@@ -8,6 +8,7 @@ use glassraft_core::world::{LossReason, MessageKind, Packet, SystemId};
 
 use crate::model::{DisplayState, MessageFlag, Voice};
 use crate::texts::{self, Phrase, flights, list, messages, nodes, phrase, stage};
+use crate::words::fields::Fields;
 use crate::words::text::{beginning, ending, readable};
 use crate::words::{ClientStatus, EntryCopies, NodeFacts};
 
@@ -537,7 +538,10 @@ fn yes_or_no(reject: bool) -> &'static str {
 }
 
 /// The fields of a message, each with its name.
-pub(crate) fn message_fields(packet: &Packet) -> Vec<(&'static str, String)> {
+pub(crate) fn message_fields(
+    packet: &Packet,
+    in_paper: Option<Fields>,
+) -> Vec<(&'static str, String)> {
     let Packet {
         kind,
         from,
@@ -557,6 +561,10 @@ pub(crate) fn message_fields(packet: &Packet) -> Vec<(&'static str, String)> {
         flights::index()
     };
     let mut fields = vec![(flights::from(), phrase!(flights::Nodes, from, to).text())];
+    if let Some(message) = in_paper {
+        fields.extend(message.fields.into_iter().map(|it| (it.name, it.value)));
+        return fields;
+    }
     let numbers = [
         (flights::term(), term, term > 0),
         (index_name, index, index > 0 || is_append),

@@ -1,13 +1,9 @@
-//! The rules of Raft, and which of them decided the current step.
+//! The rules of Raft, and which of them has decided the latest step.
 
-use yew::prelude::*;
+mod line;
+mod panel;
+mod shown;
 
-#[component]
-pub(crate) fn RulesPanel() -> Html {
-    html! {}
-}
-
-#[component]
-pub(crate) fn RuleLine() -> Html {
-    html! {}
-}
+pub(crate) use line::RuleLine;
+pub(crate) use panel::RulesPanel;
+pub(crate) use shown::headline;

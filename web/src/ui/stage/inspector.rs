@@ -1,9 +1,9 @@
 //! The fields of the message under the pointer.
 
-use glassraft_core::world::{EventId, LossReason, Packet, SystemId};
+use glassraft_core::world::{EventId, LossReason, Packet, RaftMessage, SystemId};
 use yew::prelude::*;
 
-use crate::model::MessageFlag;
+use crate::model::{MessageFlag, Voice};
 use crate::session::{Store, use_store, use_view};
 use crate::words;
 
@@ -32,15 +32,22 @@ pub(super) fn Inspector(props: &InspectorProps) -> Html {
     let line = props
         .message
         .and_then(|message| store.query(|session| session.message_line(message)));
-    let card = shown.map(|(packet, flag, lost): Found| {
-        let fields = words::stage::message_fields(&packet)
+    let card = shown.map(|(packet, whole, flag, lost): Found| {
+        let of_raft = whole.filter(|_| system.has_raft_log());
+        let in_paper = of_raft.as_ref().and_then(words::fields::of);
+        let name = match (own_type, &in_paper) {
+            (Some(own_type), _) => words::stage::same_messages(&own_type, 1),
+            (None, Some(message)) if voice == Voice::Technical => message.name.to_owned(),
+            (None, _) => words::stage::kind_name(voice, &packet).to_owned(),
+        };
+        let fields = words::stage::message_fields(&packet, in_paper)
             .into_iter()
             .map(|(name, value)| {
                 html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
             });
         html! {
             <div class="inspector" role="tooltip">
-                <strong>{ own_type.map_or_else(|| words::stage::kind_name(voice, &packet).to_owned(), |own_type| words::stage::same_messages(&own_type, 1)) }</strong>
+                <strong>{ name }</strong>
                 <dl>{ for fields }</dl>
                 if let Some(line) = line { <code class="line" data-testid="message-line">{ line }</code> }
                 <p class="flag-why">{ flag.map(words::stage::flag) }</p>
@@ -52,16 +59,28 @@ pub(super) fn Inspector(props: &InspectorProps) -> Html {
 }
 
 /// A message with its flag, or with the reason of its loss.
-type Found = (Packet, Option<MessageFlag>, Option<LossReason>);
+type Found = (
+    Packet,
+    Option<RaftMessage>,
+    Option<MessageFlag>,
+    Option<LossReason>,
+);
 
 fn find(store: &Store, message: EventId) -> Option<Found> {
     let frame = &store.view().frame;
     if let Some(flight) = frame.in_flight.get(message) {
-        return Some((flight.packet, MessageFlag::of(frame, flight), None));
+        return Some((
+            flight.packet,
+            Some(flight.message()),
+            MessageFlag::of(frame, flight),
+            None,
+        ));
     }
     let loss = frame
         .lost_messages
         .iter()
         .find(|loss| loss.sent == message)?;
-    Some((loss.packet, None, Some(loss.reason)))
+    // The frame keeps only the packet of a lost message, which lacks the hint of a rejection.
+    let whole = store.query(|session| session.run().trace().get(message)?.message());
+    Some((loss.packet, whole, None, Some(loss.reason)))
 }

@@ -1,0 +1,210 @@
+//! What a follower does with the messages of its leader.
+
+use glassraft_core::base::Role;
+use glassraft_core::world::Packet;
+
+use crate::texts::{Phrase, phrase, raft_rules};
+
+use super::reasoning::{Walk, change, compare, entries, named_entries, slice, term_at};
+use super::rule::Rule;
+
+/// A candidate becomes a follower before it looks at a message from the leader of its term.
+fn concede(walk: &mut Walk<'_>, packet: &Packet) {
+    let is_candidate = matches!(
+        walk.before.role(),
+        Some(Role::Candidate | Role::PreCandidate)
+    );
+    if is_candidate && u64::from(packet.term) == walk.before.term {
+        walk.decide(Rule::Concede, []);
+    }
+}
+
+/// `handle_append_entries` of the raft crate.
+pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+    let reply = *walk.step.reply()?;
+    concede(walk, packet);
+    let (node, index, commit) = (walk.node, u64::from(packet.index), walk.before.commit);
+    if index < commit {
+        let below = format!("prevLogIndex {index} < commitIndex {commit}");
+        walk.decide(Rule::CommittedPrefix, [below]);
+        walk.departs(raft_rules::note_committed_prefix());
+        return Some(phrase!(raft_rules::SkipsCommitted, node, index, commit));
+    }
+    if let Some(hint) = reply.reject_hint {
+        walk.departs(raft_rules::note_hint(hint));
+        return Some(reject(walk, packet));
+    }
+    let last_new = u64::from(reply.packet.index);
+    let sentence = accept(walk, packet, last_new);
+    // Entries that this step has written cannot be on the disk yet.
+    let has_written = walk.deciding == Some(Rule::Conflict) || last_new > walk.before.last_index();
+    if has_written && walk.step.sent.contains(&reply) {
+        walk.breaks(raft_rules::broken_unsynced());
+    }
+    Some(sentence)
+}
+
+fn reject(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
+    let (index, term) = (u64::from(packet.index), packet.log_term);
+    let (node, last) = (walk.node, walk.before.last_index());
+    let (values, sentence) = match term_at(walk.before, index) {
+        Some(own) => (
+            format!("log[{index}].term {own} ≠ prevLogTerm {term}"),
+            phrase!(raft_rules::RejectsMismatch, node, index, own, term),
+        ),
+        None if index > last => (
+            format!("prevLogIndex {index} > lastIndex {last}"),
+            phrase!(raft_rules::RejectsMissing, node, index, last),
+        ),
+        // A frame does not have the term of the last compacted entry.
+        None => (
+            format!("log[{index}].term ≠ prevLogTerm {term}"),
+            phrase!(raft_rules::RejectsCompacted, node, index, term),
+        ),
+    };
+    walk.decide(Rule::LogMatch, [values]);
+    sentence
+}
+
+/// `last_new` is the index of the last entry of the request.
+fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
+    let (node, from) = (walk.node, packet.from);
+    let (index, term) = (u64::from(packet.index), packet.log_term);
+    let matches = match term {
+        // No entry has this term: the request starts at the beginning of the log.
+        0 => format!("prevLogIndex {index}"),
+        _ => format!("log[{index}].term {term} = prevLogTerm {term}"),
+    };
+    walk.decide(Rule::LogMatch, [matches]);
+    let stored = (last_new > index).then(|| store(walk, packet, last_new));
+    let (leader_commit, commit) = (u64::from(packet.commit), walk.before.commit);
+    let raised = change("commitIndex", commit, walk.after.commit);
+    let limit = if leader_commit > commit {
+        let lower = leader_commit.min(last_new);
+        format!("min(leaderCommit {leader_commit}, lastNewIndex {last_new}) = {lower}")
+    } else {
+        format!("leaderCommit {leader_commit} ≤ commitIndex {commit}")
+    };
+    let has_committed = raised.is_some();
+    walk.pass(Rule::FollowCommit, raised.into_iter().chain([limit]));
+    match stored {
+        Some(sentence) => sentence,
+        None if has_committed => {
+            walk.deciding = Some(Rule::FollowCommit);
+            learns_commit(walk, packet)
+        }
+        None => phrase!(raft_rules::AcceptsEmpty, node, from, index),
+    }
+}
+
+/// The entries of an accepted request are in the log afterwards, so a conflict is where the log has changed.
+fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
+    let (before, after) = (walk.before, walk.after);
+    let (node, from, last) = (walk.node, packet.from, before.last_index());
+    let first = u64::from(packet.index) + 1;
+    let overlap = first..=last_new.min(last);
+    let conflict = overlap.clone().find_map(|index| {
+        let (own, term) = (term_at(before, index)?, term_at(after, index)?);
+        (own != term).then_some((index, own, term))
+    });
+    if let Some((index, own, term)) = conflict {
+        let deleted = index..=last;
+        let differs = format!("log[{index}].term {own} ≠ entries[{index}].term {term}");
+        walk.decide(Rule::Conflict, [differs, format!("− {}", slice(&deleted))]);
+        walk.pass(
+            Rule::AppendNew,
+            [format!("+ {}", slice(&(index..=last_new)))],
+        );
+        let entries = named_entries(before, &deleted);
+        return phrase!(raft_rules::Truncates, node, from, entries, index, own, term);
+    }
+    let agrees = if overlap.is_empty() {
+        compare(("prevLogIndex", first - 1), ("lastIndex", last))
+    } else {
+        format!("{} ⊆ entries", slice(&overlap))
+    };
+    walk.pass(Rule::Conflict, [agrees]);
+    if last_new <= last {
+        let known = format!("lastNewIndex {last_new} ≤ lastIndex {last}");
+        walk.decide(Rule::AppendNew, [known]);
+        return phrase!(raft_rules::HasEntries, node, entries = entries(&overlap));
+    }
+    let added = last + 1..=last_new;
+    walk.decide(Rule::AppendNew, [format!("+ {}", slice(&added))]);
+    let entries = named_entries(after, &added);
+    phrase!(raft_rules::Appends, node, from, entries, index = last)
+}
+
+fn learns_commit(walk: &Walk<'_>, packet: &Packet) -> Phrase {
+    let entries = named_entries(walk.after, &(walk.before.commit + 1..=walk.after.commit));
+    let (node, from) = (walk.node, packet.from);
+    phrase!(raft_rules::LearnsCommit, node, from, entries)
+}
+
+/// `handle_heartbeat` of the raft crate.
+pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+    let (node, from, term) = (walk.node, packet.from, packet.term);
+    (walk.after.leader == Some(from)).then_some(())?;
+    concede(walk, packet);
+    let (commit, own) = (u64::from(packet.commit), walk.before.commit);
+    let raised = change("commitIndex", own, walk.after.commit);
+    let has_committed = raised.is_some();
+    let compared = compare(("commit", commit), ("commitIndex", own));
+    walk.pass(Rule::TakeHeartbeat, raised.into_iter().chain([compared]));
+    walk.departs(raft_rules::note_heartbeat());
+    if has_committed {
+        walk.deciding = Some(Rule::TakeHeartbeat);
+        return Some(learns_commit(walk, packet));
+    }
+    walk.deciding.get_or_insert(Rule::TakeHeartbeat);
+    Some(match walk.before.role() {
+        Some(Role::Leader) => {
+            let current = walk.before.term;
+            phrase!(raft_rules::StepsDown, node, from, term, current)
+        }
+        _ => phrase!(raft_rules::Follows, node, from, term),
+    })
+}
+
+/// The index for a read is the leader's commitIndex, so a follower adopts it if it has that entry of the leader's term.
+pub(super) fn read_index(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+    let raised = change("commitIndex", walk.before.commit, walk.after.commit)?;
+    walk.decide(Rule::ReadIndex, [raised]);
+    Some(learns_commit(walk, packet))
+}
+
+/// `handle_snapshot` and `restore` of the raft crate.
+pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+    let acknowledged = u64::from(walk.step.reply()?.packet.index);
+    concede(walk, packet);
+    let (node, from, before) = (walk.node, packet.from, walk.before);
+    let (index, term) = (u64::from(packet.index), u64::from(packet.log_term));
+    let (commit, last) = (before.commit, before.last_index());
+    if index < commit {
+        let below = format!("lastIncludedIndex {index} < commitIndex {commit}");
+        walk.decide(Rule::OldSnapshot, [below]);
+        return Some(phrase!(raft_rules::IgnoresOldSnapshot, node, index, commit));
+    }
+    if acknowledged < index {
+        walk.decide(Rule::MembersOnly, []);
+        return Some(raft_rules::ignores_foreign_snapshot(node));
+    }
+    // The entry before the log is the last one of an earlier snapshot, and so is committed.
+    let own = term_at(before, index).or((index < before.first_index).then_some(term));
+    if own == Some(term) {
+        let same = format!("log[{index}].term {term} = lastIncludedTerm {term}");
+        let raised = change("commitIndex", commit, walk.after.commit);
+        walk.decide(Rule::KeepLog, [same].into_iter().chain(raised));
+        walk.departs(raft_rules::note_kept_log());
+        return Some(phrase!(raft_rules::KeepsLog, node, index, term));
+    }
+    let differs = match own {
+        Some(own) => format!("log[{index}].term {own} ≠ lastIncludedTerm {term}"),
+        None => format!("lastIncludedIndex {index} > lastIndex {last}"),
+    };
+    walk.pass(Rule::KeepLog, [differs]);
+    let applied = change("lastApplied", before.applied, walk.after.applied);
+    walk.decide(Rule::Install, applied);
+    walk.departs(raft_rules::note_whole_snapshot());
+    Some(phrase!(raft_rules::Installs, node, from, index, term))
+}

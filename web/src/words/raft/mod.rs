@@ -1,0 +1,24 @@
+//! Why a node did what it did in a step of Raft: the rules that it checked, their values, and a sentence.
+//!
+//! The functions follow `Raft::step` of the raft crate, so that checks appear in the order in which the node made them.
+//! Wherever a step shows which branch the node took, as a reply does, they go by that.
+//!
+//! # Modules
+//! - `rule`: the rules and their groups;
+//! - `reasoning`: the result, and the record of checks from which it is made;
+//! - `step`: what a step begins with, and the comparison of terms that every message passes;
+//! - `follower`, `election` and `leader`: the rules of each role;
+//! - `state`: crashes, starts, applied entries and configurations.
+
+mod election;
+mod follower;
+mod leader;
+mod reasoning;
+mod rule;
+mod state;
+mod step;
+
+pub(crate) use leader::uncommitted;
+pub(crate) use reasoning::{Check, Note, Reasoning};
+pub(crate) use rule::{Group, Rule};
+pub(crate) use step::explain;

@@ -1,0 +1,154 @@
+//! The rules of Raft: those of the paper's Figure 2, snapshots, joint consensus, and what the raft crate adds.
+
+use crate::texts::{Phrase, phrase, raft_rules};
+
+/// Declares the groups with their headings, and the rules of each with their full and their short text.
+macro_rules! rules {
+    ($($group:ident, $heading:ident { $($rule:ident: $text:ident, $short:ident;)+ })+) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub(crate) enum Group { $($group),+ }
+
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub(crate) enum Rule { $($($rule),+),+ }
+
+        impl Group {
+            pub(crate) const ALL: &[Self] = &[$(Self::$group),+];
+
+            pub(crate) fn heading(self) -> &'static str {
+                match self { $(Self::$group => raft_rules::$heading()),+ }
+            }
+
+            /// In the order in which a node checks them.
+            pub(crate) fn rules(self) -> &'static [Rule] {
+                match self { $(Self::$group => &[$(Rule::$rule),+]),+ }
+            }
+        }
+
+        impl Rule {
+            pub(crate) fn group(self) -> Group {
+                match self { $($(Self::$rule)|+ => Group::$group),+ }
+            }
+
+            /// The same in every language.
+            pub(crate) fn id(self) -> &'static str {
+                match self { $($(Self::$rule => stringify!($text)),+),+ }
+            }
+
+            pub(crate) fn text(self) -> &'static str {
+                match self { $($(Self::$rule => raft_rules::$text()),+),+ }
+            }
+
+            /// For one line on a projector.
+            pub(crate) fn short_text(self) -> &'static str {
+                match self { $($(Self::$rule => raft_rules::$short()),+),+ }
+            }
+        }
+    };
+}
+
+rules! {
+    Append, group_append {
+        AppendTerm: append_term, append_term_short;
+        CommittedPrefix: committed_prefix, committed_prefix_short;
+        LogMatch: log_match, log_match_short;
+        Conflict: conflict, conflict_short;
+        AppendNew: append_new, append_new_short;
+        FollowCommit: follow_commit, follow_commit_short;
+        TakeHeartbeat: take_heartbeat, take_heartbeat_short;
+        ReadIndex: read_index, read_index_short;
+    }
+    Vote, group_vote {
+        Lease: lease, lease_short;
+        VoteTerm: vote_term, vote_term_short;
+        LaterPreVote: later_pre_vote, later_pre_vote_short;
+        OneVote: one_vote, one_vote_short;
+        KnownLeader: known_leader, known_leader_short;
+        UpToDate: up_to_date, up_to_date_short;
+    }
+    Nodes, group_nodes {
+        NewerTerm: newer_term, newer_term_short;
+        Outdated: outdated, outdated_short;
+        Apply: apply, apply_short;
+        Persist: persist, persist_short;
+        Start: start, start_short;
+    }
+    Elections, group_elections {
+        Timeout: timeout, timeout_short;
+        Retry: retry, retry_short;
+        Transfer: transfer, transfer_short;
+        AskFirst: ask_first, ask_first_short;
+        Campaign: campaign, campaign_short;
+        CountVotes: count_votes, count_votes_short;
+        Defeat: defeat, defeat_short;
+        Concede: concede, concede_short;
+    }
+    Sending, group_sending {
+        TakeOffice: take_office, take_office_short;
+        Propose: propose, propose_short;
+        Send: send, send_short;
+        ProbeAgain: probe_again, probe_again_short;
+        CheckQuorum: check_quorum, check_quorum_short;
+    }
+    Committing, group_committing {
+        Acknowledged: acknowledged, acknowledged_short;
+        BackUp: back_up, back_up_short;
+        Majority: majority, majority_short;
+        OwnTerm: own_term, own_term_short;
+    }
+    Snapshots, group_snapshots {
+        Compact: compact, compact_short;
+        SendSnapshot: send_snapshot, send_snapshot_short;
+        SnapshotTerm: snapshot_term, snapshot_term_short;
+        OldSnapshot: old_snapshot, old_snapshot_short;
+        KeepLog: keep_log, keep_log_short;
+        Install: install, install_short;
+    }
+    Members, group_members {
+        EnterJoint: enter_joint, enter_joint_short;
+        BothMajorities: both_majorities, both_majorities_short;
+        LeaveJoint: leave_joint, leave_joint_short;
+        SingleChange: single_change, single_change_short;
+        Removed: removed, removed_short;
+        MembersOnly: members_only, members_only_short;
+    }
+}
+
+impl Group {
+    /// Where the paper has these rules.
+    pub(crate) fn source(self) -> Phrase {
+        let (figure, sections) = match self {
+            Self::Append | Self::Sending => (2_u8, "§5.3"),
+            Self::Vote => (2, "§5.4.1"),
+            Self::Nodes => (2, "§5.1"),
+            Self::Elections => (2, "§5.2"),
+            Self::Committing => (2, "§5.3–5.4"),
+            Self::Snapshots => (13, "§7"),
+            Self::Members => (11, "§6"),
+        };
+        phrase!(raft_rules::Source, figure, sections)
+    }
+}
+
+impl Rule {
+    /// Whether it is one of the rules that the paper gives for its group, and not an addition of the raft crate.
+    pub(crate) fn is_basic(self) -> bool {
+        !matches!(
+            self,
+            Self::CommittedPrefix
+                | Self::TakeHeartbeat
+                | Self::ReadIndex
+                | Self::LaterPreVote
+                | Self::KnownLeader
+                | Self::Outdated
+                | Self::Transfer
+                | Self::AskFirst
+                | Self::Defeat
+                | Self::ProbeAgain
+                | Self::CheckQuorum
+                | Self::OldSnapshot
+                | Self::SingleChange
+                | Self::MembersOnly
+                | Self::Lease
+        )
+    }
+}

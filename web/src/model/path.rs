@@ -70,6 +70,7 @@ impl Topic {
                 "minority-cannot-write",
                 "what-is-lost-when-a-leader-dies",
                 "an-entry-is-overwritten",
+                "a-log-is-repaired",
                 "counting-copies-is-not-enough",
             ],
             Self::Clients => &[

@@ -44,6 +44,7 @@ const ETCD: &[BuiltInScene] = scenes!["scenes":
     "which-log-is-newer",
     "what-is-lost-when-a-leader-dies",
     "an-entry-is-overwritten",
+    "a-log-is-repaired",
     "counting-copies-is-not-enough",
     "a-stale-read",
     "a-node-asks-first",

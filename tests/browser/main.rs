@@ -24,6 +24,7 @@ mod one_file;
 mod opening;
 mod page;
 mod program;
+mod rules;
 mod scenes;
 mod sessions;
 mod settings;

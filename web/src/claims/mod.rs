@@ -11,6 +11,7 @@
 //! - `named`: how sentences name an entry or a request;
 //! - `sentences`: the claims of the headline, by topic;
 //! - `marks`: the claims of the picture, by what they are about;
+//! - `rules`: the claims about steps of Raft and their rules;
 //! - `played`: the runs and the moments in them;
 //! - `lectures`: runs with few faults, and time to look;
 //! - `kubernetes`: runs in which kube-apiserver writes objects;
@@ -26,6 +27,7 @@ mod moment;
 mod named;
 mod played;
 mod programs;
+mod rules;
 mod sentences;
 
 use std::ops::Range;

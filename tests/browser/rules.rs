@@ -1,0 +1,47 @@
+//! The Rules panel, and the line with the deciding rule on a projector.
+
+use anyhow::{Result, ensure};
+
+use crate::page::{Page, with_page};
+use crate::scenes::{skip_to, wait_for_pause};
+
+const LESSON: &str = "#scene=a-log-is-repaired";
+
+/// The comparison that fails at the first rejection of that lesson.
+const MISMATCH: &str = "log[6].term 3 ≠ prevLogTerm 4";
+
+fn open_all_rules(page: &Page) -> Result<()> {
+    let script =
+        "document.querySelectorAll('[data-testid=\"rule-group\"]').forEach(it => it.open = true)";
+    page.session().run(script, &[]).map(drop)
+}
+
+/// The panel explains a rejection with its values, but shows no step while the lesson asks about it.
+#[test]
+fn the_rules_explain_a_step_once_the_question_is_answered() -> Result<()> {
+    with_page("rules", &format!("{LESSON}&pause=2"), |page| {
+        wait_for_pause(page, 2)?;
+        let open = "document.querySelector('[data-testid=\"rules-on-request\"] summary').click()";
+        page.session().run(open, &[])?;
+        page.wait_for_text("rules-step", "hidden until the question")?;
+        ensure!(page.count("rule-group")? == 8, "all rules can be read");
+        skip_to(page, 3)?;
+        page.wait_for_attribute("rules-step", "data-rule", "log_match")?;
+        page.wait_for_text("rules-step", MISMATCH)?;
+        page.wait_for_text("rule-note", "hint")?;
+        page.wait_for_text("sentence", "its entry 6 is from term 3, not term 4")?;
+        open_all_rules(page)?;
+        page.check_accessibility()?;
+
+        page.open(&format!("{LESSON}&pause=2&view=present"))?;
+        let is_asked = "document.body.textContent.includes('It deletes entry 6')";
+        page.wait_for("the question", is_asked)?;
+        ensure!(
+            page.text("rule-line")?.as_deref() == Some(""),
+            "the line gives nothing away"
+        );
+        page.open(&format!("{LESSON}&pause=3&view=present"))?;
+        page.wait_for_text("rule-line", MISMATCH)?;
+        page.check_accessibility()
+    })
+}

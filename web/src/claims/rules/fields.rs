@@ -1,0 +1,98 @@
+//! The fields of the messages that a step produces, held to what their sender has.
+
+use glassraft_core::world::{MessageKind as Kind, RaftMessage};
+
+use crate::words::fields::{Field, of};
+
+use super::facts::Facts;
+
+pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
+    // A sync also releases the messages of earlier steps, and Consul may take several steps in one.
+    if facts.is_waking() || facts.is.role().is_none() {
+        return Vec::new();
+    }
+    let is_own = |message: &&RaftMessage| {
+        !facts.has_synced() || message.packet.kind.is_from_leader() && facts.led()
+    };
+    let mut errors = Vec::new();
+    for message in facts.sent.iter().filter(is_own).chain(facts.waiting) {
+        let Some(shown) = of(message) else {
+            continue;
+        };
+        let untrue = shown
+            .fields
+            .iter()
+            .filter(|field| holds(field, message, facts) != Some(true));
+        errors.extend(untrue.map(|field| format!("{} has {field:?}", shown.name)));
+    }
+    errors
+}
+
+fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
+    let (packet, is) = (message.packet, f.is);
+    let index = u64::from(packet.index);
+    let number = || field.value.parse::<u64>().ok();
+    let term_of = |index| {
+        is.entry(index)
+            .map(|entry| entry.term())
+            .or_else(|| f.own_term(index))
+    };
+    let is_flag = |real: bool| field.value == real.to_string();
+    let commits = f.was.commit..=is.commit;
+    Some(match (field.name, packet.kind) {
+        ("term", Kind::PreVoteRequest) => number()? == is.term + 1,
+        ("term", Kind::PreVoteResponse) if !packet.reject => number()? == f.term(),
+        ("term", _) => number()? == is.term,
+        ("prevLogIndex", Kind::Append) => number()? == index && index <= is.last_index(),
+        ("prevLogTerm", Kind::Append) | ("lastIncludedTerm", Kind::Snapshot) => {
+            number()? == term_of(index)?
+        }
+        ("entries", Kind::Append) => {
+            let last = index + u64::from(packet.entries);
+            let real = match packet.entries {
+                0 => "none".to_owned(),
+                1 => last.to_string(),
+                _ => format!("{}–{last}", index + 1),
+            };
+            field.value == real && last <= is.last_index()
+        }
+        ("leaderCommit", Kind::Append) | ("readIndex", Kind::ReadIndexResponse) => {
+            number()? <= is.commit && (field.name == "readIndex" || commits.contains(&number()?))
+        }
+        ("commit", Kind::Heartbeat) => {
+            let matched = f.matched(packet.to);
+            commits
+                .map(|commit| commit.min(matched))
+                .any(|real| Some(real) == number())
+        }
+        ("success", Kind::AppendResponse) => {
+            let matches = f.index() < f.was.commit || f.own_term(f.index()) == Some(f.log_term());
+            f.term() >= f.was.term && is_flag(f.is(Kind::Snapshot) || matches)
+        }
+        ("matchIndex", Kind::AppendResponse) => {
+            number()? <= is.last_index() && [f.last_new(), is.commit].contains(&number()?)
+        }
+        ("prevLogIndex", Kind::AppendResponse) => number()? == f.index(),
+        ("hintIndex", Kind::AppendResponse) => {
+            // The last entry up to the rejected one whose term is not later than prevLogTerm.
+            let mut candidates = (0..=f.index().min(is.last_index())).rev();
+            let may_match =
+                |it: &u64| *it + 1 < is.first_index || term_of(*it) <= Some(f.log_term());
+            number() == candidates.find(may_match)
+        }
+        ("hintTerm", Kind::AppendResponse) => number()? == term_of(message.reject_hint?.into())?,
+        ("lastLogIndex", Kind::VoteRequest | Kind::PreVoteRequest) => number()? == is.last_index(),
+        ("lastLogTerm", Kind::VoteRequest | Kind::PreVoteRequest) => {
+            number()? == term_of(is.last_index())?
+        }
+        ("transfer", Kind::VoteRequest) => is_flag(f.is(Kind::TimeoutNow)),
+        ("voteGranted", Kind::VoteResponse) => {
+            is_flag(is.vote == Some(packet.to) && !packet.reject)
+        }
+        ("voteGranted", Kind::PreVoteResponse) => is_flag(!packet.reject && f.is_up_to_date()?),
+        ("lastIncludedIndex", Kind::Snapshot) => {
+            number()? == index && (is.first_index - 1..=is.applied).contains(&index)
+        }
+        _ => false,
+    })
+}

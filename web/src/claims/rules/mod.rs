@@ -1,0 +1,235 @@
+//! The rule that is shown for a step of Raft explains what the node really did.
+//!
+//! The judge reads an explanation as a user does, as rules and texts, and holds it to the events and frames of the run.
+//! It shares no code with `words::raft`.
+//!
+//! # Modules
+//! - `facts`: what a node got, had and did in a step;
+//! - `checks`: when a node makes each check, and in which order;
+//! - `values`: the comparisons and changes beside the rules;
+//! - `sentences` and `notes`: the claims of the headline, and of the line about the paper;
+//! - `fields`: the fields of messages;
+//! - `runs`: runs that reach the rare rules.
+
+mod checks;
+mod facts;
+mod fields;
+mod notes;
+mod runs;
+mod sentences;
+mod values;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use glassraft_core::base::BrokenRule;
+use glassraft_core::narration::Sentence;
+use glassraft_core::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
+use glassraft_core::trace::{Frame, RaftStepTracker, Run};
+use glassraft_core::world::{EventId, SystemId};
+
+use crate::session::Store;
+use crate::ui::headline;
+use crate::words::raft::{Group, Reasoning, Rule, explain, uncommitted};
+
+use super::seeds;
+use facts::{Facts, History};
+
+/// A headline has two lines. Large indexes and long lists of voters may make a sentence a little longer than usual.
+const MAX_SENTENCE_CHARS: usize = 120;
+
+#[derive(Default)]
+struct Verdicts {
+    steps: usize,
+    /// The rules that were checked in some step, and the sentences that were said.
+    rules: BTreeSet<Rule>,
+    sentences: BTreeSet<&'static str>,
+    /// One example for each kind of error.
+    wrong: BTreeMap<String, String>,
+}
+
+impl Verdicts {
+    /// Judges every step of a run.
+    fn judge_run(&mut self, run: &Run, name: &str) {
+        let mut frame = Frame::new(run.setup().nodes);
+        let (mut tracker, mut history) = (RaftStepTracker::default(), History::default());
+        let mut start = frame.clone();
+        for (id, event) in run.trace().since(EventId(0)) {
+            let before = frame.clone();
+            frame.apply(event);
+            history.observe(event, &frame);
+            if event.begins_raft_step().is_some() {
+                start = before.clone();
+            }
+            let has_ended = tracker.observe(event, &before, &frame);
+            let Some(step) = tracker.latest().filter(|_| has_ended) else {
+                continue;
+            };
+            let facts = Facts::new(run, [&start, &frame], step, &mut history);
+            let reasoning = explain(step, run.setup());
+            let waiting = uncommitted(step).map(|phrase| phrase.text());
+            let mut errors = self.judge(&reasoning, &facts);
+            errors.extend(notes::judge_uncommitted(waiting.as_deref(), &facts));
+            for error in errors {
+                let kind = error.chars().filter(|it| !it.is_ascii_digit()).take(50);
+                self.wrong.entry(kind.collect()).or_insert_with(|| {
+                    let (sentence, checks) = (reasoning.sentence.text(), &reasoning.checks);
+                    format!(
+                        "{name}, event {}: {error}\n    “{sentence}” {checks:?}\n    {facts}",
+                        id.0
+                    )
+                });
+            }
+        }
+    }
+
+    fn judge(&mut self, reasoning: &Reasoning, facts: &Facts<'_>) -> Vec<String> {
+        self.steps += 1;
+        let rules: Vec<Rule> = reasoning.checks.iter().map(|check| check.rule).collect();
+        let mut errors = checks::judge(&rules, reasoning.deciding, facts);
+        for check in &reasoning.checks {
+            let values = check.values.iter();
+            let false_ones = values.filter(|value| !values::holds(value, check.rule, facts));
+            errors.extend(false_ones.map(|value| format!("{:?} shows {value}", check.rule)));
+        }
+        let sentence = reasoning.sentence.text();
+        match sentences::judge(&sentence, reasoning.deciding, facts) {
+            Ok(words) => drop(self.sentences.insert(words)),
+            Err(error) => errors.push(error),
+        }
+        if sentence.chars().count() > MAX_SENTENCE_CHARS {
+            errors.push(format!("too long: {sentence}"));
+        }
+        errors.extend(notes::judge_title(&reasoning.title.text(), facts));
+        errors.extend(notes::judge(reasoning.note.as_ref(), facts));
+        errors.extend(fields::judge(facts));
+        self.rules.extend(rules);
+        errors
+    }
+
+    fn conclude(&self, runs: &str) {
+        println!(
+            "{runs}: {} steps, {} kinds of sentences",
+            self.steps,
+            self.sentences.len()
+        );
+        let wrong: Vec<&str> = self.wrong.values().map(String::as_str).collect();
+        assert!(
+            wrong.is_empty(),
+            "{} kinds of errors:\n{}",
+            wrong.len(),
+            wrong.join("\n")
+        );
+    }
+
+    fn assert_met(&self, rules: impl IntoIterator<Item = Rule>) {
+        let unmet: Vec<Rule> = rules
+            .into_iter()
+            .filter(|it| !self.rules.contains(it))
+            .collect();
+        assert!(unmet.is_empty(), "no step has checked {unmet:?}");
+    }
+}
+
+#[test]
+fn each_step_of_etcd_is_explained_and_each_rule_is_met() {
+    let mut verdicts = Verdicts::default();
+    for seed in seeds(12) {
+        verdicts.judge_run(
+            &runs::soaked(SystemId::Etcd, seed, None),
+            &format!("seed {seed}"),
+        );
+        verdicts.judge_run(&runs::with_echoes(seed), &format!("echoes {seed}"));
+    }
+    verdicts.judge_run(&runs::with_late_messages(), "late messages");
+    verdicts.conclude("etcd");
+    verdicts.assert_met(Group::ALL.iter().flat_map(|group| group.rules()).copied());
+}
+
+#[test]
+fn each_step_of_consul_is_explained() {
+    let mut verdicts = Verdicts::default();
+    for seed in seeds(12) {
+        verdicts.judge_run(
+            &runs::soaked(SystemId::Consul, seed, None),
+            &format!("seed {seed}"),
+        );
+    }
+    verdicts.conclude("Consul");
+    verdicts.assert_met([
+        Rule::Lease,
+        Rule::UpToDate,
+        Rule::BackUp,
+        Rule::OwnTerm,
+        Rule::ProbeAgain,
+    ]);
+}
+
+#[test]
+fn each_step_of_a_node_that_breaks_a_rule_is_explained() {
+    let mut verdicts = Verdicts::default();
+    for (rule, seed) in BrokenRule::ALL.into_iter().cycle().zip(seeds(10)) {
+        let run = runs::soaked(SystemId::Etcd, seed, Some(rule));
+        verdicts.judge_run(&run, &format!("{}, seed {seed}", rule.name()));
+    }
+    verdicts.conclude("Broken rules");
+}
+
+#[test]
+fn each_step_of_each_lesson_is_explained() {
+    let mut verdicts = Verdicts::default();
+    for lesson in built_in_scenes() {
+        let parsed = Scene::parse(lesson.source).expect("the lesson is valid");
+        for system in parsed.systems().iter().filter(|it| it.has_raft_log()) {
+            let scene = Scene::parse_for(lesson.source, Some(*system));
+            let mut player = ScenePlayer::new(scene.expect("the lesson is valid"))
+                .expect("the lesson has a valid setup");
+            while !player.advance(|| true).expect("the lesson holds") {}
+            for run in player.into_runs().0 {
+                verdicts.judge_run(&run, &format!("{} on {system:?}", lesson.name));
+            }
+        }
+    }
+    verdicts.conclude("Lessons");
+    // Figure 8 of the paper, with the rule and without it.
+    for words in [
+        "does not commit it because",
+        "because a majority has it, although",
+    ] {
+        assert!(
+            verdicts.sentences.iter().any(|said| said.contains(words)),
+            "{words}"
+        );
+    }
+}
+
+#[test]
+fn the_logs_view_tells_a_step_until_something_later_happens() {
+    let run = runs::with_echoes(0);
+    let ends: Vec<u64> = (0..run.trace().len())
+        .filter_map(|id| Some(run.trace().raft_step_ending(EventId(id))?.end))
+        .collect();
+    let store = Store::still(run);
+    store.show_as(Picture::Logs);
+    let told_at = |events: u64| {
+        store.show_still(events);
+        let view = store.view();
+        let step = view.throttled.step.clone()?;
+        let is_told = headline(&view) == Some(explain(&step, &view.setup).sentence);
+        Some((is_told, step))
+    };
+    assert!(ends.len() > 50, "{} steps", ends.len());
+    for end in ends.iter().take(100) {
+        let (is_told, step) = told_at(*end).expect("a step has ended");
+        let has_run = step.before.role().is_some() && step.after.role().is_some();
+        assert!(is_told || !has_run, "event {end}");
+    }
+    let sentences = store.sentences();
+    let actions = sentences
+        .iter()
+        .filter(|(_, it)| matches!(it, Sentence::Acted { .. }));
+    let told: Vec<bool> = actions
+        .take(20)
+        .filter_map(|(id, _)| Some(told_at(id.0 + 1)?.0))
+        .collect();
+    assert!(!told.is_empty() && !told.contains(&true), "{told:?}");
+}

@@ -1,0 +1,170 @@
+//! The runs whose steps are judged.
+
+use glassraft_core::base::{BrokenRule, Micros, NodeId};
+use glassraft_core::soak::{SoakOptions, soak};
+use glassraft_core::trace::{Frame, Run};
+use glassraft_core::world::{Action, MessageFault, MessageKind, Setup, SystemId, Workload};
+use rand::Rng as _;
+use rand_pcg::Pcg32;
+
+/// The number of events after which a run ends.
+const EVENTS: u64 = 5_000;
+
+/// The stream of random numbers for a run with echoes.
+const RANDOM_STREAM: u64 = 0xec40;
+
+/// How often such a run looks for messages to repeat, in µs.
+const STEP_US: Micros = 2_000;
+
+/// The longest wait for something that a run has been set up for.
+const MAX_WAIT_US: Micros = 30_000_000;
+
+/// A run with all faults that Raft tolerates.
+pub(super) fn soaked(system: SystemId, seed: u64, broken: Option<BrokenRule>) -> Run {
+    let options = SoakOptions {
+        system,
+        nodes: None,
+        events: EVENTS,
+        broken_rules: broken.into_iter().collect(),
+    };
+    Run::replay(&soak(seed, options).recording).expect("a recorded run can be played")
+}
+
+/// Five nodes with clients and frequent snapshots, which answer every candidate.
+fn busy(seed: u64) -> Run {
+    let mut setup = Setup::default();
+    setup.options.snapshot_entries = 10;
+    setup.options.catch_up_entries = 2;
+    setup.options.check_quorum = false;
+    setup.options.pre_vote = false;
+    let mut run = Run::new(setup, seed).expect("the setup is valid");
+    let workload = Workload {
+        clients: 3,
+        ..Workload::default()
+    };
+    act(&mut run, Action::Workload { workload });
+    run
+}
+
+fn act(run: &mut Run, action: Action) {
+    run.act(action).expect("the action is possible");
+}
+
+/// Advances until the frame has something.
+fn until<T>(run: &mut Run, find: impl Fn(&Frame) -> Option<T>) -> T {
+    let limit = run.now() + MAX_WAIT_US;
+    loop {
+        if let Some(found) = find(run.frame()) {
+            return found;
+        }
+        assert!(run.now() < limit, "it does not happen");
+        run.advance(run.now() + STEP_US / 4);
+    }
+}
+
+/// Holds the next message of a kind from or to a node, and returns the action that releases it.
+fn hold(run: &mut Run, kind: MessageKind, node: NodeId) -> Action {
+    let sent = until(run, |frame| {
+        let mut flights = frame.in_flight.iter();
+        let found = flights
+            .find(|it| it.packet.kind == kind && [it.packet.from, it.packet.to].contains(&node));
+        Some(found?.sent)
+    });
+    let [held, released] =
+        [MessageFault::Hold, MessageFault::Release].map(|fault| Action::Message { sent, fault });
+    act(run, held);
+    released
+}
+
+/// A snapshot arrives after the one that replaced it, and a vote after its sender was removed.
+pub(super) fn with_late_messages() -> Run {
+    let mut run = busy(0);
+    let leader = until(&mut run, |frame| Some(frame.leader()?.node));
+    let mut others: Vec<NodeId> = NodeId::first(run.setup().nodes)
+        .filter(|it| *it != leader)
+        .collect();
+    let node = others.remove(0);
+    let has_passed = |of: NodeId, index: u64| {
+        move |frame: &Frame| (frame.node(of)?.first_index > index).then_some(())
+    };
+    act(&mut run, Action::Crash { node });
+    until(&mut run, has_passed(leader, 10));
+    act(&mut run, Action::Restart { node });
+    let release_snapshot = hold(&mut run, MessageKind::Snapshot, node);
+    let covered = run.frame().max_commit();
+    until(&mut run, has_passed(node, covered + 1));
+    act(&mut run, release_snapshot);
+    run.advance(run.now() + 100 * STEP_US);
+
+    let heir = others[0];
+    act(
+        &mut run,
+        Action::TransferLeader {
+            node: leader,
+            to: heir,
+        },
+    );
+    let release_vote = hold(&mut run, MessageKind::VoteResponse, node);
+    run.advance(run.now() + 100 * STEP_US);
+    // Without the former leader too, the change needs joint consensus.
+    act(
+        &mut run,
+        Action::Reconfigure {
+            node: heir,
+            voters: others,
+            learners: Vec::new(),
+        },
+    );
+    until(&mut run, |frame| {
+        (!frame.node(heir)?.configuration.is_voter(node)).then_some(())
+    });
+    act(&mut run, release_vote);
+    run.advance(run.now() + 100 * STEP_US);
+    run
+}
+
+/// A run with frequent elections, in which snapshots and vote requests arrive late or twice. A soak
+/// hardly ever does that to them.
+pub(super) fn with_echoes(seed: u64) -> Run {
+    let mut random = Pcg32::new(seed, RANDOM_STREAM);
+    let mut run = busy(seed);
+    let nodes: Vec<NodeId> = NodeId::first(run.setup().nodes).collect();
+    let mut seen = 0;
+    while run.trace().len() < EVENTS {
+        run.advance(run.now() + STEP_US);
+        let mut actions = Vec::new();
+        for flight in run.frame().in_flight.by_age() {
+            let is_rare = matches!(
+                flight.packet.kind,
+                MessageKind::Snapshot | MessageKind::VoteRequest
+            );
+            if is_rare && flight.sent.0 >= seen && random.gen_range(0..3) == 0 {
+                let delay = MessageFault::Delay(1_000 << random.gen_range(0..11));
+                let is_repeated = flight.packet.kind == MessageKind::Snapshot;
+                let faults = is_repeated
+                    .then_some(MessageFault::Duplicate)
+                    .into_iter()
+                    .chain([delay]);
+                let sent = flight.sent;
+                actions.extend(faults.map(|fault| Action::Message { sent, fault }));
+            }
+        }
+        let node = nodes[random.gen_range(0..nodes.len())];
+        match random.gen_range(0..400) {
+            0 => actions.push(Action::Campaign { node }),
+            1 => {
+                let others = nodes.iter().copied().filter(|other| *other != node);
+                let groups = vec![vec![node], others.collect()];
+                actions.push(Action::Partition { groups });
+            }
+            2 => actions.push(Action::Heal),
+            _ => {}
+        }
+        for action in actions {
+            // An action that is impossible at this moment is refused.
+            let _refused = run.act(action);
+        }
+        seen = run.trace().len();
+    }
+    run
+}

@@ -26,6 +26,7 @@ mod page;
 mod program;
 mod rules;
 mod scenes;
+mod sequence;
 mod sessions;
 mod settings;
 mod share;

@@ -49,7 +49,7 @@ fn eval_text(page: &Page, expression: &str) -> Result<String> {
 }
 
 /// Clicks a button that saves a picture. Returns its width, height and number of colours.
-fn save_picture(page: &Page, button: &str) -> Result<[u64; 3]> {
+pub(crate) fn save_picture(page: &Page, button: &str) -> Result<[u64; 3]> {
     page.session().run("window.saved = null", &[])?;
     page.click(button)?;
     page.wait_for("a file", "window.saved?.type ?? null")?;

@@ -1,6 +1,7 @@
 //! `cargo xtask bench`: the measurements that the project's figures come from.
 
 mod frames;
+mod views;
 
 use crate::page;
 use crate::run::{cargo, check};
@@ -99,8 +100,12 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
             page::build_if_stale()?;
         }
         let browser = Browser::open_traced(tools.programs()?, &page::dist())?;
+        let is_own_page = url.is_none();
         let url = url.unwrap_or_else(|| browser.url("#nodes=5&seed=7"));
         frames::measure(&browser.session, &url)?;
+        if is_own_page {
+            views::measure(&tools)?;
+        }
         sizes::report(&page::dist())?;
     }
     Ok(())

@@ -12,6 +12,7 @@
 //! - `sentences`: the claims of the headline, by topic;
 //! - `marks`: the claims of the picture, by what they are about;
 //! - `rules`: the claims about steps of Raft and their rules;
+//! - `sequence`: the claims of the Sequence view;
 //! - `played`: the runs and the moments in them;
 //! - `lectures`: runs with few faults, and time to look;
 //! - `kubernetes`: runs in which kube-apiserver writes objects;
@@ -29,6 +30,7 @@ mod played;
 mod programs;
 mod rules;
 mod sentences;
+mod sequence;
 
 use std::ops::Range;
 

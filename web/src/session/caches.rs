@@ -12,6 +12,7 @@ use glassraft_core::world::EventId;
 
 use super::event_list::EventList;
 use super::object_requests::{ObjectRequest, ObjectRequests};
+use super::sequence::{Chart, Recorder};
 use super::view::EventListing;
 
 /// An explanation, with the violation that it explains.
@@ -27,6 +28,8 @@ pub(super) struct Caches {
     event_list: RefCell<Option<EventList>>,
     explained: RefCell<Option<Explained>>,
     object_requests: RefCell<ObjectRequests>,
+    /// Without the heartbeats that change nothing, and with them.
+    charts: [RefCell<Option<Recorder>>; 2],
 }
 
 impl Caches {
@@ -76,6 +79,15 @@ impl Caches {
         let explanation = Rc::new(explain(branches.run(), observer)?);
         *explained = Some((key, Rc::clone(&explanation)));
         Some(explanation)
+    }
+
+    /// The sequence diagram of the active branch.
+    pub(super) fn chart(&self, branches: &Branches, shows_all: bool) -> Rc<Chart> {
+        let (branch, run) = (branches.active(), branches.run());
+        let mut cached = self.charts[usize::from(shows_all)].borrow_mut();
+        cached.take_if(|recorder| !recorder.follows(branch, run.trace()));
+        let recorder = cached.get_or_insert_with(|| Recorder::new(branch, run, shows_all));
+        recorder.update(run.trace())
     }
 
     /// The newest requests of kube-apiserver up to a frame of the active branch, oldest first.

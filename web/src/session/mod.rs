@@ -56,6 +56,7 @@ mod requests;
 mod saved;
 mod scene;
 mod scene_progress;
+mod sequence;
 mod side_by_side;
 mod state;
 mod stepping;
@@ -77,6 +78,9 @@ pub(crate) use film::{Film, Shot};
 pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};
+pub(crate) use sequence::{
+    Answer, Arrow, Chart, Content, Extent, Fault, Party, Payload, Remark, SLANT_EM, Scale, WAIT_EM,
+};
 pub(crate) use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
 pub(crate) use state::Session;
 pub(crate) use store::{

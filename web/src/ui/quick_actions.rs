@@ -1,5 +1,6 @@
 //! The buttons below the stage: write a value, cut the network, ask what if. The presenter mode has keys for the same.
 
+use glassraft_core::scene::Picture;
 use glassraft_core::world::Exercise;
 use yew::prelude::*;
 
@@ -9,6 +10,7 @@ use crate::texts;
 use crate::ui::actions::{ask_for_value, cut_or_heal, is_cut, kill_leader, write_value};
 use crate::ui::inspected::{InspectionButtons, inspected, use_inspection};
 use crate::ui::lecture::Prompted;
+use crate::ui::share::save_as_svg;
 use crate::ui::stage::{Stage, hidden_messages, is_mesh};
 use crate::ui::widgets::Button;
 
@@ -63,6 +65,7 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
     let store = use_store();
     let (is_cut, nodes) = use_view(|view| (is_cut(&view.frame), view.frame.nodes.len()));
     let is_mesh = use_view(is_mesh);
+    let is_sequence = use_view(|view| view.picture == Picture::Sequence);
     let has_broadcasts = use_view(|view| {
         let test = view.throttled.frame.last_test.as_ref();
         test.is_some_and(|last| last.exercise == Some(Exercise::Broadcast))
@@ -92,6 +95,7 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
                 <Button test_id="try-cut" label={if is_cut { texts::quick_actions::heal() } else { texts::quick_actions::cut() }} onclick={act(cut_or_heal)} />
             }
             if !is_mesh { <Button test_id="try-what-if" label={texts::lecture::what_if()} onclick={act(what_if)} /> }
+            if is_sequence { <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} /> }
             <InspectionButtons />
             <Hidden shows_all={props.shows_all} on_show={props.on_show.clone()} />
         </div>
@@ -112,11 +116,16 @@ fn Hidden(props: &QuickActionsProps) -> Html {
         let cluster = view.throttled.cluster.as_ref();
         cluster.is_some_and(|cluster| cluster.may_act)
     });
+    let is_sequence = use_view(|view| view.picture == Picture::Sequence);
     let toggle = |shows_all: bool| props.on_show.reform(move |_: MouseEvent| shows_all);
     let (text, action) = match (props.shows_all, count) {
         (true, _) => (
             texts::quick_actions::all_shown().to_owned(),
             Some((texts::quick_actions::hide(), toggle(false))),
+        ),
+        (false, _) if is_sequence => (
+            texts::sequence::hidden().to_owned(),
+            Some((texts::quick_actions::show(), toggle(true))),
         ),
         (false, 0) if is_live => (texts::quick_actions::live_note().to_owned(), None),
         (false, 0) => (texts::quick_actions::note().to_owned(), None),

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use std::time::Duration;
 
 /// The longest wait for a leader.
-const LEADER_LIMIT: Duration = Duration::from_secs(30);
+pub(super) const LEADER_LIMIT: Duration = Duration::from_secs(30);
 
 /// The number of frames to measure.
 const FRAMES: u32 = 300;
@@ -60,8 +60,15 @@ pub(crate) fn measure(session: &Session, url: &str) -> Result<()> {
     say(format_args!("{url} in the browser, over {FRAMES} frames"));
     session.go(url)?;
     session.wait_for("a leader", LEADER_LIMIT, HAS_LEADER)?;
+    next_frames(session).map(drop)
+}
+
+/// Measures the next frames, prints their times, and returns the median of script and drawing together, in ms. A
+/// browser gives its trace only once.
+pub(super) fn next_frames(session: &Session) -> Result<f64> {
     let seconds = pass_frames(session)?;
-    let frames = frames(&spans(&session.take_trace()?));
+    let mut frames = frames(&spans(&session.take_trace()?));
+    frames.drain(..frames.len().saturating_sub(FRAMES as usize));
     ensure!(
         frames.len() >= 10,
         "the browser's trace has only {} frames",
@@ -73,7 +80,12 @@ pub(crate) fn measure(session: &Session, url: &str) -> Result<()> {
         frames.iter().map(|frame| frame.drawing),
     );
     println!("  {:>6.1} frames per second", f64::from(FRAMES) / seconds);
-    Ok(())
+    let mut totals: Vec<f64> = frames
+        .iter()
+        .map(|frame| frame.script + frame.drawing)
+        .collect();
+    totals.sort_by(f64::total_cmp);
+    Ok(totals[totals.len() / 2])
 }
 
 /// Waits for the frames and returns the seconds that they took.

@@ -4,41 +4,44 @@ use glassraft_core::base::NodeId;
 use scraper::{ElementRef, Selector};
 
 /// The elements inside of another.
-pub(super) fn inside<'a>(element: ElementRef<'a>, selector: &str) -> Vec<ElementRef<'a>> {
+pub(in crate::claims) fn inside<'a>(
+    element: ElementRef<'a>,
+    selector: &str,
+) -> Vec<ElementRef<'a>> {
     let selector = Selector::parse(selector).expect("the selector is valid");
     element.select(&selector).collect()
 }
 
-pub(super) fn has(element: ElementRef<'_>, selector: &str) -> bool {
+pub(in crate::claims) fn has(element: ElementRef<'_>, selector: &str) -> bool {
     !inside(element, selector).is_empty()
 }
 
-pub(super) fn has_class(element: ElementRef<'_>, class: &str) -> bool {
+pub(in crate::claims) fn has_class(element: ElementRef<'_>, class: &str) -> bool {
     element.value().classes().any(|own| own == class)
 }
 
-pub(super) fn text(element: ElementRef<'_>) -> String {
+pub(in crate::claims) fn text(element: ElementRef<'_>) -> String {
     element.text().collect::<String>().trim().to_owned()
 }
 
 /// The texts of the elements inside of another.
-pub(super) fn texts(element: ElementRef<'_>, selector: &str) -> Vec<String> {
+pub(in crate::claims) fn texts(element: ElementRef<'_>, selector: &str) -> Vec<String> {
     inside(element, selector).into_iter().map(text).collect()
 }
 
-pub(super) fn attribute<'a>(element: ElementRef<'a>, name: &str) -> &'a str {
+pub(in crate::claims) fn attribute<'a>(element: ElementRef<'a>, name: &str) -> &'a str {
     element.value().attr(name).unwrap_or_default()
 }
 
 /// The node in an attribute: `node-3`, `n3` or `3`.
-pub(super) fn node_in(element: ElementRef<'_>, name: &str) -> Option<NodeId> {
+pub(in crate::claims) fn node_in(element: ElementRef<'_>, name: &str) -> Option<NodeId> {
     let value = attribute(element, name);
     let digits = value.trim_start_matches(|letter: char| !letter.is_ascii_digit());
     NodeId::new(digits.parse().ok()?)
 }
 
 /// Whether a text is a value, or a part of it with an ellipsis for the rest.
-pub(super) fn is_part_of(text: &str, value: &[u8]) -> bool {
+pub(in crate::claims) fn is_part_of(text: &str, value: &[u8]) -> bool {
     let value = String::from_utf8_lossy(value);
     match text.split_once('…') {
         None => text == value,
@@ -47,6 +50,9 @@ pub(super) fn is_part_of(text: &str, value: &[u8]) -> bool {
 }
 
 /// Fails unless a condition holds.
-pub(super) fn ensure(holds: bool, otherwise: impl FnOnce() -> String) -> Result<(), String> {
+pub(in crate::claims) fn ensure(
+    holds: bool,
+    otherwise: impl FnOnce() -> String,
+) -> Result<(), String> {
     if holds { Ok(()) } else { Err(otherwise()) }
 }

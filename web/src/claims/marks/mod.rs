@@ -6,7 +6,7 @@
 mod catalogs;
 mod clients;
 mod counters;
-mod element;
+pub(super) mod element;
 mod logs;
 mod messages;
 mod network;

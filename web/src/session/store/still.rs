@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::narration::Sentence;
-use glassraft_core::scene::Picture;
+use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::Start;
 use glassraft_core::trace::{Branches, Run};
 use glassraft_core::world::EventId;
@@ -12,6 +12,7 @@ use glassraft_core::world::EventId;
 use crate::model::{CommandError, Voice};
 use crate::session::narration::narrate;
 use crate::session::state::{FIRST_BRANCH, Session};
+use crate::session::work::SceneOpening;
 
 use super::{Store, update};
 
@@ -27,6 +28,21 @@ impl Store {
         let mut session = Session::new(start, setup).expect("a run has a valid setup");
         session.set_branches(Branches::new(run, FIRST_BRANCH).expect("the name is valid"));
         Self::detached(session)
+    }
+
+    /// A store of a lesson that was played to its end, at its first pause.
+    pub(crate) fn still_lesson(source: SceneSource) -> Self {
+        let mut session =
+            Session::open_scene(source, SceneOpening::Start).expect("the lesson is valid");
+        finish(&mut session).expect("the lesson holds");
+        let store = Self::detached(session);
+        store.show_still_pause(0);
+        store
+    }
+
+    /// Shows a pause of the lesson, in the view that the lesson has chosen for it.
+    pub(crate) fn show_still_pause(&self, pause: usize) {
+        self.show(|session| session.show_pause_at(pause).and_then(|()| finish(session)));
     }
 
     /// The sentences of the run, each with its event.
@@ -74,4 +90,11 @@ impl Store {
         update(&mut view, &mut session, true);
         *self.0.view.borrow_mut() = Rc::new(view);
     }
+}
+
+fn finish(session: &mut Session) -> Result<(), CommandError> {
+    while session.is_busy() {
+        session.continue_work(|| false)?;
+    }
+    Ok(())
 }

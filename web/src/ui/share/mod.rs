@@ -4,6 +4,8 @@ mod files;
 mod links;
 mod pictures;
 
+pub(crate) use pictures::save_as_svg;
+
 use yew::prelude::*;
 
 use crate::texts::{film, handout, share};

@@ -11,8 +11,8 @@ use crate::ui::widgets::{Button, Section};
 /// The drawing on the stage, as a CSS selector.
 const STAGE: &str = ".picture svg";
 
-/// The buttons of the nodes, which are no part of the picture.
-const CONTROLS: &str = ".dots";
+/// The buttons of the nodes and what else only takes clicks, which are no part of the picture.
+const CONTROLS: &str = ".dots, .way-back, .plot, .arrow-reach, .told-event";
 
 /// The size of the PNG picture relative to the page, so that it is sharp on a slide.
 const PNG_SCALE: u32 = 2;
@@ -20,14 +20,7 @@ const PNG_SCALE: u32 = 2;
 #[component]
 pub(super) fn Pictures() -> Html {
     let store = use_store();
-    let save_svg = {
-        let store = store.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some(svg) = picture(&store) {
-                browser::download("glassraft.svg", "image/svg+xml", svg.as_bytes());
-            }
-        })
-    };
+    let save_svg = save_as_svg(&store);
     let save_png = Callback::from(move |_: MouseEvent| {
         if let Some(svg) = picture(&store) {
             browser::download_png("glassraft.png", svg, PNG_SCALE);
@@ -41,6 +34,16 @@ pub(super) fn Pictures() -> Html {
             </div>
         </Section>
     }
+}
+
+/// Saves what the stage shows to the user's downloads.
+pub(crate) fn save_as_svg(store: &Store) -> Callback<MouseEvent> {
+    let store = store.clone();
+    Callback::from(move |_| {
+        if let Some(svg) = picture(&store) {
+            browser::download("glassraft.svg", "image/svg+xml", svg.as_bytes());
+        }
+    })
 }
 
 /// The stage as an SVG file. Its title is the sentence above the stage.

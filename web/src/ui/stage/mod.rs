@@ -42,7 +42,7 @@ pub(crate) use bare::BarePicture;
 pub(crate) use measures::StageKind;
 pub(crate) use mesh::is_mesh;
 pub(crate) use messages::hidden_messages;
-pub(crate) use shapes::{flag_shape, message_shape, node_shape};
+pub(crate) use shapes::{flag_shape, hatch, message_shape, node_shape};
 pub(crate) use text_width::text_em;
 
 use std::rc::Rc;
@@ -189,7 +189,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 if is_drawn && shown == Picture::Logs {
                     <LogsPicture {size} {kind} />
                 } else if is_drawn && shown == Picture::Sequence {
-                    <SequencePicture {size} {kind} />
+                    <SequencePicture {size} {kind} shows_all={props.shows_all} is_usable=true />
                 } else if is_drawn && is_network {
                     <Mesh {size} on_point={on_point.clone()} />
                 } else if is_drawn {
@@ -341,17 +341,5 @@ fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
         <text class="modified" x={px(x)} y={px(first)} font-size={px(font)} data-testid="modified">
             <title>{ title }</title>{ texts::stage::modified_by(modified).text() }{ for lines }
         </text>
-    }
-}
-
-/// The pattern of entries that are not on disk.
-pub(crate) fn hatch() -> Html {
-    html! {
-        <defs>
-            <pattern id="hatch" width="4" height="4" patternUnits="userSpaceOnUse"
-                patternTransform="rotate(45)">
-                <line class="hatch" x1="1" y1="0" x2="1" y2="4" />
-            </pattern>
-        </defs>
     }
 }

@@ -192,3 +192,15 @@ fn letter(text: &str, s: f64) -> Html {
 fn stroke(s: f64, d: &'static str) -> Html {
     html! { <path class="glyph-line" {d} transform={format!("scale({s:.2})")} /> }
 }
+
+/// The pattern of entries that are not on disk.
+pub(crate) fn hatch() -> Html {
+    html! {
+        <defs>
+            <pattern id="hatch" width="4" height="4" patternUnits="userSpaceOnUse"
+                patternTransform="rotate(45)">
+                <line class="hatch" x1="1" y1="0" x2="1" y2="4" />
+            </pattern>
+        </defs>
+    }
+}

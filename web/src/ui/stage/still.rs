@@ -24,6 +24,13 @@ pub(crate) const SCREENS: [Screen; 3] = [
     screen("phone", StageKind::Page, 390.0, 444.0),
 ];
 
+/// The stages of a projector of 1280 × 720 during a vote, of the phones that vote, and of a handout.
+pub(crate) const SMALL_SCREENS: [Screen; 3] = [
+    screen("vote", StageKind::Projected, 720.0, 470.0),
+    screen("voting phone", StageKind::Page, 390.0, 320.0),
+    screen("paper", StageKind::Page, 470.0, 236.0),
+];
+
 const fn screen(name: &'static str, kind: StageKind, width: f64, height: f64) -> Screen {
     let size = Size { width, height };
     Screen { name, kind, size }

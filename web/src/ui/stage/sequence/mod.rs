@@ -1,19 +1,21 @@
-//! The Sequence view.
+//! The Sequence view: a lane for each node and client, time running to the right, and an arrow for each message.
+//!
+//! The session keeps a [`Chart`](crate::session::Chart) of the whole run. The [`camera`] chooses a part of it, which
+//! [`drawing`] lays out whenever something has happened or the diagram has moved. In the animation frames between, only
+//! the arrows under way and the ends of the lanes are drawn again.
 
-use yew::prelude::*;
+mod arrows;
+mod badges;
+mod camera;
+mod controls;
+mod drawing;
+mod figures;
+mod layers;
+mod legend;
+mod moving;
+mod picture;
+mod placing;
+mod sheet;
+mod wording;
 
-use crate::browser::Size;
-use crate::ui::widgets::px;
-
-use super::measures::StageKind;
-
-#[derive(PartialEq, Properties)]
-pub(super) struct SequencePictureProps {
-    pub(super) size: Size,
-    pub(super) kind: StageKind,
-}
-
-#[component]
-pub(super) fn SequencePicture(props: &SequencePictureProps) -> Html {
-    html! { <svg width={px(props.size.width)} height={px(props.size.height)} /> }
-}
+pub(crate) use picture::SequencePicture;

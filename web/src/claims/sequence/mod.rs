@@ -1,0 +1,200 @@
+//! The Sequence view shows what the trace says: every arrow, cross, chip, band, colour and label.
+//!
+//! The checks read the drawn SVG, and compare it with the events and frames. They share no code with the chart.
+
+mod arrows;
+mod diagram;
+mod labels;
+mod lanes;
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use glassraft_core::scene::{
+    BuiltInScene, Picture, PlayedStep, Scene, SceneSource, built_in_scenes,
+};
+use glassraft_core::soak::{SoakOptions, soak};
+use glassraft_core::trace::{Run, TraceLimits};
+use glassraft_core::world::{Action, EventId, EventKind, Setup, SystemId, Workload};
+use scraper::Html;
+
+use crate::session::Store;
+use crate::ui::stage::still::{self, SCREENS, SMALL_SCREENS, Screen};
+
+use super::lectures::lecture;
+use super::programs;
+use diagram::Diagram;
+
+/// The number of pictures of each run.
+const LOOKS: u64 = 7;
+
+/// Checks the shown moment, and returns the classes of all that is drawn.
+fn check(store: &Store, screen: Screen, name: &str) -> BTreeSet<String> {
+    let html = Html::parse_fragment(&still::html(store, screen));
+    let view = store.view();
+    store.query(|session| {
+        let diagram = Diagram::read(&html, &view, session.run());
+        let checks = [
+            arrows::check,
+            lanes::check,
+            labels::check,
+            Diagram::check_order,
+        ];
+        if let Err(error) = checks.iter().try_for_each(|check| check(&diagram)) {
+            let events = view.frame.events;
+            panic!("{name}, after {events} events, {}: {error}", screen.name);
+        }
+        diagram.classes()
+    })
+}
+
+fn check_run(run: Run, name: &str) -> BTreeSet<String> {
+    let (first, end) = (run.trace().dropped(), run.trace().len());
+    let store = Store::still(run);
+    store.show_as(Picture::Sequence);
+    let looks = (1..=LOOKS).zip(SCREENS.into_iter().cycle());
+    looks
+        .flat_map(|(look, screen)| {
+            store.show_still(first + (end - first) * look / LOOKS);
+            check(&store, screen, name)
+        })
+        .collect()
+}
+
+/// Fails unless the runs have drawn each of these things, so that none of the checks was idle.
+fn assert_drawn(drawn: &BTreeSet<String>, wanted: &[&str]) {
+    let missing: Vec<_> = wanted
+        .iter()
+        .filter(|class| !drawn.contains(**class))
+        .collect();
+    assert!(missing.is_empty(), "no run draws {missing:?}");
+}
+
+#[test]
+fn diagrams_of_random_runs_are_true() {
+    for system in glassraft_core::systems::ALL {
+        let mut drawn = BTreeSet::new();
+        for seed in super::seeds(4) {
+            let options = SoakOptions {
+                system,
+                nodes: None,
+                events: 3_000,
+                broken_rules: Default::default(),
+            };
+            let run = Run::replay(&soak(seed, options).recording).expect("it was recorded");
+            drawn.extend(check_run(run, &format!("{system:?}, seed {seed}")));
+        }
+        assert_drawn(&drawn, &["arrives", "under-way", "leader", "remark"]);
+    }
+}
+
+#[test]
+fn diagrams_of_lectures_are_true() {
+    let runs = super::seeds(8).map(|seed| check_run(lecture(seed).0, &format!("lecture {seed}")));
+    let wanted = [
+        "band",
+        "loss",
+        "crash",
+        "term-chip",
+        "candidate",
+        "down",
+        "of-client",
+        "carried",
+    ];
+    assert_drawn(&runs.flatten().collect(), &wanted);
+}
+
+#[test]
+fn diagrams_of_programs_are_true() {
+    let runs = super::seeds(3).map(|seed| check_run(programs::run(seed), &format!("seed {seed}")));
+    assert_drawn(
+        &runs.flatten().collect(),
+        &["arrives", "of-client", "term-chip"],
+    );
+}
+
+#[test]
+fn a_run_that_has_forgotten_its_beginning_is_drawn() {
+    let limits = TraceLimits { max_events: 1 };
+    let mut run = Run::with_limits(Setup::of(SystemId::Etcd), 7, limits).expect("it is valid");
+    let workload = Workload {
+        clients: 2,
+        ..Workload::default()
+    };
+    run.act(Action::Workload { workload }).expect("it is valid");
+    while run.trace().dropped() == 0 {
+        run.advance(run.now() + 1_000_000);
+    }
+    run.advance(run.now() + 2_000_000);
+    assert_drawn(&check_run(run, "a long run"), &["arrives", "leader"]);
+}
+
+/// At each pause, the diagram is true and has the values that the text names. On a large screen, it also has every request
+/// since the previous pause.
+#[test]
+fn diagrams_of_lessons_show_what_they_are_about() {
+    let (mut pictures, mut wrong) = (0, Vec::new());
+    let chooses = |lesson: &&BuiltInScene| {
+        let scene = Scene::parse(lesson.source).expect("the lesson is valid");
+        scene.pictures().contains(&Some(Picture::Sequence))
+    };
+    for lesson in built_in_scenes().iter().filter(chooses) {
+        let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
+        let scene = store.view().throttled.scene.clone().expect("it is open");
+        for (place, pause) in scene.pauses.iter().enumerate() {
+            store.show_still_pause(place);
+            if store.view().picture != Picture::Sequence {
+                continue;
+            }
+            let previous = scene.pauses[..place]
+                .last()
+                .filter(|of| of.run == pause.run);
+            let since = previous.map_or(scene.played.start_of(pause.run), |of| of.position);
+            let named = named_values(&scene.played.steps[pause.step], pause.answered);
+            for screen in SCREENS.into_iter().chain(SMALL_SCREENS) {
+                let name = format!("{}, pause {}", lesson.name, place + 1);
+                check(&store, screen, &name);
+                let html = still::html(&store, screen);
+                let absent = named.iter().filter(|value| !html.contains(**value));
+                wrong.extend(absent.map(|value| format!("{name}, {}: no {value}", screen.name)));
+                let cut_off = requests(&store, since.events..pause.position.events)
+                    .into_iter()
+                    .filter(|id| {
+                        screen.name == "page" && !html.contains(&format!("data-event=\"{id}\""))
+                    });
+                wrong.extend(cut_off.map(|id| format!("{name}: no label at event {id}")));
+                pictures += 1;
+            }
+        }
+    }
+    assert!(pictures > 0 && wrong.is_empty(), "{wrong:#?}");
+}
+
+/// The values of the lessons that the text of a step, or the explanation of its answer, names.
+fn named_values(step: &PlayedStep, is_answered: bool) -> Vec<&'static str> {
+    let answer = step.question.as_ref().filter(|_| is_answered);
+    let texts = &answer.map_or(&step.part, |question| &question.reveal).text;
+    let is_named = |value: &&str| texts.iter().any(|text| text.to_string().contains(*value));
+    ["dune", "emma", "ubik"]
+        .into_iter()
+        .filter(is_named)
+        .collect()
+}
+
+/// The requests and responses among some events.
+fn requests(store: &Store, events: Range<u64>) -> Vec<u64> {
+    store.query(|session| {
+        let is_request = |id: &u64| {
+            let kind = session
+                .run()
+                .trace()
+                .get(EventId(*id))
+                .map(|event| &event.kind);
+            matches!(
+                kind,
+                Some(EventKind::Requested { .. } | EventKind::Responded { .. })
+            )
+        };
+        events.filter(is_request).collect()
+    })
+}

@@ -1,0 +1,535 @@
+//! How the events of a run become a chart.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+use glassraft_core::base::{Micros, NodeId, Role, TimerKind};
+use glassraft_core::systems::maelstrom::line::MessageLine;
+use glassraft_core::trace::{BranchId, Frame, NodeState, Run, Trace};
+use glassraft_core::world::{
+    Action, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, ServiceMessage, SystemId,
+};
+
+use super::axis::{SLANT_EM, Scale, Step};
+use super::chart::Chart;
+use super::clients::{Clients, Exchange};
+use super::items::{Arrow, Content, Fault, Note, Party, Remark, Span};
+use super::payload::Payload;
+use super::routine::{Routine, is_change};
+
+/// After each this many events, the chart notes which messages are under way.
+const UNDER_WAY_EVERY: u64 = 512;
+
+/// The distance that two chips or bars on the same lane need, in em.
+const CHIP_EM: f64 = 2.0;
+
+/// The room that the label of a client's arrow needs beside it, in em.
+const WORD_EM: f64 = 0.7;
+
+const NO_ROOM: (f64, f64) = (0.0, 0.0);
+
+/// A message between two nodes, as long as more can happen to it.
+struct Message {
+    sent: u64,
+    step: Step,
+    packet: Packet,
+    due: Micros,
+    payload: Option<Payload>,
+    is_shown: bool,
+    /// Whether a fault has held it up.
+    is_late: bool,
+    /// The step and the event of its arrival.
+    arrival: Option<(Step, u64)>,
+    /// The hidden request that it answers, which is shown if this message is.
+    request: Option<Box<Message>>,
+}
+
+/// Keeps the chart of a branch up to date.
+pub(in crate::session) struct Recorder {
+    branch: BranchId,
+    shows_all: bool,
+    chart: Rc<Chart>,
+    /// The state after the events that were recorded.
+    frame: Frame,
+    /// The number of events that the chart has forgotten.
+    forgotten: u64,
+    /// The step of the newest event, and the event that set it off.
+    step: Option<(Step, EventId)>,
+    in_flight: BTreeMap<u64, Message>,
+    /// The hidden message that has set off this step.
+    hidden_trigger: Option<Message>,
+    /// For each link, whether the last request that has arrived on it was hidden.
+    was_hidden: BTreeMap<(NodeId, NodeId), bool>,
+    /// The messages to and from services, by ascending arrival. No event reports that.
+    calls: VecDeque<(Micros, u64)>,
+    /// For each node, the term in which it ran last, and the event of its last chip or bar.
+    signs: BTreeMap<NodeId, (u64, u64)>,
+    /// For each candidate, the event of its last count of votes.
+    counts: BTreeMap<NodeId, u64>,
+    routine: Routine,
+    clients: Clients,
+}
+
+impl Recorder {
+    pub(in crate::session) fn new(branch: BranchId, run: &Run, shows_all: bool) -> Self {
+        let oldest = run.frame_after(run.trace().dropped());
+        let frame = oldest.unwrap_or_else(|_| run.frame().clone());
+        let mut recorder = Self {
+            branch,
+            shows_all,
+            chart: Rc::new(Chart::new(run.setup())),
+            forgotten: frame.events,
+            frame,
+            step: None,
+            in_flight: BTreeMap::new(),
+            hidden_trigger: None,
+            was_hidden: BTreeMap::new(),
+            calls: VecDeque::new(),
+            signs: BTreeMap::new(),
+            counts: BTreeMap::new(),
+            routine: Routine::default(),
+            clients: Clients::default(),
+        };
+        // If the beginning of the run is forgotten, the lanes begin with the oldest state that is known.
+        if let Some(first) = recorder.frame.events.checked_sub(1) {
+            let at = recorder.frame.at;
+            for node in recorder.nodes() {
+                recorder.follow_lane(Step { first, at, node }, first, node);
+            }
+        }
+        recorder
+    }
+
+    /// Whether it can go on with this branch, without a gap.
+    pub(in crate::session) fn follows(&self, branch: BranchId, trace: &Trace) -> bool {
+        self.branch == branch && (trace.dropped()..=trace.len()).contains(&self.frame.events)
+    }
+
+    /// Records the events that are new.
+    pub(in crate::session) fn update(&mut self, trace: &Trace) -> Rc<Chart> {
+        for (id, event) in trace.since(EventId(self.frame.events)) {
+            self.record(trace, id, event);
+        }
+        if self.forgotten < trace.dropped() {
+            self.forgotten = trace.dropped();
+            self.chart().forget_before(trace.dropped());
+        }
+        Rc::clone(&self.chart)
+    }
+
+    fn chart(&mut self) -> &mut Chart {
+        Rc::make_mut(&mut self.chart)
+    }
+
+    fn nodes(&self) -> Vec<NodeId> {
+        self.frame.nodes.iter().map(|node| node.node).collect()
+    }
+
+    fn record(&mut self, trace: &Trace, id: EventId, event: &Event) {
+        if id.0.is_multiple_of(UNDER_WAY_EVERY) {
+            let calls = self.calls.iter().map(|(_, sent)| *sent);
+            let under_way = self.in_flight.keys().copied().chain(calls).collect();
+            self.chart().under_way.insert(id.0, under_way);
+        }
+        let votes_before = self.votes_of(event.node());
+        self.frame.apply(event);
+        let exchange = self.clients.exchange(trace.system(), event, &self.frame);
+        let asks = |of: &Exchange| !matches!(of.remark, Remark::Hears(_));
+        let step = self.step_of(trace, id, event, exchange.as_ref().is_some_and(asks));
+        self.end_calls(step, id.0);
+        match &event.kind {
+            EventKind::Sent {
+                packet, arrives_at, ..
+            } => self.send(trace, step, id, *packet, *arrives_at),
+            EventKind::Delivered { sent, packet, .. } => {
+                self.deliver(step, id.0, sent.0);
+                if packet.kind == MessageKind::VoteResponse && packet.label == 0 {
+                    self.count_votes(step, id.0, votes_before);
+                }
+            }
+            EventKind::Lost { sent, .. } => self.lose(step, id.0, sent.0),
+            EventKind::Rerouted { sent, .. } => {
+                if let Some(message) = self.in_flight.get_mut(&sent.0) {
+                    message.is_late = true;
+                }
+            }
+            EventKind::Node { event: inner, .. } => self.node_event(trace, step, id.0, inner),
+            EventKind::Acted { action, .. } => self.act(trace, step, id.0, action),
+            _ => {}
+        }
+        if let Some(exchange) = exchange {
+            self.show_trigger(trace);
+            self.exchange(step, id.0, exchange);
+        }
+    }
+
+    /// The step that an event belongs to. A request begins one, so that it stands right of the response before it.
+    fn step_of(&mut self, trace: &Trace, id: EventId, event: &Event, is_request: bool) -> Step {
+        // All nodes start together.
+        let trigger = match event.at {
+            0 if matches!(event.kind, EventKind::Node { .. }) => EventId(0),
+            _ => trace.trigger(id),
+        };
+        let node = event.node();
+        match self.step {
+            Some((step, known)) if known == trigger && !is_request => Step { node, ..step },
+            _ => {
+                let (first, at) = (id.0, event.at);
+                self.step = Some((Step { first, at, node }, trigger));
+                self.hidden_trigger = None;
+                Step { first, at, node }
+            }
+        }
+    }
+
+    fn place(&mut self, step: Step, event: u64, room: (f64, f64), due: Micros) {
+        let chart = self.chart();
+        chart.axis.place(step, event, room, due);
+        chart.revision += 1;
+    }
+
+    fn note(&mut self, step: Step, event: u64, party: Party, remark: Remark) {
+        self.place(step, event, NO_ROOM, 0);
+        let note = Note {
+            party,
+            remark,
+            until: None,
+        };
+        self.chart().notes.insert(event, note);
+    }
+
+    /// Whether a step has made this remark about this party before an event.
+    fn has_noted(&self, step: Step, event: u64, party: Party, remark: &Remark) -> bool {
+        let mut notes = self.chart.notes(step.first..event);
+        notes.any(|(_, note)| note.party == party && note.remark == *remark)
+    }
+
+    fn send(&mut self, trace: &Trace, step: Step, id: EventId, packet: Packet, due: Micros) {
+        let answers_hidden = self.was_hidden.get(&(packet.to, packet.from)) == Some(&true);
+        let is_routine = !self.shows_all
+            && (self.routine).includes((trace, &self.frame), id, &packet, answers_hidden);
+        let mut message = Message {
+            sent: id.0,
+            step,
+            packet,
+            due,
+            payload: Payload::of_message(trace, &self.frame, step.first, &packet),
+            is_shown: false,
+            is_late: false,
+            arrival: None,
+            request: None,
+        };
+        if !is_routine {
+            self.show_trigger(trace);
+            self.show(trace, &mut message);
+        } else if packet.kind.is_response() {
+            let is_request = |asked: &mut Message| {
+                asked.packet.from == packet.to && !asked.packet.kind.is_response()
+            };
+            message.request = self.hidden_trigger.take_if(is_request).map(Box::new);
+        }
+        self.in_flight.insert(id.0, message);
+    }
+
+    /// Shows the hidden message that has set off this step, since it has had an effect.
+    fn show_trigger(&mut self, trace: &Trace) {
+        if let Some(mut message) = self.hidden_trigger.take() {
+            self.show(trace, &mut message);
+        }
+    }
+
+    fn show(&mut self, trace: &Trace, message: &mut Message) {
+        if let Some(mut request) = message.request.take() {
+            self.show(trace, &mut request);
+        }
+        message.is_shown = true;
+        let Message {
+            sent, step, packet, ..
+        } = *message;
+        if sent < trace.dropped() {
+            return;
+        }
+        self.place(step, sent, NO_ROOM, message.due);
+        if let Some((arrival, event)) = message.arrival {
+            self.place(arrival, event, NO_ROOM, 0);
+        }
+        let own_name = (packet.label != 0).then(|| trace.message_type(EventId(sent)));
+        let name: Option<Rc<str>> = own_name.flatten().map(Rc::from);
+        let from = Party::Node(packet.from);
+        if name.is_some() || message.payload.is_some() {
+            let more = packet.entries.saturating_sub(1);
+            let remark = Remark::Sends(name.clone(), message.payload.clone(), more);
+            if !self.has_noted(step, sent, from, &remark) {
+                self.note(step, sent, from, remark);
+            }
+        }
+        let arrow = Arrow {
+            from,
+            to: Party::Node(packet.to),
+            content: Content::Packet(packet),
+            name,
+            end: message.arrival.map(|(_, event)| event),
+            is_lost: false,
+        };
+        self.chart().arrows.insert(sent, arrow);
+    }
+
+    fn end_arrow(&mut self, step: Step, event: u64, sent: u64, room: (f64, f64), is_lost: bool) {
+        if let Some(arrow) = self.chart().arrows.get_mut(&sent) {
+            (arrow.end, arrow.is_lost) = (Some(event), is_lost);
+            self.place(step, event, room, 0);
+        }
+    }
+
+    fn deliver(&mut self, step: Step, event: u64, sent: u64) {
+        let Some(mut message) = self.in_flight.remove(&sent) else {
+            return;
+        };
+        let Packet { from, to, kind, .. } = message.packet;
+        if !kind.is_response() {
+            self.was_hidden.insert((from, to), !message.is_shown);
+        }
+        if !message.is_shown {
+            message.arrival = Some((step, event));
+            self.hidden_trigger = Some(message);
+            return;
+        }
+        self.end_arrow(step, event, sent, NO_ROOM, false);
+        if let Some(payload) = message.payload.filter(|_| message.is_late) {
+            self.note(step, event, Party::Node(to), Remark::ArrivesLate(payload));
+        }
+    }
+
+    fn lose(&mut self, step: Step, event: u64, sent: u64) {
+        self.in_flight.remove(&sent);
+        // A message that is lost as it leaves still needs the room for an arrow.
+        let after = if sent >= step.first { SLANT_EM } else { 0.0 };
+        self.end_arrow(step, event, sent, (0.0, after), true);
+    }
+
+    fn votes_of(&self, node: NodeId) -> usize {
+        self.frame.node(node).map_or(0, |known| known.votes.len())
+    }
+
+    fn count_votes(&mut self, step: Step, event: u64, before: usize) {
+        let Some(node) = self.frame.node(step.node) else {
+            return;
+        };
+        let (count, of) = (node.votes.len(), node.configuration.voters.len());
+        // In a joint configuration, one number does not tell how far a candidate has come.
+        if count > before && node.configuration.outgoing.is_empty() {
+            self.end_count(step.node, event);
+            let votes = Remark::Votes { count, of };
+            self.note(step, event, Party::Node(step.node), votes);
+            self.counts.insert(step.node, event);
+        }
+    }
+
+    /// Replaces the last count of a candidate's votes by the note of this event.
+    fn end_count(&mut self, node: NodeId, event: u64) {
+        let earlier = self.counts.remove(&node);
+        if let Some(note) = earlier.and_then(|id| self.chart().notes.get_mut(&id)) {
+            note.until = Some(event);
+        }
+    }
+
+    fn node_event(&mut self, trace: &Trace, step: Step, id: u64, event: &NodeEvent) {
+        if is_change(event) {
+            self.show_trigger(trace);
+        }
+        let node = step.node;
+        let lane = self.chart.lanes.get(node.index());
+        let before = lane.and_then(|spans| spans.last()).copied();
+        let has_changed = self.follow_lane(step, id, node);
+        let remark = match event {
+            NodeEvent::TimedOut(TimerKind::Election) => Some(Remark::TimesOut),
+            NodeEvent::TimedOut(TimerKind::CheckQuorum) => Some(Remark::LosesQuorum),
+            NodeEvent::Voted { candidate, .. } => {
+                (*candidate != node).then_some(Remark::VotesFor(*candidate))
+            }
+            NodeEvent::Became { role, term, .. } if has_changed => {
+                if *role == Role::Leader {
+                    self.end_count(node, id);
+                }
+                self.counts.remove(&node);
+                (*role == Role::Leader).then_some(Remark::Leads(*term))
+            }
+            // A primary of Redis waits for no majority.
+            NodeEvent::Committed { index } if trace.system() != SystemId::Redis => {
+                let known = self.frame.node(node);
+                let leader = known.filter(|known| known.role() == Some(Role::Leader));
+                let entry = leader.and_then(|leader| leader.entry(*index));
+                entry.and_then(Payload::of_entry).map(Remark::Commits)
+            }
+            NodeEvent::Crashed(_) if has_changed => {
+                let ran = before.is_some_and(|span| is_running(span.state));
+                ran.then_some(Remark::Crashes)
+            }
+            NodeEvent::Halted { .. } => Some(Remark::Stops),
+            NodeEvent::Started { .. } => before.filter(|span| span.stops).map(|_| Remark::Restarts),
+            NodeEvent::Service(message) => return self.call(step, id, message),
+            _ => None,
+        };
+        if let Some(remark) = remark {
+            self.note(step, id, Party::Node(node), remark);
+        }
+    }
+
+    fn act(&mut self, trace: &Trace, step: Step, id: u64, action: &Action) {
+        let remark = match action {
+            Action::Pause { .. } => Some(Remark::Pauses),
+            Action::Resume { .. } => Some(Remark::Resumes),
+            Action::Wipe { .. } | Action::Restore { .. } | Action::Join { .. } => None,
+            // Whoever picks out a message wants to see what becomes of it.
+            Action::Message { sent, .. } => {
+                if let Some(mut message) = self.in_flight.remove(&sent.0) {
+                    if !message.is_shown {
+                        self.show(trace, &mut message);
+                    }
+                    self.in_flight.insert(sent.0, message);
+                }
+                return;
+            }
+            _ => return self.change_network(step, id, action),
+        };
+        if self.follow_lane(step, id, step.node)
+            && let Some(remark) = remark
+        {
+            self.note(step, id, Party::Node(step.node), remark);
+        }
+    }
+
+    fn change_network(&mut self, step: Step, id: u64, action: &Action) {
+        let Some(fault) = Fault::of(action, &self.frame) else {
+            return;
+        };
+        // One command cuts several links, each with an action of its own.
+        let remark = Remark::Network(fault);
+        let last = self.chart.notes.last_key_value();
+        let is_repeated = last.is_some_and(|(event, note)| {
+            let point = self.chart.axis.last_of(id);
+            note.remark == remark && point.is_some_and(|of| (of.last, of.at) == (*event, step.at))
+        });
+        if !is_repeated {
+            self.note(step, id, Party::Node(step.node), remark);
+        }
+    }
+
+    /// Begins a span if the state or the term of a node has changed, and returns whether it did.
+    fn follow_lane(&mut self, step: Step, event: u64, node: NodeId) -> bool {
+        let Some((state, term)) = self.frame.node(node).map(|now| (now.state, now.term)) else {
+            return false;
+        };
+        let lane = self.chart.lanes.get(node.index());
+        let last = lane.and_then(|spans| spans.last()).copied();
+        if last.is_some_and(|span| (span.state, span.term) == (state, term)) {
+            return false;
+        }
+        let sign = self.signs.get(&node).copied();
+        let span = Span {
+            since: event,
+            state,
+            term,
+            enters_term: is_running(state) && term > 0 && sign.is_none_or(|(of, _)| of != term),
+            stops: !is_running(state) && last.is_some_and(|span| is_running(span.state)),
+        };
+        self.place(step, event, NO_ROOM, 0);
+        if span.enters_term || span.stops {
+            if let Some((_, earlier)) = sign {
+                self.keep_apart(step, event, earlier);
+            }
+            let ran_in = if span.stops {
+                sign.map_or(0, |(of, _)| of)
+            } else {
+                term
+            };
+            self.signs.insert(node, (ran_in, event));
+        }
+        let lanes = &mut self.chart().lanes;
+        lanes.resize(lanes.len().max(node.index() + 1), Vec::new());
+        lanes[node.index()].push(span);
+        true
+    }
+
+    /// Moves the chip or bar of an event away from that of an earlier one, so that neither covers the other at any scale.
+    fn keep_apart(&mut self, mut step: Step, event: u64, earlier: u64) {
+        if earlier >= step.first {
+            step.first = event;
+            self.step = self.step.map(|(_, trigger)| (step, trigger));
+            self.place(step, event, NO_ROOM, 0);
+        }
+        let axis = &self.chart.axis;
+        let missing = CHIP_EM - Scale::TIGHTEST.of(axis.x(event).since(axis.x(earlier)));
+        if missing > 0.0 {
+            self.place(step, event, (missing / Scale::TIGHTEST.fixed, 0.0), 0);
+        }
+    }
+
+    fn exchange(&mut self, step: Step, event: u64, exchange: Exchange) {
+        let client = exchange.client;
+        let is_response = matches!(exchange.remark, Remark::Hears(_));
+        self.chart().guests.entry(client).or_insert(event);
+        self.note(step, event, client, exchange.remark);
+        let Some(node) = exchange.node.map(Party::Node) else {
+            return;
+        };
+        let (from, to, room) = if is_response {
+            (node, client, (0.0, SLANT_EM + WORD_EM))
+        } else {
+            (client, node, (SLANT_EM + WORD_EM, 0.0))
+        };
+        self.place(step, event, room, 0);
+        let arrow = Arrow {
+            from,
+            to,
+            content: Content::Client,
+            name: None,
+            end: Some(event),
+            is_lost: false,
+        };
+        self.chart().arrows.insert(event, arrow);
+    }
+
+    fn call(&mut self, step: Step, event: u64, message: &ServiceMessage) {
+        let (node, service) = (Party::Node(step.node), Party::Service(message.service));
+        let (from, to) = if message.is_reply {
+            (service, node)
+        } else {
+            (node, service)
+        };
+        let name = MessageLine::parse(&message.line).map(|line| Rc::from(line.body.kind));
+        let (sent_at, arrives_at) = (step.at, message.arrives_at);
+        self.place(step, event, NO_ROOM, arrives_at);
+        if name.is_some() {
+            self.note(step, event, from, Remark::Sends(name.clone(), None, 0));
+        }
+        let arrow = Arrow {
+            from,
+            to,
+            content: Content::Call {
+                sent_at,
+                arrives_at,
+            },
+            name,
+            end: None,
+            is_lost: false,
+        };
+        let chart = self.chart();
+        chart.guests.entry(service).or_insert(event);
+        chart.arrows.insert(event, arrow);
+        let place = self.calls.partition_point(|(at, _)| *at <= arrives_at);
+        self.calls.insert(place, (arrives_at, event));
+    }
+
+    /// Ends the arrows to and from services with the first event that does not precede their arrival.
+    fn end_calls(&mut self, step: Step, event: u64) {
+        while let Some(&(_, sent)) = self.calls.front().filter(|(at, _)| *at <= step.at) {
+            self.calls.pop_front();
+            self.end_arrow(step, event, sent, NO_ROOM, false);
+        }
+    }
+}
+
+fn is_running(state: NodeState) -> bool {
+    matches!(state, NodeState::Up(_) | NodeState::Paused(_))
+}

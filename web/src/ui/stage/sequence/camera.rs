@@ -1,0 +1,205 @@
+//! Which part of the diagram is shown, and at what scale.
+
+use std::ops::Range;
+
+use glassraft_core::base::Micros;
+
+use crate::session::{Chart, Extent, Scale, SceneView};
+
+use super::sheet::Sheet;
+
+/// The room left of the first moment and right of the last, in em.
+const MARGINS_EM: (f64, f64) = (1.6, 3.4);
+
+/// If what follows is drawn, the shown moment stands at this part of the width.
+const NOW_AT: f64 = 0.62;
+
+/// A lesson shows earlier steps too, if that shrinks the diagram no further than this.
+const COMFORTABLE: f64 = 0.6;
+
+/// A short lesson is stretched at most this much.
+const WIDEST: f64 = 1.8;
+
+const NATURAL: Scale = Scale {
+    elastic: 1.0,
+    fixed: 1.0,
+};
+
+/// A number of events, and a time before the next event.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Moment {
+    pub(super) events: u64,
+    pub(super) at: Micros,
+}
+
+/// The places of the shown moment and of the end of the diagram, in px from the beginning of the chart.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Camera {
+    pub(super) scale: Scale,
+    pub(super) now: f64,
+    pub(super) end: f64,
+    /// How long nothing has happened at the end, if that is a long wait.
+    pub(super) waiting: Option<Micros>,
+    /// The places that the left edge can have.
+    pub(super) reach: Range<f64>,
+    /// The left edge that follows the shown moment.
+    pub(super) following: f64,
+}
+
+impl Camera {
+    pub(super) fn new(
+        chart: &Chart,
+        sheet: &Sheet,
+        scale: Scale,
+        now: Moment,
+        end: Moment,
+    ) -> Self {
+        let (axis, em) = (&chart.axis, sheet.em);
+        let px = |extent: Extent| scale.of(extent) * em;
+        let last = axis.last_of(end.events);
+        let (reached, waiting) =
+            last.map_or_else(Default::default, |point| axis.after(point, end.at));
+        let end_x = px(reached);
+        let now_x = match axis.last_of(now.events) {
+            Some(before) if now != end => {
+                let next = axis.next_after(now.events);
+                let (until, x) = next.map_or((end.at, end_x), |point| (point.at, px(point.x)));
+                let passed = now.at.saturating_sub(before.at) as f64;
+                let part = passed / until.saturating_sub(before.at).max(1) as f64;
+                px(before.x) + (x - px(before.x)) * part.min(1.0)
+            }
+            _ => end_x,
+        };
+        let first = axis.first().map_or(0.0, |point| px(point.start())) - MARGINS_EM.0 * em;
+        let furthest = (end_x + MARGINS_EM.1 * em - sheet.width()).max(first);
+        let wanted = if now == end {
+            furthest
+        } else {
+            now_x - NOW_AT * sheet.width()
+        };
+        Self {
+            scale,
+            now: now_x,
+            end: end_x,
+            waiting,
+            reach: first..furthest,
+            following: wanted.clamp(first, furthest),
+        }
+    }
+}
+
+/// The scale at which the width has room for what happens between a lesson's previous pause and its current one.
+pub(super) fn scale(chart: &Chart, sheet: &Sheet, lesson: Option<&SceneView>) -> Scale {
+    let Some(lesson) = lesson else {
+        return NATURAL;
+    };
+    let pause = lesson.pauses[lesson.current];
+    let axis = &chart.axis;
+    let Some(last) = axis.last_of(pause.position.events) else {
+        return NATURAL;
+    };
+    let (end, _) = axis.after(last, pause.position.at);
+    let room = sheet.width() / sheet.em - MARGINS_EM.0 - MARGINS_EM.1;
+    let since = |events: u64| {
+        let first = axis.next_after(events).filter(|of| of.first <= last.first);
+        end.since(first.unwrap_or(last).start())
+    };
+    let fit = |extent: Extent| (room - extent.fixed) / extent.elastic.max(1.0);
+    let earlier = lesson.pauses[..lesson.current].iter().rev();
+    let mut starts = earlier
+        .take_while(|other| other.run == pause.run)
+        .map(|other| other.position.events)
+        .chain([lesson.played.start_of(pause.run).events])
+        .chain([0]);
+    let needed = since(starts.next().unwrap_or(0));
+    let wished = [(0, WIDEST), (starts.next().unwrap_or(0), 1.0)];
+    let elastic = wished
+        .map(|(events, widest)| fit(since(events)).min(widest))
+        .into_iter()
+        .find(|factor| *factor >= COMFORTABLE)
+        .unwrap_or_else(|| fit(needed).clamp(Scale::TIGHTEST.elastic, 1.0));
+    let fixed = (room - needed.elastic * elastic) / needed.fixed.max(1.0);
+    Scale {
+        elastic,
+        fixed: if elastic > Scale::TIGHTEST.elastic {
+            1.0
+        } else {
+            fixed.clamp(Scale::TIGHTEST.fixed, 1.0)
+        },
+    }
+}
+
+/// Where the user has scrolled to.
+#[derive(Default)]
+pub(super) struct Scroll {
+    /// The left edge that the user has chosen; `None` while it follows the shown moment.
+    chosen: Option<f64>,
+    /// What was drawn last.
+    last: Option<Shown>,
+}
+
+struct Shown {
+    camera: Camera,
+    left: f64,
+    now: Moment,
+    is_playing: bool,
+    sees_now: bool,
+}
+
+impl Scroll {
+    /// The left edge for the next picture. Whoever has scrolled back stays there while the run plays on, but is taken
+    /// along by a step or by a new start of playing.
+    pub(super) fn follow(
+        &mut self,
+        camera: &Camera,
+        width: f64,
+        now: Moment,
+        is_playing: bool,
+    ) -> f64 {
+        let sees = |left: f64| (left..left + width).contains(&camera.now);
+        if let (Some(chosen), Some(last)) = (self.chosen, &self.last) {
+            let has_moved = last.now != now && (last.sees_now || !last.is_playing);
+            let has_started = is_playing && !last.is_playing;
+            if last.camera.scale != camera.scale || !sees(chosen) && (has_moved || has_started) {
+                self.chosen = None;
+            }
+        }
+        let wanted = self.chosen.unwrap_or(camera.following);
+        let left = wanted.clamp(camera.reach.start, camera.reach.end);
+        self.last = Some(Shown {
+            camera: camera.clone(),
+            left,
+            now,
+            is_playing,
+            sees_now: sees(left),
+        });
+        left
+    }
+
+    pub(super) fn left(&self) -> f64 {
+        let drawn = self.last.as_ref().map_or(0.0, |last| last.left);
+        self.chosen.unwrap_or(drawn)
+    }
+
+    /// Moves the left edge, and returns whether it could. At the newest moment, the diagram follows the run again.
+    pub(super) fn move_to(&mut self, wanted: f64) -> bool {
+        let Some(Shown { camera, .. }) = &self.last else {
+            return false;
+        };
+        let (before, left) = (
+            self.left(),
+            wanted.clamp(camera.reach.start, camera.reach.end),
+        );
+        self.chosen = (left.min(camera.following) < camera.reach.end).then_some(left);
+        left != before
+    }
+
+    /// Keeps the diagram where it is when another moment is shown.
+    pub(super) fn stay(&mut self) {
+        self.chosen = Some(self.left());
+    }
+
+    pub(super) fn release(&mut self) {
+        self.chosen = None;
+    }
+}

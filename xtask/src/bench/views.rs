@@ -1,0 +1,80 @@
+//! What a frame of the Logs view and of the Sequence view costs in a long run, compared with a short one.
+//!
+//! All runs have nine nodes and the same clients while they are measured. They differ only in what has happened before.
+
+use super::frames::{LEADER_LIMIT, next_frames};
+use crate::page;
+use crate::screenshots::HAS_LEADER;
+use crate::setup::Tools;
+use crate::ui::say;
+use anyhow::{Result, ensure};
+use glassraft_webdriver::{Browser, Session};
+use std::time::Duration;
+
+/// The longest wait for a command. Writing 10 000 entries takes the longest.
+const COMMAND_LIMIT: Duration = Duration::from_secs(600);
+
+/// The key that WebDriver sends for Enter.
+const ENTER: &str = "\u{e007}";
+
+/// The runs, each with the console lines that lead to it. The first is the one that the others are compared with.
+const RUNS: [(&str, &[&str]); 3] = [
+    ("a short run", &[]),
+    (
+        "a log of 10 000 entries",
+        &[
+            "clients 100 keys 4 reads 0% think 1ms..2ms",
+            "until commit >= 10000 within 1h",
+        ],
+    ),
+    (
+        "a run of 100 000 events",
+        &[CLIENTS, "until event >= 100000 within 1h"],
+    ),
+];
+
+/// The clients that keep the picture moving while it is measured.
+const CLIENTS: &str = "clients 2 keys 4 reads 0% think 200ms..400ms";
+
+/// After this, the diagram is full, and shows only what these clients do.
+const SETTLE: &str = "run 5s";
+
+pub(super) fn measure(tools: &Tools) -> Result<()> {
+    for picture in ["logs", "sequence"] {
+        let mut short = None;
+        for (name, lines) in RUNS {
+            say(format_args!("picture={picture} with nine nodes, {name}"));
+            let browser = Browser::open_traced(tools.programs()?, &page::dist())?;
+            let session = &browser.session;
+            session.go(&browser.url(&format!("#nodes=9&seed=7&picture={picture}")))?;
+            session.wait_for("a leader", LEADER_LIMIT, HAS_LEADER)?;
+            for line in lines.iter().chain(&[CLIENTS, SETTLE]) {
+                command(session, line)?;
+            }
+            let play = "[data-testid=\"play\"]";
+            if session.eval(&format!("document.querySelector('{play}').dataset.playing"))? != "true"
+            {
+                session.click(play)?;
+            }
+            let cost = next_frames(session)?;
+            match short {
+                Some(short) => println!("  {:>6.2} times the cost of the short run", cost / short),
+                None => short = Some(cost),
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Types a line into the console, and waits until it has succeeded.
+fn command(session: &Session, line: &str) -> Result<()> {
+    let ended = "[...document.querySelectorAll('[data-testid=\"console-entry\"]')]";
+    let before = session.eval(&format!("{ended}.length"))?;
+    session.type_into("[data-testid=\"console-input\"]", &format!("{line}{ENTER}"))?;
+    session.wait_for(line, COMMAND_LIMIT, &format!("{ended}.length > {before}"))?;
+    let succeeded = session.eval(&format!(
+        "{ended}.every(entry => entry.dataset.exit === '0')"
+    ))?;
+    ensure!(succeeded == true, "`{line}` has failed");
+    Ok(())
+}

@@ -34,13 +34,11 @@ fn check(store: &Store, screen: Screen, name: &str) -> BTreeSet<String> {
     let view = store.view();
     store.query(|session| {
         let diagram = Diagram::read(&html, &view, session.run());
-        let checks = [
-            arrows::check,
-            lanes::check,
-            labels::check,
-            Diagram::check_order,
-        ];
-        if let Err(error) = checks.iter().try_for_each(|check| check(&diagram)) {
+        let result = arrows::check(&diagram)
+            .and_then(|()| lanes::check(&diagram))
+            .and_then(|()| labels::check(&diagram))
+            .and_then(|()| diagram.check_order());
+        if let Err(error) = result {
             let events = view.frame.events;
             panic!("{name}, after {events} events, {}: {error}", screen.name);
         }
@@ -138,7 +136,7 @@ fn diagrams_of_lessons_show_what_they_are_about() {
         let scene = Scene::parse(lesson.source).expect("the lesson is valid");
         scene.pictures().contains(&Some(Picture::Sequence))
     };
-    for lesson in built_in_scenes().iter().filter(chooses) {
+    for lesson in built_in_scenes().filter(chooses) {
         let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
         let scene = store.view().throttled.scene.clone().expect("it is open");
         for (place, pause) in scene.pauses.iter().enumerate() {

@@ -62,8 +62,10 @@ pub(in crate::session) struct Recorder {
     was_hidden: BTreeMap<(NodeId, NodeId), bool>,
     /// The messages to and from services, by ascending arrival. No event reports that.
     calls: VecDeque<(Micros, u64)>,
-    /// For each node, the term in which it ran last, and the event of its last chip or bar.
-    signs: BTreeMap<NodeId, (u64, u64)>,
+    /// For each node, the term in which it ran last.
+    terms: BTreeMap<NodeId, u64>,
+    /// For each node, the event of its last chip or bar.
+    signs: BTreeMap<NodeId, u64>,
     /// For each candidate, the event of its last count of votes.
     counts: BTreeMap<NodeId, u64>,
     routine: Routine,
@@ -85,6 +87,7 @@ impl Recorder {
             hidden_trigger: None,
             was_hidden: BTreeMap::new(),
             calls: VecDeque::new(),
+            terms: BTreeMap::new(),
             signs: BTreeMap::new(),
             counts: BTreeMap::new(),
             routine: Routine::default(),
@@ -425,25 +428,19 @@ impl Recorder {
         if last.is_some_and(|span| (span.state, span.term) == (state, term)) {
             return false;
         }
-        let sign = self.signs.get(&node).copied();
+        let is_new_term = is_running(state) && self.terms.insert(node, term) != Some(term);
         let span = Span {
             since: event,
             state,
             term,
-            enters_term: is_running(state) && term > 0 && sign.is_none_or(|(of, _)| of != term),
+            enters_term: is_new_term && term > 0,
             stops: !is_running(state) && last.is_some_and(|span| is_running(span.state)),
         };
         self.place(step, event, NO_ROOM, 0);
-        if span.enters_term || span.stops {
-            if let Some((_, earlier)) = sign {
-                self.keep_apart(step, event, earlier);
-            }
-            let ran_in = if span.stops {
-                sign.map_or(0, |(of, _)| of)
-            } else {
-                term
-            };
-            self.signs.insert(node, (ran_in, event));
+        if (span.enters_term || span.stops)
+            && let Some(earlier) = self.signs.insert(node, event)
+        {
+            self.keep_apart(step, event, earlier);
         }
         let lanes = &mut self.chart().lanes;
         lanes.resize(lanes.len().max(node.index() + 1), Vec::new());

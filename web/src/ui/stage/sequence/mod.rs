@@ -10,6 +10,7 @@ mod camera;
 mod controls;
 mod drawing;
 mod figures;
+mod flow;
 mod layers;
 mod legend;
 mod moving;

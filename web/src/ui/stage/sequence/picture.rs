@@ -15,12 +15,12 @@ use crate::ui::stage::shapes::hatch;
 use crate::ui::stage::text_width::text_em;
 use crate::ui::widgets::{PtrEq, px};
 
-use super::arrows::{ArrowFigure, Usable, element_id};
+use super::arrows::Usable;
 use super::badges::Badges;
 use super::camera::{self, Camera, Moment};
 use super::controls::{Controls, Hands};
 use super::drawing::{Excerpt, draw};
-use super::layers::{Events, Ground, Signs, band, stretch};
+use super::flow::Flow;
 use super::legend::Legend;
 use super::moving::flying;
 use super::sheet::Sheet;
@@ -117,7 +117,6 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     ));
     hands.borrow_mut().drawn = Some((Rc::clone(&drawing.0), origin, width));
 
-    let (em, end_x, now_x) = (sheet.em, camera.end - origin, camera.now - origin);
     let usable = is_usable.then(|| Usable {
         on_pick: controls.on_pick.clone(),
         voice: seen.voice,
@@ -125,69 +124,29 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     });
     let under_way = store.query(|session| {
         let frame = seen.newest.map_or(&view.frame, |_| session.run().frame());
-        flying(
-            &chart,
-            &drawing,
-            frame,
-            (end.at, end_x),
-            view.reduced_motion,
-        )
+        let place = (end.at, camera.end - origin);
+        flying(&chart, &drawing, frame, place, view.reduced_motion)
     });
-    let selected = hands.borrow().selected.filter(|event| {
-        let mut lines = drawing.lines.iter().chain(&under_way);
-        lines.any(|line| line.sent == *event) || drawing.told.iter().any(|(of, _)| of == event)
-    });
-    let arrows = under_way.into_iter().map(|line| {
-        let is_selected = selected == Some(line.sent);
-        html! { <ArrowFigure key={line.sent} {line} {em} usable={usable.clone()} {is_selected} /> }
-    });
-    let open = drawing.bands.iter().filter(|each| each.ended.is_none());
-    let waiting = open.filter_map(|each| Some(band(each, camera.waiting?, &sheet)));
-    let lane_end = (end_x + em * 0.5).min(left - origin + width);
-    let lanes = drawing
-        .growing
-        .iter()
-        .map(|part| stretch(part, lane_end, &sheet));
-    let is_past = seen.now != end;
-    let ahead = if is_past {
-        chart.settled(seen.now.events)
-    } else {
-        u64::MAX
+    let flow = Flow {
+        drawing: &drawing,
+        sheet: &sheet,
+        camera: &camera,
+        origin,
+        left,
+        under_way,
+        ahead: (seen.now != end).then(|| chart.settled(seen.now.events)),
     };
-    let Controls {
-        onwheel,
-        onpointerdown,
-        onpointermove,
-        onkeydown,
-        onblur,
-        ..
-    } = (*controls).clone();
-    let has_events =
-        !(drawing.lines.is_empty() && drawing.flying.is_empty() && drawing.told.is_empty());
-    let role = is_usable.then_some(if has_events { "listbox" } else { "group" });
+    let plot = flow.draw(usable.as_ref(), hands.borrow().selected, &controls);
     html! {
         <svg class="sequence" width={px(size.width)} height={px(size.height)} viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
-            font-size={px(em)} stroke-width={px(em * 0.115)} role="group" aria-label={texts::sequence::label()}
-            data-testid="sequence" data-left={px(left)} {onwheel} {onpointerdown} {onpointermove}>
+            font-size={px(sheet.em)} stroke-width={px(sheet.em * 0.115)} role="group" aria-label={texts::sequence::label()}
+            data-testid="sequence" data-left={px(left)} onwheel={controls.onwheel.clone()}
+            onpointerdown={controls.onpointerdown.clone()} onpointermove={controls.onpointermove.clone()}>
             { hatch() }
             <Badges sheet={Rc::clone(&sheet)} terms={drawing.first_terms.clone()} />
-            <svg x={px(sheet.left)} width={px(width)} height={px(size.height)}>
-                <g class="flow" {role} tabindex={is_usable.then_some("0")} aria-label={is_usable.then(texts::sequence::events)}
-                    aria-activedescendant={selected.map(element_id)} data-testid="sequence-events" {onkeydown} {onblur}>
-                    <rect class="plot" x="1" y="1" width={px(width - 2.0)} height={px(sheet.bottom + em * 0.4)} rx="6" />
-                    <g transform={format!("translate({:.1} 0)", origin - left)}>
-                        <g aria-hidden="true">{ for waiting }</g>
-                        <Ground drawing={drawing.clone()} sheet={Rc::clone(&sheet)} />
-                        <g aria-hidden="true">{ for lanes }</g>
-                        <g><Events drawing={drawing.clone()} {em} usable={usable.clone()} {selected} /></g>
-                        <g>{ for arrows }</g>
-                        if is_past { { veil(now_x.max(left - origin - em), left - origin + width, &sheet) } }
-                        <Signs drawing={drawing.clone()} sheet={Rc::clone(&sheet)} {ahead} />
-                    </g>
-                </g>
-            </svg>
+            <svg x={px(sheet.left)} width={px(width)} height={px(size.height)}>{ plot }</svg>
             <Legend drawing={drawing.clone()} sheet={Rc::clone(&sheet)} />
-            if sheet.lanes.is_empty() || chart.axis.last_of(end.events).is_none() {
+            if chart.axis.last_of(end.events).is_none() {
                 <text x={px(size.width / 2.0)} y={px(size.height / 2.0)}>{ texts::sequence::forgotten() }</text>
             } else if !(left..=left + width).contains(&camera.now) {
                 { way_back(camera.now < left, &sheet, controls.on_return.clone()) }
@@ -224,17 +183,6 @@ fn excerpt(
         is_waiting: camera.waiting.is_some(),
         voice: view.voice,
         system: view.setup.system,
-    }
-}
-
-/// Pales what follows the shown moment.
-fn veil(from: f64, to: f64, sheet: &Sheet) -> Html {
-    let (top, bottom) = (sheet.top(), sheet.bottom);
-    html! {
-        <g class="to-come" aria-hidden="true">
-            <rect x={px(from)} y={px(top)} width={px((to - from).max(0.0))} height={px(bottom - top)} />
-            <path d={format!("M{from:.1} {top:.1}V{bottom:.1}")} />
-        </g>
     }
 }
 

@@ -36,7 +36,7 @@ pub(super) fn check(diagram: &Diagram<'_>) -> Result<(), String> {
         }
         taken.push((x, y, half, said));
     }
-    for value in diagram.all(".held") {
+    for value in diagram.all(".held-value") {
         let node = node_in(value, "data-node").and_then(|node| diagram.view.frame.node(node));
         let key = recent_keys(&diagram.view.frame, 1).pop();
         let held = node

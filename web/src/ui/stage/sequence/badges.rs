@@ -103,7 +103,7 @@ fn Values(props: &ValuesProps) -> Html {
         let y = sheet.y(Party::Node(node.node))? + below;
         let said = words::stage::spoken_value(&key, &value, false);
         Some(html! {
-            <text key={node.node.number()} class="held" x={px(middle)} y={px(y)} dy="0.36em" font-size={font(&value)}
+            <text key={node.node.number()} class="held-value" x={px(middle)} y={px(y)} dy="0.36em" font-size={font(&value)}
                 data-node={node.node.number().to_string()}><title>{ said }</title>{ value }</text>
         })
     });

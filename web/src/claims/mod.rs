@@ -13,6 +13,8 @@
 //! - `marks`: the claims of the picture, by what they are about;
 //! - `rules`: the claims about steps of Raft and their rules;
 //! - `sequence`: the claims of the Sequence view;
+//! - `logs_view`: the runs and the moments in which the Logs view is checked;
+//! - `in_sight`: that a picture shows what its lesson names;
 //! - `played`: the runs and the moments in them;
 //! - `lectures`: runs with few faults, and time to look;
 //! - `kubernetes`: runs in which kube-apiserver writes objects;
@@ -21,8 +23,10 @@
 //! `cargo xtask claims --seeds A..B` plays more runs.
 
 mod claim;
+mod in_sight;
 mod kubernetes;
 mod lectures;
+mod logs_view;
 mod marks;
 mod moment;
 mod named;

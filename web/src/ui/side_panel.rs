@@ -110,7 +110,7 @@ fn Tabs() -> Html {
             html! { <><TestFigures /><ContentsTable />if has_logs { <LogTable /> }<ProgramOutput /><Promises /></> }
         }
         Tab::Tables if !is_etcd => {
-            html! { <><ContentsTable /><LogTable /><Promises /></> }
+            html! { <><ContentsTable />if !system.has_raft_log() { <LogTable /> }<Promises /></> }
         }
         Tab::Learn if *is_covering => {
             let set = is_covering.setter();
@@ -118,7 +118,7 @@ fn Tabs() -> Html {
         }
         Tab::Learn => html! { <Path /> },
         Tab::Write => html! { <WriteStory {written} /> },
-        Tab::Tables => html! { <><LogTable /><CatalogTable /><Promises /></> },
+        Tab::Tables => html! { <><CatalogTable /><Promises /></> },
         Tab::Rules => html! { <RulesPanel /> },
         Tab::Streams => html! { <Streams /> },
         Tab::Events => html! { <Events /> },

@@ -62,10 +62,9 @@ pub(super) fn tables(system: SystemId) -> &'static str {
 /// What the signs in the table of logs mean.
 pub(crate) fn log_note(system: SystemId) -> &'static str {
     match system {
-        SystemId::Etcd | SystemId::Consul => systems::log_signs(),
         SystemId::ZooKeeper => systems::log_signs_zookeeper(),
         SystemId::Redis => systems::log_signs_redis(),
-        SystemId::Maelstrom => "",
+        SystemId::Etcd | SystemId::Consul | SystemId::Maelstrom => "",
     }
 }
 

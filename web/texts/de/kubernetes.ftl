@@ -10,15 +10,6 @@ background = { $objects ->
    *[other] { GROUPED($objects) } interne Kubernetes-Objekte.
 }
 
-# most-entries = Most entries are internal to Kubernetes.
-most-entries = Die meisten Einträge sind Kubernetes-intern.
-
-# other-entries = Internal Kubernetes entries are hidden.
-other-entries = Interne Kubernetes-Einträge sind ausgeblendet.
-
-# no-entry = The latest entries are all internal to Kubernetes.
-no-entry = Die neuesten Einträge sind alle Kubernetes-intern.
-
 # see-catalog = View the catalog
 see-catalog = Zum Katalog
 

@@ -64,9 +64,6 @@ keys-and-services = Daten & Dienste
 # what-it-reports = Reported state
 what-it-reports = Gemeldeter Zustand
 
-# log-signs = number = term · dashed = not committed · hatched = not on disk
-log-signs = Zahl = Term · gestrichelt = nicht committet · schraffiert = nicht auf Platte
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = Zahl = Epoche · gestrichelt = nicht committet · schraffiert = nicht auf Platte
 

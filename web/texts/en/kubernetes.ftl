@@ -8,9 +8,6 @@ background = { $objects ->
     [one] 1 internal Kubernetes object.
    *[other] { GROUPED($objects) } internal Kubernetes objects.
 }
-most-entries = Most entries are internal to Kubernetes.
-other-entries = Internal Kubernetes entries are hidden.
-no-entry = The latest entries are all internal to Kubernetes.
 see-catalog = View the catalog
 show-them = Show them
 hide-them = Hide them

@@ -34,7 +34,6 @@ keys-and-services = Keys & services
 what-it-reports = Reported state
 
 # The key to the table of logs.
-log-signs = number = term · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-redis = number = epoch of the primary that sent the command
 

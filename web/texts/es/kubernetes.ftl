@@ -10,15 +10,6 @@ background = { $objects ->
    *[other] { GROUPED($objects) } objetos internos de Kubernetes.
 }
 
-# most-entries = Most entries are internal to Kubernetes.
-most-entries = La mayoría de las entradas son internas de Kubernetes.
-
-# other-entries = Internal Kubernetes entries are hidden.
-other-entries = Las entradas internas de Kubernetes están ocultas.
-
-# no-entry = The latest entries are all internal to Kubernetes.
-no-entry = Las últimas entradas son todas internas de Kubernetes.
-
 # see-catalog = View the catalog
 see-catalog = Ver el catálogo
 

@@ -64,9 +64,6 @@ keys-and-services = Claves y servicios
 # what-it-reports = Reported state
 what-it-reports = Estado informado
 
-# log-signs = number = term · dashed = not committed · hatched = not on disk
-log-signs = número = mandato · a trazos = sin confirmar · rayado = solo en memoria
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = número = época · a trazos = sin confirmar · rayado = solo en memoria
 

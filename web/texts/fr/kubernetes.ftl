@@ -10,15 +10,6 @@ background = { $objects ->
    *[other] { GROUPED($objects) } objets internes à Kubernetes.
 }
 
-# most-entries = Most entries are internal to Kubernetes.
-most-entries = La plupart des entrées sont internes à Kubernetes.
-
-# other-entries = Internal Kubernetes entries are hidden.
-other-entries = Les entrées internes à Kubernetes sont masquées.
-
-# no-entry = The latest entries are all internal to Kubernetes.
-no-entry = Les dernières entrées sont toutes internes à Kubernetes.
-
 # see-catalog = View the catalog
 see-catalog = Voir le catalogue
 

@@ -64,9 +64,6 @@ keys-and-services = Clés et services
 # what-it-reports = Reported state
 what-it-reports = État déclaré
 
-# log-signs = number = term · dashed = not committed · hatched = not on disk
-log-signs = nombre = mandat · pointillés = non validée · hachures = pas sur disque
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = nombre = époque · pointillés = non validée · hachures = pas sur disque
 

@@ -7,15 +7,6 @@ first-line = show /registry/deployments/default/web
 # }
 background = Kubernetesの内部オブジェクトが{ GROUPED($objects) }個あります。
 
-# most-entries = Most entries are internal to Kubernetes.
-most-entries = エントリの大半はKubernetesの内部用です。
-
-# other-entries = Internal Kubernetes entries are hidden.
-other-entries = Kubernetesの内部エントリは非表示です。
-
-# no-entry = The latest entries are all internal to Kubernetes.
-no-entry = 最近のエントリはすべてKubernetesの内部用です。
-
 # see-catalog = View the catalog
 see-catalog = カタログを見る
 

@@ -55,9 +55,6 @@ keys-and-services = キーとサービス
 # what-it-reports = Reported state
 what-it-reports = 報告された状態
 
-# log-signs = number = term · dashed = not committed · hatched = not on disk
-log-signs = 数字＝任期 · 破線＝未コミット · 斜線＝ディスク未保存
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = 数字＝エポック · 破線＝未コミット · 斜線＝ディスク未保存
 

@@ -10,15 +10,6 @@ background = { $objects ->
    *[other] { GROUPED($objects) } objetos internos do Kubernetes.
 }
 
-# most-entries = Most entries are internal to Kubernetes.
-most-entries = A maioria das entradas é interna do Kubernetes.
-
-# other-entries = Internal Kubernetes entries are hidden.
-other-entries = As entradas internas do Kubernetes estão ocultas.
-
-# no-entry = The latest entries are all internal to Kubernetes.
-no-entry = As últimas entradas são todas internas do Kubernetes.
-
 # see-catalog = View the catalog
 see-catalog = Ver o catálogo
 

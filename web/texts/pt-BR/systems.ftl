@@ -64,9 +64,6 @@ keys-and-services = Chaves e serviços
 # what-it-reports = Reported state
 what-it-reports = Estado informado
 
-# log-signs = number = term · dashed = not committed · hatched = not on disk
-log-signs = número = mandato · tracejada = não efetivada · hachurada = não gravada
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = número = época · tracejada = não efetivada · hachurada = não gravada
 

@@ -7,15 +7,6 @@ first-line = show /registry/deployments/default/web
 # }
 background = { GROUPED($objects) } 个 Kubernetes 内部对象。
 
-# most-entries = Most entries are internal to Kubernetes.
-most-entries = 大部分条目是 Kubernetes 的内部条目。
-
-# other-entries = Internal Kubernetes entries are hidden.
-other-entries = Kubernetes 的内部条目已隐藏。
-
-# no-entry = The latest entries are all internal to Kubernetes.
-no-entry = 最新的条目都是 Kubernetes 的内部条目。
-
 # see-catalog = View the catalog
 see-catalog = 查看目录
 

@@ -55,9 +55,6 @@ keys-and-services = 键与服务
 # what-it-reports = Reported state
 what-it-reports = 报告的状态
 
-# log-signs = number = term · dashed = not committed · hatched = not on disk
-log-signs = 数字 = 任期 · 虚线 = 未提交 · 斜纹 = 未落盘
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = 数字 = 纪元 · 虚线 = 未提交 · 斜纹 = 未落盘
 

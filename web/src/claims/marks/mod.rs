@@ -3,18 +3,20 @@
 //! Each check reads its elements of the stage, and compares them with what the nodes hold. A text that no check has read
 //! fails, too.
 
+mod cards;
 mod catalogs;
 mod clients;
 mod counters;
 pub(super) mod element;
 mod logs;
+mod logs_view;
 mod messages;
 mod network;
 mod nodes;
 mod notes;
 mod stage;
 
-use glassraft_core::scene::SceneSource;
+use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::trace::Run;
 use scraper::{Html, Selector};
 
@@ -35,13 +37,24 @@ const CHECKS: &[Check] = &[
     notes::check,
 ];
 
+const OF_LOGS_VIEW: &[Check] = &[
+    logs_view::check,
+    cards::check,
+    messages::check,
+    clients::check,
+];
+
 /// Checks a stage. Returns what is wrong.
 pub(super) fn check(html: &str, view: &View, run: &Run) -> Vec<String> {
     let html = Html::parse_fragment(html);
     let stage = Stage::new(&html, view, run);
     // The headline has claims of its own.
     stage.read("header");
-    let results = CHECKS.iter().map(|check| check(&stage));
+    let checks = match view.picture {
+        Picture::Logs => OF_LOGS_VIEW,
+        _ => CHECKS,
+    };
+    let results = checks.iter().map(|check| check(&stage));
     let mut wrong: Vec<String> = results.filter_map(Result::err).collect();
     wrong.extend(broken_links(&html));
     wrong.extend(

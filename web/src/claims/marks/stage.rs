@@ -29,10 +29,15 @@ impl<'a> Stage<'a> {
         }
     }
 
+    /// The elements that match a CSS selector. Their texts do not count as checked.
+    pub(super) fn peek(&self, selector: &str) -> Vec<ElementRef<'a>> {
+        let selector = Selector::parse(selector).expect("the selector is valid");
+        self.html.select(&selector).collect()
+    }
+
     /// The elements that match a CSS selector. The caller checks all of their texts.
     pub(super) fn read(&self, selector: &str) -> Vec<ElementRef<'a>> {
-        let selector = Selector::parse(selector).expect("the selector is valid");
-        let found: Vec<_> = self.html.select(&selector).collect();
+        let found = self.peek(selector);
         for element in &found {
             let inner = element.descendants().map(|inner| inner.id());
             self.read.borrow_mut().extend(inner);

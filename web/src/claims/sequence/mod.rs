@@ -19,7 +19,7 @@ use glassraft_core::world::{Action, EventId, EventKind, Setup, SystemId, Workloa
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::stage::still::{self, SCREENS, SMALL_SCREENS, Screen};
+use crate::ui::stage::still::{self, SCREENS, Screen, VOTING_SCREENS};
 
 use super::lectures::lecture;
 use super::programs;
@@ -149,7 +149,7 @@ fn diagrams_of_lessons_show_what_they_are_about() {
                 .filter(|of| of.run == pause.run);
             let since = previous.map_or(scene.played.start_of(pause.run), |of| of.position);
             let named = named_values(&scene.played.steps[pause.step], pause.answered);
-            for screen in SCREENS.into_iter().chain(SMALL_SCREENS) {
+            for screen in SCREENS.into_iter().chain(VOTING_SCREENS) {
                 let name = format!("{}, pause {}", lesson.name, place + 1);
                 check(&store, screen, &name);
                 let html = still::html(&store, screen);

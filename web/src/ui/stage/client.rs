@@ -84,12 +84,32 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
                         client.node,
                         status.or(client.workload.as_ref())?,
                         center,
-                        layout,
+                        layout.measures.radius,
                     )
                 }
             };
             Some(html! { <g key={client.node}>{ html }</g> })
         });
+    html! { <g class="clients">{ for drawn }</g> }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ClientMarksProps {
+    /// The centres of the nodes, by [`NodeId::index`].
+    pub(super) centers: Vec<Point>,
+    pub(super) radius: f64,
+}
+
+/// The clients as marks alone, for a picture that has no room for boxes.
+#[component]
+pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
+    let drawn = use_view(all).into_iter().filter_map(|client| {
+        let status = client.user.map(|(status, _)| status).or(client.workload)?;
+        let center = *props.centers.get(client.node)?;
+        Some(
+            html! { <g key={client.node}>{ mark(client.node, &status, center, props.radius) }</g> },
+        )
+    });
     html! { <g class="clients">{ for drawn }</g> }
 }
 
@@ -285,7 +305,7 @@ fn draw_box(
 }
 
 /// A speech bubble that points to the node.
-fn mark(of: usize, status: &ClientStatus, node: Point, layout: &Layout) -> Html {
+fn mark(of: usize, status: &ClientStatus, node: Point, radius: f64) -> Html {
     let glyph = match status {
         ClientStatus::Waiting(count) => {
             let text = match count {
@@ -303,7 +323,6 @@ fn mark(of: usize, status: &ClientStatus, node: Point, layout: &Layout) -> Html 
         }
     };
     // The button of the node's menu is on the other side.
-    let radius = layout.measures.radius;
     let (x, y) = (node.x - radius * 0.86, node.y - radius * 0.86);
     let scale = (radius / 36.0).max(0.75);
     html! {

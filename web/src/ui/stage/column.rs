@@ -122,7 +122,7 @@ fn log(props: &ColumnsProps, node: &NodeContent, width: f64) -> Html {
         on_entry,
         ..
     } = props;
-    let (font, height) = (layout.measures.log, layout.measures.chip);
+    let (font, height) = (content.log_font, layout.measures.chip);
     let used = content
         .slots
         .last()

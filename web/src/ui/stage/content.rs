@@ -1,7 +1,9 @@
 //! What the columns show: the same entries and the same keys for every node, with what each has of them.
 
 mod catalog;
+mod difference;
 mod log;
+mod wanted_keys;
 
 use std::rc::Rc;
 
@@ -15,9 +17,12 @@ use crate::words;
 
 use super::appearance::is_outdated;
 use super::layout::Layout;
+use super::named::Named;
 
-pub(super) use catalog::{CardRow, Freshness, ShownKeys, ShownValue, background};
+pub(super) use catalog::{CardRow, Freshness, KeyValues, ShownKeys, ShownValue, background};
+pub(super) use difference::{first_conflict, first_difference, first_where};
 pub(super) use log::{Cell, Slot};
+pub(super) use wanted_keys::{MAX_KEYS, WantedKeys};
 
 /// Everything that the columns show.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,6 +31,8 @@ pub(super) struct Content {
     pub(super) slots: Vec<Slot>,
     /// Whether entries of two terms are in sight, so that they need the numbers of their terms.
     pub(super) has_terms: bool,
+    /// The size of the letters in the logs.
+    pub(super) log_font: f64,
     pub(super) keys: ShownKeys,
     /// By [`NodeId::index`].
     pub(super) nodes: Vec<Rc<NodeContent>>,
@@ -84,12 +91,19 @@ impl Content {
         system: SystemId,
         layout: &Layout,
         typed: Option<&str>,
+        named: &Named,
     ) -> Self {
         let widths = layout.columns.iter().map(|column| column.width);
         let narrowest = widths.filter(|width| *width > 0.0).fold(f64::MAX, f64::min);
         let room = narrowest - 8.0;
-        let (slots, has_terms) = log::slots(frame, room / layout.measures.log);
-        let (keys, mut values) = catalog::keys(frame, system, layout, room, typed);
+        let places = log::Places::of(frame, &named.entries(frame), room, layout.measures.log);
+        let wanted = WantedKeys::of(frame, typed, named, &places.spelled(frame, &named.values));
+        let (keys, mut values) = catalog::keys(frame, system, layout, room, &wanted);
+        let log::Places {
+            slots,
+            has_terms,
+            font,
+        } = places;
         let node = |frame_node: &Rc<NodeFrame>| {
             let cells = log::cells(frame, frame_node, &slots);
             Rc::new(NodeContent {
@@ -108,6 +122,7 @@ impl Content {
         Self {
             slots,
             has_terms,
+            log_font: font,
             keys,
             nodes,
         }

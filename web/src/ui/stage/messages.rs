@@ -58,13 +58,20 @@ pub(super) struct FlightsProps {
 
 /// A message with its position: the part of its way in 1/4096.
 #[derive(Clone, Copy, PartialEq)]
-struct MovingMessage {
-    sent: EventId,
-    packet: Packet,
+pub(super) struct MovingMessage {
+    pub(super) sent: EventId,
+    pub(super) packet: Packet,
     part: u16,
-    news: Option<News>,
-    flag: Option<MessageFlag>,
-    lost: Option<LossReason>,
+    pub(super) news: Option<News>,
+    pub(super) flag: Option<MessageFlag>,
+    pub(super) lost: Option<LossReason>,
+}
+
+impl MovingMessage {
+    /// How far it has come, from 0 to 1.
+    pub(super) fn fraction(&self) -> f64 {
+        f64::from(self.part) / 4_096.0
+    }
 }
 
 #[component]
@@ -79,7 +86,10 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     let shows_all = *shows_all;
     let (messages, queues) = {
         let stage = Rc::clone(layout);
-        use_view(move |view| (moving(view, &stage, shows_all), queues(view)))
+        use_view(move |view| {
+            let is_counted = |loss: &LostMessage| cut_that_lost(&stage, loss).is_some();
+            (moving(view, shows_all, is_counted), queues(view))
+        })
     };
     let (paused, voice) = use_view(|view| (!view.playing, view.voice));
     let store = use_store();
@@ -111,7 +121,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             let font = layout.measures.log * LABEL;
             let beside = [-13.0 * scale, 12.0 * scale + font * 1.2].map(|y| Point { x: 0.0, y });
             // If there is no room at a node, the label stands further along the way.
-            let part = f64::from(message.part) / 4_096.0;
+            let part = message.fraction();
             let ahead = (1..5).map(|step| {
                 let there = way.at(part + (0.9 - part) * f64::from(step) / 5.0);
                 Point { x: there.x - x, y: there.y - y - 6.0 }
@@ -145,7 +155,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
 /// Where a message is now. `None` behind a cut that loses it.
 fn place_of(message: &MovingMessage, layout: &Layout, lifts: &[f64]) -> Option<Point> {
     let (from, to) = (message.packet.from.index(), message.packet.to.index());
-    let part = f64::from(message.part) / 4_096.0;
+    let part = message.fraction();
     let Point { x, y } = layout.way(from, to, lifts)?.at(part);
     let x = x + beside_leader(layout, message, lifts, part);
     let cut = layout.cut_between(from, to);
@@ -282,7 +292,12 @@ pub(crate) fn hidden_messages(view: &View) -> usize {
     hidden.count()
 }
 
-fn moving(view: &View, layout: &Layout, shows_all: bool) -> Vec<MovingMessage> {
+/// The messages to draw. `is_counted` tells the losses that the picture shows as a number instead.
+pub(super) fn moving(
+    view: &View,
+    shows_all: bool,
+    is_counted: impl Fn(&LostMessage) -> bool,
+) -> Vec<MovingMessage> {
     let heartbeats = shows_all || shows_heartbeats(view);
     let flights = view
         .frame
@@ -312,7 +327,7 @@ fn moving(view: &View, layout: &Layout, shows_all: bool) -> Vec<MovingMessage> {
         .filter(|loss| {
             let is_routine = loss.packet.kind.is_heartbeat()
                 || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
-            (shows_all || !is_routine) && cut_that_lost(layout, loss).is_none()
+            (shows_all || !is_routine) && !is_counted(loss)
         });
     let lost = losses.map(|loss| MovingMessage {
         sent: loss.sent,
@@ -344,30 +359,30 @@ fn steps(part: f64) -> u16 {
 }
 
 #[derive(PartialEq, Properties)]
-struct MarkProps {
-    sent: EventId,
-    packet: Packet,
-    news: Option<News>,
-    flag: Option<MessageFlag>,
-    lost: Option<LossReason>,
-    paused: bool,
-    voice: Voice,
+pub(super) struct MarkProps {
+    pub(super) sent: EventId,
+    pub(super) packet: Packet,
+    pub(super) news: Option<News>,
+    pub(super) flag: Option<MessageFlag>,
+    pub(super) lost: Option<LossReason>,
+    pub(super) paused: bool,
+    pub(super) voice: Voice,
     /// The type that a student's program has given it.
-    own_type: Option<Rc<str>>,
+    pub(super) own_type: Option<Rc<str>>,
     /// The name that stands at it, and the middle of its lower edge, from the middle of the message.
-    label: Option<(String, Point)>,
-    scale: f64,
+    pub(super) label: Option<(String, Point)>,
+    pub(super) scale: f64,
     /// The size of the letters of a value.
-    font: f64,
+    pub(super) font: f64,
     /// Whether a word would be wider than a column.
-    is_narrow: bool,
-    on_point: Callback<Option<EventId>>,
-    open_menu: Callback<MenuTarget>,
+    pub(super) is_narrow: bool,
+    pub(super) on_point: Callback<Option<EventId>>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 /// The shape of a message. It is rendered once, and then only moved.
 #[component]
-fn Mark(props: &MarkProps) -> Html {
+pub(super) fn Mark(props: &MarkProps) -> Html {
     let MarkProps {
         sent,
         packet,

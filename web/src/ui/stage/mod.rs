@@ -22,6 +22,7 @@ mod measures;
 mod mesh;
 mod mesh_places;
 mod messages;
+mod named;
 mod node;
 mod note;
 mod partition;
@@ -79,6 +80,7 @@ use links::Links;
 use logs::LogsPicture;
 use mesh::Mesh;
 use messages::Flights;
+use named::use_named;
 use node::Node;
 use note::Note;
 use partition::{LostAtCut, Partition};
@@ -187,7 +189,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             if !inert { <PictureSwitch /> }
             <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture} {inert} {onpointermove}>
                 if is_drawn && shown == Picture::Logs {
-                    <LogsPicture {size} {kind} />
+                    <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
                 } else if is_drawn && shown == Picture::Sequence {
                     <SequencePicture {size} {kind} shows_all={props.shows_all} is_usable=true />
                 } else if is_drawn && is_network {
@@ -240,11 +242,15 @@ fn ClusterPicture(props: &ClusterPictureProps) -> Html {
     } = props;
     let store = use_store();
     let fingerprint = use_view(Fingerprint::of);
-    let content = use_memo((fingerprint, Rc::clone(layout)), |(_, layout)| {
-        let view = store.view();
-        let (frame, typed) = (Fingerprint::frame(&view), Fingerprint::typed_key(&view));
-        Content::of(frame, view.setup.system, layout, typed)
-    });
+    let named = use_named();
+    let content = use_memo(
+        (fingerprint, Rc::clone(layout), named),
+        |(_, layout, named)| {
+            let view = store.view();
+            let (frame, typed) = (Fingerprint::frame(&view), Fingerprint::typed_key(&view));
+            Content::of(frame, view.setup.system, layout, typed, named)
+        },
+    );
     let lifts: Rc<[f64]> =
         use_view(|view| view.frame.nodes.iter().map(|node| lift(node)).collect());
     let real = use_view(|view| view.report().cloned());

@@ -8,7 +8,7 @@ use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, MenuTarget, PageView, Voice};
-use crate::session::{SessionCommand, View, use_store, use_view};
+use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::texts;
 use crate::ui::menu::OpenMenu;
 use crate::ui::widgets::px;
@@ -63,9 +63,6 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     });
     let is_named = use_view(move |view| is_named(view, id));
     let store = use_store();
-    let toggle = use_callback(id, move |(), id| {
-        store.send(SessionCommand::ToggleNode(*id));
-    });
     let (Some(look), Some(center)) = (look, layout.center(id.index(), *lift)) else {
         return html! { <g /> };
     };
@@ -78,27 +75,13 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         lines.truncate(1);
         lines.push(reason.to_owned());
     }
-    let onclick = toggle.reform(|_: MouseEvent| ());
     let at = (center.x + radius * 0.9, center.y - radius * 0.6);
-    let menu = OpenMenu::new(MenuTarget::Node(id), at);
-    let more = open_menu.reform(move |()| menu);
-    let oncontextmenu = more.reform(|event: MouseEvent| event.prevent_default());
-    let onmore = more.reform(|event: MouseEvent| event.stop_propagation());
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        // Letters have the same meaning everywhere.
-        let opens_menu = match event.key().as_str() {
-            "Enter" | " " => event.shift_key(),
-            "ContextMenu" => true,
-            _ => return,
-        };
-        event.prevent_default();
-        event.stop_propagation();
-        if opens_menu {
-            more.emit(());
-        } else if !event.repeat() {
-            toggle.emit(());
-        }
-    });
+    let NodeControls {
+        onclick,
+        onkeydown,
+        oncontextmenu,
+        onmore,
+    } = NodeControls::new(&store, id, at, open_menu);
     html! {
         <g class={classes!("node", "at-node", look.state_name(), is_named.then_some("named"), look.outdated.then_some("outdated"))} tabindex="0" role="button"
             transform={format!("translate({:.1} {:.1})", center.x, center.y)}
@@ -114,8 +97,56 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     }
 }
 
+/// What the pointer and the keys do at a node, in every view.
+pub(super) struct NodeControls {
+    pub(super) onclick: Callback<MouseEvent>,
+    pub(super) onkeydown: Callback<KeyboardEvent>,
+    pub(super) oncontextmenu: Callback<MouseEvent>,
+    /// For the button that opens the menu.
+    pub(super) onmore: Callback<MouseEvent>,
+}
+
+impl NodeControls {
+    /// `at` is where the menu opens.
+    pub(super) fn new(
+        store: &Store,
+        id: NodeId,
+        at: (f64, f64),
+        open_menu: &Callback<OpenMenu>,
+    ) -> Self {
+        let store = store.clone();
+        let toggle = Callback::from(move |()| store.send(SessionCommand::ToggleNode(id)));
+        let onclick = toggle.reform(|_: MouseEvent| ());
+        let menu = OpenMenu::new(MenuTarget::Node(id), at);
+        let more = open_menu.reform(move |()| menu);
+        let oncontextmenu = more.reform(|event: MouseEvent| event.prevent_default());
+        let onmore = more.reform(|event: MouseEvent| event.stop_propagation());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            // Letters have the same meaning everywhere.
+            let opens_menu = match event.key().as_str() {
+                "Enter" | " " => event.shift_key(),
+                "ContextMenu" => true,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            if opens_menu {
+                more.emit(());
+            } else if !event.repeat() {
+                toggle.emit(());
+            }
+        });
+        Self {
+            onclick,
+            onkeydown,
+            oncontextmenu,
+            onmore,
+        }
+    }
+}
+
 /// Whether the presented sentence names the node.
-fn is_named(view: &View, node: NodeId) -> bool {
+pub(super) fn is_named(view: &View, node: NodeId) -> bool {
     let caption = view.throttled.caption.as_ref();
     caption.is_some_and(|caption| {
         view.page == PageView::Presenting && {
@@ -126,7 +157,7 @@ fn is_named(view: &View, node: NodeId) -> bool {
 }
 
 /// The button that opens the menu. Keyboard users open it from the node itself.
-fn dots(id: NodeId, radius: f64, onclick: Callback<MouseEvent>) -> Html {
+pub(super) fn dots(id: NodeId, radius: f64, onclick: Callback<MouseEvent>) -> Html {
     // It must not cover the name of a small node.
     let at = (radius * 0.86).max(radius * 0.5 + 9.5);
     html! {
@@ -177,7 +208,7 @@ fn lines(look: &NodeAppearance, voice: Voice, system: SystemId, layout: &Layout)
 }
 
 /// What a node is. Leading an old term takes precedence over being paused, which has a sign of its own.
-fn role(look: &NodeAppearance, voice: Voice, system: SystemId) -> String {
+pub(super) fn role(look: &NodeAppearance, voice: Voice, system: SystemId) -> String {
     if look.outdated {
         return words::stage::outdated(voice, system);
     }

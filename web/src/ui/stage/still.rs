@@ -25,9 +25,17 @@ pub(crate) const SCREENS: [Screen; 3] = [
 ];
 
 /// The stages of a projector of 1280 × 720 during a vote, of the phones that vote, and of a handout.
-pub(crate) const SMALL_SCREENS: [Screen; 3] = [
+pub(crate) const VOTING_SCREENS: [Screen; 3] = [
     screen("vote", StageKind::Projected, 720.0, 470.0),
     screen("voting phone", StageKind::Page, 390.0, 320.0),
+    screen("paper", StageKind::Page, 470.0, 236.0),
+];
+
+/// The stages of a projector of 1280 × 720 above a question and beside a vote, of a phone above a question, and of a handout.
+pub(crate) const SMALL_SCREENS: [Screen; 4] = [
+    screen("question", StageKind::Projected, 1280.0, 340.0),
+    screen("vote", StageKind::Page, 390.0, 290.0),
+    screen("question on a phone", StageKind::Page, 390.0, 174.0),
     screen("paper", StageKind::Page, 470.0, 236.0),
 ];
 

@@ -36,23 +36,26 @@ pub(super) fn Timer(props: &TimerProps) -> Html {
     };
     let radius = layout.measures.timer_radius();
     let passed = of_timeout.filter(|_| layout.measures.radius >= SMALLEST_PX && *lift == 0.0);
-    let arc = passed.map(|passed| {
-        let whole = TAU * radius;
-        let filled = whole * passed;
-        html! {
-            <>
-                <circle class="timer-track" r={px(radius)} />
-                <circle class="timer" r={px(radius)} transform="rotate(-90)"
-                    stroke-dasharray={format!("{} {}", px(filled), px(whole))} />
-            </>
-        }
-    });
+    let arc = passed.map(|part| arc(radius, part));
     html! {
         <g class="at-node" transform={format!("translate({:.1} {:.1})", center.x, center.y)}>{ arc }</g>
     }
 }
 
-fn passed(view: &View, node: NodeId) -> Option<f64> {
+/// A circle around the origin, of which this part is filled.
+pub(super) fn arc(radius: f64, part: f64) -> Html {
+    let whole = TAU * radius;
+    html! {
+        <>
+            <circle class="timer-track" r={px(radius)} />
+            <circle class="timer" r={px(radius)} transform="rotate(-90)"
+                stroke-dasharray={format!("{} {}", px(whole * part), px(whole))} />
+        </>
+    }
+}
+
+/// The part of a node's election timeout that has passed.
+pub(super) fn passed(view: &View, node: NodeId) -> Option<f64> {
     let timer = view.frame.node(node)?.election_timer?;
     let steps = if view.reduced_motion {
         FEW_STEPS

@@ -1,17 +1,15 @@
-//! The logs of all nodes: a row for each entry, with a chip for each node that has it.
+//! The logs of a system that has no Logs view: a row for each entry, with a chip for each node that has it.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_core::base::Role;
-use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, LinkOverrides, NodeFrame};
+use glassraft_core::trace::{LinkOverrides, NodeFrame};
 use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};
-use crate::session::{View, use_store, use_view};
+use crate::session::{View, use_view};
 use crate::texts::{self, Argument, phrase};
 use crate::ui::entries::{EntryId, EntryStatus, command, copies, is_doomed};
 use crate::ui::widgets::{Meter, VisibleRows, density_class, use_rows};
@@ -121,24 +119,6 @@ impl Entries {
         }
     }
 
-    /// Only those that users have written, among the newest ones of each node.
-    fn of_users(frame: &Frame) -> Self {
-        let newest: BTreeMap<(u64, u64), &LogEntry> = frame
-            .nodes
-            .iter()
-            .flat_map(|node| node.newest_entries())
-            .map(|entry| ((entry.index(), entry.term()), entry))
-            .collect();
-        let own = newest
-            .into_values()
-            .filter(|entry| !frame.is_background(&Subject::of_entry(entry)));
-        Self {
-            first: 1,
-            same: 0,
-            different: own.map(EntryId::of).collect(),
-        }
-    }
-
     fn len(&self) -> usize {
         self.same + self.different.len()
     }
@@ -188,24 +168,9 @@ fn first_difference(one: &NodeFrame, longest: &NodeFrame, has_mistakes: bool) ->
 pub(crate) fn LogTable() -> Html {
     let logs = use_view(Logs::of);
     let system = use_view(|view| view.setup.system);
-    let store = use_store();
-    let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
-    let shows_background = use_state_eq(|| false);
-    let hides_background = has_kubernetes && !*shows_background;
-    let entries = use_memo(
-        (logs.clone(), system, hides_background),
-        |(logs, system, hides_background)| {
-            if *hides_background {
-                Entries::of_users(&store.view().throttled.frame)
-            } else {
-                Entries::of(&logs.nodes, *system == SystemId::Maelstrom)
-            }
-        },
-    );
-    let toggle = {
-        let (shows, is_shown) = (shows_background.setter(), *shows_background);
-        Callback::from(move |_: MouseEvent| shows.set(!is_shown))
-    };
+    let entries = use_memo((logs.clone(), system), |(logs, system)| {
+        Entries::of(&logs.nodes, *system == SystemId::Maelstrom)
+    });
     let total = entries.len();
     let rows = use_rows(total, true);
     // The entry that the user asks about.
@@ -230,14 +195,10 @@ pub(crate) fn LogTable() -> Html {
         )
         .text()
     });
-    let has_entries = logs
-        .nodes
-        .iter()
-        .any(|node| node.last_index() >= node.first_index);
-    let why_empty = match (last > Some(0), has_entries) {
-        (false, _) => texts::panel::no_entries(),
-        (true, false) => texts::panel::only_snapshot(),
-        (true, true) => texts::kubernetes::no_entry(),
+    let why_empty = if last > Some(0) {
+        texts::panel::only_snapshot()
+    } else {
+        texts::panel::no_entries()
     };
     html! {
         <div class="log" data-testid="log">
@@ -256,14 +217,6 @@ pub(crate) fn LogTable() -> Html {
                 </table>
                 <p class="empty" hidden={total > 0}>{ why_empty }</p>
             </div>
-            if has_kubernetes {
-                <p class="note">
-                    { if *shows_background { texts::kubernetes::most_entries() } else { texts::kubernetes::other_entries() } }{ " " }
-                    <button type="button" class="plain" data-testid="background-entries" onclick={toggle}>
-                        { if *shows_background { texts::kubernetes::hide_them() } else { texts::kubernetes::show_them() } }
-                    </button>
-                </p>
-            }
             if let Some(entry) = *asked {
                 <EntryStatus {entry} />
             } else {
@@ -302,11 +255,9 @@ fn row(
         0 | 1 => text,
         _ => texts.join(" ≠ "),
     };
-    let is_object =
-        entry.is_some_and(|entry| matches!(Subject::of_entry(entry), Subject::Object(_)));
     let what = entry.map(|entry| what(logs, EntryId::of(entry), &text, on_ask));
     html! {
-        <tr key={format!("{index} {}", term.unwrap_or(0))} aria-rowindex={(place + 2).to_string()} data-object={is_object.to_string()}>
+        <tr key={format!("{index} {}", term.unwrap_or(0))} aria-rowindex={(place + 2).to_string()}>
             <th class="index" scope="row">{ index }</th>
             <td class="what" title={text.clone()}>{ what }</td>
             { for cells }

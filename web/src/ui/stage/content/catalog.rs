@@ -6,7 +6,7 @@ use std::rc::Rc;
 use glassraft_core::base::Role;
 use glassraft_core::etcd_api::lock_name;
 use glassraft_core::kubernetes::{self, Head};
-use glassraft_core::narration::{Subject, recent_keys};
+use glassraft_core::narration::Subject;
 use glassraft_core::trace::{Frame, NodeFrame};
 use glassraft_core::world::SystemId;
 
@@ -16,6 +16,7 @@ use crate::words::{self, beginning, ending};
 use super::super::layout::Layout;
 use super::super::measures::StageKind;
 use super::super::text_width::{letters, text_em};
+use super::wanted_keys::{MAX_KEYS, WantedKeys, newest_keys};
 
 /// From this height on, a page has room for a third key.
 const TALL_PX: f64 = 480.0;
@@ -81,71 +82,37 @@ pub(super) fn keys(
     system: SystemId,
     layout: &Layout,
     room: f64,
-    typed: Option<&str>,
+    wanted: &WantedKeys,
 ) -> (ShownKeys, Vec<Vec<ShownValue>>) {
     let is_tall = layout.kind == StageKind::Page && layout.size.height >= TALL_PX;
     let max_rows = if is_tall && !layout.is_narrow() {
-        3
+        MAX_KEYS
     } else if layout.is_narrow() && layout.size.height < LOW_PX {
         1
     } else {
         2
     };
-    let mut keys = newest_keys(frame, max_rows);
-    if let Some(first) = typed.map(str::as_bytes) {
-        keys.retain(|key| **key != *first);
-        keys.insert(0, first.into());
-        keys.truncate(max_rows);
-    }
-    let is_new = |key: &&str| {
-        frame
-            .nodes
-            .iter()
-            .all(|node| node.held(key.as_bytes()).is_none())
-    };
-    let total = total(frame) + usize::from(typed.filter(is_new).is_some());
+    let keys = wanted.first(max_rows);
+    let total = total(frame) + usize::from(wanted.is_typed_new);
     let mut values = vec![Vec::new(); frame.nodes.len()];
     let mut rows = Vec::new();
     for (place, key) in keys.iter().enumerate() {
-        let held: Vec<Held<'_>> = frame.nodes.iter().map(|node| node.held(key)).collect();
-        let (kind, name) = if frame.has_kubernetes() {
-            label_of_object(key, &held)
-        } else {
-            (None, label(key))
-        };
-        let legible = legible(frame, key, &held);
         let base = match place {
             0 => layout.measures.value,
             _ => layout.measures.second,
         };
         let room = room - 2.0;
-        let texts: Vec<String> = texts(&legible, letters(room, layout.measures.second * SMALLEST))
-            .into_iter()
-            .zip(&frame.nodes)
-            .map(|(text, node)| match text {
-                Some(text) if !text.is_empty() => text,
-                Some(_) => node
-                    .has_lock(key)
-                    .map_or(texts::stage::empty(), words::stage::locked)
-                    .to_owned(),
-                None => words::stage::absent(was_deleted(node, key)).to_owned(),
-            })
-            .collect();
-        let widest = texts.iter().map(|text| text_em(text)).fold(0.5, f64::max);
+        let max_chars = letters(room, layout.measures.second * SMALLEST);
+        let of_key = KeyValues::of(frame, system, key, max_chars);
         rows.push(CardRow {
             key: Rc::clone(key),
-            name,
-            kind,
-            font: base.min(room / (widest * BOLD)),
+            font: base.min(room / (of_key.widest_em() * BOLD)),
+            name: of_key.name,
+            kind: of_key.kind,
             span: span(place, keys.len()),
         });
-        let all_freshness = freshness(frame, system, &held);
-        for ((node, text), freshness) in texts.into_iter().enumerate().zip(all_freshness) {
-            values[node].push(ShownValue {
-                text,
-                is_absent: held[node].is_none(),
-                freshness,
-            });
+        for (of_node, value) in values.iter_mut().zip(of_key.values) {
+            of_node.push(value);
         }
     }
     let running = || frame.nodes.iter().filter(|node| node.role().is_some());
@@ -158,18 +125,56 @@ pub(super) fn keys(
     (shown, values)
 }
 
-/// The keys that were written last. A server of Redis that has lost its data can be the newest; then the others count.
-fn newest_keys(frame: &Frame, max: usize) -> Vec<Rc<[u8]>> {
-    let keys = recent_keys(frame, max);
-    if !keys.is_empty() {
-        return keys.iter().map(|key| Rc::from(&key[..])).collect();
+/// What all nodes have of one key.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::ui::stage) struct KeyValues {
+    /// What the label says, and the kind of an object of Kubernetes.
+    pub(in crate::ui::stage) name: Rc<[u8]>,
+    kind: Option<Rc<str>>,
+    /// One for each node.
+    pub(in crate::ui::stage) values: Vec<ShownValue>,
+}
+
+impl KeyValues {
+    pub(in crate::ui::stage) fn of(
+        frame: &Frame,
+        system: SystemId,
+        key: &[u8],
+        max_chars: usize,
+    ) -> Self {
+        let held: Vec<Held<'_>> = frame.nodes.iter().map(|node| node.held(key)).collect();
+        let (kind, name) = if frame.has_kubernetes() {
+            label_of_object(key, &held)
+        } else {
+            (None, label(key))
+        };
+        let texts = texts(&legible(frame, key, &held), max_chars);
+        let shown = texts.into_iter().zip(freshness(frame, system, &held));
+        let values = shown
+            .zip(&frame.nodes)
+            .map(|((text, freshness), node)| ShownValue {
+                is_absent: text.is_none(),
+                text: match text {
+                    Some(text) if !text.is_empty() => text,
+                    Some(_) => node
+                        .has_lock(key)
+                        .map_or(texts::stage::empty(), words::stage::locked)
+                        .to_owned(),
+                    None => words::stage::absent(was_deleted(node, key)).to_owned(),
+                },
+                freshness,
+            });
+        Self {
+            name,
+            kind,
+            values: values.collect(),
+        }
     }
-    let all = frame.nodes.iter().filter_map(|node| node.contents.as_ref());
-    let own = all.map(|contents| {
-        let names = contents.keys(max).into_iter();
-        names.map(|name| Rc::from(name.as_bytes())).collect()
-    });
-    own.max_by_key(Vec::len).unwrap_or_default()
+
+    pub(in crate::ui::stage) fn widest_em(&self) -> f64 {
+        let widths = self.values.iter().map(|value| text_em(&value.text));
+        widths.fold(0.5, f64::max)
+    }
 }
 
 /// What the label of a key says. The key of a lock ends with the identifier of a lease, which says nothing to a reader.

@@ -7,7 +7,9 @@ use glassraft_core::trace::{Frame, NodeFrame};
 use crate::ui::entries::{is_doomed, value};
 use crate::words;
 
+use super::super::named::NamedEntries;
 use super::super::text_width::text_em;
+use super::difference::first_difference;
 
 /// How many values are spelled out. All other entries are narrow bars.
 const MAX_SPELLED: usize = 2;
@@ -91,9 +93,171 @@ const COUNTED_EM: f64 = 6.0;
 /// Then only the edge of their stack is shown, so that a value has room.
 const EDGE_EM: f64 = 0.25;
 
-/// The places that have room, the oldest first, and whether their entries need the numbers of their terms. If there are
-/// older entries, the first place stands for them.
-pub(super) fn slots(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
+/// The most entries that are kept in sight because they differ or are named. The Logs view has room for more.
+const MAX_KEPT: u64 = 24;
+
+/// The width of a bar that has to make room. Only its colour tells its term.
+const THIN_BAR_EM: f64 = 0.3;
+
+/// The letters shrink to this part before the bars become thin, and never below this size.
+const SHRUNK_BEFORE_THIN: f64 = 0.85;
+
+const SMALLEST_PX: f64 = 6.0;
+
+/// The places of all logs.
+pub(super) struct Places {
+    /// The oldest first. If there are older entries, the first place stands for them.
+    pub(super) slots: Vec<Slot>,
+    /// Whether the entries need the numbers of their terms.
+    pub(super) has_terms: bool,
+    /// The size of the letters, in pixels.
+    pub(super) font: f64,
+}
+
+impl Places {
+    /// The places that fit into `room` pixels. They include the entries in which the logs differ and those that a text
+    /// names, even if that takes smaller letters than `font`.
+    pub(super) fn of(frame: &Frame, named: &NamedEntries, room: f64, font: f64) -> Self {
+        let (slots, has_terms) = slots(frame, room / font);
+        let usual = Self {
+            slots,
+            has_terms,
+            font,
+        };
+        // What a workload or Kubernetes writes always differs somewhere, and the letters would never come to rest.
+        if frame.workload.clients > 0 || frame.has_kubernetes() {
+            return usual;
+        }
+        let difference = first_difference(frame);
+        let essential = named.essential();
+        let mut own = usual.slots.iter().filter(|slot| !slot.is_stack);
+        let newest_value = own.rfind(|slot| slot.is_spelled).map(|slot| slot.index);
+        // If not everything fits, the oldest named values give way first: the catalogs show them.
+        let mut by_age = essential.to_vec();
+        by_age.sort_unstable();
+        let fewer = (1..by_age.len()).map(|dropped| (difference, &by_age[dropped..]));
+        let wishes = [(difference, &named.indexes[..]), (difference, essential)]
+            .into_iter()
+            .chain(fewer)
+            .chain([(None, essential), (difference, &[][..])]);
+        for (attempt, (from, spelled)) in wishes.enumerate() {
+            let Some(first) = spelled.iter().copied().chain(from).min() else {
+                continue;
+            };
+            if usual.shows(frame, first, spelled) {
+                return usual;
+            }
+            let fitted = |is_thin| Self::from_index(frame, first, spelled, is_thin, (room, font));
+            // The newest value stays spelled out if that costs nothing.
+            let with_newest = [spelled, newest_value.as_slice()].concat();
+            let richer = Self::from_index(frame, first, &with_newest, false, (room, font));
+            let roomy = richer.filter(|places| places.font >= font).or_else(|| {
+                fitted(false).filter(|places| places.font >= font * SHRUNK_BEFORE_THIN)
+            });
+            // A value that is repeated is not worth smaller letters.
+            let smallest = match attempt {
+                0 => font * SHRUNK_BEFORE_THIN,
+                _ => SMALLEST_PX,
+            };
+            let thin = || fitted(true).filter(|places| places.font >= smallest);
+            if let Some(places) = roomy.or_else(thin) {
+                return places;
+            }
+        }
+        usual
+    }
+
+    /// Whether every entry from `first` on has a place, and those in `spelled` have their whole values.
+    fn shows(&self, frame: &Frame, first: u64, spelled: &[u64]) -> bool {
+        let slot = |index: u64| {
+            let mut own = self.slots.iter().filter(|slot| !slot.is_stack);
+            own.find(|slot| slot.index == index)
+        };
+        let is_whole = |index: &u64| {
+            slot(*index).is_some_and(|slot| {
+                let needed_em = value_em(frame, *index) * SMALLEST + TIGHT_PADDING_EM;
+                slot.is_spelled && needed_em <= slot.width_em
+            })
+        };
+        slot(first).is_some() && spelled.iter().all(is_whole)
+    }
+
+    /// A place for each entry from `first` on, with letters as large as `room` allows. `None` if these are too many.
+    fn from_index(
+        frame: &Frame,
+        first: u64,
+        spelled: &[u64],
+        is_thin: bool,
+        (room, font): (f64, f64),
+    ) -> Option<Self> {
+        let last = frame.nodes.iter().map(|node| node.last_index()).max()?;
+        if last.saturating_sub(first) >= MAX_KEPT {
+            return None;
+        }
+        let entries = |index: u64| frame.nodes.iter().filter_map(move |node| node.entry(index));
+        let mut terms = (first..=last).flat_map(entries).map(LogEntry::term);
+        let first_term = terms.next();
+        let has_terms = !is_thin && terms.any(|term| Some(term) != first_term);
+        let (bar_em, around_em) = match (is_thin, has_terms) {
+            (true, _) => (THIN_BAR_EM, TIGHT_PADDING_EM),
+            (false, true) => (BAR_EM + 0.2, PADDING_EM + TERM_EM),
+            (false, false) => (BAR_EM, PADDING_EM),
+        };
+        let mut slots = Vec::new();
+        let mut left_em = 0.0;
+        for index in (first - 1).max(1)..=last {
+            let is_stack = index < first;
+            let is_spelled = if is_stack {
+                !is_thin
+            } else {
+                spelled.contains(&index) && value_em(frame, index) > 0.0
+            };
+            let width_em = match (is_stack, is_spelled) {
+                (true, true) => text_em(&words::stage::older(index)) + PADDING_EM,
+                (true, false) => EDGE_EM,
+                (false, true) => value_em(frame, index) + around_em,
+                (false, false) => bar_em,
+            };
+            slots.push(Slot {
+                index,
+                left_em,
+                width_em,
+                is_spelled,
+                is_stack,
+            });
+            left_em += width_em + GAP_EM;
+        }
+        Some(Self {
+            slots,
+            has_terms,
+            font: font.min(room / (left_em - GAP_EM)),
+        })
+    }
+
+    /// Which of these values the logs spell out.
+    pub(super) fn spelled(&self, frame: &Frame, values: &[String]) -> Vec<String> {
+        let slots = self.slots.iter();
+        let shown: Vec<String> = slots
+            .filter(|slot| slot.is_spelled && !slot.is_stack)
+            .flat_map(|slot| {
+                let entries = frame.nodes.iter().filter_map(|node| node.entry(slot.index));
+                entries.map(|entry| fitting_value(entry, slot.width_em))
+            })
+            .collect();
+        let is_shown = |value: &&String| shown.contains(value);
+        values.iter().filter(is_shown).cloned().collect()
+    }
+}
+
+/// The width of the widest value that a log has at an index.
+fn value_em(frame: &Frame, index: u64) -> f64 {
+    let entries = frame.nodes.iter().filter_map(|node| node.entry(index));
+    let widths = entries.map(|entry| text_em(&name(entry, MAX_CHARS)));
+    widths.fold(0.0, f64::max)
+}
+
+/// The places of as many of the newest entries as have room, and whether they need the numbers of their terms.
+fn slots(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
     let (without_stack, has_terms) = newest(frame, room_em);
     let hidden = |slots: &[Slot]| slots.first().map_or(0, |slot| slot.index - 1);
     let width_em = match hidden(&without_stack) {
@@ -159,8 +323,7 @@ fn newest(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
             entries(index).filter(|entry| !matches!(Subject::of_entry(entry), Subject::Empty(_)));
         let is_spelled = spelled < MAX_SPELLED && names.next().is_some();
         let whole_em = if is_spelled {
-            let texts = entries(index).map(|entry| text_em(&name(entry, MAX_CHARS)));
-            texts.fold(0.0, f64::max) + PADDING_EM + term_em
+            value_em(frame, index) + PADDING_EM + term_em
         } else {
             bar_em
         };

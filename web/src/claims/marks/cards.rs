@@ -1,0 +1,93 @@
+//! The cards of the Logs view, and the cells that it lights up for them.
+
+use glassraft_core::trace::RaftStep;
+use glassraft_core::world::{MessageKind, RaftMessage};
+use scraper::ElementRef;
+
+use super::element::{attribute, ensure, has_class, inside, texts};
+use super::stage::Stage;
+
+pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
+    let cards = stage.read(".message-card");
+    let Some(step) = stage.run.raft_step_at(stage.frame.events) else {
+        return ensure(cards.is_empty(), || "a card without a step".to_owned());
+    };
+    for card in cards {
+        let mut messages = step
+            .received()
+            .into_iter()
+            .chain(&step.sent)
+            .chain(&step.waiting);
+        ensure(messages.any(|message| shows(card, message)), || {
+            format!("the step has no “{}”", attribute(card, "aria-label"))
+        })?;
+    }
+    check_compared(stage, &step)
+}
+
+fn shows(card: ElementRef<'_>, message: &RaftMessage) -> bool {
+    let packet = message.packet;
+    let route = texts(card, ".route").concat();
+    let has_field = |field: ElementRef<'_>| {
+        let expected = match texts(field, ".field-name").concat().as_str() {
+            "term" => packet.term.to_string(),
+            "prevLogIndex" | "lastLogIndex" | "lastIncludedIndex" | "matchIndex" | "readIndex" => {
+                packet.index.to_string()
+            }
+            "prevLogTerm" | "lastLogTerm" | "lastIncludedTerm" | "hintTerm" => {
+                packet.log_term.to_string()
+            }
+            "leaderCommit" | "commit" => packet.commit.to_string(),
+            "hintIndex" => message.reject_hint.unwrap_or(0).to_string(),
+            "success" | "voteGranted" => (!packet.reject).to_string(),
+            "transfer" => message.is_transfer.to_string(),
+            "entries" => match u32::from(packet.entries) {
+                0 => "none".to_owned(),
+                1 => (packet.index + 1).to_string(),
+                count => format!("{}–{}", packet.index + 1, packet.index + count),
+            },
+            _ => return false,
+        };
+        texts(field, ".given") == [expected]
+    };
+    route.starts_with(&format!("{} → ", packet.from))
+        && route
+            .split([' ', ','])
+            .skip(1)
+            .any(|to| to == packet.to.to_string())
+        && has_class(card, "refusal") == packet.reject
+        && inside(card, "[data-name]").into_iter().all(has_field)
+}
+
+/// The lit cells explain the reply: an append is rejected, or a vote refused, exactly if they say so.
+fn check_compared(stage: &Stage<'_>, step: &RaftStep) -> Result<(), String> {
+    let lit = |node: glassraft_core::base::NodeId| -> Option<u64> {
+        let cell = stage
+            .peek(&format!("[data-row='{}'] .compared", node.number()))
+            .pop()?;
+        attribute(cell, "data-index").parse().ok()
+    };
+    let Some(own) = lit(step.node) else {
+        return Ok(());
+    };
+    let (request, reply) = step
+        .received()
+        .zip(step.reply())
+        .ok_or("a cell is lit without a message")?;
+    let (packet, term) = (
+        request.packet,
+        step.before.entry(own).map(|entry| entry.term()),
+    );
+    let theirs = (u64::from(packet.log_term), u64::from(packet.index));
+    let passes = match packet.kind {
+        MessageKind::Append => own == theirs.1 && term == Some(theirs.0),
+        _ => own == step.before.last_index() && term.is_none_or(|term| theirs >= (term, own)),
+    };
+    // The term of the last entry of a snapshot is not in the frame.
+    let is_unknown = own < step.before.first_index;
+    let is_right = lit(packet.from).is_none_or(|index| index == theirs.1);
+    ensure(
+        is_right && (is_unknown || passes != reply.packet.reject),
+        || format!("cell {own} does not explain the reply to {packet:?}"),
+    )
+}

@@ -1,0 +1,429 @@
+//! The Logs view: every cell, mark and number, the cards, and the sentences of the rows.
+
+use std::ops::RangeInclusive;
+
+use glassraft_core::base::{NodeId, Role};
+use glassraft_core::narration::Subject;
+use glassraft_core::raft_log::LogEntry;
+use glassraft_core::trace::{Frame, NodeFrame, NodeState};
+use regex::Regex;
+use scraper::ElementRef;
+
+use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
+use super::logs::names;
+use super::stage::Stage;
+
+/// A column as its heading shows it: the indexes, and the edges in pixels.
+struct Column {
+    indexes: RangeInclusive<u64>,
+    edges: RangeInclusive<f64>,
+}
+
+fn number<T: std::str::FromStr + Default>(element: ElementRef<'_>, name: &str) -> T {
+    attribute(element, name).parse().unwrap_or_default()
+}
+
+fn term_at(node: &NodeFrame, index: u64) -> Option<u64> {
+    node.entry(index).map(LogEntry::term)
+}
+
+fn newest_leader(frame: &Frame) -> Option<&NodeFrame> {
+    let nodes = frame.nodes.iter().map(|node| &**node);
+    let leaders = nodes.filter(|node| node.role() == Some(Role::Leader));
+    leaders.max_by_key(|leader| leader.term)
+}
+
+pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
+    let frame = stage.frame;
+    stage.read(".header, .legend, .selector, .modified");
+    let columns = columns(stage)?;
+    let rows = stage.read(".row");
+    ensure(rows.len() == frame.nodes.len(), || {
+        "a node has no row".to_owned()
+    })?;
+    for (row, node) in rows.into_iter().zip(&frame.nodes) {
+        let results = [
+            ensure(node_in(row, "data-row") == Some(node.node), || {
+                "it has changed places".to_owned()
+            }),
+            check_fields(row, stage, node),
+            check_log(row, frame, node, &columns),
+            check_marks(row, frame, node, &columns),
+            check_sentences(attribute(row, "aria-label"), frame, node),
+        ];
+        let result: Result<(), String> = results.into_iter().collect();
+        result.map_err(|error| format!("the row of {}: {error}", node.node))?;
+    }
+    check_badges(stage)?;
+    check_network(stage)
+}
+
+/// The columns follow each other from index 1 on, fit into the picture, and do not fold the first difference.
+fn columns(stage: &Stage<'_>) -> Result<Vec<Column>, String> {
+    let (nodes, mut next) = (&stage.frame.nodes, 1);
+    let mut columns = Vec::new();
+    for heading in stage.read(".index") {
+        let (first, last): (u64, u64) =
+            (number(heading, "data-first"), number(heading, "data-last"));
+        let says = if first == last {
+            first.to_string()
+        } else {
+            "…".to_owned()
+        };
+        ensure(first == next && text(heading) == says, || {
+            format!("“{}” stands above {next} to {last}", text(heading))
+        })?;
+        next = last + 1;
+        columns.push(Column {
+            indexes: first..=last,
+            edges: number(heading, "data-left")..=number(heading, "data-right"),
+        });
+    }
+    let last = nodes
+        .iter()
+        .map(|node| node.last_index())
+        .max()
+        .unwrap_or(0);
+    ensure(next == last + 2, || {
+        format!("the columns end before {next}, and the logs at {last}")
+    })?;
+    let width: f64 = stage
+        .peek(".logs-view")
+        .first()
+        .map_or(0.0, |picture| number(*picture, "width"));
+    ensure(
+        columns.iter().all(|column| *column.edges.end() <= width),
+        || "a column is outside".to_owned(),
+    )?;
+    let differs = |index: &u64| {
+        let uncompacted = nodes.iter().filter(|node| *index >= node.first_index);
+        let terms: Vec<_> = uncompacted.map(|node| term_at(node, *index)).collect();
+        terms.windows(2).any(|two| two[0] != two[1])
+    };
+    if let Some(first) = (1..=last).find(differs) {
+        ensure(
+            columns
+                .iter()
+                .any(|column| column.indexes == (first..=first)),
+            || format!("the first difference, {first}, is folded"),
+        )?;
+    }
+    Ok(columns)
+}
+
+fn check_fields(row: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Result<(), String> {
+    let mut keys = stage.peek(".header .key title").into_iter().map(text);
+    ensure(has(row, "[data-field='currentTerm']"), || {
+        "it has no term".to_owned()
+    })?;
+    for field in inside(row, "[data-field]") {
+        let (name, shown) = (attribute(field, "data-field"), text(field));
+        let is_so = match name {
+            "currentTerm" => shown == node.term.to_string(),
+            "votedFor" => shown == node.vote.map_or("–".to_owned(), |vote| vote.to_string()),
+            "commitIndex" => shown == node.commit.to_string(),
+            "lastApplied" if node.role().is_none() => shown == "–",
+            "lastApplied" => shown == node.applied_index().to_string(),
+            "membership" => stage.frame.nodes.iter().any(|other| {
+                let halves = [&other.configuration.outgoing, &other.configuration.voters];
+                let part = match halves.map(|half| half.contains(&node.node)) {
+                    [true, true] => "both",
+                    [true, false] => "old",
+                    [false, true] => "new",
+                    [false, false] => "–",
+                };
+                !halves[0].is_empty() && shown == part
+            }),
+            "catalog" => match node.held(keys.next().ok_or("a value without a key")?.as_bytes()) {
+                None => ["none", "deleted"].contains(&&*shown),
+                Some(value) if value.is_empty() => ["empty", "locked", "waits"].contains(&&*shown),
+                Some(value) => is_part_of(&shown, &value) || stage.frame.has_kubernetes(),
+            },
+            _ => false,
+        };
+        ensure(is_so, || format!("its {name} is not “{shown}”"))?;
+    }
+    for word in texts(row, ".state") {
+        let is_so = match word.as_str() {
+            "crashed" => node.state == NodeState::Down,
+            "learner" => node.configuration.learners.contains(&node.node),
+            "joining" => node.configuration.voters.is_empty(),
+            "old leader" => {
+                node.role() == Some(Role::Leader)
+                    && newest_leader(stage.frame).is_some_and(|new| new.term > node.term)
+            }
+            other => other == node.state.name(),
+        };
+        ensure(is_so, || format!("it is not “{word}”"))?;
+    }
+    Ok(())
+}
+
+/// Whether the newest leader has another term at this index or at an earlier one.
+fn is_contradicted(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
+    newest_leader(frame).is_some_and(|leader| {
+        let differs = |at: u64| {
+            term_at(leader, at)
+                .zip(term_at(node, at))
+                .is_some_and(|(a, b)| a != b)
+        };
+        term_at(node, index) <= Some(leader.term) && (node.first_index..=index).any(differs)
+    })
+}
+
+/// Each column has a box exactly if the node has an entry there, and the box looks like the last such entry.
+fn check_log(
+    row: ElementRef<'_>,
+    frame: &Frame,
+    node: &NodeFrame,
+    columns: &[Column],
+) -> Result<(), String> {
+    let mut chips = inside(row, ".chip").into_iter();
+    for column in columns {
+        let held: Vec<&LogEntry> = column
+            .indexes
+            .clone()
+            .filter_map(|index| node.entry(index))
+            .collect();
+        let (Some(oldest), Some(entry)) = (held.first(), held.last()) else {
+            continue;
+        };
+        let (index, term) = (entry.index(), entry.term());
+        let chip = chips.next().ok_or(format!("entry {index} is missing"))?;
+        let is_fold = column.indexes.start() < column.indexes.end();
+        let left: f64 = inside(chip, ".box")
+            .first()
+            .map_or(0.0, |it| number(*it, "x"));
+        let marks = [
+            ("in its column", column.edges.contains(&left), true),
+            ("a fold", has_class(chip, "fold"), is_fold),
+            (
+                "of one term",
+                has_class(chip, &format!("term-{}", term % 8)),
+                oldest.term() == term,
+            ),
+            (
+                "committed",
+                !has_class(chip, "uncommitted"),
+                index <= node.commit,
+            ),
+            ("on disk", !has(chip, ".unsynced"), index <= node.synced),
+            (
+                "contradicted",
+                has(chip, ".struck"),
+                is_contradicted(frame, node, index),
+            ),
+        ];
+        for (mark, is_shown, is_so) in marks {
+            ensure(is_shown == is_so, || {
+                format!("entry {index} is “{mark}”: {is_so}, but shown as {is_shown}")
+            })?;
+        }
+        let title = texts(chip, "title").concat();
+        let is_so = if is_fold {
+            title == format!("Entries {} to {index}", oldest.index())
+        } else {
+            title.starts_with(&format!("Entry {index} of term {term}:"))
+                && texts(chip, ".number") == [term.to_string()]
+        };
+        ensure(is_so, || {
+            format!("“{}” is not entry {index} of term {term}", text(chip))
+        })?;
+        for value in texts(chip, ".written") {
+            let is_no_op = matches!(Subject::of_entry(entry), Subject::Empty(_));
+            ensure(names(&value, entry) || is_no_op && value == "no-op", || {
+                format!("entry {index} does not write “{value}”")
+            })?;
+        }
+    }
+    ensure(chips.next().is_none(), || {
+        "it shows an entry that it lacks".to_owned()
+    })?;
+    let compacted = node.first_index - 1;
+    let shown: Vec<u64> = inside(row, ".snapshot")
+        .into_iter()
+        .map(|block| number(block, "data-last"))
+        .collect();
+    // A fold can stand for the end of a snapshot and the entries after it.
+    let is_in_fold = columns[0].indexes.contains(&node.first_index) && !node.log.is_empty();
+    let expected = Vec::from_iter((compacted > 0 && !is_in_fold).then_some(compacted));
+    ensure(shown == expected, || {
+        format!("its snapshot ends at {compacted}, not at {shown:?}")
+    })
+}
+
+/// A mark has the index that the leader or the node holds, and stands at that column. If that is a fold, it says its index.
+fn check_marks(
+    row: ElementRef<'_>,
+    frame: &Frame,
+    node: &NodeFrame,
+    columns: &[Column],
+) -> Result<(), String> {
+    let leader = newest_leader(frame).filter(|leader| leader.node != node.node);
+    let progress = leader.and_then(|leader| frame.progress(leader.node, node.node));
+    let lags = node.role().is_some() && node.applied_index() < node.commit;
+    let expected = [
+        ("nextIndex", progress.map(|peer| peer.next_index())),
+        ("matchIndex", progress.map(|peer| peer.match_index())),
+        ("lastApplied", lags.then(|| node.applied_index())),
+    ];
+    for (name, held) in expected {
+        let mark = inside(row, &format!("[data-mark='{name}']")).pop();
+        let shown: Option<u64> = mark.map(|it| number(it, "data-index"));
+        ensure(shown == held, || {
+            format!("its {name} is {held:?}, not {shown:?}")
+        })?;
+        let Some((mark, index)) = mark.zip(held) else {
+            continue;
+        };
+        let column = columns
+            .iter()
+            .find(|column| column.indexes.contains(&index.max(1)))
+            .ok_or("no column")?;
+        let (x, left, right): (f64, _, _) = (
+            number(mark, "data-x"),
+            *column.edges.start(),
+            *column.edges.end(),
+        );
+        let place = match index {
+            0 => left,
+            _ if name != "nextIndex" && index == *column.indexes.end() => right,
+            _ => f64::midpoint(left, right),
+        };
+        let is_folded =
+            index > 0 && column.indexes.start() < column.indexes.end() && name != "lastApplied";
+        let says = Vec::from_iter(is_folded.then(|| index.to_string()));
+        ensure(
+            (x - place).abs() < 0.3 && texts(mark, "text") == says,
+            || format!("its {name} does not point at {index}"),
+        )?;
+    }
+    Ok(())
+}
+
+fn check_sentences(said: &str, frame: &Frame, node: &NodeFrame) -> Result<(), String> {
+    let vote = node
+        .vote
+        .map_or("not voted".to_owned(), |vote| format!("voted for {vote}"));
+    let mut expected = vec![format!(
+        "{} is in term {}, in which it has {vote}.",
+        node.node, node.term
+    )];
+    expected.push(match node.role() {
+        Some(_) => format!(
+            "commitIndex is {}, and its lastApplied is {}.",
+            node.commit,
+            node.applied_index()
+        ),
+        None => format!("commitIndex on its disk is {}.", node.commit),
+    });
+    let leader = newest_leader(frame).filter(|leader| leader.node != node.node);
+    let progress = leader.and_then(|leader| frame.progress(leader.node, node.node));
+    expected.extend(progress.map(|peer| {
+        format!(
+            "nextIndex {} and matchIndex {}.",
+            peer.next_index(),
+            peer.match_index()
+        )
+    }));
+    let indexes = || node.first_index..=node.last_index();
+    let conflict = indexes().find(|index| is_contradicted(frame, node, *index));
+    expected.extend(conflict.map(|index| format!("From index {index} on, it conflicts")));
+    let unsynced = indexes().find(|index| *index > node.synced);
+    expected.extend(
+        unsynced.map(|index| format!("From index {index} on, the log is not yet on disk.")),
+    );
+    for part in expected {
+        ensure(said.contains(&part), || format!("“{said}” lacks “{part}”"))?;
+    }
+    let log = said
+        .split_once("Its log has ")
+        .and_then(|(_, rest)| rest.split('.').next());
+    let mut end = node.first_index - 1;
+    for run in RUN.with(|run| {
+        run.captures_iter(log.unwrap_or_default())
+            .collect::<Vec<_>>()
+    }) {
+        let at = |place: usize| {
+            run.get(place)
+                .and_then(|digits| digits.as_str().parse::<u64>().ok())
+        };
+        let first = at(1).unwrap_or(0);
+        end = at(2).unwrap_or(first);
+        ensure(
+            (first..=end).all(|index| term_at(node, index) == at(3)),
+            || format!("“{}” is wrong", &run[0]),
+        )?;
+    }
+    ensure(end == node.last_index(), || {
+        format!("“{said}” ends at {end}")
+    })
+}
+
+thread_local! {
+    static RUN: Regex = Regex::new(r"entr(?:y|ies) (\d+)(?: to (\d+))? of term (\d+)").expect("the expression is valid");
+}
+
+fn check_badges(stage: &Stage<'_>) -> Result<(), String> {
+    let badges = stage.read(".node");
+    ensure(badges.len() == stage.frame.nodes.len(), || {
+        "a node has no badge".to_owned()
+    })?;
+    for (badge, node) in badges.into_iter().zip(&stage.frame.nodes) {
+        let shapes = [
+            (".body.leader", node.role() == Some(Role::Leader)),
+            (".body.candidate", node.role() == Some(Role::Candidate)),
+            (".body.crashed", node.state == NodeState::Down),
+            (".pause", matches!(node.state, NodeState::Paused(_))),
+        ];
+        let is_so = shapes
+            .iter()
+            .all(|(shape, is_so)| has(badge, shape) == *is_so);
+        ensure(is_so && text(badge) == node.node.to_string(), || {
+            format!("the badge of {} is wrong", node.node)
+        })?;
+    }
+    let leaders = stage
+        .frame
+        .nodes
+        .iter()
+        .filter(|node| node.role() == Some(Role::Leader))
+        .count();
+    let buttons = stage.peek(".selector").len();
+    ensure(buttons == if leaders > 1 { leaders } else { 0 }, || {
+        format!("{buttons} buttons for {leaders} leaders")
+    })
+}
+
+/// Nodes with different letters cannot talk to each other, and a link with a cross is cut.
+fn check_network(stage: &Stage<'_>) -> Result<(), String> {
+    let nodes = |element: ElementRef<'_>, name: &str| -> Vec<NodeId> {
+        let names = attribute(element, name).split(' ');
+        names
+            .filter_map(|node| NodeId::new(node.strip_prefix('n')?.parse().ok()?))
+            .collect()
+    };
+    let is_cut = |from, to| stage.frame.links.get(from, to).cut;
+    let mut letters = Vec::new();
+    for side in stage.read("[data-side]") {
+        letters.extend(
+            nodes(side, "data-side")
+                .into_iter()
+                .map(|node| (node, texts(side, "text"))),
+        );
+    }
+    for (one, letter) in &letters {
+        for (other, _) in letters.iter().filter(|(_, own)| own != letter) {
+            ensure(is_cut(*one, *other) || is_cut(*other, *one), || {
+                format!("{one} and {other} are on one side")
+            })?;
+        }
+    }
+    for link in stage.read("[data-cut]") {
+        let ends = nodes(link, "data-cut");
+        ensure(is_cut(ends[0], ends[1]), || {
+            format!("the link {ends:?} is not cut")
+        })?;
+    }
+    Ok(())
+}

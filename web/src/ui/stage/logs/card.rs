@@ -1,0 +1,179 @@
+//! The cards below the logs: the message of the current step and the answer to it, with the field names of the paper.
+
+use glassraft_core::base::NodeId;
+use glassraft_core::trace::RaftStep;
+use glassraft_core::world::{Packet, RaftMessage};
+use yew::prelude::*;
+
+use crate::texts::{self, list, phrase};
+use crate::ui::widgets::px;
+use crate::words::fields::{self, Field, Fields};
+
+use super::super::geometry::Area;
+use super::super::text_width::text_em;
+use super::heights::{CARD, CARD_GAP};
+use super::labels::BOLD;
+use super::sheet::Sheet;
+
+/// The space on each side of a card's content and between its fields, in em of a field's name.
+const PADDING_EM: f64 = 0.9;
+const SPACE_EM: f64 = 0.9;
+
+/// The letters of a value, in the same unit.
+const VALUE_EM: f64 = 1.4;
+
+/// A card is at most this much wider than it has to be.
+const MAX_STRETCH: f64 = 1.35;
+
+/// The most receivers that a card names.
+const MAX_RECEIVERS: usize = 4;
+
+/// The fields that say which entry is compared.
+const COMPARED: [&str; 4] = ["prevLogIndex", "prevLogTerm", "lastLogIndex", "lastLogTerm"];
+
+struct Card {
+    message: Fields,
+    from: NodeId,
+    to: Vec<NodeId>,
+}
+
+impl Card {
+    fn of(message: &RaftMessage) -> Option<Self> {
+        let Packet { from, to, .. } = message.packet;
+        Some(Self {
+            message: fields::of(message)?,
+            from,
+            to: vec![to],
+        })
+    }
+
+    fn route(&self) -> String {
+        let named = self.to.iter().take(MAX_RECEIVERS).map(NodeId::to_string);
+        let more = (self.to.len() > MAX_RECEIVERS).then(|| "…".to_owned());
+        format!(
+            "{} → {}",
+            self.from,
+            named.chain(more).collect::<Vec<_>>().join(", ")
+        )
+    }
+
+    fn width_em(&self) -> f64 {
+        let title = text_em(self.message.name) * BOLD * 1.1 + SPACE_EM + text_em(&self.route());
+        let fields: f64 = self.message.fields.iter().map(field_em).sum();
+        title.max(fields - SPACE_EM) + 2.0 * PADDING_EM
+    }
+
+    fn spoken(&self) -> String {
+        let named = self.message.fields.iter();
+        let values = named.map(|Field { name, value }| format!("{name} {value}"));
+        let (message, from, to) = (self.message.name, self.from, list(self.to.iter().copied()));
+        let title = phrase!(texts::logs_view::Message, message, from, to).text();
+        texts::series([title].into_iter().chain(values)).text()
+    }
+}
+
+fn field_em(field: &Field) -> f64 {
+    text_em(field.name).max(text_em(&field.value) * VALUE_EM * BOLD) + SPACE_EM
+}
+
+/// The message that the node has received, and what it sends back. Without the first, what it sends of its own accord.
+fn cards(step: &RaftStep) -> Vec<Card> {
+    let outgoing = || step.sent.iter().chain(&step.waiting);
+    let received = step.received();
+    let to_sender =
+        || outgoing().find(|sent| Some(sent.packet.to) == received.map(|it| it.packet.from));
+    let answer = match step.reply() {
+        Some(reply) => Card::of(reply).map(|mut card| {
+            // The card beside it has the rejected index.
+            card.message
+                .fields
+                .retain(|field| field.name != "prevLogIndex");
+            card
+        }),
+        None => to_sender()
+            .or(outgoing().next())
+            .and_then(Card::of)
+            .map(|first| {
+                let alike =
+                    outgoing().filter(|sent| fields::of(sent).as_ref() == Some(&first.message));
+                let mut to: Vec<NodeId> = alike.map(|sent| sent.packet.to).collect();
+                to.sort_unstable();
+                to.dedup();
+                Card { to, ..first }
+            }),
+    };
+    received
+        .and_then(Card::of)
+        .into_iter()
+        .chain(answer)
+        .collect()
+}
+
+pub(super) fn draw(sheet: &Sheet) -> Html {
+    let Some(((room, is_stacked), step)) = sheet.heights.cards.zip(sheet.step.as_ref()) else {
+        return html! { <g /> };
+    };
+    let small = sheet.heights.small;
+    let (cards, gap, height) = (cards(step), small * CARD_GAP, small * CARD);
+    let widths = cards.iter().map(Card::width_em);
+    // The width of an em, if the cards fill their room.
+    let em = if is_stacked {
+        room.width / widths.fold(1.0, f64::max)
+    } else {
+        (room.width - gap) / widths.sum::<f64>().max(1.0)
+    };
+    let mut area = Area { height, ..room };
+    let drawn = cards.iter().enumerate().map(|(place, card)| {
+        if !is_stacked {
+            area.width = card.width_em() * em.min(small * MAX_STRETCH);
+        }
+        let is_compared = place == 0 && !sheet.focus.compared.is_empty();
+        let html = draw_card(card, area, em.min(small), is_compared);
+        if is_stacked {
+            area.y += height + gap;
+        } else {
+            area.x += area.width + gap;
+        }
+        html
+    });
+    html! { <g>{ for drawn }</g> }
+}
+
+fn draw_card(card: &Card, area: Area, font: f64, is_compared: bool) -> Html {
+    let Fields {
+        name,
+        fields,
+        is_refusal,
+    } = &card.message;
+    let line = |part: f64| px(area.y + area.height * part);
+    let needed: f64 = fields.iter().map(field_em).sum();
+    let em = ((area.width - (2.0 * PADDING_EM - SPACE_EM) * font) / needed).min(font * MAX_STRETCH);
+    let mut left = area.x + PADDING_EM * font;
+    let drawn = fields.iter().map(|field| {
+        let x = px(left);
+        left += field_em(field) * em;
+        let class = classes!(
+            "given",
+            "start",
+            (is_compared && COMPARED.contains(&field.name)).then_some("lit"),
+            (*is_refusal && field.value == "false").then_some("no"),
+        );
+        html! {
+            <g data-name={field.name}>
+                <text class="field-name start" x={x.clone()} y={line(0.49)} dy="0.36em">{ field.name }</text>
+                <text {class} {x} y={line(0.77)} dy="0.36em" font-size={px(font * VALUE_EM)}>{ &field.value }</text>
+            </g>
+        }
+    });
+    html! {
+        <g class={classes!("message-card", is_refusal.then_some("refusal"))} data-testid="message-card" role="img"
+            aria-label={card.spoken()} font-size={px(font)}>
+            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(font * 0.7)} />
+            <text class="start" x={px(area.x + PADDING_EM * font)} y={line(0.21)} dy="0.36em">
+                <tspan class="title" font-size={px(font * 1.1)}>{ *name }</tspan>
+                <tspan class="route" dx={px(font * SPACE_EM * 0.8)}>{ card.route() }</tspan>
+            </text>
+            { for drawn }
+        </g>
+    }
+}

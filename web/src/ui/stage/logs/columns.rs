@@ -1,0 +1,238 @@
+//! Which indexes get a column, which columns show their values, and what is folded. Widths are in em.
+
+use std::collections::BTreeMap;
+
+use super::super::text_width::text_em;
+
+/// The space between two cells.
+pub(super) const GAP_EM: f64 = 0.24;
+
+/// The width of a column that shows only terms, when room is short and when it is not. Both include the gap.
+const TIGHT_EM: f64 = 1.55;
+const ROOMY_EM: f64 = 2.5;
+
+const FOLD_EM: f64 = 1.55;
+
+/// The size of the index above a column is at most this part of the letters in it.
+pub(super) const INDEX_EM: f64 = 0.78;
+
+/// How many of the newest indexes are offered the room that is left.
+const MAX_FILLED: usize = 48;
+
+/// The indexes that deserve a column. Each list begins with its most important one.
+#[derive(Debug, Default)]
+pub(super) struct Wishes {
+    /// Those that have to show their values, and those that have to be there.
+    pub(super) named: Vec<u64>,
+    pub(super) essential: Vec<u64>,
+    /// The same, as far as there is room.
+    pub(super) labelled: Vec<u64>,
+    pub(super) useful: Vec<u64>,
+    /// The first and the last index at which some log has an entry.
+    pub(super) oldest: u64,
+    pub(super) last: u64,
+}
+
+/// One index, or a fold of several.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Column {
+    pub(super) first: u64,
+    pub(super) last: u64,
+    /// Both include half a gap on each side.
+    pub(super) left_em: f64,
+    pub(super) width_em: f64,
+    /// Whether its cells show their values.
+    pub(super) is_labelled: bool,
+}
+
+impl Column {
+    pub(super) fn is_fold(&self) -> bool {
+        self.first < self.last
+    }
+
+    pub(super) fn has(&self, index: u64) -> bool {
+        (self.first..=self.last).contains(&index)
+    }
+}
+
+/// The indexes with a column, each with its width if it shows values.
+#[derive(Clone)]
+struct Kept(BTreeMap<u64, Option<f64>>);
+
+/// Makes the columns for some wishes.
+pub(super) struct Planner<'a> {
+    wishes: &'a Wishes,
+    /// The width of the widest cell at an index with its value; `None` if no cell there has one.
+    label_em: &'a dyn Fn(u64) -> Option<f64>,
+    /// The narrowest column in which every term and index can be read.
+    tight_em: f64,
+}
+
+impl<'a> Planner<'a> {
+    pub(super) fn new(
+        wishes: &'a Wishes,
+        highest_term: u64,
+        label_em: &'a dyn Fn(u64) -> Option<f64>,
+    ) -> Self {
+        let term_em = text_em(&highest_term.to_string()) * 1.13 + 0.6;
+        let index_em = text_em(&(wishes.last + 1).to_string()) * INDEX_EM + 0.45;
+        Self {
+            wishes,
+            label_em,
+            tight_em: TIGHT_EM.max(term_em).max(index_em),
+        }
+    }
+
+    /// The width that the essential columns need, and the width with the useful ones.
+    pub(super) fn needed_em(&self) -> (f64, f64) {
+        let mut kept = self.first_column();
+        self.add_essential(&mut kept, f64::MAX);
+        let essential = kept.width_em(self.tight_em);
+        self.add_useful(&mut kept, f64::MAX);
+        (essential, kept.width_em(self.tight_em))
+    }
+
+    /// The columns from index 1 to the one after the last entry, where a nextIndex can point.
+    pub(super) fn columns(&self, room_em: f64) -> Vec<Column> {
+        let mut kept = self.first_column();
+        self.add_essential(&mut kept, room_em);
+        self.add_useful(&mut kept, room_em);
+        // What is left goes to the values of the newest entries, and then to older entries.
+        let roomy_em = ROOMY_EM.max(self.tight_em);
+        for is_labelled in [true, false] {
+            let newest = (self.wishes.oldest..=self.wishes.last).rev();
+            for index in newest.take(MAX_FILLED) {
+                let label = is_labelled.then(|| (self.label_em)(index)).flatten();
+                if !kept.try_add(index, label, (roomy_em, room_em)) {
+                    break;
+                }
+            }
+        }
+        let (tight, roomy) = (kept.width_em(self.tight_em), kept.width_em(roomy_em));
+        let stretch = ((room_em - tight) / (roomy - tight).max(0.01)).clamp(0.0, 1.0);
+        kept.columns(self.tight_em + (roomy_em - self.tight_em) * stretch)
+    }
+
+    fn first_column(&self) -> Kept {
+        Kept(BTreeMap::from([(self.wishes.last + 1, None)]))
+    }
+
+    fn add_essential(&self, kept: &mut Kept, room_em: f64) {
+        self.add(kept, (&self.wishes.named, &self.wishes.essential), room_em);
+    }
+
+    fn add_useful(&self, kept: &mut Kept, room_em: f64) {
+        self.add(kept, (&self.wishes.labelled, &self.wishes.useful), room_em);
+    }
+
+    fn add(&self, kept: &mut Kept, (labelled, plain): (&[u64], &[u64]), room_em: f64) {
+        for index in labelled {
+            kept.try_add(*index, (self.label_em)(*index), (self.tight_em, room_em));
+        }
+        for index in plain {
+            kept.try_add(*index, None, (self.tight_em, room_em));
+        }
+    }
+}
+
+impl Kept {
+    /// Gives an index a column if all columns still fit into `room_em`. Returns whether it has done so.
+    fn try_add(
+        &mut self,
+        index: u64,
+        label_em: Option<f64>,
+        (plain_em, room_em): (f64, f64),
+    ) -> bool {
+        let before = self.0.get(&index).copied();
+        self.0.insert(index, label_em.or(before.flatten()));
+        // The room can be the very sum of these widths, but for the rounding.
+        let fits = self.width_em(plain_em) <= room_em + 0.01;
+        match before {
+            _ if fits => None,
+            Some(label) => self.0.insert(index, label),
+            None => self.0.remove(&index),
+        };
+        fits
+    }
+
+    fn width_em(&self, plain_em: f64) -> f64 {
+        let columns = self.columns(plain_em);
+        columns.last().map_or(0.0, |end| end.left_em + end.width_em)
+    }
+
+    fn columns(&self, plain_em: f64) -> Vec<Column> {
+        let mut columns = Vec::with_capacity(2 * self.0.len());
+        let (mut next, mut left_em) = (1, 0.0);
+        let mut push = |first: u64, last: u64, label_em: Option<f64>| {
+            let usual_em = if first < last { FOLD_EM } else { plain_em };
+            let width_em = label_em.map_or(usual_em, |em| em.max(plain_em));
+            columns.push(Column {
+                first,
+                last,
+                left_em,
+                width_em,
+                is_labelled: label_em.is_some(),
+            });
+            left_em += width_em;
+        };
+        for (index, label_em) in &self.0 {
+            // A single entry takes no more room than a fold, so it stays.
+            if next < *index {
+                push(next, index - 1, None);
+            }
+            push(*index, *index, *label_em);
+            next = index + 1;
+        }
+        columns
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use super::*;
+
+    fn wishes(last: u64) -> Wishes {
+        Wishes {
+            named: vec![3],
+            essential: vec![last / 2, last],
+            oldest: 1,
+            last,
+            ..Wishes::default()
+        }
+    }
+
+    #[test]
+    fn a_long_log_is_folded_around_what_matters() {
+        let wishes = wishes(10_000);
+        let columns = Planner::new(&wishes, 1, &|_| Some(5.0)).columns(30.0);
+        let own = |index| {
+            columns
+                .iter()
+                .find(|it| (it.first, it.last) == (index, index))
+        };
+        assert!(own(3).is_some_and(|column| column.is_labelled));
+        assert!(own(5_000).is_some() && own(10_000).is_some());
+        assert!(
+            columns
+                .windows(2)
+                .all(|two| two[0].last + 1 == two[1].first)
+        );
+        assert!(columns.iter().map(|it| it.width_em).sum::<f64>() <= 30.01);
+    }
+
+    #[test]
+    fn a_long_log_is_read_no_more_often_than_a_short_one() {
+        let reads = |last: u64| {
+            let (wishes, count) = (wishes(last), Cell::new(0));
+            let label_em = |_| {
+                count.set(count.get() + 1);
+                Some(5.0)
+            };
+            Planner::new(&wishes, 1, &label_em).columns(40.0);
+            count.get()
+        };
+        assert!(reads(1_000_000) <= reads(50));
+    }
+}

@@ -1,0 +1,155 @@
+//! The heights of the Logs view and the sizes of its letters, in CSS pixels. They depend on the room and on the number of
+//! nodes but not on the logs, so a row stays where it is.
+
+use crate::browser::Size;
+
+use super::super::geometry::Area;
+use super::super::measures::{NARROW_PX, StageKind};
+
+// All of the following are multiples of the size of small letters.
+
+/// The height of a header with one line and with two, of the legend, and of the card of a message.
+const SHORT_HEADER: f64 = 1.7;
+const TALL_HEADER: f64 = 2.8;
+const LEGEND: f64 = 1.9;
+pub(super) const CARD: f64 = 4.7;
+
+/// The space around a card.
+pub(super) const CARD_GAP: f64 = 0.55;
+
+/// From this width on, the header has two lines, and a message and its reply stand side by side.
+const TALL_HEADER_WIDTH: f64 = 36.0;
+const TWO_CARDS_WIDTH: f64 = 46.0;
+
+/// The card, and then the legend, are left out rather than make the rows lower than this.
+const ROW_WITH_CARD: f64 = 2.95;
+const ROW_WITH_LEGEND: f64 = 2.6;
+
+/// The highest row, and its largest letters.
+const MAX_ROW: f64 = 5.6;
+const MAX_FONT: f64 = 1.5;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Heights {
+    pub(super) size: Size,
+    /// The letters of the header and the legend.
+    pub(super) small: f64,
+    /// The letters in a row.
+    pub(super) font: f64,
+    /// The free space on the left and on the right.
+    pub(super) margin: f64,
+    /// Where the header ends, and whether it has two lines.
+    pub(super) top: f64,
+    pub(super) has_tall_header: bool,
+    /// The distance from one row to the next.
+    pub(super) pitch: f64,
+    /// Where the last row ends.
+    pub(super) bottom: f64,
+    /// The middle of the legend.
+    pub(super) legend: Option<f64>,
+    /// The place of the cards, and whether one stands above the other.
+    pub(super) cards: Option<(Area, bool)>,
+}
+
+impl Heights {
+    /// `has_notice` asks for the upper line of the header even where it is narrow.
+    pub(super) fn new(
+        (size, kind): (Size, StageKind),
+        nodes: usize,
+        wants_card: bool,
+        has_notice: bool,
+    ) -> Self {
+        let is_narrow = size.width < NARROW_PX;
+        let small = match kind {
+            _ if is_narrow => 11.5,
+            StageKind::Page => {
+                14.0 * (size.height / 536.0)
+                    .clamp(0.9, 1.4)
+                    .min(size.width / 620.0)
+            }
+            // A low projector, as above a question, still has to be read from the last row.
+            StageKind::Projected => {
+                let tall = size.height / 470.0;
+                (22.0 * (size.width / 720.0).min(tall.max(tall.sqrt()))).max(12.0)
+            }
+        };
+        let has_tall_header = has_notice || size.width >= TALL_HEADER_WIDTH * small;
+        let header = small
+            * if has_tall_header {
+                TALL_HEADER
+            } else {
+                SHORT_HEADER
+            };
+        let is_stacked = size.width < TWO_CARDS_WIDTH * small;
+        let card = small * (CARD + CARD_GAP) * if is_stacked { 2.0 } else { 1.0 };
+        let legend = small * LEGEND;
+        let rows = nodes.max(1) as f64 + 0.05;
+        let pitch_with = |below: f64| (size.height - header - below) / rows;
+        let has_card = wants_card && pitch_with(card + legend) >= ROW_WITH_CARD * small;
+        let is_projected = kind == StageKind::Projected && !is_narrow;
+        let lowest = if is_projected && !wants_card {
+            ROW_WITH_CARD
+        } else {
+            ROW_WITH_LEGEND
+        };
+        let has_legend = pitch_with(legend) >= lowest * small;
+        let below = if has_card { card } else { 0.0 } + if has_legend { legend } else { 0.0 };
+        let pitch = pitch_with(below).clamp(1.0, MAX_ROW * small);
+        // Few rows stand a little above the middle of their room.
+        let top = header + (pitch_with(below) - pitch).max(0.0) * rows * 0.3;
+        let bottom = top + pitch * rows;
+        let margin = if is_narrow { 4.0 } else { small * 1.2 };
+        let cards = Area {
+            x: margin,
+            y: (size.height - card).min(bottom + legend + small),
+            width: size.width - 2.0 * margin,
+            height: card - small * CARD_GAP,
+        };
+        let font = if is_projected {
+            pitch * 0.46
+        } else {
+            (pitch * 0.52).min(small * 0.45 + pitch * 0.25)
+        };
+        Self {
+            size,
+            small,
+            font: font.min(small * MAX_FONT).min(size.width / 24.0),
+            margin,
+            top,
+            has_tall_header,
+            pitch,
+            bottom,
+            legend: has_legend.then_some(bottom + legend * 0.45),
+            cards: has_card.then_some((cards, is_stacked)),
+        }
+    }
+
+    pub(super) fn is_narrow(&self) -> bool {
+        self.size.width < NARROW_PX
+    }
+
+    /// The middle of the cells of a row. The marks of the leader are below them.
+    pub(super) fn middle(&self, row: usize) -> f64 {
+        self.top + self.pitch * (row as f64 + 0.45)
+    }
+
+    /// The height of a cell.
+    pub(super) fn cell(&self) -> f64 {
+        (self.pitch * 0.65).min(self.font * 2.3)
+    }
+
+    /// The height of the band behind the row of a leader.
+    pub(super) fn band(&self) -> f64 {
+        self.cell() * 1.32
+    }
+
+    /// The radius of a badge.
+    pub(super) fn radius(&self) -> f64 {
+        (self.cell() * 0.52).max((self.pitch * 0.42).min(11.0))
+    }
+
+    /// The middle of the lower line of the header, or of the upper one.
+    pub(super) fn header_line(&self, is_upper: bool) -> f64 {
+        self.top - self.small * if is_upper { 1.95 } else { 0.8 }
+    }
+}

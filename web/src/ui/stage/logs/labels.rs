@@ -1,0 +1,56 @@
+//! What a cell says beside its term, and how much room that takes.
+
+use glassraft_core::narration::Subject;
+use glassraft_core::raft_log::LogEntry;
+use glassraft_core::trace::Frame;
+
+use crate::texts;
+use crate::ui::entries::value;
+
+use super::super::named::NamedEntries;
+use super::super::text_width::text_em;
+use super::columns::GAP_EM;
+
+/// The longest value in a cell or a catalog, and the longest one that a text names.
+pub(super) const MAX_VALUE_CHARS: usize = 12;
+const MAX_NAMED_CHARS: usize = 24;
+
+/// The space on each side of a label, and between its term and its value, in em.
+pub(super) const PADDING_EM: f64 = 0.4;
+const SPACE_EM: f64 = 0.35;
+
+/// The letters of a value, as a part of those of its term.
+pub(super) const VALUE_EM: f64 = 0.9;
+
+/// How much wider bold letters are.
+pub(super) const BOLD: f64 = 1.13;
+
+/// The value that an entry writes, or else what it does. `None` for what Kubernetes writes for itself.
+pub(super) fn label(frame: &Frame, entry: &LogEntry, named: &NamedEntries) -> Option<String> {
+    match Subject::of_entry(entry) {
+        Subject::Empty(_) => Some(texts::logs_view::no_op().to_owned()),
+        subject if frame.is_background(&subject) => None,
+        _ if named.indexes.contains(&entry.index()) => Some(value(entry, MAX_NAMED_CHARS)),
+        _ => Some(value(entry, MAX_VALUE_CHARS)),
+    }
+}
+
+/// Where the value of a cell begins, in em from its left edge.
+pub(super) fn value_start_em(entry: &LogEntry) -> f64 {
+    PADDING_EM + text_em(&entry.term().to_string()) * BOLD + SPACE_EM
+}
+
+/// The width of a column that shows the values at an index. `None` if no entry there has one.
+pub(super) fn label_em(frame: &Frame, index: u64, named: &NamedEntries) -> Option<f64> {
+    let entries = frame.nodes.iter().filter_map(|node| node.entry(index));
+    let widths = entries.filter_map(|entry| {
+        let text = label(frame, entry, named)?;
+        let weight = if named.stressed.contains(&text) {
+            BOLD
+        } else {
+            1.0
+        };
+        Some(value_start_em(entry) + text_em(&text) * VALUE_EM * weight + PADDING_EM + GAP_EM)
+    });
+    widths.reduce(f64::max)
+}

@@ -1,0 +1,123 @@
+//! The legend. It explains the marks that are in use, as far as one line has room.
+
+use yew::prelude::*;
+
+use crate::texts;
+use crate::ui::widgets::px;
+
+use super::super::geometry::Area;
+use super::super::text_width::text_em;
+use super::cells::{body, dot, flag, triangle};
+use super::focus::{is_contradicted, lagging_applied};
+use super::sheet::Sheet;
+
+/// The width of a sign with the space after it, and the space between two items, in em.
+const SIGN_EM: f64 = 1.55;
+const SPACE_EM: f64 = 1.1;
+
+#[derive(Clone, Copy)]
+enum Sign {
+    Next,
+    Match,
+    Committed,
+    Contradicted,
+    Unsynced,
+    Applied,
+    Term,
+}
+
+pub(super) fn draw(sheet: &Sheet) -> Html {
+    let heights = &sheet.heights;
+    let Some(y) = heights.legend else {
+        return html! { <g /> };
+    };
+    let font = heights.small * 0.95;
+    let width = |(_, text): &(Sign, String)| (SIGN_EM + text_em(text) + SPACE_EM) * font;
+    let end = heights.size.width - heights.margin + SPACE_EM * font;
+    let mut items = in_use(sheet, true);
+    // The last item is the least important one, and not worth leaving out the name of the leader.
+    if items.iter().rev().skip(1).map(width).sum::<f64>() > end - heights.margin {
+        items = in_use(sheet, false);
+    }
+    // It begins below the logs if it can.
+    let whole: f64 = items.iter().map(width).sum();
+    let mut x = sheet.log_left.min(end - whole).max(heights.margin);
+    let drawn = items.iter().filter_map(|item| {
+        let left = x;
+        if left + width(item) > end + 0.1 {
+            return None;
+        }
+        x += width(item);
+        Some(html! {
+            <g transform={format!("translate({left:.1} {y:.1})")}>
+                { sign(item.0, font) }
+                <text class="start" x={px(SIGN_EM * font)} dy="0.36em">{ &item.1 }</text>
+            </g>
+        })
+    });
+    html! { <g class="legend" aria-hidden="true" font-size={px(font)}>{ for drawn }</g> }
+}
+
+/// The most important first.
+fn in_use(sheet: &Sheet, names_leader: bool) -> Vec<(Sign, String)> {
+    let frame = &sheet.frame;
+    let nodes = || frame.nodes.iter();
+    let mut items = Vec::new();
+    if let Some(leader) = sheet.focus.leader.filter(|_| frame.nodes.len() > 1) {
+        items.push((Sign::Next, "nextIndex".to_owned()));
+        let matched = if names_leader {
+            texts::logs_view::as_known(leader).text()
+        } else {
+            "matchIndex".to_owned()
+        };
+        items.push((Sign::Match, matched));
+    }
+    let has_conflict = nodes().any(|node| {
+        let last = node.entry(node.last_index());
+        last.is_some_and(|entry| is_contradicted(frame, node, entry))
+    });
+    let others = [
+        (Sign::Committed, texts::logs_view::committed(), true),
+        (
+            Sign::Contradicted,
+            texts::logs_view::contradicted(),
+            has_conflict,
+        ),
+        (
+            Sign::Unsynced,
+            texts::logs_view::unsynced(),
+            nodes().any(|node| node.synced < node.last_index()),
+        ),
+        (
+            Sign::Applied,
+            "lastApplied",
+            nodes().any(|node| lagging_applied(node).is_some()),
+        ),
+        (Sign::Term, texts::logs_view::entry_term(), true),
+    ];
+    let used = others.into_iter().filter(|(.., is_used)| *is_used);
+    items.extend(used.map(|(sign, text, _)| (sign, text.to_owned())));
+    items
+}
+
+fn sign(sign: Sign, font: f64) -> Html {
+    let side = font * 1.15;
+    let area = Area {
+        x: 0.0,
+        y: -side / 2.0,
+        width: side,
+        height: side,
+    };
+    let (x, size) = (side * 0.6, font * 0.75);
+    match sign {
+        Sign::Next => triangle(x, -size / 2.0, size),
+        Sign::Match => dot(x, -size / 2.0, size),
+        Sign::Applied => flag(x, area.y, side),
+        Sign::Committed => html! { <g class="chip term-1">{ body(area, true, false) }</g> },
+        Sign::Contradicted => html! { <g class="chip uncommitted">{ body(area, true, true) }</g> },
+        Sign::Unsynced => html! { <g class="chip uncommitted">{ body(area, false, false) }</g> },
+        Sign::Term => html! {
+            <g class="chip uncommitted">{ body(area, true, false) }<text x={px(side / 2.0)} dy="0.36em" font-size={px(size)}>{ "1" }</text></g>
+        },
+    }
+}

@@ -63,11 +63,12 @@ fn the_page_reads_what_kubernetes_writes() -> Result<()> {
             &[],
         )?;
 
-        page.show_tab("tab-tables")?;
-        let entries = count("[data-testid=log] tr[data-object=true]");
+        // The Logs view has all entries, and spells out only those of the user.
+        page.click("picture-logs")?;
+        let entries = count("[data-row=\"1\"] .cell:not(.no-op) .written");
         page.wait_for("the entries of the user", &format!("{entries} === 2"))?;
-        page.click("background-entries")?;
-        page.wait_for("all entries", &format!("{entries} === 4"))?;
+
+        page.show_tab("tab-tables")?;
         let row = format!(
             "document.querySelector('[data-testid=catalog] [data-key=\"{}\"]')",
             KEYS[0]

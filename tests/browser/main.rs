@@ -20,6 +20,7 @@ mod languages;
 mod learn;
 mod lecture;
 mod live;
+mod logs;
 mod one_file;
 mod opening;
 mod page;

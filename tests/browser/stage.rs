@@ -1,9 +1,10 @@
-//! The stage and the table of logs: entries with their values, partitions, clients.
+//! The stage: entries with their values, partitions, clients.
 
 use anyhow::{Context as _, Result, ensure};
 use serde_json::json;
 
 use crate::keyboard::press;
+use crate::logs::wait_for_entry;
 use crate::page::{Page, with_page};
 use crate::{pause, wait_until_event};
 
@@ -15,17 +16,6 @@ fn logs_with(value: &str) -> String {
     format!(
         "[...document.querySelectorAll('.picture .log-line')].filter(log => log.textContent.trim().endsWith('{value}')).length"
     )
-}
-
-/// The rows of the table of logs as texts: index, command, and the nodes that have the entry.
-const ROWS: &str =
-    "[...document.querySelectorAll('[data-testid=\"log\"] tbody tr:not(.spacer)')].map(row =>
-    [row.querySelector('th').textContent, row.querySelector('code').textContent,
-     [...row.querySelectorAll('[data-node]')].map(cell => cell.dataset.node).join('')].join(' '))";
-
-fn wait_for_row(page: &Page, row: &str) -> Result<()> {
-    let found = format!("{ROWS}.includes('{row}')");
-    page.wait_for(&format!("the row {row:?}"), &found).map(drop)
 }
 
 /// Starts a command without waiting for its end.
@@ -42,7 +32,8 @@ fn an_entry_shows_its_value_at_every_node() -> Result<()> {
         page.command(1, "etcdctl put /shelf/4 dune")?;
         let dune = logs_with("dune");
         page.wait_for("dune at five nodes", &format!("{dune} === 5"))?;
-        wait_for_row(page, "2 put /shelf/4 dune 12345")
+        page.click("picture-logs")?;
+        wait_for_entry(page, 2, "put /shelf/4 dune", "12345")
     })
 }
 
@@ -156,9 +147,12 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
             "lost copies at the cut",
             "Number(document.querySelector('[data-testid=\"lost-at-cut\"]')?.dataset.count) > 0",
         )?;
-        wait_for_row(page, "3 put /shelf/4 emma 45")?;
+        page.click("picture-logs")?;
+        wait_for_entry(page, 3, "put /shelf/4 emma", "45")?;
         pause(page)?;
-        page.click("open-entry")?;
+        let entry = "document.querySelector('[data-row=\"5\"] .cell[data-index=\"3\"]')";
+        let click = format!("{entry}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
+        page.session().run(&click, &[])?;
         let shown = page.wait_for(
             "the state of the entry",
             "document.querySelector('[data-testid=\"entry-status\"]')?.textContent || null",
@@ -173,12 +167,13 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
 
         page.click("play")?;
         // The other side elects a leader, whose entry has the same index.
-        wait_for_row(page, "3 (no-op) 123")?;
+        wait_for_entry(page, 3, "no-op", "123")?;
+        page.click("picture-cluster")?;
         page.show_tab("tab-lab")?;
         page.click("heal")?;
         page.wait_for("no sides", &format!("{SIDES} === ''"))?;
-        page.show_tab("tab-tables")?;
-        wait_for_row(page, "3 (no-op) 12345")
+        page.click("picture-logs")?;
+        wait_for_entry(page, 3, "no-op", "12345")
     })
 }
 

@@ -159,16 +159,19 @@ fn check_fields(row: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Res
     Ok(())
 }
 
-/// Whether the newest leader has another term at this index or at an earlier one.
+/// The first entry that the newest leader contradicts: it has another term there, and is not older than the entry.
+fn first_contradicted(frame: &Frame, node: &NodeFrame) -> Option<u64> {
+    let leader = newest_leader(frame)?;
+    let differs =
+        |at: &u64| term_at(leader, *at).is_some_and(|term| Some(term) != term_at(node, *at));
+    let first = (node.first_index..=node.last_index()).find(differs)?;
+    (term_at(node, first) <= Some(leader.term)).then_some(first)
+}
+
+/// The entries after that one go with it.
 fn is_contradicted(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
-    newest_leader(frame).is_some_and(|leader| {
-        let differs = |at: u64| {
-            term_at(leader, at)
-                .zip(term_at(node, at))
-                .is_some_and(|(a, b)| a != b)
-        };
-        term_at(node, index) <= Some(leader.term) && (node.first_index..=index).any(differs)
-    })
+    first_contradicted(frame, node).is_some_and(|first| first <= index)
+        && term_at(node, index) <= newest_leader(frame).map(|leader| leader.term)
 }
 
 /// Each column has a box exactly if the node has an entry there, and the box looks like the last such entry.
@@ -326,10 +329,9 @@ fn check_sentences(said: &str, frame: &Frame, node: &NodeFrame) -> Result<(), St
             peer.match_index()
         )
     }));
-    let indexes = || node.first_index..=node.last_index();
-    let conflict = indexes().find(|index| is_contradicted(frame, node, *index));
+    let conflict = first_contradicted(frame, node);
     expected.extend(conflict.map(|index| format!("From index {index} on, it conflicts")));
-    let unsynced = indexes().find(|index| *index > node.synced);
+    let unsynced = (node.first_index..=node.last_index()).find(|index| *index > node.synced);
     expected.extend(
         unsynced.map(|index| format!("From index {index} on, the log is not yet on disk.")),
     );

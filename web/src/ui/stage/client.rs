@@ -19,6 +19,9 @@ use super::text_width::text_em;
 /// The longest value in a box.
 const MAX_CHARS: usize = 10;
 
+/// Beside a node of this radius, a mark leaves its name free. It is scaled with smaller and larger ones.
+const MARKED_RADIUS_PX: f64 = 20.0;
+
 #[derive(PartialEq, Properties)]
 pub(super) struct ClientsProps {
     pub(super) layout: Rc<Layout>,
@@ -105,10 +108,13 @@ pub(super) struct ClientMarksProps {
 pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
     let drawn = use_view(all).into_iter().filter_map(|client| {
         let status = client.user.map(|(status, _)| status).or(client.workload)?;
-        let center = *props.centers.get(client.node)?;
-        Some(
-            html! { <g key={client.node}>{ mark(client.node, &status, center, props.radius) }</g> },
-        )
+        // Without a sign in it, a mark would only be a blot.
+        if matches!(status, ClientStatus::Connected | ClientStatus::Streams(_)) {
+            return None;
+        }
+        let Point { x, y } = *props.centers.get(client.node)?;
+        let transform = format!("translate({x:.1} {y:.1}) scale({:.2})", props.radius / MARKED_RADIUS_PX);
+        Some(html! { <g key={client.node} {transform}>{ mark(client.node, &status, Point::default(), MARKED_RADIUS_PX) }</g> })
     });
     html! { <g class="clients">{ for drawn }</g> }
 }

@@ -58,13 +58,14 @@ fn rect(class: &'static str, area: Area) -> Html {
     html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(corner)} /> }
 }
 
+/// It stays outside of the cell, whose edge says whether the entry is committed.
 fn ring(sheet: &Sheet, inner: Area) -> Html {
-    let width = (sheet.log_font * 0.14).max(1.6);
+    let width = (sheet.log_font * 0.12).max(1.5);
     let outer = Area {
-        x: inner.x - width * 0.3,
-        y: inner.y - width * 0.3,
-        width: inner.width + width * 0.6,
-        height: inner.height + width * 0.6,
+        x: inner.x - width * 0.65,
+        y: inner.y - width * 0.65,
+        width: inner.width + width * 1.3,
+        height: inner.height + width * 1.3,
     };
     html! { <g stroke-width={px(width)}>{ rect("ring", outer) }</g> }
 }

@@ -49,7 +49,7 @@ impl PeerIndex {
     pub(super) fn seen(self, frame: &Frame) -> Wording {
         let (name, peer) = (Wording::from(self.kind.name()), self.peer);
         match (self.leader_in(frame), self.value(frame)) {
-            (None, _) => wording!("no node leads"),
+            (None, _) => wording!("there is no leader"),
             (Some(node), None) => wording!(
                 "{node} keeps no {metric} for {peer}",
                 node = node,

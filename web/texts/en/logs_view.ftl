@@ -22,7 +22,7 @@ as-known = matchIndex, as { $leader } knows them
 committed = up to commitIndex
 contradicted = conflicts with the leader
 unsynced = not yet on disk
-entry-term = the entry’s term
+entry-term = the entry's term
 
 # The button in the row of each of several leaders.
 select = Show the nextIndex and matchIndex that { $leader } keeps

@@ -147,9 +147,10 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
             "lost copies at the cut",
             "Number(document.querySelector('[data-testid=\"lost-at-cut\"]')?.dataset.count) > 0",
         )?;
+        page.wait_for("emma at two nodes", &format!("{} === 2", logs_with("emma")))?;
+        pause(page)?;
         page.click("picture-logs")?;
         wait_for_entry(page, 3, "put /shelf/4 emma", "45")?;
-        pause(page)?;
         let entry = "document.querySelector('[data-row=\"5\"] .cell[data-index=\"3\"]')";
         let click = format!("{entry}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
         page.session().run(&click, &[])?;

@@ -55,7 +55,7 @@ pub(crate) fn name(kind: MessageKind) -> Option<&'static str> {
     })
 }
 
-fn field(name: &'static str, value: impl ToString) -> Field {
+fn field(name: &'static str, value: impl std::fmt::Display) -> Field {
     let value = value.to_string();
     Field { name, value }
 }

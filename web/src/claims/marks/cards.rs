@@ -1,5 +1,6 @@
 //! The cards of the Logs view, and the cells that it lights up for them.
 
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::RaftStep;
 use glassraft_core::world::{MessageKind, RaftMessage};
 use scraper::ElementRef;
@@ -74,10 +75,7 @@ fn check_compared(stage: &Stage<'_>, step: &RaftStep) -> Result<(), String> {
         .received()
         .zip(step.reply())
         .ok_or("a cell is lit without a message")?;
-    let (packet, term) = (
-        request.packet,
-        step.before.entry(own).map(|entry| entry.term()),
-    );
+    let (packet, term) = (request.packet, step.before.entry(own).map(LogEntry::term));
     let theirs = (u64::from(packet.log_term), u64::from(packet.index));
     let passes = match packet.kind {
         MessageKind::Append => own == theirs.1 && term == Some(theirs.0),

@@ -136,7 +136,7 @@ fn is_made(rule: Rule, f: &Facts<'_>) -> bool {
         Rule::NewerTerm => {
             f.term() > was.term
                 && is.term >= f.term()
-                && !(f.is(Kind::PreVoteResponse) && !f.says_no())
+                && (f.says_no() || !f.is(Kind::PreVoteResponse))
         }
         Rule::Outdated if f.is(Kind::AppendResponse) && !f.says_no() => {
             !f.has_raised_any() && is.commit == was.commit

@@ -5,6 +5,7 @@ use std::fmt;
 
 use glassraft_core::base::{BrokenRule, Configuration, Micros, NodeId, Role, TimerKind};
 use glassraft_core::etcd_api::RestoreConfig;
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, RaftStep, Run};
 use glassraft_core::world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage, SystemId,
@@ -246,7 +247,7 @@ impl<'a> Facts<'a> {
             } => &entries[..],
             _ => &[],
         });
-        let indexes: Vec<u64> = entries.map(|entry| entry.index()).collect();
+        let indexes: Vec<u64> = entries.map(LogEntry::index).collect();
         Some((*indexes.first()?, *indexes.last()?))
     }
 

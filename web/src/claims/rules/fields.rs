@@ -1,5 +1,6 @@
 //! The fields of the messages that a step produces, held to what their sender has.
 
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::world::{MessageKind as Kind, RaftMessage};
 
 use crate::words::fields::{Field, of};
@@ -32,11 +33,7 @@ fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
     let (packet, is) = (message.packet, f.is);
     let index = u64::from(packet.index);
     let number = || field.value.parse::<u64>().ok();
-    let term_of = |index| {
-        is.entry(index)
-            .map(|entry| entry.term())
-            .or_else(|| f.own_term(index))
-    };
+    let term_of = |at| is.entry(at).map(LogEntry::term).or_else(|| f.own_term(at));
     let is_flag = |real: bool| field.value == real.to_string();
     let commits = f.was.commit..=is.commit;
     Some(match (field.name, packet.kind) {

@@ -1,6 +1,7 @@
 //! The title of a step, and the lines about the paper, about a broken rule and about an uncommitted entry.
 
 use glassraft_core::base::{BrokenRule, Role, TimerKind};
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::world::{MessageKind as Kind, ProgressState, SystemId};
 
 use crate::words::raft::Note;
@@ -179,10 +180,10 @@ pub(super) fn judge_title(title: &str, f: &Facts<'_>) -> Option<String> {
 /// The line appears exactly when a leader knows that a majority has an uncommitted entry of an earlier term.
 pub(super) fn judge_uncommitted(line: Option<&str>, f: &Facts<'_>) -> Option<String> {
     let index = f.on_majority(&f.is.configuration);
-    let term = f.is.entry(index).map(|entry| entry.term());
+    let term = f.is.entry(index).map(LogEntry::term);
     let old =
         term.filter(|term| f.has_role(Role::Leader) && index > f.is.commit && *term < f.is.term);
-    let expected = old.map(|term| vec![index, term, f.is.term]);
+    let expected = old.map(|earlier| vec![index, earlier, f.is.term]);
     (line.map(numbers) != expected)
         .then(|| format!("{line:?} stands for the uncommitted {expected:?}"))
 }

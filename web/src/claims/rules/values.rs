@@ -2,6 +2,7 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::world::MessageKind as Kind;
+use glassraft_core::world::PeerProgress;
 
 use crate::words::raft::Rule;
 
@@ -194,8 +195,8 @@ impl Lookup<'_> {
             }
             ("majority", _) => (0..).find(|count| 2 * count > self.voters.len() as u64),
             ("N", _) => Some(f.on_majority(&f.was.configuration)),
-            ("nextIndex[]", _) => of_all(|it| it.next_index()),
-            ("matchIndex[]", _) => of_all(|it| it.match_index()),
+            ("nextIndex[]", _) => of_all(PeerProgress::next_index),
+            ("matchIndex[]", _) => of_all(PeerProgress::match_index),
             // A follower that the step has added begins at the leader's last entry.
             (_, Rule::Send) if name.starts_with("nextIndex") => {
                 self.state(name, 0).or(Some(f.was.last_index()))

@@ -245,13 +245,13 @@ pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
         .produced(MessageKind::PreVoteRequest)
         .filter(|_| may_stand)
     {
-        let term = request.term;
-        walk.decide(Rule::AskFirst, [format!("term {term}")]);
+        let next = request.term;
+        walk.decide(Rule::AskFirst, [format!("term {next}")]);
         walk.departs(raft_rules::note_pre_vote());
         return Some(if has_timed_out {
-            phrase!(raft_rules::TimesOutAndAsks, node, term)
+            phrase!(raft_rules::TimesOutAndAsks, node, term = next)
         } else {
-            phrase!(raft_rules::AsksFirst, node, term)
+            phrase!(raft_rules::AsksFirst, node, term = next)
         });
     }
     has_timed_out.then(|| {

@@ -26,8 +26,12 @@ pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
         let known = format!("matchIndex {index} ≤ matchIndex[{from}] {matched}");
         let next = after.and_then(|after| next_change(before, after));
         walk.decide(Rule::Outdated, [known].into_iter().chain(next));
-        let index = matched;
-        return Some(phrase!(raft_rules::OldAcknowledgement, node, from, index));
+        return Some(phrase!(
+            raft_rules::OldAcknowledgement,
+            node,
+            from,
+            index = matched
+        ));
     }
     // The entry that this reply commits may remove its sender.
     after
@@ -79,14 +83,14 @@ fn back_up(
         let term = packet.log_term;
         walk.departs(phrase!(raft_rules::NoteSkip, index = hint, term));
     }
-    let next = after.next_index();
+    let lowered = after.next_index();
     Some(if walk.produced(MessageKind::Snapshot).is_some() {
         walk.pass(Rule::SendSnapshot, [compacted(walk, after)]);
         phrase!(raft_rules::BacksUpToSnapshot, node, from, index)
     } else if walk.produced(MessageKind::Append).is_some() {
-        phrase!(raft_rules::Retries, node, from, index, next)
+        phrase!(raft_rules::Retries, node, from, index, next = lowered)
     } else {
-        phrase!(raft_rules::BacksUp, node, from, index, next)
+        phrase!(raft_rules::BacksUp, node, from, index, next = lowered)
     })
 }
 
@@ -128,9 +132,9 @@ fn commit(walk: &mut Walk<'_>, (peer, raised): (NodeId, u64)) -> Option<Phrase> 
     let term = term_at(walk.before, index).filter(|_| index > commit)?;
     let sign = if term == current { '=' } else { '≠' };
     let terms = format!("log[{index}].term {term} {sign} currentTerm {current}");
-    let raised = change("commitIndex", commit, walk.after.commit.min(index));
-    let has_committed = raised.is_some();
-    walk.decide(Rule::OwnTerm, [terms].into_iter().chain(raised));
+    let advance = change("commitIndex", commit, walk.after.commit.min(index));
+    let has_committed = advance.is_some();
+    walk.decide(Rule::OwnTerm, [terms].into_iter().chain(advance));
     Some(if term == current {
         let entries = named_entries(walk.before, &(commit + 1..=index));
         if index == commit + 1 {

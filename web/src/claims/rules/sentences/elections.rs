@@ -1,6 +1,7 @@
 //! The sentences about voters and candidates.
 
 use glassraft_core::base::{MAX_NODES, NodeId, Role, TimerKind};
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::world::MessageKind as Kind;
 
 use crate::claims::claim::Args;
@@ -124,7 +125,7 @@ pub(super) const OF_CANDIDATES: &[Claim] = &[
         |f, _| {
             let mut unapplied =
                 (f.was.applied + 1..=f.was.commit).filter_map(|index| f.was.entry(index));
-            f.is_unmoved() && unapplied.any(|entry| entry.is_conf_change())
+            f.is_unmoved() && unapplied.any(LogEntry::is_conf_change)
         },
     ),
     (

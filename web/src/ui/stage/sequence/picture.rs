@@ -104,7 +104,7 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     let identity = PtrEq(Rc::clone(&chart.identity));
     // A place in another chart, or at another size, means nothing in this one.
     let _once = use_memo((identity.clone(), sheet.em), |_| {
-        hands.borrow_mut().scroll.release()
+        hands.borrow_mut().scroll.release();
     });
     let width = sheet.width();
     let left = (hands.borrow_mut().scroll).follow(&camera, width, seen.now, seen.is_playing);

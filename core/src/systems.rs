@@ -1,6 +1,6 @@
 //! The systems that a world can run. Each is a crate of its own.
 
-pub use glassraft_run::systems::{ALL, by_name, info, is_of_program, message_name};
+pub use glassraft_run::systems::{ALL, all, by_name, info, is_of_program, message_name};
 
 /// An etcd cluster ([`glassraft_etcd`]).
 pub mod etcd {
@@ -35,6 +35,11 @@ pub mod etcd {
     pub mod promises {
         pub use glassraft_etcd::promises::{MAX_KEYS_COMPARED, MAX_REMEMBERED, MAX_TERMS};
     }
+}
+
+/// Raft as in the paper ([`glassraft_raft`]).
+pub mod raft {
+    pub use glassraft_raft::{LoadedNode, Order, RaftContents, Request, Setting, Settings};
 }
 
 /// Redis with replicas and sentinels ([`glassraft_redis`]).

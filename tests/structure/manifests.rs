@@ -9,7 +9,7 @@ use super::sources::Sources;
 const LAYERS: &[&[&str]] = &[
     &["base"],
     &["world", "catalog", "logs"],
-    &["etcd", "redis", "zookeeper", "consul", "maelstrom"],
+    &["etcd", "redis", "zookeeper", "consul", "raft", "maelstrom"],
     &["run"],
     &["console", "share"],
     &["lessons"],

@@ -89,12 +89,13 @@ pub(crate) fn one_of<T: Copy + Send + Sync + 'static>(
 
 /// The option `--system`.
 pub(crate) fn system() -> Arg {
-    let names = systems::ALL.map(SystemId::id);
+    let names: Vec<_> = systems::all().map(SystemId::id).collect();
+    let list = names.join(", ");
     let parse = move |text: &str| {
-        systems::by_name(text).ok_or_else(|| format!("`{text}' is not one of {}", names.join(", ")))
+        systems::by_name(text).ok_or_else(|| format!("`{text}' is not one of {list}"))
     };
     option("system", "NAME")
-        .value_parser(suggesting(names.to_vec(), parse))
+        .value_parser(suggesting(names, parse))
         .help("Simulate this system. The default is etcd.")
 }
 

@@ -5,7 +5,7 @@
 use glassraft_world::promises::Checker;
 use glassraft_world::{Event, Packet, Setup, SetupError, Simulation, SystemId, SystemInfo};
 
-/// All systems that run by themselves.
+/// etcd and its alternatives. [`all`] also has the paper's Raft.
 pub const ALL: [SystemId; 4] = [
     SystemId::Etcd,
     SystemId::Redis,
@@ -13,9 +13,15 @@ pub const ALL: [SystemId; 4] = [
     SystemId::Consul,
 ];
 
+/// All systems that run by themselves.
+pub fn all() -> impl Iterator<Item = SystemId> + Clone {
+    let [etcd, alternatives @ ..] = ALL;
+    [etcd, SystemId::Raft].into_iter().chain(alternatives)
+}
+
 /// All systems, and the programs of students.
 pub fn with_programs() -> impl Iterator<Item = SystemId> {
-    ALL.into_iter().chain([SystemId::Maelstrom])
+    all().chain([SystemId::Maelstrom])
 }
 
 /// What is known of a system.
@@ -26,6 +32,7 @@ pub fn info(system: SystemId) -> &'static SystemInfo {
         SystemId::ZooKeeper => &glassraft_zookeeper::INFO,
         SystemId::Consul => &glassraft_consul::INFO,
         SystemId::Maelstrom => &glassraft_maelstrom::INFO,
+        SystemId::Raft => &glassraft_raft::INFO,
         SystemId::Etcd => &glassraft_etcd::INFO,
     }
 }
@@ -33,7 +40,10 @@ pub fn info(system: SystemId) -> &'static SystemInfo {
 /// The checks of a system's promises, before its first event.
 pub(crate) fn checker(system: SystemId) -> Box<dyn Checker> {
     match system {
-        SystemId::Etcd => Box::new(glassraft_etcd::promises::EtcdChecker::default()),
+        // etcd's checks include Raft's properties, and the others find nothing to judge.
+        SystemId::Etcd | SystemId::Raft => {
+            Box::new(glassraft_etcd::promises::EtcdChecker::default())
+        }
         SystemId::Redis => Box::new(glassraft_redis::promises::RedisChecker::default()),
         SystemId::ZooKeeper => Box::new(glassraft_zookeeper::promises::ZooKeeperChecker::default()),
         SystemId::Consul => Box::new(glassraft_consul::promises::ConsulChecker::default()),
@@ -44,7 +54,7 @@ pub(crate) fn checker(system: SystemId) -> Box<dyn Checker> {
 /// The system with this name.
 #[must_use]
 pub fn by_name(name: &str) -> Option<SystemId> {
-    ALL.into_iter().find(|system| system.id() == name)
+    all().find(|system| system.id() == name)
 }
 
 /// Starts the cluster of a setup. Appends its first events to `events`.
@@ -58,6 +68,7 @@ pub(crate) fn start(
 ) -> Result<Box<dyn Simulation>, SetupError> {
     match setup.system {
         SystemId::Etcd => glassraft_etcd::start(setup, seed, events),
+        SystemId::Raft => glassraft_raft::start(setup, seed, events),
         SystemId::Redis => glassraft_redis::start(setup, seed, events),
         SystemId::ZooKeeper => glassraft_zookeeper::start(setup, seed, events),
         SystemId::Consul => glassraft_consul::start(setup, seed, events),

@@ -59,7 +59,7 @@ impl fmt::Display for StartError {
             }
             Self::Twice { name } => write!(f, "`{name}' occurs twice"),
             Self::System { found } => {
-                let known: Vec<_> = systems::ALL.iter().map(|system| system.id()).collect();
+                let known: Vec<_> = systems::all().map(SystemId::id).collect();
                 write!(
                     f,
                     "system is `{found}', but must be one of {}",
@@ -222,7 +222,7 @@ mod tests {
 
     #[test]
     fn a_short_link_is_read_back() {
-        for system in systems::ALL {
+        for system in systems::all() {
             for (nodes, seed) in [(3, 0), (9, u64::MAX)] {
                 let start = Start {
                     system,

@@ -14,6 +14,9 @@ pub const MAX_GROUPS_PER_PARTITION: usize = 32;
 /// The maximum number of words in the command line of a client program.
 pub const MAX_WORDS: usize = 1_024;
 
+/// The first word of an [`Action::StartProgram`] that is an [order](Action::is_order).
+pub const ORDER_PROGRAM: &str = "raftctl";
+
 /// An action of the user. A run records all of them, and is a function of its setup, its seed
 /// and its actions.
 ///
@@ -251,21 +254,30 @@ impl Action {
         }
     }
 
+    /// Whether this is an order to the paper's Raft, such as a table to start from. It has the form of
+    /// [`Action::StartProgram`], but it starts no program: like a fault, it takes effect at once.
+    #[must_use]
+    pub fn is_order(&self) -> bool {
+        matches!(self, Self::StartProgram { words, .. }
+            if words.first().is_some_and(|name| name == ORDER_PROGRAM))
+    }
+
     /// Whether this is an action of a client, not of an administrator.
     #[must_use]
     pub fn is_by_client(&self) -> bool {
-        matches!(
-            self,
-            Self::Request { .. }
-                | Self::WithToken { .. }
-                | Self::External { .. }
-                | Self::CancelRequest { .. }
-                | Self::OpenStream { .. }
-                | Self::SendOnStream { .. }
-                | Self::CloseStream { .. }
-                | Self::StartProgram { .. }
-                | Self::Program { .. }
-        )
+        !self.is_order()
+            && matches!(
+                self,
+                Self::Request { .. }
+                    | Self::WithToken { .. }
+                    | Self::External { .. }
+                    | Self::CancelRequest { .. }
+                    | Self::OpenStream { .. }
+                    | Self::SendOnStream { .. }
+                    | Self::CloseStream { .. }
+                    | Self::StartProgram { .. }
+                    | Self::Program { .. }
+            )
     }
 
     /// Whether a client sends a request or opens a stream, and nothing else is said about it.

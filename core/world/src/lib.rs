@@ -67,7 +67,7 @@ mod system;
 
 pub use action::{
     Action, ClockChange, DiskChange, LinkChange, MAX_GROUPS_PER_PARTITION, MAX_WORDS, MessageFault,
-    share_group,
+    ORDER_PROGRAM, share_group,
 };
 pub use action_error::{ActionError, ensure, ensure_valid};
 pub use clients::{

@@ -8,6 +8,8 @@ pub use glassraft_base::MAX_NODES;
 use glassraft_base::json::{name_or_object, object};
 use glassraft_base::{Behaviour, BrokenRule, MAX_PROGRAM_NODES, MAX_TIME_US, Micros, NodeOptions};
 
+use super::{MessageKind, Packet};
+
 /// The longest duration in a setup: one hour.
 pub(crate) const MAX_DURATION_US: Micros = 3_600_000_000;
 
@@ -127,7 +129,7 @@ impl Default for DiskSetup {
 /// The bits of a message's label that number the messages of one system.
 const LABEL_BITS: u32 = 5;
 
-/// A system that can live in a world. The numbers are part of [`Packet::label`](super::Packet).
+/// A system that can live in a world. The numbers are part of [`Packet::label`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum SystemId {
@@ -142,6 +144,8 @@ pub enum SystemId {
     Consul = 3,
     /// Programs of students, which speak Maelstrom's protocol.
     Maelstrom = 4,
+    /// Raft as in the paper.
+    Raft = 5,
 }
 
 impl SystemId {
@@ -154,6 +158,7 @@ impl SystemId {
             Self::ZooKeeper => "zookeeper",
             Self::Consul => "consul",
             Self::Maelstrom => "maelstrom",
+            Self::Raft => "raft",
         }
     }
 
@@ -166,6 +171,7 @@ impl SystemId {
             Self::ZooKeeper => "ZooKeeper",
             Self::Consul => "Consul",
             Self::Maelstrom => "your program",
+            Self::Raft => "Raft",
         }
     }
 
@@ -181,14 +187,26 @@ impl SystemId {
     /// Whether its nodes run the raft crate, so that a run records their Raft steps and the progress of their leaders.
     #[must_use]
     pub fn has_raft_log(self) -> bool {
-        matches!(self, Self::Etcd | Self::Consul)
+        matches!(self, Self::Etcd | Self::Consul | Self::Raft)
+    }
+
+    /// Whether a message of the system is a heartbeat or the response to one. The paper's Raft has no kind of its own
+    /// for them: they are an AppendEntries without entries, and the success that answers it.
+    #[must_use]
+    pub fn is_heartbeat(self, packet: &Packet) -> bool {
+        let is_append = matches!(
+            packet.kind,
+            MessageKind::Append | MessageKind::AppendResponse
+        );
+        let is_empty = is_append && packet.entries == 0 && !packet.reject;
+        packet.kind.is_heartbeat() || self == Self::Raft && is_empty
     }
 
     fn is_etcd(&self) -> bool {
         *self == Self::Etcd
     }
 
-    /// The label of the system's message with this index, below 31 ([`Packet::label`](super::Packet)).
+    /// The label of the system's message with this index, below 31 ([`Packet::label`]).
     #[doc(hidden)]
     pub const fn message_label(self, index: u8) -> u8 {
         (self as u8) << LABEL_BITS | (index + 1)
@@ -289,9 +307,11 @@ impl Setup {
     /// time limits are many seconds long, and some of their elections fail on a slow network.
     #[must_use]
     pub fn of(system: SystemId) -> Self {
-        let mut setup = Self::default();
-        if system != SystemId::Etcd {
-            setup.system = system;
+        let mut setup = Self {
+            system,
+            ..Self::default()
+        };
+        if !matches!(system, SystemId::Etcd | SystemId::Raft) {
             setup.nodes = 3;
             setup.network.latency.min_us = 1_000;
             setup.network.latency.max_us = 3_000;

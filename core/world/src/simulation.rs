@@ -34,8 +34,8 @@ pub trait System: Parts<Node: Node<Self>, Program: ProgramHandler<Self>> {
         host: &mut NodeHost<'_, Self>,
     ) -> Self::Node;
 
-    /// Checks whether one of the system's own actions is possible now. Only etcd has such actions: the
-    /// administrators of others send commands.
+    /// Checks whether one of the system's own actions is possible now. Only etcd and the paper's Raft have such
+    /// actions: the administrators of others send commands.
     ///
     /// # Errors
     /// The reason for which it is not.
@@ -348,6 +348,7 @@ impl<S: System> Simulation for World<S> {
                 workload.check()
             }
             Action::Wipe { node } => self.check_wipe(*node),
+            Action::StartProgram { .. } if action.is_order() => S::check(self, action),
             Action::StartProgram { node, words } => self.check_start_program(*node, words),
             Action::Program { program, .. } if self.has_programs() => self.check_program(*program),
             _ => S::check(self, action),

@@ -21,7 +21,7 @@ const MAX_OUTPUT_CHARS: usize = 64;
 pub(crate) fn subtitle(system: SystemId, nodes: u8) -> Phrase {
     match system {
         SystemId::Etcd => systems::subtitle_etcd(nodes),
-        SystemId::Redis | SystemId::ZooKeeper | SystemId::Consul => {
+        SystemId::Redis | SystemId::ZooKeeper | SystemId::Consul | SystemId::Raft => {
             phrase!(systems::Subtitle, system = system.name(), nodes)
         }
         SystemId::Maelstrom => systems::subtitle_program(nodes),
@@ -31,7 +31,7 @@ pub(crate) fn subtitle(system: SystemId, nodes: u8) -> Phrase {
 /// How a system keeps copies, in its menu.
 pub(crate) fn about(system: SystemId) -> &'static str {
     match system {
-        SystemId::Etcd | SystemId::Consul => systems::about_raft(),
+        SystemId::Etcd | SystemId::Consul | SystemId::Raft => systems::about_raft(),
         SystemId::Redis => systems::about_sentinel(),
         SystemId::ZooKeeper => systems::about_zab(),
         SystemId::Maelstrom => systems::about_program(),
@@ -41,7 +41,7 @@ pub(crate) fn about(system: SystemId) -> &'static str {
 /// How a system replicates, in a word.
 pub(crate) fn kind(system: SystemId) -> &'static str {
     match system {
-        SystemId::Etcd | SystemId::Consul => systems::raft(),
+        SystemId::Etcd | SystemId::Consul | SystemId::Raft => systems::raft(),
         SystemId::Redis => systems::sentinel(),
         SystemId::ZooKeeper => systems::zab(),
         SystemId::Maelstrom => systems::its_own(),
@@ -51,7 +51,7 @@ pub(crate) fn kind(system: SystemId) -> &'static str {
 /// The tab with the logs and what the nodes hold.
 pub(super) fn tables(system: SystemId) -> &'static str {
     match system {
-        SystemId::Etcd => systems::logs_and_catalog(),
+        SystemId::Etcd | SystemId::Raft => systems::logs_and_catalog(),
         SystemId::Redis => systems::keys_and_roles(),
         SystemId::ZooKeeper => systems::znodes(),
         SystemId::Consul => systems::keys_and_services(),
@@ -64,7 +64,7 @@ pub(crate) fn log_note(system: SystemId) -> &'static str {
     match system {
         SystemId::ZooKeeper => systems::log_signs_zookeeper(),
         SystemId::Redis => systems::log_signs_redis(),
-        SystemId::Etcd | SystemId::Consul | SystemId::Maelstrom => "",
+        SystemId::Etcd | SystemId::Consul | SystemId::Maelstrom | SystemId::Raft => "",
     }
 }
 
@@ -83,6 +83,7 @@ pub(crate) fn example(system: SystemId) -> &'static str {
         SystemId::Redis => "SET shelf solaris",
         SystemId::ZooKeeper => "create /shelf solaris",
         SystemId::Consul => "consul kv put shelf solaris",
+        SystemId::Raft => "put shelf solaris",
         SystemId::Maelstrom => "write 1 3",
     }
 }
@@ -93,7 +94,7 @@ pub(crate) fn first_keys(system: SystemId) -> [&'static str; 2] {
         SystemId::Etcd => ["/shelf/4", "/shelf/5"],
         SystemId::Redis => ["shelf:4", "shelf:5"],
         SystemId::ZooKeeper => ["/shelf-4", "/shelf-5"],
-        SystemId::Consul => ["shelf/4", "shelf/5"],
+        SystemId::Consul | SystemId::Raft => ["shelf/4", "shelf/5"],
         SystemId::Maelstrom => ["1", "2"],
     }
 }
@@ -106,6 +107,7 @@ pub(crate) fn write_line(system: SystemId, key: &str, value: &str, is_new: bool)
         SystemId::ZooKeeper if is_new => "create",
         SystemId::ZooKeeper => "set",
         SystemId::Consul => "consul kv put",
+        SystemId::Raft => "put",
         SystemId::Maelstrom => "write",
     };
     format!("{command} {key} {value}")
@@ -126,6 +128,7 @@ pub(crate) fn examples(system: SystemId) -> &'static str {
         SystemId::Consul => {
             "consul kv put shelf dune  ·  consul lock door sleep 60 &  ·  consul members  ·  kill leader  ·  help"
         }
+        SystemId::Raft => "put shelf dune  ·  get shelf  ·  kill leader  ·  help",
         SystemId::Maelstrom => "echo hello  ·  write 1 3  ·  read 1  ·  kill n1  ·  help",
     }
 }

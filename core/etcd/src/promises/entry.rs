@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use glassraft_base::NodeId;
 use glassraft_base::etcd_api::Operation;
+use glassraft_base::{NodeId, text};
 use glassraft_world::EventId;
 use glassraft_world::raft_log::LogEntry;
 
@@ -38,6 +38,14 @@ impl fmt::Display for EntryText<'_> {
             return write!(f, "an entry that is no longer on record");
         };
         let (term, bytes) = (entry.term(), entry.data().len());
+        match entry.as_command() {
+            Some("noop") => return write!(f, "the no-op entry from term {term}"),
+            Some(command) => {
+                let shown = text::shorten(command, MAX_KEY_BYTES);
+                return write!(f, "`{}' from term {term}", shown.escape_debug());
+            }
+            None => {}
+        }
         match entry.type_code() {
             0 if bytes == 0 => return write!(f, "the no-op entry from term {term}"),
             0 => {}

@@ -92,6 +92,8 @@ pub struct EtcdChecker {
     told: [ToldVote; MAX_NODES as usize],
     clocks: [LeaderClock; MAX_NODES as usize],
     watches: WatchChecker,
+    /// The event after the last order to the paper's Raft, which shares these checks.
+    after_order: Option<EventId>,
 }
 
 impl Default for EtcdChecker {
@@ -103,6 +105,7 @@ impl Default for EtcdChecker {
             told: [ToldVote::default(); MAX_NODES as usize],
             clocks: [LeaderClock::default(); MAX_NODES as usize],
             watches: WatchChecker::default(),
+            after_order: None,
         }
     }
 }
@@ -115,7 +118,10 @@ impl Checker for EtcdChecker {
                 let cluster = &mut self.clusters[self.cluster_of[node.index()]];
                 cluster.observe(*node, event, now, self.clocks[node.index()], report);
             }
-            EventKind::Sent { packet, .. } => self.told[packet.from.index()].send(packet, report),
+            // A hand-made message says nothing about its supposed sender.
+            EventKind::Sent { packet, .. } if self.after_order != Some(report.event) => {
+                self.told[packet.from.index()].send(packet, report)
+            }
             EventKind::Delivered { packet, sent, .. } if self.clusters.len() > 1 => {
                 // A message sent before the sender was restored is from its former cluster.
                 let restored_at = self.restored_at[packet.from.index()];
@@ -140,6 +146,7 @@ impl Checker for EtcdChecker {
                 cluster.leases.observe_stream(event, now, led_since);
             }
             EventKind::Rerouted { .. }
+            | EventKind::Sent { .. }
             | EventKind::Delivered { .. }
             | EventKind::Lost { .. }
             | EventKind::Responded { .. }
@@ -172,6 +179,7 @@ impl EtcdChecker {
                     clock.is_changed = true;
                 }
             }
+            order if order.is_order() => self.after_order = Some(EventId(id.0 + 1)),
             Action::Join { node } => {
                 self.told[node.index()] = ToldVote::default();
                 match self.clusters.len() {

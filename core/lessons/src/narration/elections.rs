@@ -12,6 +12,11 @@ pub(super) fn is_etcd(node: &NodeFrame) -> bool {
     node.contents.is_none()
 }
 
+/// Whether a node reports its new role as soon as it stands.
+pub(super) fn reports_candidacy(node: &NodeFrame) -> bool {
+    is_etcd(node) || node.has_paper_raft()
+}
+
 /// `heard` is the last message that has arrived.
 pub(super) fn narrate_role(
     was: &NodeFrame,
@@ -37,7 +42,7 @@ pub(super) fn narrate_role(
                 was_followed: followed.is_some_and(|leader| leader.node == node),
             })
         }
-        (_, Role::Candidate) if is_etcd(was) => {
+        (_, Role::Candidate) if reports_candidacy(was) => {
             let timer = was.election_timer;
             Some(Sentence::StartedElection {
                 node,
@@ -106,7 +111,7 @@ pub(super) fn refusal(voter: &NodeFrame, request: &Packet) -> Option<Refusal> {
         if let Some(other) = voter.vote.filter(|other| *other != request.from) {
             return Some(Refusal::Voted(other));
         }
-        if let Some(leader) = voter.leader {
+        if let Some(leader) = voter.leader.filter(|_| !voter.has_paper_raft()) {
             return Some(Refusal::Follows(leader));
         }
     }

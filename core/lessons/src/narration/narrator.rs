@@ -12,7 +12,9 @@ use glassraft_world::{
 
 use super::background::is_background;
 use super::describe::describe;
-use super::elections::{is_etcd, narrate_role, narrate_vote, narrate_vote_arrival, refusal};
+use super::elections::{
+    is_etcd, narrate_role, narrate_vote, narrate_vote_arrival, refusal, reports_candidacy,
+};
 use super::entries::{last_written, lost_entries, narrate_append, narrate_sync};
 use super::{Refusal, Sentence, Subject};
 
@@ -57,6 +59,11 @@ impl Narrator {
     /// Returns a sentence if the event is important. `before` and `after` are the frames around
     /// the event.
     pub fn narrate(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Sentence> {
+        if after.loaded_at().is_some() && event.cause() == after.loaded_at() {
+            // These events only report the table.
+            self.commit = self.commit.max(after.max_commit());
+            return None;
+        }
         let sentence = self.narrate_any(event, before, after)?;
         (!is_background(event, &sentence, before)).then_some(sentence)
     }
@@ -74,7 +81,8 @@ impl Narrator {
             }),
             // Messages to a crashed node and heartbeats are lost all the time.
             EventKind::Lost { packet, reason, .. }
-                if packet.kind == MessageKind::Heartbeat || *reason == LossReason::ReceiverDown =>
+                if before.is_heartbeat(packet) && packet.kind != MessageKind::HeartbeatResponse
+                    || *reason == LossReason::ReceiverDown =>
             {
                 None
             }
@@ -133,7 +141,8 @@ impl Narrator {
         let known = found.map(|(.., reason)| *reason);
         // The request may have arrived before the narrator began.
         known.or_else(|| {
-            let voter = before.node(vote.from)?;
+            // The paper's Raft also answers the requests of older terms, for which this would be the wrong reason.
+            let voter = before.node(vote.from).filter(|it| !it.has_paper_raft())?;
             let voted = voter
                 .vote
                 .filter(|other| *other != vote.to)
@@ -161,7 +170,7 @@ impl Narrator {
                 lost_entries: lost_entries(was, is),
             }),
             // The servers of other systems report their new role later, or not at all.
-            NodeEvent::TimedOut(TimerKind::Election) if !is_etcd(is) => {
+            NodeEvent::TimedOut(TimerKind::Election) if !reports_candidacy(is) => {
                 Some(Sentence::StartedElection {
                     node,
                     term: was.term + 1,
@@ -309,32 +318,38 @@ impl Narrator {
 
 /// Whether the effect of an action has an event of its own, which is narrated instead.
 fn has_own_event(action: &Action) -> bool {
-    matches!(
-        action,
-        Action::Request { .. }
-            | Action::WithToken { .. }
-            | Action::External { .. }
-            | Action::CancelRequest { .. }
-            | Action::OpenStream { .. }
-            | Action::SendOnStream { .. }
-            | Action::CloseStream { .. }
-            | Action::StartProgram { .. }
-            | Action::Program { .. }
-            | Action::Output { .. }
-            | Action::Crash { .. }
-            | Action::Restart { .. }
-            | Action::Message {
-                fault: MessageFault::Drop,
-                ..
-            }
-    )
+    !action.is_order()
+        && matches!(
+            action,
+            Action::Request { .. }
+                | Action::WithToken { .. }
+                | Action::External { .. }
+                | Action::CancelRequest { .. }
+                | Action::OpenStream { .. }
+                | Action::SendOnStream { .. }
+                | Action::CloseStream { .. }
+                | Action::StartProgram { .. }
+                | Action::Program { .. }
+                | Action::Output { .. }
+                | Action::Crash { .. }
+                | Action::Restart { .. }
+                | Action::Message {
+                    fault: MessageFault::Drop,
+                    ..
+                }
+        )
 }
 
-/// Whether the nodes start for the first time. Each has three events then, and up to ten in other systems
-/// than etcd.
+/// Whether the nodes start for the first time. Each has three events then in etcd, four in the paper's Raft,
+/// and up to ten in other systems.
 fn is_first_start(before: &Frame) -> bool {
     let is_etcd = before.nodes.iter().all(|node| is_etcd(node));
-    let events = if is_etcd { 3 } else { 10 };
+    let is_paper = before.nodes.iter().any(|node| node.has_paper_raft());
+    let events = match (is_etcd, is_paper) {
+        (true, _) => 3,
+        (_, true) => 4,
+        _ => 10,
+    };
     before.events < events * before.nodes.len() as u64 && before.at == 0
 }
 

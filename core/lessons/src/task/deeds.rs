@@ -195,6 +195,7 @@ fn fault(action: &Action, group: &[RecordedAction]) -> Option<String> {
         notation::nodes(&all)
     };
     Some(match action {
+        Action::StartProgram { words, .. } => command(words),
         Action::Crash { node } => format!("crash {node}"),
         Action::Restart { node } => format!("restart {node}"),
         Action::Pause { node } => format!("pause {node}"),

@@ -78,7 +78,8 @@ impl Allowed {
 
     /// Whether an action is allowed in a run with this setup.
     pub(super) fn has(&self, action: &Action, setup: &Setup) -> bool {
-        means_of(action, setup).is_none_or(|means| self.0.contains(&means))
+        // An order could put the nodes into any state.
+        !action.is_order() && means_of(action, setup).is_none_or(|means| self.0.contains(&means))
     }
 }
 

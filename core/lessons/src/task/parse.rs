@@ -184,11 +184,13 @@ impl Task {
         let is_not = |expected: &str| format!("`{value}' is not {expected}");
         match name {
             "title" => value.clone_into(&mut self.title),
-            "system" => match scene::read_systems(1, value, &systems::ALL).as_deref() {
-                Ok([system]) => self.setup = Setup::of(*system),
-                Ok(_) => return Err("a task can have only one system".to_owned()),
-                Err(error) => return Err(error.reason.clone()),
-            },
+            "system" => {
+                match scene::read_systems(1, value, &Vec::from_iter(systems::all())).as_deref() {
+                    Ok([system]) => self.setup = Setup::of(*system),
+                    Ok(_) => return Err("a task can have only one system".to_owned()),
+                    Err(error) => return Err(error.reason.clone()),
+                }
+            }
             "nodes" => {
                 let nodes = scene::number_of_nodes(value);
                 self.setup.nodes = nodes.ok_or_else(|| is_not(NUMBER_OF_NODES))?;

@@ -150,6 +150,9 @@ impl RunObserver {
             verdicts: &mut self.verdicts,
         };
         self.checker.observe(event, &mut report);
+        if let EventKind::Acted { action, .. } = &event.kind {
+            self.programs.observe_action(action);
+        }
         if let EventKind::Program { .. } = &event.kind {
             match self.programs.observe(self.system, event) {
                 Some(Observed::Operation(operation)) => self.observe_client(id, &operation),

@@ -15,7 +15,8 @@ use glassraft_base::etcd_api::{
     RangeResponse, Request, RequestOp, RequestUnion, Response, ResponseOp, ResponseUnion,
     TargetUnion, TxnRequest, TxnResponse,
 };
-use glassraft_world::{Event, EventKind, KeyAccess, Outcome, ProgramEvent, SystemId};
+use glassraft_raft::{Order, TABLE_KEYS};
+use glassraft_world::{Action, Event, EventKind, KeyAccess, Outcome, ProgramEvent, SystemId};
 
 /// The maximum number of keys that are left out of the judgement. After that, the rest of the run is undecided.
 const MAX_UNJUDGED: usize = 1_000;
@@ -40,6 +41,18 @@ pub(super) struct ProgramOperations {
 }
 
 impl ProgramOperations {
+    /// The entries of a table, and others that the user makes, write keys although no client has asked for it.
+    pub(super) fn observe_action(&mut self, action: &Action) {
+        let makes_entries = match Order::of(action) {
+            Some(Order::Load(rows)) => rows.iter().any(|row| !row.log.is_empty()),
+            Some(Order::Propose { .. } | Order::Hand { .. }) => true,
+            _ => false,
+        };
+        if makes_entries {
+            self.unjudged.extend(TABLE_KEYS.map(Bytes::from));
+        }
+    }
+
     /// The start or the end of an operation, if the event is one.
     pub(super) fn observe(&mut self, system: SystemId, event: &Event) -> Option<Observed> {
         let EventKind::Program {

@@ -7,7 +7,7 @@ mod timeline;
 
 pub use causes::{Causes, ChainEnd};
 pub use filter::{EventClass, EventFilter, FilteredEvents};
-pub(crate) use raft_steps::{is_notable, is_of_raft};
+pub(crate) use raft_steps::{is_hand_made, is_notable, is_of_raft};
 pub use timeline::{MarkKind, MarkedAction, Timeline, TimelineCut, TimelineMark, TimelineSpan};
 
 use std::collections::VecDeque;

@@ -1,12 +1,13 @@
 //! Which events form a Raft step that changes or decides something.
 //!
-//! The world marks the first and the last event of everything that a node of etcd or Consul does in response to one
+//! The world marks the first and the last event of everything that a node with a Raft log does in response to one
 //! input. Whether such a step matters follows from its events alone, so a search for one needs no frame.
 
 use std::ops::Range;
 
 use glassraft_base::{NodeId, TimerKind};
-use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Note, Packet};
+use glassraft_raft::Order;
+use glassraft_world::{Action, Event, EventId, EventKind, MessageKind, NodeEvent, Note, Packet};
 
 use super::Trace;
 
@@ -46,6 +47,11 @@ pub(crate) fn is_of_raft(packet: &Packet) -> bool {
     packet.label == 0
 }
 
+/// Whether an action hands a node a message.
+pub(crate) fn is_hand_made(action: &Action) -> bool {
+    matches!(Order::of(action), Some(Order::Hand { .. }))
+}
+
 /// Whether the events of a node's step change or decide something.
 pub(crate) fn is_notable<'a>(node: NodeId, mut events: impl Iterator<Item = &'a Event>) -> bool {
     // The term of the leader whose message the node answers.
@@ -69,6 +75,7 @@ pub(crate) fn is_notable<'a>(node: NodeId, mut events: impl Iterator<Item = &'a 
         is_noted
             || match &event.kind {
                 EventKind::Node { event: inner, .. } => is_change(inner),
+                EventKind::Acted { action, .. } => action.is_order(),
                 EventKind::Sent { packet, .. } => is_order(packet) || is_refusal(packet),
                 EventKind::Delivered { packet, .. } => is_order(packet) || is_decisive(packet),
                 _ => false,

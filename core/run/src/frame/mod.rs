@@ -17,6 +17,7 @@ mod logs;
 mod merge;
 mod news;
 mod node;
+mod paper_raft;
 mod programs;
 mod progress;
 mod report;
@@ -47,6 +48,7 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::{self, MemberInfo, Response};
 use glassraft_base::{BrokenRules, Micros, NodeId, NodeOptions, RequestId, Role};
+use glassraft_raft::Settings;
 use glassraft_world::{
     Action, Event, EventId, EventKind, Exercise, LossReason, MessageFault, NodeEvent, Packet,
     PeerProgress, ProgramEvent, StreamEvent, Topology, Workload,
@@ -124,6 +126,10 @@ pub struct Frame {
     newly_broken: BrokenRules,
     /// The progress of each leader, as of the end of its last step.
     progress: Rc<BTreeMap<NodeId, Rc<[PeerProgress]>>>,
+    /// The settings of the paper's Raft.
+    raft_settings: Settings,
+    /// The event in which its nodes were given a table to start from.
+    loaded_at: Option<EventId>,
 }
 
 impl Frame {
@@ -154,6 +160,8 @@ impl Frame {
             last_original: None,
             newly_broken: BrokenRules::default(),
             progress: Rc::default(),
+            raft_settings: Settings::default(),
+            loaded_at: None,
         }
     }
 
@@ -397,6 +405,7 @@ impl Frame {
                 let nodes: Vec<NodeId> = self.nodes.iter().map(|node| node.node).collect();
                 Rc::make_mut(&mut self.links).partition(&nodes, groups);
             }
+            Action::StartProgram { .. } => self.apply_order(id, action),
             Action::Heal => Rc::make_mut(&mut self.links).heal(),
             Action::Workload { workload } => {
                 if workload.exercise == Some(Exercise::Broadcast) {

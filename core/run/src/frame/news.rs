@@ -26,6 +26,9 @@ impl Frame {
             MessageKind::Append | MessageKind::Heartbeat => {
                 return self.news_of_leader(packet, receiver);
             }
+            MessageKind::AppendResponse if self.is_heartbeat(packet) => self
+                .progress(packet.to, packet.from)
+                .is_some_and(|known| u64::from(packet.index) > known.match_index()),
             MessageKind::AppendResponse => {
                 packet.reject
                     || receiver.role() == Some(Role::Leader)
@@ -57,6 +60,13 @@ impl Frame {
             MessageKind::Heartbeat => packet.commit.into(),
             _ => u64::from(packet.commit).min(last),
         };
+        // In the paper's Raft, a heartbeat can fail the consistency check, and then starts a repair.
+        let is_rejected = receiver.has_paper_raft()
+            && (term(receiver, before).unwrap_or(0) != u64::from(packet.log_term)
+                || receiver.term > packet.term.into());
+        if is_rejected {
+            return receiver.role().map(|_| News::Other);
+        }
         let hears = receiver.role().is_some() && packet.label == 0;
         (hears && known > receiver.commit).then_some(News::Commit)
     }

@@ -190,6 +190,13 @@ impl Run {
         Some(member.view())
     }
 
+    /// What a node of the paper's Raft really holds, for tests that compare a frame with it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn real_raft_node(&self, node: NodeId) -> Option<glassraft_raft::LoadedNode> {
+        glassraft_raft::inspect(self.world.program(node)?)
+    }
+
     /// The progress that a leader really holds, by ascending peer, for tests that compare a frame with it.
     #[doc(hidden)]
     #[must_use]

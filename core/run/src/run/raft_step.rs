@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::events::{is_notable, is_of_raft};
+use crate::events::{is_hand_made, is_notable, is_of_raft};
 use crate::{Frame, NodeFrame};
 use glassraft_base::{Micros, NodeId, Role, TimerKind};
 use glassraft_world::{
@@ -34,14 +34,15 @@ pub enum RaftTrigger {
     Other,
 }
 
-/// What a node of etcd or Consul did in response to one input.
+/// What a node with a Raft log did in response to one input.
 ///
 /// Only steps that change or decide something count:
 /// - the node starts or stops, or its election or CheckQuorum timer expires;
 /// - its term, role, leader, vote, log, commitIndex, lastApplied or configuration changes, or its progress for a peer;
 /// - it sends or receives entries, a snapshot or the order to start an election;
 /// - it receives a vote request, a vote or a rejection;
-/// - it rejects a leader's message.
+/// - it rejects a leader's message;
+/// - it follows an order of the user, or receives a hand-made message.
 ///
 /// So neither an idle heartbeat is a step, nor a sync that merely lets the [waiting](Self::waiting) messages leave.
 #[derive(Clone, Debug, PartialEq)]
@@ -153,6 +154,7 @@ impl OpenStep {
             EventKind::Delivered { packet, .. } if is_of_raft(packet) => {
                 event.message().map(RaftTrigger::Message)
             }
+            EventKind::Acted { action, .. } if is_hand_made(action) => None,
             EventKind::Acted { action, .. } => Some(RaftTrigger::Action(Rc::clone(action))),
             EventKind::Node { event: inner, .. } => match inner {
                 NodeEvent::TimedOut(timer) => Some(RaftTrigger::Timeout(*timer)),
@@ -180,6 +182,7 @@ impl OpenStep {
             let is_copy = cause.is_some_and(|cause| cause.message() == event.message());
             if let EventKind::Sent { packet, .. } = &event.kind
                 && is_of_raft(packet)
+                && packet.from == self.before.node
                 && !is_copy
             {
                 sent.extend(event.message());

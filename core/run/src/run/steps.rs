@@ -35,7 +35,7 @@ pub enum StepKind {
 pub enum StepBy {
     /// Events of a kind.
     Kind(StepKind),
-    /// The [steps of Raft](crate::RaftStep) that change or decide something. Only etcd and Consul have them.
+    /// The [steps of Raft](crate::RaftStep) that change or decide something. Only the systems with a Raft log have them.
     Raft,
 }
 
@@ -178,7 +178,7 @@ fn is_new_message(trace: &Trace, id: EventId, event: &Event) -> bool {
 fn is_repetition(trace: &Trace, sent: EventId, packet: &Packet) -> bool {
     let before = sent.0.checked_sub(1).and_then(|id| trace.get(EventId(id)));
     let is_same = |event: &Event| matches!(&event.kind, EventKind::Sent { packet: other, .. } if other == packet);
-    if packet.kind.is_heartbeat() || before.is_some_and(is_same) {
+    if trace.system().is_heartbeat(packet) || before.is_some_and(is_same) {
         return true;
     }
     let trigger = trace.get(trace.trigger(sent));

@@ -66,7 +66,8 @@ pub(super) fn random_actions(
             let change = random_clock_change(random);
             ("clocks", vec![Action::Clock { node, change }])
         }
-        // What follows is for Raft and etcd. The clients of other systems are those of the workload.
+        62..66 if system == SystemId::Raft => ("elections", vec![Action::Campaign { node }]),
+        // What follows is for etcd. The clients of other systems are those of the workload.
         _ if system != SystemId::Etcd => ("pauses", Vec::new()),
         62..68 => ("changes of membership", random_membership(random, run, ask)),
         68..70 => ("elections", vec![Action::Campaign { node }]),

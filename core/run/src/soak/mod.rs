@@ -35,7 +35,8 @@ use rand_pcg::Pcg32;
 use crate::check::{Linearizability, RunObserver};
 use crate::{Recording, Run};
 use glassraft_base::etcd_api::StreamResponse;
-use glassraft_base::{BrokenRule, BrokenRules, Micros, NodeId, Role};
+use glassraft_base::{BrokenRule, BrokenRules, Micros, NodeId, NodeOptions, Role};
+use glassraft_raft::{Order, Setting};
 use glassraft_redis::Process;
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{
@@ -115,6 +116,11 @@ pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
     let mut random = Pcg32::new(seed, RANDOM_STREAM);
     let mut setup = match options.system {
         SystemId::Etcd => random_setup(&mut random, options.nodes),
+        SystemId::Raft => Setup {
+            system: SystemId::Raft,
+            options: NodeOptions::default(),
+            ..random_setup(&mut random, options.nodes)
+        },
         other => random_setup_of(other, &mut random, options.nodes),
     };
     setup.options.broken_rules = options.broken_rules;
@@ -130,7 +136,7 @@ pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
         workload: random_workload(&mut random),
     };
     judged.run.act(workload).expect("the workload is valid");
-    for action in preparations(options.system, judged.run.setup().nodes) {
+    for action in preparations(options.system, judged.run.setup().nodes, &mut random) {
         judged.run.act(action).expect("the node is up");
     }
     let mut disturbances = BTreeMap::new();
@@ -293,8 +299,16 @@ fn random_setup_of(system: SystemId, random: &mut Pcg32, nodes: Option<u8>) -> S
     setup
 }
 
-/// What makes a failover so fast that it happens between two disturbances.
-fn preparations(system: SystemId, nodes: u8) -> Vec<Action> {
+/// Chooses a variant of the paper's Raft, and makes a failover of Redis so fast that it happens between two disturbances.
+fn preparations(system: SystemId, nodes: u8, random: &mut Pcg32) -> Vec<Action> {
+    if system == SystemId::Raft {
+        let settings = [
+            Setting::NoOp(random.gen_range(0..2) == 0),
+            Setting::FastBackUp(random.gen_range(0..2) == 0),
+            Setting::MaxEntries((random.gen_range(0..4) == 0).then_some(1)),
+        ];
+        return settings.map(|setting| Order::Set(setting).action()).into();
+    }
     if system != SystemId::Redis {
         return Vec::new();
     }

@@ -177,6 +177,7 @@ fn system_number(system: SystemId) -> u64 {
         SystemId::ZooKeeper => 2,
         SystemId::Consul => 3,
         SystemId::Maelstrom => 4,
+        SystemId::Raft => 5,
     }
 }
 

@@ -4,8 +4,8 @@ use crate::action_error::{ensure, ensure_valid};
 use crate::network::{MAX_MESSAGES, Transmission};
 use crate::setup::MAX_DURATION_US;
 use crate::simulation::{System, World};
-use crate::{ActionError, EventId, EventKind, LossReason, MessageFault, Slot};
-use glassraft_base::Micros;
+use crate::{ActionError, EventId, EventKind, LossReason, Message as _, MessageFault, Slot};
+use glassraft_base::{Micros, NodeId};
 
 impl<S: System> World<S> {
     pub(crate) fn check_message_fault(
@@ -33,12 +33,27 @@ impl<S: System> World<S> {
             }
             MessageFault::Duplicate => {
                 ensure(!is_held, ActionError::MessageHeld(sent))?;
-                ensure(
-                    !network.is_full(),
-                    ActionError::TooManyMessages(MAX_MESSAGES),
-                )
+                self.check_room_for_message()
             }
         }
+    }
+
+    /// Checks whether the network can take a message that the user makes.
+    ///
+    /// # Errors
+    /// The limit of messages in flight is reached.
+    pub fn check_room_for_message(&self) -> Result<(), ActionError> {
+        let is_full = self.environment.network.is_full();
+        ensure(!is_full, ActionError::TooManyMessages(MAX_MESSAGES))
+    }
+
+    /// Delivers a hand-made message now, even over a cut link. The network must have room for it.
+    pub fn hand_over(&mut self, from: NodeId, to: NodeId, message: &mut S::Message) {
+        let environment = &mut self.environment;
+        let slot = environment.network.next_slot();
+        let transmission = Transmission::undisturbed(environment.now);
+        environment.send_message(message.packet(from, to), &transmission, message);
+        self.deliver_message(to, slot);
     }
 
     pub(crate) fn apply_message_fault(&mut self, sent: EventId, fault: MessageFault) {

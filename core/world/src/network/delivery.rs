@@ -147,6 +147,14 @@ impl<S: Parts> Environment<S> {
         }
     }
 
+    pub(crate) fn send_and_drop(&mut self, packet: Packet, message: &mut S::Message) {
+        let transmission = Transmission {
+            outcome: TransmissionOutcome::LostAtSend(LossReason::Dropped),
+            ..Transmission::undisturbed(self.now)
+        };
+        self.send_message(packet, &transmission, message);
+    }
+
     /// Sends a message. It is moved out of `message`, unless it is lost at once.
     #[cold]
     pub(crate) fn send_message(

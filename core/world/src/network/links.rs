@@ -242,7 +242,7 @@ impl Links {
         self.links[index(from, to)].latency
     }
 
-    pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+    pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts[from.index()] >> to.index() & 1 == 1
     }
 

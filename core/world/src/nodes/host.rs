@@ -190,6 +190,12 @@ impl<S: Parts> NodeHost<'_, S> {
         }
     }
 
+    /// Sends a message that the user has decided to drop.
+    pub fn send_and_drop(&mut self, to: NodeId, message: &mut S::Message) {
+        let packet = message.packet(self.node, to);
+        self.environment.send_and_drop(packet, message);
+    }
+
     /// Starts a disk write. [`Node::on_synced`] follows once it is durable. A node whose disk is full
     /// halts after the present call.
     pub fn start_write(&mut self) {

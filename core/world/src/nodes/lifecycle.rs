@@ -115,7 +115,7 @@ impl<S: System> World<S> {
     }
 
     /// Drops the backlog of a stopped node, and breaks the connections of its clients.
-    fn disconnect_node(&mut self, node: NodeId) {
+    pub fn disconnect_node(&mut self, node: NodeId) {
         let environment = &mut self.environment;
         let env = environment.node(node);
         env.up_since = None;

@@ -89,6 +89,15 @@ impl Promise {
                 Self::Availability,
                 Self::Linearizability,
             ],
+            SystemId::Raft => &[
+                Self::ElectionSafety,
+                Self::LeaderAppendOnly,
+                Self::LogMatching,
+                Self::LeaderCompleteness,
+                Self::StateMachineSafety,
+                Self::PersistentVote,
+                Self::Linearizability,
+            ],
             SystemId::Consul => &[
                 Self::ElectionSafety,
                 Self::StateMachineSafety,
@@ -102,7 +111,10 @@ impl Promise {
     /// ZooKeeper promises that writes are linearizable, but its servers read their own copies.
     #[must_use]
     pub fn is_made_by(self, system: SystemId) -> bool {
-        let is_linearizable = matches!(system, SystemId::Etcd | SystemId::Maelstrom);
+        let is_linearizable = matches!(
+            system,
+            SystemId::Etcd | SystemId::Raft | SystemId::Maelstrom
+        );
         is_linearizable || self != Self::Linearizability
     }
 

@@ -20,6 +20,6 @@ pub(super) fn own(system: SystemId) -> &'static [Claim] {
         SystemId::Redis => redis::CLAIMS,
         SystemId::ZooKeeper => zookeeper::CLAIMS,
         SystemId::Consul => consul::CLAIMS,
-        SystemId::Etcd | SystemId::Maelstrom => &[],
+        SystemId::Etcd | SystemId::Raft | SystemId::Maelstrom => &[],
     }
 }

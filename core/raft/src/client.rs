@@ -1,0 +1,432 @@
+//! The clients of §8: the program `kv`, and the clients of the workload.
+//!
+//! A client numbers its commands. It sends each to its own node first, and follows that node's hint to the leader. If
+//! no response comes, it sends the command again, with the same number, to the next node. A client sits beside its
+//! node, so it reaches only the nodes that its node can reach.
+
+use std::collections::VecDeque;
+
+use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_world::{
+    Environment, EventKind, KeyAccess, Node as _, Outcome, ProgramEvent, ProgramHandler,
+    ScheduledEvent, World,
+};
+
+use crate::PaperRaft;
+use crate::store::{Command, MAX_TEXT_BYTES, Proposal, Response};
+
+pub(crate) const PROGRAM: &str = "kv";
+
+const USAGE: &str = "the commands are `put KEY VALUE', `get KEY', `append KEY VALUE' and `del KEY'";
+
+/// What `get` prints for a key that does not exist. Values are printed in quotes.
+const NO_VALUE: &str = "(nil)";
+
+/// The maximum number of lines that wait until a command has ended.
+const MAX_TYPED: usize = 1_000;
+
+/// The exit status after Ctrl-C.
+const INTERRUPTED: i32 = 130;
+
+/// A command on its way to a node.
+#[derive(Debug)]
+pub(crate) struct ClientRequest {
+    pub(crate) program: RequestId,
+    pub(crate) proposal: Proposal,
+}
+
+/// What a node tells a client about the command with this serial number.
+#[derive(Debug)]
+pub(crate) struct Heard {
+    pub(crate) from: NodeId,
+    pub(crate) serial: u64,
+    pub(crate) answer: Answer,
+}
+
+#[derive(Debug)]
+pub(crate) enum Answer {
+    Applied(Response),
+    /// The node does not lead, and names the leader if it knows one.
+    NotLeader(Option<NodeId>),
+}
+
+/// The time for a client to go on, unless it has set a newer timer since.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Timer {
+    program: RequestId,
+    number: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    /// It reads one line after another.
+    Session,
+    /// It ends after the command that it was started with.
+    Single,
+    /// It sends one command for this client of the workload.
+    Workload(u32),
+}
+
+/// A command without a response so far.
+#[derive(Debug)]
+struct Call {
+    command: Command,
+    gives_up_at: Micros,
+    /// The node that was asked last, or that is to be asked when the timer expires.
+    server: NodeId,
+    is_sent: bool,
+    /// Whether the last node was only a hint of the one before.
+    is_redirected: bool,
+}
+
+/// A running client.
+#[derive(Debug)]
+pub(crate) struct Client {
+    name: String,
+    kind: Kind,
+    serial: u64,
+    call: Option<Call>,
+    typed: VecDeque<Vec<String>>,
+    /// The number of its newest timer.
+    timer: u64,
+}
+
+/// What all clients know of the cluster.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Cluster {
+    pub(crate) nodes: u8,
+    /// How long a client waits for a response.
+    pub(crate) patience_us: Micros,
+}
+
+impl Cluster {
+    fn after(self, node: NodeId) -> NodeId {
+        NodeId::new(node.number() % self.nodes + 1).unwrap_or(node)
+    }
+
+    /// How long a client waits before it tries another node, if it has no fresh hint.
+    fn pause_us(self) -> Micros {
+        self.patience_us / 10
+    }
+}
+
+type Env = Environment<PaperRaft>;
+
+/// The words of a line. Quotes keep blanks in a word.
+pub(crate) fn split_line(line: &str) -> Result<Vec<String>, String> {
+    let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
+    for character in line.chars() {
+        match (quote, character) {
+            (None, '"' | '\'') if word.is_none() => {
+                (quote, word) = (Some(character), Some(String::new()));
+            }
+            (None, _) if character.is_whitespace() => words.extend(word.take()),
+            _ if quote == Some(character) => quote = None,
+            _ => word.get_or_insert_default().push(character),
+        }
+    }
+    words.extend(word);
+    match quote {
+        Some(quote) => Err(format!("Error: the closing {quote} is missing")),
+        None => Ok(words),
+    }
+}
+
+fn parse(words: &[String]) -> Result<Command, String> {
+    if words.iter().any(|word| word.len() > MAX_TEXT_BYTES) {
+        return Err(too_long());
+    }
+    let name = words.first().map_or("", String::as_str);
+    Ok(match (name, words.get(1..).unwrap_or_default()) {
+        ("put", [key, value]) => Command::Put(key.clone(), value.clone()),
+        ("append", [key, value]) => Command::Append(key.clone(), value.clone()),
+        ("get", [key]) => Command::Get(key.clone()),
+        ("del", [key]) => Command::Del(key.clone()),
+        ("put" | "append", _) => return Err(format!("Error: {name} takes a key and a value")),
+        ("get" | "del", _) => return Err(format!("Error: {name} takes a key")),
+        _ => return Err(format!("Error: unknown command `{name}'; {USAGE}")),
+    })
+}
+
+fn too_long() -> String {
+    format!("Error: a key or a value can have at most {MAX_TEXT_BYTES} bytes")
+}
+
+/// What a command does, for the checks.
+pub(crate) fn operation(words: &[String]) -> Option<KeyAccess> {
+    Some(match parse(words).ok()? {
+        Command::Get(key) => KeyAccess::Read(key),
+        Command::Put(key, value) => KeyAccess::Write(key, value),
+        Command::Del(key) | Command::Append(key, _) => KeyAccess::OtherWrite(Some(key)),
+    })
+}
+
+/// The value in what `get` has printed.
+pub(crate) fn value(printed: &str) -> Option<String> {
+    Some(printed.strip_prefix('"')?.strip_suffix('"')?.to_owned())
+}
+
+impl ProgramHandler<PaperRaft> for Client {
+    const NAMES: &'static [&'static str] = &[PROGRAM];
+
+    fn start(world: &mut World<PaperRaft>, id: RequestId, node: NodeId, words: Vec<String>) {
+        let is_session = words.len() == 1;
+        let kind = if is_session {
+            Kind::Session
+        } else {
+            Kind::Single
+        };
+        let client = Client::new(id.0.to_string(), kind, 0);
+        launch(&mut world.environment, id, node, client, &words);
+        if is_session {
+            prompt(&mut world.environment, id, node);
+        } else {
+            let timeout_us = world.setup.options.request_timeout_us();
+            begin(world, id, &words[1..], timeout_us);
+        }
+    }
+
+    fn read_line(world: &mut World<PaperRaft>, id: RequestId, words: Vec<String>) {
+        let Some(program) = world.environment.programs.get_mut(id) else {
+            return;
+        };
+        let client = &mut program.state;
+        if !words.is_empty() && client.typed.len() < MAX_TYPED {
+            client.typed.push_back(words);
+        }
+        if client.call.is_none() {
+            go_on(world, id);
+        }
+    }
+
+    fn interrupt(world: &mut World<PaperRaft>, id: RequestId) {
+        end(&mut world.environment, id, INTERRUPTED);
+    }
+
+    fn end(world: &mut World<PaperRaft>, id: RequestId, exit: i32) {
+        end(&mut world.environment, id, exit);
+    }
+
+    fn hear(env: &mut Env, id: RequestId, heard: Heard) {
+        let cluster = env.clients;
+        let Some(program) = env.programs.get_mut(id) else {
+            return;
+        };
+        let (node, client) = (program.node, &mut program.state);
+        let is_current = client.serial == heard.serial;
+        let is_cut = node != heard.from && env.network.links.is_cut(heard.from, node);
+        let Some(call) = client.call.as_mut().filter(|_| is_current && !is_cut) else {
+            return;
+        };
+        match heard.answer {
+            Answer::Applied(response) => {
+                let (text, outcome) = match response {
+                    Response::Done => ("OK".to_owned(), Outcome::Done),
+                    Response::Value(None) => (NO_VALUE.to_owned(), Outcome::Done),
+                    Response::Value(Some(value)) => (format!("\"{value}\""), Outcome::Done),
+                    Response::TooLong => (too_long(), Outcome::Refused),
+                };
+                finish(env, id, text, outcome);
+            }
+            Answer::NotLeader(hint) if call.is_sent && call.server == heard.from => {
+                // Hints can be out of date and lead in a circle, so only the first is followed at once.
+                let is_fresh = hint.is_some() && !call.is_redirected;
+                call.server = hint.unwrap_or(cluster.after(heard.from));
+                (call.is_sent, call.is_redirected) = (false, hint.is_some());
+                if let Some(leader) = hint {
+                    remark(env, id, format!("-> redirected to {leader}"));
+                }
+                set_timer(env, id, if is_fresh { 0 } else { cluster.pause_us() });
+            }
+            Answer::NotLeader(_) => {}
+        }
+    }
+
+    fn catch_up(world: &mut World<PaperRaft>, id: RequestId) {
+        let program = world.environment.programs.get(id);
+        if let Some(program) = program {
+            let is_sent = program.state.call.as_ref().is_some_and(|call| call.is_sent);
+            let patience_us = world.environment.clients.patience_us;
+            let delay_us = if is_sent { patience_us } else { 0 };
+            set_timer(&mut world.environment, id, delay_us);
+        }
+    }
+}
+
+impl Client {
+    fn new(name: String, kind: Kind, serial: u64) -> Self {
+        Self {
+            name,
+            kind,
+            serial,
+            call: None,
+            typed: VecDeque::new(),
+            timer: 0,
+        }
+    }
+}
+
+/// Begins the next command of a client of the workload, at the node whose turn it is.
+pub(crate) fn start_operation(world: &mut World<PaperRaft>, number: u32) {
+    let env = &mut world.environment;
+    let Some(operation) = env.workload.next_operation(number) else {
+        return;
+    };
+    env.cause = Some(operation.cause);
+    let turn = operation.sequence % u64::from(env.clients.nodes);
+    let Some(node) = NodeId::from_raft(turn + 1) else {
+        return;
+    };
+    let name = if operation.value.is_some() {
+        "put"
+    } else {
+        "get"
+    };
+    let mut words = vec![PROGRAM.to_owned(), name.to_owned(), operation.key];
+    words.extend(operation.value);
+    // The sequence begins after the client's number.
+    let earlier = operation.sequence - u64::from(number) - 1;
+    let client = Client::new(format!("c{number}"), Kind::Workload(number), earlier);
+    let id = env.programs.next_id();
+    launch(env, id, node, client, &words);
+    begin(world, id, &words[1..], operation.timeout_us);
+}
+
+pub(crate) fn on_timer(world: &mut World<PaperRaft>, timer: Timer) {
+    let program = world.environment.programs.get(timer.program);
+    if program.is_some_and(|it| !it.is_paused() && it.state.timer == timer.number) {
+        go_on(world, timer.program);
+    }
+}
+
+fn launch(env: &mut Env, id: RequestId, node: NodeId, client: Client, words: &[String]) {
+    env.emit_program(id, node, ProgramEvent::Started(words.into()));
+    env.programs.insert(id, node, client);
+}
+
+fn begin(world: &mut World<PaperRaft>, id: RequestId, words: &[String], timeout_us: Micros) {
+    let env = &mut world.environment;
+    let Some(node) = env.programs.get(id).map(|program| program.node) else {
+        return;
+    };
+    env.emit_program(id, node, ProgramEvent::Typed(words.into()));
+    match (parse(words), env.programs.get_mut(id)) {
+        (Ok(command), Some(program)) => {
+            program.state.serial += 1;
+            program.state.call = Some(Call {
+                command,
+                gives_up_at: env.now.saturating_add(timeout_us),
+                server: node,
+                is_sent: false,
+                is_redirected: false,
+            });
+            go_on(world, id);
+        }
+        (Err(error), _) => finish(env, id, error, Outcome::Refused),
+        (Ok(_), None) => {}
+    }
+}
+
+/// Sends the present command, for the first time or again, or else begins the next one.
+fn go_on(world: &mut World<PaperRaft>, id: RequestId) {
+    let env = &mut world.environment;
+    let cluster = env.clients;
+    let Some(program) = env.programs.get_mut(id) else {
+        return;
+    };
+    let (node, client) = (program.node, &mut program.state);
+    let Some(call) = &mut client.call else {
+        if let Some(words) = client.typed.pop_front() {
+            let timeout_us = world.setup.options.request_timeout_us();
+            begin(world, id, &words, timeout_us);
+        }
+        return;
+    };
+    if env.now >= call.gives_up_at {
+        let text = "Error: no response; the command may still take effect".to_owned();
+        return finish(env, id, text, Outcome::Unknown);
+    }
+    let is_retry = call.is_sent;
+    if is_retry {
+        (call.server, call.is_redirected) = (cluster.after(call.server), false);
+    }
+    let (server, serial) = (call.server, client.serial);
+    let is_cut = server != node && env.network.links.is_cut(node, server);
+    call.is_sent = !is_cut && world.members[server.index()].is_running();
+    if !call.is_sent {
+        call.server = cluster.after(server);
+        return set_timer(env, id, cluster.pause_us());
+    }
+    let proposal = Proposal {
+        origin: Some((client.name.clone(), serial)),
+        command: call.command.clone(),
+    };
+    if is_retry {
+        let text = format!("-> no response; sending request {serial} again, to {server}");
+        remark(env, id, text);
+    }
+    set_timer(env, id, cluster.patience_us);
+    let request = ClientRequest {
+        program: id,
+        proposal,
+    };
+    world.send_input(server, request);
+}
+
+/// Replaces the client's timer. It expires no later than the present command's deadline.
+fn set_timer(env: &mut Env, id: RequestId, delay_us: Micros) {
+    let Some(program) = env.programs.get_mut(id) else {
+        return;
+    };
+    let client = &mut program.state;
+    client.timer += 1;
+    let timer = Timer {
+        program: id,
+        number: client.timer,
+    };
+    let deadline = client.call.as_ref().map(|call| call.gives_up_at);
+    let left_us = deadline.map_or(Micros::MAX, |at| at.saturating_sub(env.now));
+    env.schedule_after(delay_us.min(left_us), ScheduledEvent::Client(timer));
+}
+
+/// Tells a user what the client does. The clients of the workload are silent.
+fn remark(env: &mut Env, id: RequestId, text: String) {
+    if let Some(program) = env.programs.get(id)
+        && !matches!(program.state.kind, Kind::Workload(_))
+    {
+        env.emit_output(id, program.node, text, None);
+    }
+}
+
+/// Prints the result of the present command.
+fn finish(env: &mut Env, id: RequestId, text: String, outcome: Outcome) {
+    let Some(program) = env.programs.get_mut(id) else {
+        return;
+    };
+    program.state.call = None;
+    let (node, kind) = (program.node, program.state.kind);
+    env.emit_output(id, node, text, Some(outcome));
+    if kind == Kind::Session {
+        prompt(env, id, node);
+        // A line may have been typed in the meantime.
+        set_timer(env, id, 0);
+    } else {
+        end(env, id, outcome.is_failure().into());
+    }
+}
+
+fn prompt(env: &mut Env, id: RequestId, node: NodeId) {
+    let text = format!("{PROGRAM}> ");
+    env.emit_program(id, node, ProgramEvent::Prompted(text.into()));
+}
+
+fn end(env: &mut Env, id: RequestId, exit: i32) {
+    let Some(program) = env.programs.remove(id) else {
+        return;
+    };
+    let (node, event) = (program.node, ProgramEvent::Ended(exit));
+    let ended = env.emit(EventKind::Program { id, node, event });
+    if let Kind::Workload(number) = program.state.kind {
+        env.end_operation(number, ended);
+    }
+}

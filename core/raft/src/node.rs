@@ -1,0 +1,182 @@
+//! A node, running or not, as the world calls it.
+
+use std::any::Any;
+
+use raft::eraftpb::{Entry, HardState};
+
+use glassraft_base::{Clock, HaltReason, Micros, NodeId};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Node, PeerProgress};
+
+use crate::PaperRaft;
+use crate::adjusted::{Adjusted, Log, empty_log};
+use crate::client::ClientRequest;
+use crate::order::LoadedNode;
+use crate::rpc::Rpc;
+use crate::server::{Host, Machine, Server};
+use crate::store::Proposal;
+
+/// A node. Exactly one of its two fields is set.
+pub(crate) struct RaftNode {
+    pub(crate) server: Option<Server>,
+    stopped: Option<(Machine, Log)>,
+}
+
+impl RaftNode {
+    /// Starts a node with an empty disk.
+    pub(crate) fn start(machine: Machine, host: &mut Host<'_>) -> Self {
+        let log = empty_log(machine.nodes);
+        let server = Server::start(machine, log, host);
+        server.end_step(host);
+        Self {
+            server: Some(server),
+            stopped: None,
+        }
+    }
+
+    /// The machine of a node that does not run.
+    pub(crate) fn stopped_machine(&mut self) -> Option<&mut Machine> {
+        self.stopped.as_mut().map(|(machine, _)| machine)
+    }
+
+    /// Lets a running node handle one input.
+    pub(crate) fn step(
+        &mut self,
+        host: &mut Host<'_>,
+        input: impl FnOnce(&mut Server, &mut Host<'_>),
+    ) {
+        let Some(server) = &mut self.server else {
+            return;
+        };
+        input(server, host);
+        if server.has_lost_committed_entries() {
+            self.halt(HaltReason::LogLost, host);
+        } else {
+            server.end_step(host);
+        }
+    }
+
+    /// Gives a node that has done nothing yet the disk and the memory of a table's row.
+    pub(crate) fn load(&mut self, row: &LoadedNode, host: &mut Host<'_>) {
+        let Some(server) = &mut self.server else {
+            return;
+        };
+        let entries = (1..).zip(&row.log).map(|(index, &term)| Entry {
+            index,
+            term,
+            data: Proposal::made_up(index, term).encode().into(),
+            ..Entry::default()
+        });
+        let mut entries: Vec<Entry> = entries.collect();
+        let mut log = empty_log(server.machine.nodes);
+        log.set_hard_state(HardState {
+            term: row.term,
+            vote: row.vote.map_or(raft::INVALID_ID, NodeId::raft_id),
+            commit: 0,
+        });
+        log.write(None, &mut entries, Vec::new(), &mut host.environment.pool);
+        log.sync(1, false);
+        let mut raft = Adjusted::new(server.machine.node, log);
+        raft.assume(row.commit, row.next_index.as_deref());
+        server.load(raft, host);
+        if row.is_down {
+            self.stop(0, host);
+        }
+    }
+
+    fn stop(&mut self, synced: usize, host: &mut Host<'_>) {
+        if let Some(server) = self.server.take() {
+            self.stopped = Some(server.crash(synced, host));
+        }
+    }
+
+    /// The log as the node sees it, or as its disk has it while it is down.
+    pub(crate) fn log(&self) -> Option<&Log> {
+        let running = self.server.as_ref().map(|server| server.raft.log());
+        running.or(self.stopped.as_ref().map(|(_, log)| log))
+    }
+}
+
+/// What a node of the world really holds, for tests that compare a frame with it; `None` for a node of another system.
+#[doc(hidden)]
+#[must_use]
+pub fn inspect(node: &dyn Any) -> Option<LoadedNode> {
+    let node: &RaftNode = node.downcast_ref()?;
+    let (log, server) = (node.log()?, node.server.as_ref());
+    let leader = server.filter(|server| server.is_leader());
+    Some(LoadedNode {
+        log: log.entries().iter().map(LogEntry::term).collect(),
+        term: log.hard_state().term,
+        vote: NodeId::from_raft(log.hard_state().vote),
+        commit: server.map_or(0, |server| server.raft.commit_index()),
+        next_index: leader.map(|leader| leader.progress().map(|of| of.next_index()).collect()),
+        is_down: server.is_none(),
+    })
+}
+
+impl Node<PaperRaft> for RaftNode {
+    fn is_running(&self) -> bool {
+        self.server.is_some()
+    }
+
+    fn progress(&self) -> Vec<PeerProgress> {
+        self.server.iter().flat_map(Server::progress).collect()
+    }
+
+    fn next_tick_us(&self) -> Micros {
+        let running = self.server.as_ref().map(|server| &server.machine);
+        let machine = running.or(self.stopped.as_ref().map(|(machine, _)| machine));
+        machine.map_or(0, |machine| machine.clock.tick_us())
+    }
+
+    fn tick(&mut self, clock: Clock, host: &mut Host<'_>) {
+        self.step(host, |server, host| {
+            server.machine.clock = clock;
+            server.tick(host);
+        });
+    }
+
+    fn set_clock(&mut self, clock: Clock, host: &mut Host<'_>) {
+        if let Some(server) = &mut self.server {
+            server.machine.clock = clock;
+            server.report_timer(host);
+        }
+    }
+
+    /// The timers count ticks, and the world adds those of a jump.
+    fn jump_clock(&mut self, _: Micros) {}
+
+    fn deliver(&mut self, from: NodeId, message: &mut Rpc, host: &mut Host<'_>) {
+        let rpc = std::mem::take(message);
+        self.step(host, |server, host| server.deliver(from, rpc, host));
+    }
+
+    fn receive(&mut self, request: ClientRequest, host: &mut Host<'_>) {
+        self.step(host, |server, host| server.serve(request, host));
+    }
+
+    fn on_synced(&mut self, writes: usize, is_lie: bool, host: &mut Host<'_>) {
+        self.step(host, |server, host| server.on_synced(writes, is_lie, host));
+    }
+
+    fn wake(&mut self, _: &mut Host<'_>) {}
+
+    fn crash(&mut self, synced: usize, host: &mut Host<'_>) {
+        self.stop(synced, host);
+        host.end_raft_step();
+    }
+
+    fn restart(&mut self, clock: Clock, host: &mut Host<'_>) {
+        if let Some((mut machine, log)) = self.stopped.take() {
+            machine.clock = clock;
+            self.server = Some(Server::start(machine, log, host));
+            host.end_raft_step();
+        }
+    }
+
+    fn wipe(&mut self) {
+        if let Some((machine, log)) = &mut self.stopped {
+            *log = empty_log(machine.nodes);
+        }
+    }
+}

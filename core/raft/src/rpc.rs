@@ -1,0 +1,139 @@
+//! The two calls of Figure 2 and their replies. Each is a datagram, so it can be lost, duplicated or overtaken.
+
+use raft::eraftpb::Entry;
+
+use glassraft_base::NodeId;
+use glassraft_world::{MessageKind, Packet, RaftMessage};
+
+/// The bytes of a message without entries, and those of an entry without its command.
+const HEADER_BYTES: u64 = 40;
+const ENTRY_BYTES: u64 = 16;
+
+/// A message between two nodes.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Rpc {
+    /// The sender's current term.
+    pub(crate) term: u64,
+    pub(crate) body: Body,
+}
+
+/// What a message says. A reply to AppendEntries names its request, as a real call would by its connection.
+#[derive(Clone, Debug)]
+pub(crate) enum Body {
+    RequestVote {
+        last_log_index: u64,
+        last_log_term: u64,
+    },
+    Vote {
+        is_granted: bool,
+    },
+    AppendEntries {
+        prev_log_index: u64,
+        prev_log_term: u64,
+        entries: Vec<Entry>,
+        leader_commit: u64,
+    },
+    /// The follower's log matches the leader's up to `last_index`, after a request with this many entries.
+    Accepted {
+        last_index: u64,
+        entries: usize,
+    },
+    Rejected {
+        prev_log_index: u64,
+        conflict: Option<Conflict>,
+    },
+}
+
+impl Default for Body {
+    fn default() -> Self {
+        Self::Vote { is_granted: false }
+    }
+}
+
+/// What a follower adds to a rejection for the fast back-up.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Conflict {
+    /// Its log ends before prevLogIndex (XLen).
+    TooShort { last_index: u64 },
+    /// Its entry at prevLogIndex has another term (XTerm), which begins at this index (XIndex).
+    OtherTerm { term: u64, first_index: u64 },
+}
+
+impl Conflict {
+    fn index_and_term(self) -> (u64, u64) {
+        match self {
+            Self::TooShort { last_index } => (last_index, 0),
+            Self::OtherTerm { term, first_index } => (first_index, term),
+        }
+    }
+}
+
+fn narrow(number: u64) -> u32 {
+    u32::try_from(number).unwrap_or(u32::MAX)
+}
+
+impl glassraft_world::Message for Rpc {
+    fn packet(&self, from: NodeId, to: NodeId) -> Packet {
+        let (kind, index, log_term) = match self.body {
+            Body::RequestVote {
+                last_log_index,
+                last_log_term,
+            } => (MessageKind::VoteRequest, last_log_index, last_log_term),
+            Body::Vote { .. } => (MessageKind::VoteResponse, 0, 0),
+            Body::AppendEntries {
+                prev_log_index,
+                prev_log_term,
+                ..
+            } => (MessageKind::Append, prev_log_index, prev_log_term),
+            Body::Accepted { last_index, .. } => (MessageKind::AppendResponse, last_index, 0),
+            Body::Rejected {
+                prev_log_index,
+                conflict,
+            } => {
+                let term = conflict.map_or(0, |conflict| conflict.index_and_term().1);
+                (MessageKind::AppendResponse, prev_log_index, term)
+            }
+        };
+        let (entries, commit) = match &self.body {
+            Body::AppendEntries {
+                entries,
+                leader_commit,
+                ..
+            } => (entries.len(), *leader_commit),
+            Body::Accepted { entries, .. } => (*entries, 0),
+            _ => (0, 0),
+        };
+        Packet {
+            kind,
+            from,
+            to,
+            reject: matches!(
+                self.body,
+                Body::Vote { is_granted: false } | Body::Rejected { .. }
+            ),
+            term: narrow(self.term),
+            index: narrow(index),
+            log_term: narrow(log_term),
+            commit: narrow(commit),
+            entries: u16::try_from(entries).unwrap_or(u16::MAX),
+            label: 0,
+        }
+    }
+
+    fn in_full(&self, packet: Packet) -> Option<RaftMessage> {
+        let Body::Rejected { conflict, .. } = self.body else {
+            return None;
+        };
+        let mut message = RaftMessage::from(packet);
+        message.reject_hint = Some(narrow(conflict?.index_and_term().0));
+        Some(message)
+    }
+
+    fn size(&self) -> u64 {
+        let Body::AppendEntries { entries, .. } = &self.body else {
+            return HEADER_BYTES;
+        };
+        let size = |entry: &Entry| ENTRY_BYTES + entry.data.len() as u64;
+        HEADER_BYTES + entries.iter().map(size).sum::<u64>()
+    }
+}

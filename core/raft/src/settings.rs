@@ -1,0 +1,129 @@
+//! The variants of the algorithm that courses use, and the switches with which a user takes over from the nodes.
+
+use std::fmt;
+
+/// A change of the [`Settings`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Setting {
+    /// Whether a new leader appends a no-op entry (§8).
+    NoOp(bool),
+    /// Whether a rejection lets the leader back up by a whole term, as in MIT's course 6.824.
+    FastBackUp(bool),
+    /// The maximum number of entries in one AppendEntries, 1 to 1000; `None` for as many as fit 64 KiB.
+    MaxEntries(Option<u32>),
+    /// Whether the election timers run. Without them, a node stands only when it is told to.
+    Timers(bool),
+    /// Whether leaders send AppendEntries by themselves, and not only when they are told to.
+    Sending(bool),
+}
+
+impl Setting {
+    /// Reads what [`Display`](fmt::Display) has written.
+    pub(crate) fn read(name: &str, value: &str) -> Option<Self> {
+        Some(match (name, value) {
+            ("no-op", "on" | "off") => Self::NoOp(value == "on"),
+            ("fast-back-up", "on" | "off") => Self::FastBackUp(value == "on"),
+            ("timers", "on" | "off") => Self::Timers(value == "on"),
+            ("sending", "on" | "off") => Self::Sending(value == "on"),
+            ("max-entries", "off") => Self::MaxEntries(None),
+            ("max-entries", _) => Self::MaxEntries(Some(value.parse().ok()?)),
+            _ => return None,
+        })
+    }
+}
+
+impl fmt::Display for Setting {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (name, is_on) = match *self {
+            Self::NoOp(is_on) => ("no-op", is_on),
+            Self::FastBackUp(is_on) => ("fast-back-up", is_on),
+            Self::Timers(is_on) => ("timers", is_on),
+            Self::Sending(is_on) => ("sending", is_on),
+            Self::MaxEntries(None) => ("max-entries", false),
+            Self::MaxEntries(Some(count)) => return write!(f, "max-entries {count}"),
+        };
+        write!(f, "{name} {}", if is_on { "on" } else { "off" })
+    }
+}
+
+/// The settings of a cluster. The default is Figure 2 as it is printed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Settings {
+    no_op: bool,
+    fast_back_up: bool,
+    max_entries: Option<u32>,
+    timers: bool,
+    sending: bool,
+}
+
+impl Default for Settings {
+    fn default() -> Self {
+        Self {
+            no_op: false,
+            fast_back_up: false,
+            max_entries: None,
+            timers: true,
+            sending: true,
+        }
+    }
+}
+
+impl Settings {
+    /// See [`Setting::NoOp`].
+    #[must_use]
+    pub fn no_op(self) -> bool {
+        self.no_op
+    }
+
+    /// See [`Setting::FastBackUp`].
+    #[must_use]
+    pub fn fast_back_up(self) -> bool {
+        self.fast_back_up
+    }
+
+    /// See [`Setting::MaxEntries`].
+    #[must_use]
+    pub fn max_entries(self) -> Option<u32> {
+        self.max_entries
+    }
+
+    /// See [`Setting::Timers`].
+    #[must_use]
+    pub fn timers(self) -> bool {
+        self.timers
+    }
+
+    /// See [`Setting::Sending`].
+    #[must_use]
+    pub fn sending(self) -> bool {
+        self.sending
+    }
+
+    /// These settings with one change.
+    #[must_use]
+    pub fn with(mut self, setting: Setting) -> Self {
+        match setting {
+            Setting::NoOp(is_on) => self.no_op = is_on,
+            Setting::FastBackUp(is_on) => self.fast_back_up = is_on,
+            Setting::MaxEntries(count) => self.max_entries = count,
+            Setting::Timers(is_on) => self.timers = is_on,
+            Setting::Sending(is_on) => self.sending = is_on,
+        }
+        self
+    }
+
+    /// The changes that lead from the default to these settings.
+    #[must_use]
+    pub fn changes(self) -> Vec<Setting> {
+        let all = [
+            Setting::NoOp(self.no_op),
+            Setting::FastBackUp(self.fast_back_up),
+            Setting::MaxEntries(self.max_entries),
+            Setting::Timers(self.timers),
+            Setting::Sending(self.sending),
+        ];
+        let is_change = |setting: &Setting| Self::default().with(*setting) != Self::default();
+        all.into_iter().filter(is_change).collect()
+    }
+}

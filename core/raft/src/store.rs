@@ -1,0 +1,171 @@
+//! The state machine: a key-value store that executes each command of a client once (§8).
+
+use std::fmt;
+use std::rc::Rc;
+
+use imbl::OrdMap;
+use serde::{Deserialize, Serialize};
+
+use glassraft_base::{Fact, NodeContents, wording};
+use glassraft_world::raft_log::LogEntry;
+
+/// The maximum length of a key or a value.
+pub(crate) const MAX_TEXT_BYTES: usize = 4_096;
+
+/// The keys that the entries of a table write, as in the paper's figures.
+pub const TABLE_KEYS: [&str; 3] = ["x", "y", "z"];
+
+/// What a client asks of the store.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) enum Command {
+    Put(String, String),
+    Get(String),
+    Del(String),
+    /// Unlike the others, it has another effect when it is executed twice.
+    Append(String, String),
+}
+
+impl fmt::Display for Command {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Put(key, value) => write!(f, "put {key} {value}"),
+            Self::Get(key) => write!(f, "get {key}"),
+            Self::Del(key) => write!(f, "del {key}"),
+            Self::Append(key, value) => write!(f, "append {key} {value}"),
+        }
+    }
+}
+
+/// The result of a command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Response {
+    Done,
+    Value(Option<Rc<str>>),
+    /// The value would exceed [`MAX_TEXT_BYTES`], so nothing has changed.
+    TooLong,
+}
+
+/// What an entry of the log holds, unless it is a no-op entry.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Proposal {
+    /// The client and its serial number for this command; `None` in the entries of a table.
+    pub(crate) origin: Option<(String, u64)>,
+    pub(crate) command: Command,
+}
+
+impl Proposal {
+    /// The command of an entry of which only index and term are known. By Log Matching, these two decide it.
+    pub(crate) fn made_up(index: u64, term: u64) -> Self {
+        let key = TABLE_KEYS[(index.saturating_sub(1) % 3) as usize];
+        Self {
+            origin: None,
+            command: Command::Put(key.to_owned(), format!("{index}.{term}")),
+        }
+    }
+
+    pub(crate) fn encode(&self) -> Vec<u8> {
+        serde_json::to_vec(self).expect("texts and numbers can be written as JSON")
+    }
+
+    pub(crate) fn of(entry: &LogEntry) -> Option<Self> {
+        serde_json::from_slice(entry.data()).ok()
+    }
+}
+
+/// An entry of the log, as events show it.
+pub(crate) fn shown(entry: &LogEntry) -> LogEntry {
+    let proposal = Proposal::of(entry);
+    let text = proposal.map_or_else(|| "noop".to_owned(), |known| known.command.to_string());
+    LogEntry::command(entry.index(), entry.term(), text)
+}
+
+/// The state machine of a node. Copies share what does not change.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct RaftContents {
+    keys: OrdMap<Rc<str>, Rc<str>>,
+    /// The latest serial number of each client, and the response to it.
+    clients: OrdMap<Rc<str>, (u64, Response)>,
+}
+
+impl RaftContents {
+    /// The keys with their values, in ascending order.
+    pub fn keys(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.keys.iter().map(|(key, value)| (&**key, &**value))
+    }
+
+    /// Each client with the serial number of its latest command that was executed.
+    pub fn serial_numbers(&self) -> impl Iterator<Item = (&str, u64)> {
+        let clients = self.clients.iter();
+        clients.map(|(client, (serial, _))| (&**client, *serial))
+    }
+
+    /// Applies a committed entry. A client that got no response sends its command again, so the log can have it twice.
+    /// Only here, in the order of the log, can every node tell which of the two is the duplicate.
+    pub(crate) fn apply(&mut self, proposal: &Proposal) -> Option<Response> {
+        let Some((client, serial)) = &proposal.origin else {
+            return Some(self.execute(&proposal.command));
+        };
+        match self.clients.get(client.as_str()) {
+            Some((latest, response)) if latest == serial => return Some(response.clone()),
+            // The client has gone on to a later command.
+            Some((latest, _)) if latest > serial => return None,
+            _ => {}
+        }
+        let response = self.execute(&proposal.command);
+        let latest = (*serial, response.clone());
+        self.clients.insert(client.as_str().into(), latest);
+        Some(response)
+    }
+
+    fn execute(&mut self, command: &Command) -> Response {
+        match command {
+            Command::Get(key) => Response::Value(self.keys.get(key.as_str()).cloned()),
+            Command::Put(key, value) => {
+                self.keys.insert(key.as_str().into(), value.as_str().into());
+                Response::Done
+            }
+            Command::Del(key) => {
+                self.keys.remove(key.as_str());
+                Response::Done
+            }
+            Command::Append(key, end) => {
+                let value: Rc<str> = (self.value(key).unwrap_or_default() + end).into();
+                if value.len() > MAX_TEXT_BYTES {
+                    return Response::TooLong;
+                }
+                self.keys.insert(key.as_str().into(), Rc::clone(&value));
+                Response::Value(Some(value))
+            }
+        }
+    }
+}
+
+impl NodeContents for RaftContents {
+    fn summary(&self) -> String {
+        format!("keys={} clients={}", self.keys.len(), self.clients.len())
+    }
+
+    fn facts(&self, max: usize) -> Vec<Fact> {
+        let keys = self.keys().take(max);
+        let keys = keys.map(|(key, value)| Fact::new(wording!("Keys"), key, value));
+        let clients = self.serial_numbers().take(max).map(|(client, serial)| {
+            let name = wording!("client {name}", name = client);
+            let value = wording!("request {number}", number = serial.to_string());
+            Fact::new(wording!("Clients"), name, value)
+        });
+        keys.chain(clients).collect()
+    }
+
+    fn value(&self, key: &str) -> Option<String> {
+        self.keys.get(key).map(ToString::to_string)
+    }
+
+    fn is_ready(&self) -> bool {
+        true
+    }
+
+    fn equals(&self, other: &dyn NodeContents) -> bool {
+        let other: &dyn std::any::Any = other;
+        other.downcast_ref() == Some(self)
+    }
+}

@@ -1,0 +1,84 @@
+//! The whole system, as the world calls it.
+
+use glassraft_base::{Clock, NodeId};
+use glassraft_world::raft_log::EntryPool;
+use glassraft_world::{Action, ActionError, Parts, Setup, System, World, ensure_valid};
+
+use crate::PaperRaft;
+use crate::client::{self, Client, ClientRequest, Cluster, Heard, Timer};
+use crate::node::RaftNode;
+use crate::operator;
+use crate::order::Order;
+use crate::rpc::Rpc;
+use crate::server::{Host, Machine};
+
+impl Parts for PaperRaft {
+    type Node = RaftNode;
+    type Message = Rpc;
+    type Clients = Cluster;
+    type Program = Client;
+    type Heard = Heard;
+    type Pool = EntryPool;
+    type ClientMessage = ClientRequest;
+    type Timer = Timer;
+}
+
+impl System for PaperRaft {
+    fn new_clients(_: u64) -> Cluster {
+        Cluster::default()
+    }
+
+    fn start_node(
+        node: NodeId,
+        setup: &Setup,
+        seed: u64,
+        clock: Clock,
+        host: &mut Host<'_>,
+    ) -> RaftNode {
+        host.environment.clients = Cluster {
+            nodes: setup.nodes,
+            patience_us: setup.options.election_timeout_us(),
+        };
+        RaftNode::start(Machine::new(node, setup, seed, clock), host)
+    }
+
+    fn check(world: &World<Self>, action: &Action) -> Result<(), ActionError> {
+        match action {
+            Action::Campaign { node } => operator::check_candidate(world, *node),
+            Action::ElectionTimeout { node, ticks } => {
+                let least = operator::active(world, *node)?.machine.election_ticks;
+                ensure_valid(
+                    (least..2 * least).contains(ticks),
+                    "an election timeout",
+                    "at least election_ticks and less than twice that",
+                )
+            }
+            _ => {
+                let order = Order::of(action).ok_or(ActionError::NotSupported)?;
+                operator::check(world, action.node(), &order)
+            }
+        }
+    }
+
+    fn execute(world: &mut World<Self>, action: &Action) {
+        if let Some(order) = Order::of(action) {
+            return operator::execute(world, action.node(), order);
+        }
+        let (member, mut host) = world.member_and_host(action.node());
+        member.step(&mut host, |server, host| match action {
+            Action::ElectionTimeout { ticks, .. } => server.set_timeout(*ticks, host),
+            _ => server.stand(|_| true, host),
+        });
+    }
+
+    fn start_operation(world: &mut World<Self>, client: u32) {
+        client::start_operation(world, client);
+    }
+
+    fn on_client_timer(world: &mut World<Self>, timer: Timer) {
+        client::on_timer(world, timer);
+    }
+
+    /// A client learns of a crash only by the missing response.
+    fn disconnect_clients(_: &mut World<Self>, _: NodeId) {}
+}

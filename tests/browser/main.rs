@@ -24,6 +24,7 @@ mod logs;
 mod one_file;
 mod opening;
 mod page;
+mod paper_raft;
 mod program;
 mod rules;
 mod scenes;

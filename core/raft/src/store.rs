@@ -85,6 +85,7 @@ pub struct RaftContents {
     keys: OrdMap<Rc<str>, Rc<str>>,
     /// The latest serial number of each client, and the response to it.
     clients: OrdMap<Rc<str>, (u64, Response)>,
+    duplicates: u64,
 }
 
 impl RaftContents {
@@ -99,17 +100,24 @@ impl RaftContents {
         clients.map(|(client, (serial, _))| (&**client, *serial))
     }
 
+    /// How many entries were not executed, because their client's command or a later one had been executed before.
+    #[must_use]
+    pub fn duplicates(&self) -> u64 {
+        self.duplicates
+    }
+
     /// Applies a committed entry. A client that got no response sends its command again, so the log can have it twice.
     /// Only here, in the order of the log, can every node tell which of the two is the duplicate.
     pub(crate) fn apply(&mut self, proposal: &Proposal) -> Option<Response> {
         let Some((client, serial)) = &proposal.origin else {
             return Some(self.execute(&proposal.command));
         };
-        match self.clients.get(client.as_str()) {
-            Some((latest, response)) if latest == serial => return Some(response.clone()),
-            // The client has gone on to a later command.
-            Some((latest, _)) if latest > serial => return None,
-            _ => {}
+        if let Some((latest, response)) = self.clients.get(client.as_str())
+            && latest >= serial
+        {
+            self.duplicates += 1;
+            // A client that has gone on to a later command awaits no response.
+            return (latest == serial).then(|| response.clone());
         }
         let response = self.execute(&proposal.command);
         let latest = (*serial, response.clone());

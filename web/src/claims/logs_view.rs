@@ -77,7 +77,7 @@ fn checked(store: &Store, screen: Screen, at: &str) -> String {
 fn every_cell_mark_and_number_is_true_in_random_runs() {
     let mut screens = SCREENS.into_iter().chain(SMALL_SCREENS).cycle();
     let mut unseen = BTreeSet::from(MARKS);
-    for seed in super::seeds(16) {
+    let soaked = super::seeds(16).map(|seed| {
         let system = if seed % 4 == 3 {
             SystemId::Consul
         } else {
@@ -93,8 +93,12 @@ fn every_cell_mark_and_number_is_true_in_random_runs() {
             events: EVENTS,
             broken_rules: Default::default(),
         };
-        let run =
-            Run::replay(&soak(seed, options).recording).expect("a recorded run can be played");
+        let run = Run::replay(&soak(seed, options).recording);
+        (seed, run.expect("a recorded run can be played"))
+    });
+    let from_tables = super::seeds(4).map(|seed| (seed, super::tables::run(seed)));
+    for (seed, run) in soaked.chain(from_tables) {
+        let system = run.setup().system;
         let moments = moments(&run);
         let store = Store::still(run);
         for (events, screen) in moments.into_iter().zip(&mut screens) {

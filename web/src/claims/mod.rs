@@ -17,6 +17,7 @@
 //! - `in_sight`: that a picture shows what its lesson names;
 //! - `played`: the runs and the moments in them;
 //! - `lectures`: runs with few faults, and time to look;
+//! - `tables`: runs of the paper's Raft that start from a table;
 //! - `kubernetes`: runs in which kube-apiserver writes objects;
 //! - `programs`: runs with programs of students.
 //!
@@ -35,6 +36,7 @@ mod programs;
 mod rules;
 mod sentences;
 mod sequence;
+mod tables;
 
 use std::ops::Range;
 
@@ -98,6 +100,18 @@ fn sentences_and_pictures_of_zookeeper_are_true() {
 #[test]
 fn sentences_and_pictures_of_consul_are_true() {
     check(SystemId::Consul, 12);
+}
+
+#[test]
+fn sentences_and_pictures_of_the_papers_raft_are_true() {
+    let mut findings = check_runs(SystemId::Raft, seeds(8), &seeds(3));
+    for seed in seeds(8) {
+        let (run, name) = (tables::run(seed), format!("table {seed}"));
+        let scope = [Scope::HeadlineAndPicture, Scope::Headline][usize::from(seed % 3 > 0)];
+        let end = run.now();
+        check_run(run, &[0, end], scope, &name, &mut findings);
+    }
+    conclude("Raft", findings);
 }
 
 #[test]

@@ -5,8 +5,10 @@ use std::mem::discriminant;
 use std::ops::Range;
 
 use glassraft_core::base::Micros;
+use glassraft_core::narration::Sentence;
 use glassraft_core::scene::{Scene, ScenePlayer, built_in_scenes};
 use glassraft_core::soak::{SoakOptions, soak};
+use glassraft_core::systems::raft::Order;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{Action, EventId, SystemId, Workload};
 
@@ -129,7 +131,12 @@ pub(super) fn check_run(
     }
     let mut kinds = Vec::new();
     let of_each_kind = store.sentences().into_iter().filter_map(|(id, sentence)| {
-        let kind = discriminant(&sentence);
+        // All orders to the paper's Raft have the same kind of action.
+        let order = match &sentence {
+            Sentence::Acted { action } => Order::of(action),
+            _ => None,
+        };
+        let kind = (discriminant(&sentence), order.as_ref().map(discriminant));
         kinds.push(kind);
         let count = kinds.iter().filter(|other| **other == kind).count();
         (count <= SENTENCES_PER_KIND).then_some(id)

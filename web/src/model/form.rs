@@ -34,6 +34,8 @@ pub(crate) enum FormSubject {
     Options(NodeId),
     /// The settings of all nodes from their next start on.
     AllOptions,
+    /// The settings of the paper's Raft.
+    Variants,
     /// The delay of a message in flight.
     MessageDelay(EventId),
     /// The workload of simulated clients.
@@ -60,6 +62,7 @@ impl FormSubject {
             Self::ElectionTimeout(_) => "timeout",
             Self::Options(_) => "options",
             Self::AllOptions => "all-options",
+            Self::Variants => "variants",
             Self::MessageDelay(_) => "delay",
             Self::Clients => "clients",
             Self::Partition => "groups",
@@ -81,6 +84,7 @@ impl FormSubject {
     pub(crate) fn fields(self) -> usize {
         match self {
             Self::Direction(..) | Self::Link(..) | Self::AllLinks | Self::Clients => 6,
+            Self::Variants => 4,
             Self::Disk(_) | Self::Request(_) => 3,
             // A note below the fields takes a row.
             Self::Clock(_) | Self::Membership | Self::ElectionTimeout(_) => 2,

@@ -31,6 +31,11 @@ pub(crate) enum FormField {
     ElectionTicks,
     HeartbeatTicks,
     Tick,
+    // The settings of the paper's Raft.
+    NoOp,
+    FastBackUp,
+    MaxEntries,
+    Manual,
     // Clients.
     Clients,
     Keys,
@@ -79,6 +84,10 @@ impl FormField {
             Self::ElectionTicks => "election-ticks",
             Self::HeartbeatTicks => "heartbeat-ticks",
             Self::Tick => "tick",
+            Self::NoOp => "no-op",
+            Self::FastBackUp => "fast-back-up",
+            Self::MaxEntries => "max-entries",
+            Self::Manual => "manual",
             Self::Clients => "clients",
             Self::Keys => "keys",
             Self::Reads => "reads",
@@ -109,7 +118,9 @@ impl FormField {
             Self::Shape => &["even", "bell", "long-tail"],
             Self::Full => &["ok", "full"],
             Self::Lies => &["honest", "lies"],
-            Self::PreVote | Self::CheckQuorum => ON_OFF,
+            Self::PreVote | Self::CheckQuorum | Self::NoOp | Self::FastBackUp | Self::Manual => {
+                ON_OFF
+            }
             Self::ReadMode => &["read-index", "lease"],
             Self::Verb => &["put", "get", "del"],
             _ => return None,
@@ -135,6 +146,7 @@ impl FormField {
             Self::SnapshotEntries => &["10", "100", "1000", "100000"],
             Self::CatchUpEntries => &["0", "5", "50", "5000"],
             Self::MaxInflight => &["1", "8", "512"],
+            Self::MaxEntries => &["1", "2", "unlimited"],
             Self::MaxMessageSize => &["0B", "1KiB", "1MiB"],
             Self::Quota => &["10kB", "64MiB"],
             Self::Clients => &["0", "1", "3", "10", "50"],

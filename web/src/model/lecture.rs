@@ -1,5 +1,7 @@
 //! What a lecturer is asked in place of the sentence above the stage.
 
+use glassraft_core::base::NodeId;
+
 /// A question of the page to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Prompt {
@@ -7,6 +9,8 @@ pub(crate) enum Prompt {
     Write(Draft),
     /// Which question of the class is tried?
     WhatIf,
+    /// Which message is this node handed?
+    Hand(NodeId),
 }
 
 /// A key and a value as they are typed.

@@ -1,7 +1,7 @@
 //! The menus of nodes, links and messages, and the buttons for members.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::world::EventId;
+use glassraft_core::world::{EventId, SystemId};
 
 use super::form::FormSubject;
 
@@ -63,6 +63,8 @@ pub(crate) enum MenuAction {
     ElectionTimeout,
     /// Send a client's request.
     SendRequest,
+    /// Open the form for a hand-made message.
+    HandMessage,
     DiskSlow,
     /// Reset the disk's speed to that of the run's setup.
     DiskDefault,
@@ -96,22 +98,23 @@ pub(crate) enum MenuAction {
 }
 
 impl MenuAction {
-    /// Whether only the members of etcd can do this. The messages of the other systems are parts of TCP
-    /// connections, which keep their order.
-    pub(crate) fn is_for_etcd_only(self) -> bool {
-        matches!(
-            self,
+    /// Whether a system can do this.
+    pub(crate) fn works_in(self, system: SystemId) -> bool {
+        match self {
+            Self::TakeLeadership | Self::TransferLeadership | Self::NodeSettings => {
+                system == SystemId::Etcd
+            }
+            Self::HandMessage => system == SystemId::Raft,
+            // The messages of the other systems are parts of TCP connections, which keep their order.
             Self::Campaign
-                | Self::TakeLeadership
-                | Self::TransferLeadership
-                | Self::ElectionTimeout
-                | Self::SendRequest
-                | Self::NodeSettings
-                | Self::Deliver
-                | Self::Duplicate
-                | Self::Delay
-                | Self::Hold
-        )
+            | Self::ElectionTimeout
+            | Self::SendRequest
+            | Self::Deliver
+            | Self::Duplicate
+            | Self::Delay
+            | Self::Hold => matches!(system, SystemId::Etcd | SystemId::Raft),
+            _ => true,
+        }
     }
 
     /// The name for tests: `CutOneWay(NodeId(1), NodeId(2), true)` is `cut-one-way-1-2-true`.

@@ -26,7 +26,7 @@ impl Priority {
             | Sentence::Voted { .. }
             | Sentence::MessageLost { .. }
             | Sentence::Quiet(_) => Self::Low,
-            // What follows matters more than how fast the network and the disks are.
+            // What follows matters more than how fast the network and the disks are, or than the order for it.
             Sentence::Acted { action } if is_setting(action) => Self::Normal,
             Sentence::Elected { .. }
             | Sentence::Committed { .. }
@@ -60,7 +60,7 @@ fn is_setting(action: &Action) -> bool {
     match action {
         Action::Link { change, .. } => !is_cut(change),
         Action::Disk { .. } => true,
-        _ => false,
+        _ => action.is_order(),
     }
 }
 

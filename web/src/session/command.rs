@@ -124,6 +124,8 @@ pub(crate) enum SessionCommand {
     SubmitLine(NodeId, String),
     /// The same, and let the run play.
     RunLine(NodeId, String),
+    /// The same, but pause, and show the step that it causes with its rules.
+    ExplainLine(NodeId, String),
     /// Send a line to a command that reads input; `None` is the end of input.
     TypeInput(EntryId, Option<String>),
     /// Interrupt a command, as Ctrl-C does.
@@ -194,6 +196,7 @@ impl SessionCommand {
                 | Self::Act(_)
                 | Self::SubmitLine(..)
                 | Self::RunLine(..)
+                | Self::ExplainLine(..)
                 | Self::TypeInput(..)
         )
     }
@@ -209,6 +212,8 @@ impl SessionCommand {
                 | Self::ReturnToScene
                 | Self::ShowMoment(_)
                 | Self::ShowBranchAt(..)
+                | Self::ExplainLine(..)
+                | Self::Lecture(LectureCommand::Ask(Some(Prompt::Hand(_))))
                 | Self::HashBranches
                 | Self::CompareBranches(_)
         )

@@ -61,13 +61,21 @@ impl Session {
             |verdict: &Verdict| matches!(verdict, Verdict::Violated { at, .. } if *at == id);
         let mut verdicts = self.console.observer().verdicts();
         let violated = verdicts.find(|(_, verdict)| is_violation(verdict));
+        // These events only report a table: no node has won an election, for example.
+        let loaded_at = self.run().frame().loaded_at();
+        let sentence = match event.kind {
+            EventKind::Node { .. } if loaded_at.is_some() && event.cause() == loaded_at => {
+                Sentence::Routine(event.kind.clone())
+            }
+            _ => describe(event),
+        };
         Some(EventRow {
             id,
             at: event.at,
             node: event.node(),
             class: EventClass::of(event),
             trace_text: text::event_text(&event.kind),
-            sentence: describe(event),
+            sentence,
             own_type: self
                 .program_checks()
                 .and_then(|_| self.run().trace().message_type(id)),

@@ -202,7 +202,7 @@ impl View {
     pub(crate) fn draft(&self) -> Option<&Draft> {
         match self.prompt.as_deref()? {
             Prompt::Write(draft) => Some(draft),
-            Prompt::WhatIf => None,
+            Prompt::WhatIf | Prompt::Hand(_) => None,
         }
     }
 

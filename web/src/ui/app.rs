@@ -210,7 +210,7 @@ fn listen_to_clicks() -> EventListener {
         let button = target.and_then(|target| target.closest(WITHOUT_FOCUS).ok().flatten());
         // A dialog or a form that the click has opened keeps the focus.
         let has_dialog = matches!(
-            document().query_selector("dialog[open], .own-value"),
+            document().query_selector("dialog[open], .own-value, .hand"),
             Ok(Some(_))
         );
         if is_pointer && button.is_some() && !has_dialog {

@@ -240,10 +240,10 @@ fn system_choices(store: &Store, chosen: SystemId) -> Html {
         let onclick = store.on_click(SessionCommand::StartRun(Start::of_system(system)));
         html! {
             <button type="button" class="choice" data-testid={format!("system-{}", system.id())} aria-pressed={(system == chosen).to_string()}
-                {onclick}><strong>{ system.name() }</strong><span>{ words::systems::about(system) }</span></button>
+                {onclick}><strong>{ words::systems::name(system) }</strong><span>{ words::systems::about(system) }</span></button>
         }
     };
-    systems::ALL.into_iter().map(choice).collect()
+    systems::all().map(choice).collect()
 }
 
 /// The start of a run like this one. Nodes can have joined or left it.

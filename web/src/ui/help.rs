@@ -28,6 +28,9 @@ const MESSAGES: [MessageKind; 11] = [
     MessageKind::LeaseResponse,
 ];
 
+/// How many of these the paper's Raft has.
+const MESSAGES_OF_PAPER: usize = 6;
+
 /// The nodes in the legend.
 const STATES: [DisplayState; 7] = [
     DisplayState::Up(Role::Follower),
@@ -103,19 +106,23 @@ fn keys() -> Html {
 
 /// The shapes of nodes, messages and log entries. The language has room below them.
 fn shapes(voice: Voice, system: SystemId) -> Html {
-    let states = STATES.into_iter().map(|state| {
+    let extensions = [DisplayState::Up(Role::PreCandidate), DisplayState::Learner];
+    let has = |state: &DisplayState| system != SystemId::Raft || !extensions.contains(state);
+    let states = STATES.into_iter().filter(has).map(|state| {
         let name = words::stage::role(voice, system, state);
         item(name, node_shape(state, 11.0))
     });
-    // The messages of other systems have their names beside them.
-    let messages = MESSAGES
-        .into_iter()
-        .filter(|_| system == SystemId::Etcd)
-        .filter_map(|kind| {
-            let packet = example(kind)?;
-            let name = words::stage::message(voice, kind);
-            Some(item(name, message_shape(&packet, 1.0)))
-        });
+    let count = match system {
+        SystemId::Etcd => MESSAGES.len(),
+        SystemId::Raft => MESSAGES_OF_PAPER,
+        // The messages of other systems have their names beside them.
+        _ => 0,
+    };
+    let messages = MESSAGES.into_iter().take(count).filter_map(|kind| {
+        let packet = example(kind)?;
+        let name = words::stage::message(voice, kind);
+        Some(item(name, message_shape(&packet, 1.0)))
+    });
     let flags = MessageFlag::ALL.into_iter().filter_map(|flag| {
         let packet = example(MessageKind::Append)?;
         let shape = html! { <>{ message_shape(&packet, 1.0) }{ flag_shape(flag, 1.0) }</> };

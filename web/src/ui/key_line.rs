@@ -66,6 +66,7 @@ pub(super) fn KeyLine() -> Html {
             </>
         },
         Some(Prompt::WhatIf) => html! { <><span>{ lecture::what_if_note() }</span>{ close }</> },
+        Some(Prompt::Hand(_)) => close,
         None if playing && !is_asked && !is_fresh && paused.is_none() => {
             return html! { <div class="key-line" /> };
         }

@@ -124,6 +124,7 @@ fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
         (_, "Escape") | (Prompt::WhatIf, "i" | "I") => close,
         (Prompt::Write(_), "Enter") => return Some(KeyAction::WriteDraft),
         (Prompt::Write(_), _) => return (key.chars().count() == 1).then_some(KeyAction::TypeValue),
+        (Prompt::Hand(_), _) => return None,
         // No digit crashes a node by mistake.
         (Prompt::WhatIf, _) => {
             let index = key.parse::<usize>().ok()?.wrapping_sub(1);

@@ -32,6 +32,7 @@ mod language;
 mod learn;
 mod lecture;
 mod menu;
+mod paper;
 mod playback;
 mod presenting;
 mod quick_actions;

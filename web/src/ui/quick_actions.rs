@@ -1,7 +1,7 @@
 //! The buttons below the stage: write a value, cut the network, ask what if. The presenter mode has keys for the same.
 
 use glassraft_core::scene::Picture;
-use glassraft_core::world::Exercise;
+use glassraft_core::world::{Exercise, SystemId};
 use yew::prelude::*;
 
 use crate::model::Prompt;
@@ -10,6 +10,7 @@ use crate::texts;
 use crate::ui::actions::{ask_for_value, cut_or_heal, is_cut, kill_leader, write_value};
 use crate::ui::inspected::{InspectionButtons, inspected, use_inspection};
 use crate::ui::lecture::Prompted;
+use crate::ui::paper::ask_for_message;
 use crate::ui::share::save_as_svg;
 use crate::ui::stage::{Stage, hidden_messages, is_mesh};
 use crate::ui::widgets::Button;
@@ -70,6 +71,9 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
         let test = view.throttled.frame.last_test.as_ref();
         test.is_some_and(|last| last.exercise == Some(Exercise::Broadcast))
     });
+    let takes_messages = use_view(|view| {
+        view.setup.system == SystemId::Raft && view.picture == Picture::Logs && view.nodes() > 1
+    });
     // Then `kubectl` writes.
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
     let act = |command: fn(&View) -> Option<SessionCommand>| {
@@ -89,7 +93,11 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
                 <Button test_id="try-kill" label={texts::quick_actions::crash_leader()} onclick={act(kill_leader)} />
             } else {
                 <Button test_id="try-put" label={texts::quick_actions::write()} onclick={act(write_value)} />
-                <Button test_id="try-own" label={texts::quick_actions::own_value()} onclick={act(own_value)} />
+                if takes_messages {
+                    <Button test_id="try-hand" label={texts::paper::hand()} onclick={act(ask_for_message)} />
+                } else {
+                    <Button test_id="try-own" label={texts::quick_actions::own_value()} onclick={act(own_value)} />
+                }
             }
             if nodes > 1 {
                 <Button test_id="try-cut" label={if is_cut { texts::quick_actions::heal() } else { texts::quick_actions::cut() }} onclick={act(cut_or_heal)} />

@@ -2,7 +2,7 @@
 //!
 //! The raft crate has one struct for all messages, so `index`, `log_term` and `commit` mean something else in each kind.
 
-use glassraft_core::world::{MessageKind, Packet, RaftMessage};
+use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemId};
 
 use crate::texts::raft_rules;
 
@@ -25,11 +25,11 @@ pub(crate) struct Field {
 
 /// `None` for a message that is not Raft's, such as Consul's gossip or a call about a lease. Only for systems with a
 /// Raft log, since the others use the kinds of messages for their own.
-pub(crate) fn of(message: &RaftMessage) -> Option<Fields> {
+pub(crate) fn of(system: SystemId, message: &RaftMessage) -> Option<Fields> {
     let packet = &message.packet;
     Some(Fields {
         name: name(packet.kind).filter(|_| packet.label == 0)?,
-        fields: fields(message),
+        fields: fields(system, message),
         is_refusal: packet.reject,
     })
 }
@@ -60,7 +60,7 @@ fn field(name: &'static str, value: impl std::fmt::Display) -> Field {
     Field { name, value }
 }
 
-fn fields(message: &RaftMessage) -> Vec<Field> {
+fn fields(system: SystemId, message: &RaftMessage) -> Vec<Field> {
     let packet = &message.packet;
     let Packet {
         index,
@@ -78,6 +78,15 @@ fn fields(message: &RaftMessage) -> Vec<Field> {
             field("entries", entries(packet)),
             field("leaderCommit", commit),
         ],
+        MessageKind::AppendResponse if system == SystemId::Raft => {
+            // The fast back-up has the names of MIT's course.
+            let conflict = match (message.reject_hint, log_term) {
+                (None, _) => Vec::new(),
+                (Some(length), 0) => vec![field("XLen", length)],
+                (Some(first), _) => vec![field("XTerm", log_term), field("XIndex", first)],
+            };
+            [vec![term, field("success", !reject)], conflict].concat()
+        }
         MessageKind::AppendResponse => match message.reject_hint {
             Some(hint) => vec![
                 term,

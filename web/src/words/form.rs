@@ -30,6 +30,7 @@ pub(crate) fn title(subject: FormSubject) -> String {
         FormSubject::ElectionTimeout(node) => texts::form::election_timeout(node),
         FormSubject::Options(node) => texts::form::node_settings(node),
         FormSubject::AllOptions => texts::form::all_node_settings().into(),
+        FormSubject::Variants => texts::paper::settings().into(),
         FormSubject::MessageDelay(_) => texts::form::message_delay().into(),
         FormSubject::Clients => texts::form::clients().into(),
         FormSubject::Partition => texts::form::groups().into(),
@@ -42,7 +43,7 @@ pub(crate) fn title(subject: FormSubject) -> String {
 
 /// The name of a field, and what it expects.
 pub(crate) fn label_and_hint(field: FormField) -> (&'static str, &'static str) {
-    use texts::fields;
+    use texts::{fields, paper};
     match field {
         FormField::Latency => (fields::latency(), fields::latency_hint()),
         FormField::Shape => (fields::distribution(), fields::distribution_hint()),
@@ -68,6 +69,10 @@ pub(crate) fn label_and_hint(field: FormField) -> (&'static str, &'static str) {
         FormField::ElectionTicks => (fields::election_ticks(), fields::election_ticks_hint()),
         FormField::HeartbeatTicks => (fields::heartbeat_ticks(), fields::heartbeat_ticks_hint()),
         FormField::Tick => (fields::tick(), fields::tick_hint()),
+        FormField::NoOp => (paper::no_op(), paper::no_op_hint()),
+        FormField::FastBackUp => (paper::fast_back_up(), paper::fast_back_up_hint()),
+        FormField::MaxEntries => (paper::max_entries(), paper::max_entries_hint()),
+        FormField::Manual => (paper::manual(), paper::manual_hint()),
         FormField::Clients => (fields::clients(), fields::clients_hint()),
         FormField::Keys => (fields::client_keys(), fields::client_keys_hint()),
         FormField::Reads => (fields::reads(), fields::reads_hint()),

@@ -92,7 +92,7 @@ mod tests {
             "a\\b",
             "it's $5",
         ];
-        for system in systems::ALL {
+        for system in systems::all() {
             let mut console = BlockingConsole::new(Setup::of(system), 7).expect("it is valid");
             console.run_line("until leader");
             let key = first_keys(system)[0];

@@ -47,6 +47,7 @@ pub(crate) fn item(action: MenuAction) -> String {
         MenuAction::TransferTo(node) => texts::menu::transfer_to(node),
         MenuAction::ElectionTimeout => texts::menu::election_timeout().into(),
         MenuAction::SendRequest => texts::menu::send_request().into(),
+        MenuAction::HandMessage => texts::paper::hand_to_node().into(),
         MenuAction::DiskSlow => texts::menu::slow_disk().into(),
         MenuAction::DiskDefault => texts::menu::normal_disk().into(),
         MenuAction::DiskFull(true) => texts::menu::full_disk().into(),

@@ -19,6 +19,7 @@ mod log;
 pub(crate) mod menu;
 mod notice;
 pub(crate) mod panel;
+pub(crate) mod paper;
 pub(crate) mod playback;
 mod program;
 pub(crate) mod promises;
@@ -49,15 +50,13 @@ pub(crate) use text::{beginning, clipped, ending, readable, shortened, size};
 pub(crate) use write_story::write_step;
 
 pub(crate) fn sentence(voice: Voice, system: SystemId, sentence: &Sentence) -> Phrase {
-    if system == SystemId::Maelstrom
-        && let Some(phrase) = program::sentence(sentence)
-    {
-        return phrase;
-    }
-    if system != SystemId::Etcd
-        && let Some(phrase) = systems::sentence(system, sentence)
-    {
-        return phrase;
-    }
-    sentences::sentence(voice, sentence)
+    let own = match system {
+        SystemId::Etcd => None,
+        SystemId::Raft => paper::sentence(sentence),
+        SystemId::Maelstrom => {
+            program::sentence(sentence).or_else(|| systems::sentence(system, sentence))
+        }
+        _ => systems::sentence(system, sentence),
+    };
+    own.unwrap_or_else(|| sentences::sentence(voice, sentence))
 }

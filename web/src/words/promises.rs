@@ -91,7 +91,7 @@ mod tests {
 
     #[test]
     fn the_page_and_the_command_line_name_a_promise_alike() {
-        let all = systems::ALL.into_iter().chain([SystemId::Maelstrom]);
+        let all = systems::all().chain([SystemId::Maelstrom]);
         for promise in all.flat_map(Promise::of) {
             assert_eq!(name(*promise), promise.name());
         }

@@ -494,7 +494,7 @@ pub(crate) fn message_name(voice: Voice, packet: &Packet) -> Phrase {
 }
 
 /// The short name of a message on its way.
-pub(crate) fn message_label(packet: &Packet) -> Option<String> {
+pub(crate) fn message_label(system: SystemId, packet: &Packet) -> Option<String> {
     let Packet {
         kind,
         term,
@@ -516,6 +516,8 @@ pub(crate) fn message_label(packet: &Packet) -> Option<String> {
         MessageKind::VoteRequest => flights::vote_request(term),
         MessageKind::PreVoteRequest => flights::pre_vote_request(term),
         MessageKind::VoteResponse | MessageKind::PreVoteResponse => yes_or_no(reject).into(),
+        // In the paper, a rejection does not say whether the term or the log was the reason.
+        MessageKind::AppendResponse if reject && system == SystemId::Raft => flights::no().into(),
         MessageKind::AppendResponse if reject => flights::no_match().into(),
         MessageKind::Proposal => flights::proposal().into(),
         MessageKind::ReadIndex => flights::read_index_request().into(),

@@ -6,7 +6,7 @@ use glassraft_core::world::{
     Action, DiskChange, EventKind, NodeEvent, Outcome, ProgramEvent, SystemId,
 };
 
-use crate::texts::{Phrase, Piece, phrase, systems};
+use crate::texts::{Phrase, Piece, paper, phrase, systems};
 use crate::words::servers;
 use crate::words::shared::{named, typed};
 use crate::words::text::shortened;
@@ -28,10 +28,19 @@ pub(crate) fn subtitle(system: SystemId, nodes: u8) -> Phrase {
     }
 }
 
+/// The name of a system in its menu. “Raft” alone would not tell it from etcd, which runs Raft too.
+pub(crate) fn name(system: SystemId) -> &'static str {
+    match system {
+        SystemId::Raft => paper::name(),
+        _ => system.name(),
+    }
+}
+
 /// How a system keeps copies, in its menu.
 pub(crate) fn about(system: SystemId) -> &'static str {
     match system {
-        SystemId::Etcd | SystemId::Consul | SystemId::Raft => systems::about_raft(),
+        SystemId::Etcd | SystemId::Consul => systems::about_raft(),
+        SystemId::Raft => paper::about(),
         SystemId::Redis => systems::about_sentinel(),
         SystemId::ZooKeeper => systems::about_zab(),
         SystemId::Maelstrom => systems::about_program(),
@@ -128,7 +137,9 @@ pub(crate) fn examples(system: SystemId) -> &'static str {
         SystemId::Consul => {
             "consul kv put shelf dune  ·  consul lock door sleep 60 &  ·  consul members  ·  kill leader  ·  help"
         }
-        SystemId::Raft => "put shelf dune  ·  get shelf  ·  kill leader  ·  help",
+        SystemId::Raft => {
+            "put shelf dune  ·  get shelf  ·  stand n2  ·  set no-op on  ·  show --logs  ·  kill leader  ·  help"
+        }
         SystemId::Maelstrom => "echo hello  ·  write 1 3  ·  read 1  ·  kill n1  ·  help",
     }
 }

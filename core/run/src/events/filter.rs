@@ -6,6 +6,7 @@ use std::collections::{BTreeSet, VecDeque};
 use crate::systems::{is_of_program, message_name};
 use glassraft_base::NodeId;
 use glassraft_maelstrom::line::MessageLine;
+use glassraft_raft::Order;
 use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent};
 
 use super::Trace;
@@ -92,7 +93,10 @@ impl EventClass {
             EventKind::Lost { .. } | EventKind::Rerouted { .. } => {
                 matches!(self, Self::Message | Self::Fault)
             }
-            EventKind::Acted { .. } => self == Self::Fault,
+            EventKind::Acted { action, .. } => match Order::of(action) {
+                Some(Order::Load(_)) => self == Self::Log,
+                _ => self == Self::Fault,
+            },
             EventKind::Requested { .. }
             | EventKind::Responded { .. }
             | EventKind::Stream { .. }

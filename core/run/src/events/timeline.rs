@@ -146,7 +146,9 @@ impl Timeline {
             EventKind::Acted { node, action } => self.apply_action(event.at, *node, action, before),
             _ => None,
         };
-        if let Some(kind) = kind {
+        // Nobody is elected and nothing crashes when the nodes start from a table.
+        let is_loaded = before.loaded_at().is_some() && event.cause() == before.loaded_at();
+        if let Some(kind) = kind.filter(|_| !is_loaded) {
             if self.marks.len() == MAX_MARKS {
                 self.marks.pop_front();
             }

@@ -35,11 +35,11 @@ fn shows(card: ElementRef<'_>, message: &RaftMessage) -> bool {
             "prevLogIndex" | "lastLogIndex" | "lastIncludedIndex" | "matchIndex" | "readIndex" => {
                 packet.index.to_string()
             }
-            "prevLogTerm" | "lastLogTerm" | "lastIncludedTerm" | "hintTerm" => {
+            "prevLogTerm" | "lastLogTerm" | "lastIncludedTerm" | "hintTerm" | "XTerm" => {
                 packet.log_term.to_string()
             }
             "leaderCommit" | "commit" => packet.commit.to_string(),
-            "hintIndex" => message.reject_hint.unwrap_or(0).to_string(),
+            "hintIndex" | "XIndex" | "XLen" => message.reject_hint.unwrap_or(0).to_string(),
             "success" | "voteGranted" => (!packet.reject).to_string(),
             "transfer" => message.is_transfer.to_string(),
             "entries" => match u32::from(packet.entries) {

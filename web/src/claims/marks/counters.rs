@@ -128,7 +128,7 @@ fn check_copies(
     ensure(entries().any(is_counted), || {
         format!("“{said}” counts no entry of its log")
     })?;
-    let is_raft = matches!(view.setup.system, SystemId::Etcd | SystemId::Consul);
+    let is_raft = view.setup.system.has_raft_log();
     let can_commit = entries().any(|entry| {
         is_counted(entry) && (entry.term() == leader.term || entry.index() <= leader.commit)
     });

@@ -104,7 +104,7 @@ fn check_label(label: &str, packet: &Packet) -> Result<(), String> {
     let term = format!("t{}", packet.term);
     let is_so = match label {
         "yes" => is_vote && !packet.reject,
-        "no" => is_vote && packet.reject,
+        "no" => packet.reject,
         "no match" => packet.kind == MessageKind::AppendResponse && packet.reject,
         "proposal" => packet.kind == MessageKind::Proposal,
         "ReadIndex" => packet.kind == MessageKind::ReadIndex,

@@ -73,6 +73,43 @@ const NEVER_LEFT_OUT: [Rule; 12] = [
     Rule::Install,
 ];
 
+/// The rules of Figure 2, which are all that the paper's Raft has.
+pub(super) const FIGURE_2: [Rule; 24] = [
+    Rule::AppendTerm,
+    Rule::LogMatch,
+    Rule::Conflict,
+    Rule::AppendNew,
+    Rule::FollowCommit,
+    Rule::VoteTerm,
+    Rule::OneVote,
+    Rule::UpToDate,
+    Rule::NewerTerm,
+    Rule::Apply,
+    Rule::Persist,
+    Rule::Start,
+    Rule::Timeout,
+    Rule::Retry,
+    Rule::Campaign,
+    Rule::CountVotes,
+    Rule::Concede,
+    Rule::TakeOffice,
+    Rule::Propose,
+    Rule::Send,
+    Rule::Acknowledged,
+    Rule::BackUp,
+    Rule::Majority,
+    Rule::OwnTerm,
+];
+
+/// The rule by which etcd does what the paper's Raft has done in a step for which Figure 2 has none.
+pub(super) fn implied(facts: &Facts<'_>) -> Option<Rule> {
+    let rule = match facts.got {
+        Some(_) => Rule::Outdated,
+        None => Rule::ProbeAgain,
+    };
+    (facts.is_paper() && is_made(rule, facts)).then_some(rule)
+}
+
 pub(super) fn judge(shown: &[Rule], deciding: Option<Rule>, facts: &Facts<'_>) -> Vec<String> {
     let unmade = shown.iter().filter(|rule| !is_made(**rule, facts));
     let mut errors: Vec<String> = unmade
@@ -80,6 +117,9 @@ pub(super) fn judge(shown: &[Rule], deciding: Option<Rule>, facts: &Facts<'_>) -
         .collect();
     if deciding.map_or(!shown.is_empty(), |rule| !shown.contains(&rule)) {
         errors.push(format!("{deciding:?} decides, but is not among the checks"));
+    }
+    if facts.is_paper() && !shown.iter().all(|rule| FIGURE_2.contains(rule)) {
+        errors.push(format!("{shown:?} are not all in Figure 2"));
     }
     for order in ORDERS {
         let places = shown
@@ -106,7 +146,7 @@ pub(super) fn judge(shown: &[Rule], deciding: Option<Rule>, facts: &Facts<'_>) -
 fn is_made(rule: Rule, f: &Facts<'_>) -> bool {
     let (was, is) = (f.was, f.is);
     let is_current = f.term() >= was.term;
-    let checks_log = f.handles(Kind::Append) && f.index() >= was.commit;
+    let checks_log = f.handles(Kind::Append) && !f.skips_check();
     let appends = checks_log && !f.refuses();
     let votes = f.handles(Kind::VoteRequest) || f.handles(Kind::PreVoteRequest);
     let is_trial = f.is(Kind::PreVoteRequest) && f.term() > was.term;
@@ -117,6 +157,7 @@ fn is_made(rule: Rule, f: &Facts<'_>) -> bool {
         Rule::AppendTerm => f.is(Kind::Append) || f.is(Kind::Heartbeat),
         Rule::CommittedPrefix => f.handles(Kind::Append) && !checks_log,
         Rule::LogMatch => checks_log,
+        Rule::Conflict if is.role().is_none() => f.would_delete_committed(),
         Rule::Conflict | Rule::AppendNew => appends && f.last_new() > f.index(),
         Rule::FollowCommit => appends,
         Rule::TakeHeartbeat => f.is(Kind::Heartbeat) && is_current && is.leader == f.from(),

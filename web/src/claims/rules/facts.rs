@@ -3,9 +3,12 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use glassraft_core::base::{BrokenRule, Configuration, Micros, NodeId, Role, TimerKind};
+use glassraft_core::base::{
+    BrokenRule, Configuration, HaltReason, Micros, NodeId, Role, TimerKind,
+};
 use glassraft_core::etcd_api::RestoreConfig;
 use glassraft_core::raft_log::LogEntry;
+use glassraft_core::systems::raft::Settings;
 use glassraft_core::trace::{Frame, NodeFrame, RaftStep, Run};
 use glassraft_core::world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage, SystemId,
@@ -92,7 +95,9 @@ impl<'a> Facts<'a> {
                 .filter_map(|event| event.message())
                 .filter(|it| it.packet.label == 0)
         };
-        let (got, sent) = (messages(false).next(), messages(true).collect::<Vec<_>>());
+        // A hand-made message is sent in the step of its receiver.
+        let sent: Vec<_> = messages(true).filter(|it| it.packet.from == node).collect();
+        let got = messages(false).next();
         let round = history.answers.entry(node).or_default();
         if let Some(RaftMessage { packet, .. }) = got {
             let is_awaited = match packet.kind {
@@ -101,7 +106,11 @@ impl<'a> Facts<'a> {
                 _ => false,
             };
             if is_awaited && u64::from(packet.term) >= was.term {
-                round.entry(packet.from).or_insert(!packet.reject);
+                // In the paper, a refusal changes nothing.
+                let is_final = run.setup().system != SystemId::Raft || !packet.reject;
+                if is_final {
+                    round.entry(packet.from).or_insert(!packet.reject);
+                }
             }
         }
         let answers = round.clone();
@@ -136,6 +145,19 @@ impl<'a> Facts<'a> {
             answers,
             history,
         }
+    }
+
+    pub(super) fn is_paper(&self) -> bool {
+        self.run.setup().system == SystemId::Raft
+    }
+
+    pub(super) fn settings(&self) -> Settings {
+        self.frames[1].raft_settings()
+    }
+
+    /// Whether the raft crate would accept the append without looking at its log.
+    pub(super) fn skips_check(&self) -> bool {
+        !self.is_paper() && self.index() < self.was.commit
     }
 
     pub(super) fn kind(&self) -> Option<MessageKind> {
@@ -257,6 +279,14 @@ impl<'a> Facts<'a> {
         (first <= last).then_some((first, last))
     }
 
+    /// Whether the node has stopped rather than let an append cut its log short of its commitIndex.
+    pub(super) fn would_delete_committed(&self) -> bool {
+        let reason = HaltReason::LogLost;
+        self.reports(|event| *event == NodeEvent::Halted { reason })
+            && self.is(MessageKind::Append)
+            && self.last_new() < self.was.commit
+    }
+
     /// The term of an entry before the step; 0 for the index 0.
     pub(super) fn own_term(&self, index: u64) -> Option<u64> {
         match self.was.entry(index) {
@@ -273,12 +303,12 @@ impl<'a> Facts<'a> {
         Some((self.log_term(), self.index()) >= (self.own_term(last)?, last))
     }
 
-    /// The vote and the leader that the node has in the term of the message.
+    /// The vote and the leader that the node has in the term of the message. The paper's voter ignores the leader.
     pub(super) fn vote_and_leader(&self) -> (Option<NodeId>, Option<NodeId>) {
         if self.term() > self.was.term {
             (None, None)
         } else {
-            (self.was.vote, self.was.leader)
+            (self.was.vote, self.was.leader.filter(|_| !self.is_paper()))
         }
     }
 

@@ -17,9 +17,13 @@ pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
     };
     let mut errors = Vec::new();
     for message in facts.sent.iter().filter(is_own).chain(facts.waiting) {
-        let Some(shown) = of(message) else {
+        let Some(shown) = of(facts.run.setup().system, message) else {
             continue;
         };
+        let names: Vec<&str> = shown.fields.iter().map(|field| field.name).collect();
+        if facts.is_paper() && names != in_paper(message, facts) {
+            errors.push(format!("{} has the fields {names:?}", shown.name));
+        }
         let untrue = shown
             .fields
             .iter()
@@ -27,6 +31,26 @@ pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
         errors.extend(untrue.map(|field| format!("{} has {field:?}", shown.name)));
     }
     errors
+}
+
+/// The fields of Figure 2 without the sender, and those of the fast back-up.
+fn in_paper(message: &RaftMessage, f: &Facts<'_>) -> &'static [&'static str] {
+    let packet = message.packet;
+    let has_conflict = packet.reject && f.term() >= f.was.term && f.settings().fast_back_up();
+    match packet.kind {
+        Kind::Append => &[
+            "term",
+            "prevLogIndex",
+            "prevLogTerm",
+            "entries",
+            "leaderCommit",
+        ],
+        Kind::AppendResponse if !has_conflict => &["term", "success"],
+        Kind::AppendResponse if f.index() > f.was.last_index() => &["term", "success", "XLen"],
+        Kind::AppendResponse => &["term", "success", "XTerm", "XIndex"],
+        Kind::VoteRequest => &["term", "lastLogIndex", "lastLogTerm"],
+        _ => &["term", "voteGranted"],
+    }
 }
 
 fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
@@ -63,8 +87,14 @@ fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
                 .any(|real| Some(real) == number())
         }
         ("success", Kind::AppendResponse) => {
-            let matches = f.index() < f.was.commit || f.own_term(f.index()) == Some(f.log_term());
-            f.term() >= f.was.term && is_flag(f.is(Kind::Snapshot) || matches)
+            let matches = f.skips_check() || f.own_term(f.index()) == Some(f.log_term());
+            let is_current = f.term() >= f.was.term;
+            (is_current || f.is_paper()) && is_flag(is_current && (f.is(Kind::Snapshot) || matches))
+        }
+        ("XLen", Kind::AppendResponse) => number()? == is.last_index(),
+        ("XTerm", Kind::AppendResponse) => number()? == term_of(f.index())?,
+        ("XIndex", Kind::AppendResponse) => {
+            number() == (1..=f.index()).find(|it| term_of(*it) == term_of(f.index()))
         }
         ("matchIndex", Kind::AppendResponse) => {
             number()? <= is.last_index() && [f.last_new(), is.commit].contains(&number()?)

@@ -29,9 +29,9 @@ use glassraft_core::world::{EventId, SystemId};
 
 use crate::session::Store;
 use crate::ui::headline;
-use crate::words::raft::{Group, Reasoning, Rule, explain, uncommitted};
+use crate::words::raft::{Group, Note, Reasoning, Rule, explain, uncommitted};
 
-use super::seeds;
+use super::{seeds, tables};
 use facts::{Facts, History};
 
 /// A headline has two lines. Large indexes and long lists of voters may make a sentence a little longer than usual.
@@ -43,6 +43,7 @@ struct Verdicts {
     /// The rules that were checked in some step, and the sentences that were said.
     rules: BTreeSet<Rule>,
     sentences: BTreeSet<&'static str>,
+    notes: BTreeSet<String>,
     /// One example for each kind of error.
     wrong: BTreeMap<String, String>,
 }
@@ -92,7 +93,8 @@ impl Verdicts {
             errors.extend(false_ones.map(|value| format!("{:?} shows {value}", check.rule)));
         }
         let sentence = reasoning.sentence.text();
-        match sentences::judge(&sentence, reasoning.deciding, facts) {
+        let deciding = reasoning.deciding.or_else(|| checks::implied(facts));
+        match sentences::judge(&sentence, deciding, facts) {
             Ok(words) => drop(self.sentences.insert(words)),
             Err(error) => errors.push(error),
         }
@@ -103,6 +105,9 @@ impl Verdicts {
         errors.extend(notes::judge(reasoning.note.as_ref(), facts));
         errors.extend(fields::judge(facts));
         self.rules.extend(rules);
+        if let Some(Note::Departure(note)) = &reasoning.note {
+            self.notes.insert(note.text());
+        }
         errors
     }
 
@@ -162,6 +167,31 @@ fn each_step_of_consul_is_explained() {
         Rule::OwnTerm,
         Rule::ProbeAgain,
     ]);
+}
+
+#[test]
+fn each_step_of_the_papers_raft_is_explained_by_figure_2() {
+    let listed = Group::ALL.iter().flat_map(|it| it.rules_of(SystemId::Raft));
+    assert_eq!(listed.collect::<Vec<_>>(), checks::FIGURE_2);
+    let mut verdicts = Verdicts::default();
+    for seed in seeds(8) {
+        let soaked = runs::soaked(SystemId::Raft, seed, None);
+        verdicts.judge_run(&soaked, &format!("seed {seed}"));
+        verdicts.judge_run(&tables::run(seed), &format!("table {seed}"));
+    }
+    for (name, run) in runs::exercises() {
+        verdicts.judge_run(&run, name);
+    }
+    verdicts.conclude("Raft");
+    verdicts.assert_met(checks::FIGURE_2);
+    for (words, _) in notes::ADDITIONS {
+        let mut notes = verdicts.notes.iter();
+        assert!(notes.any(|note| note.contains(words)), "{words}");
+    }
+    for words in ["would delete entries", "already has {text}"] {
+        let mut said = verdicts.sentences.iter();
+        assert!(said.any(|said| said.contains(words)), "{words}");
+    }
 }
 
 #[test]

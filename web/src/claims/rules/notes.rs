@@ -2,6 +2,8 @@
 
 use glassraft_core::base::{BrokenRule, Role, TimerKind};
 use glassraft_core::raft_log::LogEntry;
+use glassraft_core::systems::raft::RaftContents;
+use glassraft_core::trace::NodeFrame;
 use glassraft_core::world::{MessageKind as Kind, ProgressState, SystemId};
 
 use crate::words::raft::Note;
@@ -10,7 +12,7 @@ use super::facts::Facts;
 use super::sentences::{names_message, with_parts};
 
 /// A part of a note, and what must hold when it appears. The condition gets the numbers in the note.
-type Claim = (&'static str, fn(&Facts<'_>, &[u64]) -> bool);
+pub(super) type Claim = (&'static str, fn(&Facts<'_>, &[u64]) -> bool);
 
 const DEPARTURES: &[Claim] = &[
     ("gets no reply", |f, _| {
@@ -98,6 +100,54 @@ const DEPARTURES: &[Claim] = &[
     }),
 ];
 
+/// What the paper's Raft does beyond Figure 2.
+pub(super) const ADDITIONS: &[Claim] = &[
+    ("no-op entry", |f, _| {
+        let first = f.is.entry(f.was.last_index() + 1);
+        f.settings().no_op() && !f.led() && first.and_then(LogEntry::as_command) == Some("noop")
+    }),
+    ("how far to back up", |f, _| {
+        f.settings().fast_back_up() && f.answer().is_some_and(|it| it.reject_hint.is_some())
+    }),
+    ("just past its end", |f, _| {
+        f.log_term() == 0 && backs_up_to(f) == hint(f).map(|length| length + 1)
+    }),
+    ("just past the last of them", |f, numbers| {
+        numbers == [f.log_term()] && backs_up_to(f) == last_of_term(f).map(|last| last + 1)
+    }),
+    ("to where that term begins", |f, numbers| {
+        numbers == [f.log_term()] && last_of_term(f).is_none() && backs_up_to(f) == hint(f)
+    }),
+    ("does not execute it again", |f, _| {
+        // A request that is executed raises the serial number of its client.
+        let serials = |node: &NodeFrame| -> Vec<(String, u64)> {
+            let store = node
+                .contents
+                .as_ref()
+                .and_then(|it| it.get::<RaftContents>());
+            let clients = store.into_iter().flat_map(RaftContents::serial_numbers);
+            clients
+                .map(|(name, serial)| (name.to_owned(), serial))
+                .collect()
+        };
+        let applied = f.is.applied - f.was.applied;
+        applied > 1 || applied == 1 && serials(f.was) == serials(f.is)
+    }),
+];
+
+fn hint(f: &Facts<'_>) -> Option<u64> {
+    f.got?.reject_hint.map(u64::from)
+}
+
+fn backs_up_to(f: &Facts<'_>) -> Option<u64> {
+    Some(f.progress(f.from()?)[1]?.next_index())
+}
+
+/// The leader's last entry with the term that a rejection names.
+fn last_of_term(f: &Facts<'_>) -> Option<u64> {
+    (1..=f.was.last_index()).rfind(|index| f.own_term(*index) == Some(f.log_term()))
+}
+
 const BROKEN: &[Claim] = &[
     ("forgets its vote", |f, _| {
         f.breaks(BrokenRule::ForgetVote) && forgets_vote(f)
@@ -140,6 +190,12 @@ fn commits_old_entry(f: &Facts<'_>) -> bool {
             .is_some_and(|term| term != f.is.term)
 }
 
+fn uses_variant(f: &Facts<'_>) -> bool {
+    let appends_no_op = !f.led() && f.has_role(Role::Leader) && f.written().is_some();
+    let backs_up = hint(f).is_some() && f.led() && f.has_role(Role::Leader) && !f.is_unmoved();
+    appends_no_op || backs_up || f.answer().is_some_and(|it| it.reject_hint.is_some())
+}
+
 fn numbers(text: &str) -> Vec<u64> {
     let words = text.split([' ', ',', '.']);
     words.filter_map(|word| word.parse().ok()).collect()
@@ -152,6 +208,10 @@ pub(super) fn judge(note: Option<&Note>, facts: &Facts<'_>) -> Option<String> {
         Some(Note::Broken(text)) => (BROKEN, text.text()),
         _ if misbehaves && facts.is.role().is_some() => {
             return Some("a broken rule is not told".to_owned());
+        }
+        Some(Note::Departure(text)) if facts.is_paper() => (ADDITIONS, text.text()),
+        None if facts.is_paper() && uses_variant(facts) => {
+            return Some("a variant is not told".to_owned());
         }
         Some(Note::Departure(text)) => (DEPARTURES, text.text()),
         None => return None,

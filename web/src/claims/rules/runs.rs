@@ -1,11 +1,15 @@
 //! The runs whose steps are judged.
 
 use glassraft_core::base::{BrokenRule, Micros, NodeId};
+use glassraft_core::console::Console;
+use glassraft_core::logs::Table;
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{Frame, Run};
 use glassraft_core::world::{Action, MessageFault, MessageKind, Setup, SystemId, Workload};
 use rand::Rng as _;
 use rand_pcg::Pcg32;
+
+use crate::claims::tables;
 
 /// The number of events after which a run ends.
 const EVENTS: u64 = 5_000;
@@ -28,6 +32,46 @@ pub(super) fn soaked(system: SystemId, seed: u64, broken: Option<BrokenRule>) ->
         broken_rules: broken.into_iter().collect(),
     };
     Run::replay(&soak(seed, options).recording).expect("a recorded run can be played")
+}
+
+/// Runs of the paper's Raft with what random runs seldom reach.
+pub(super) fn exercises() -> impl Iterator<Item = (&'static str, Run)> {
+    let all: [(&str, &[&str]); 3] = [
+        (
+            "2444 255 222 2 2444; n1 leads term 6",
+            &["set fast-back-up on", "sleep 3"],
+        ),
+        (
+            "1122 1122 1122; n1 leads term 3; all committed",
+            &[
+                "hand n2 AppendEntries prevLogIndex 1 prevLogTerm 1 entries 12",
+                "hand n2 AppendEntries prevLogIndex 1 prevLogTerm 1 entries 3",
+            ],
+        ),
+        // The leader cannot commit, so the client sends its request again.
+        (
+            "1 1 1; n1 leads term 1",
+            &[
+                "set timers off",
+                "pause n2 n3",
+                "kv append x a &",
+                "sleep 5",
+                "resume n2 n3",
+                "sleep 2",
+            ],
+        ),
+    ];
+    all.into_iter().map(|(name, lines)| {
+        let table = Table::read(name).expect("the table is valid").into_table();
+        let mut run = tables::start(&table, &[], 1);
+        let mut console = Console::new();
+        for line in lines {
+            console.submit(&mut run, NodeId::new(1).expect("numbers start at 1"), line);
+            let limit = run.now() + MAX_WAIT_US;
+            console.advance_until_idle(&mut run, limit, || false);
+        }
+        (name, run)
+    })
 }
 
 /// Five nodes with clients and frequent snapshots, which answer every candidate.

@@ -197,6 +197,7 @@ impl Lookup<'_> {
             ("N", _) => Some(f.on_majority(&f.was.configuration)),
             ("nextIndex[]", _) => of_all(PeerProgress::next_index),
             ("matchIndex[]", _) => of_all(PeerProgress::match_index),
+            (_, Rule::Send) if f.is_paper() => self.state(name, 1),
             // A follower that the step has added begins at the leader's last entry.
             (_, Rule::Send) if name.starts_with("nextIndex") => {
                 self.state(name, 0).or(Some(f.was.last_index()))

@@ -49,9 +49,7 @@ const OTHERS: &[&[Claim]] = &[
 type Patterns = Vec<(Pattern, &'static Claim)>;
 
 static PATTERNS: LazyLock<Vec<(SystemId, Patterns)>> = LazyLock::new(|| {
-    let all = glassraft_core::systems::ALL
-        .into_iter()
-        .chain([SystemId::Maelstrom]);
+    let all = glassraft_core::systems::all().chain([SystemId::Maelstrom]);
     all.map(|system| (system, patterns(system))).collect()
 });
 

@@ -158,10 +158,11 @@ fn message(
     }
     let is_coloured = match packet.kind {
         _ if packet.reject => has_class(arrow, "no"),
+        _ if diagram.run.setup().system.is_heartbeat(packet) => has_class(arrow, "beat"),
         MessageKind::VoteRequest | MessageKind::PreVoteRequest => has_class(arrow, "vote"),
         MessageKind::Append | MessageKind::Snapshot => has_class(arrow, "entries"),
         MessageKind::VoteResponse | MessageKind::AppendResponse => has_class(arrow, "yes"),
-        kind => has_class(arrow, "beat") == kind.is_heartbeat() && !has_class(arrow, "no"),
+        _ => !has_class(arrow, "beat") && !has_class(arrow, "no"),
     };
     ensure(is_coloured, || {
         format!("has the wrong colour for {packet:?}")

@@ -22,7 +22,7 @@ use crate::session::Store;
 use crate::ui::stage::still::{self, SCREENS, Screen, VOTING_SCREENS};
 
 use super::lectures::lecture;
-use super::programs;
+use super::{programs, tables};
 use diagram::Diagram;
 
 /// The number of pictures of each run.
@@ -70,7 +70,7 @@ fn assert_drawn(drawn: &BTreeSet<String>, wanted: &[&str]) {
 
 #[test]
 fn diagrams_of_random_runs_are_true() {
-    for system in glassraft_core::systems::ALL {
+    for system in glassraft_core::systems::all() {
         let mut drawn = BTreeSet::new();
         for seed in super::seeds(4) {
             let options = SoakOptions {
@@ -84,6 +84,12 @@ fn diagrams_of_random_runs_are_true() {
         }
         assert_drawn(&drawn, &["arrives", "under-way", "leader", "remark"]);
     }
+}
+
+#[test]
+fn diagrams_of_runs_from_tables_are_true() {
+    let runs = super::seeds(2).map(|seed| check_run(tables::run(seed), &format!("table {seed}")));
+    assert_drawn(&runs.flatten().collect(), &["arrives", "beat", "no"]);
 }
 
 #[test]

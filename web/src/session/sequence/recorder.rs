@@ -10,6 +10,8 @@ use glassraft_core::world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, ServiceMessage, SystemId,
 };
 
+use crate::model::as_shown;
+
 use super::axis::{SLANT_EM, Scale, Step};
 use super::chart::Chart;
 use super::clients::{Clients, Exchange};
@@ -269,7 +271,7 @@ impl Recorder {
         let arrow = Arrow {
             from,
             to: Party::Node(packet.to),
-            content: Content::Packet(packet),
+            content: Content::Packet(as_shown(trace.system(), &packet)),
             name,
             end: message.arrival.map(|(_, event)| event),
             is_lost: false,
@@ -373,7 +375,10 @@ impl Recorder {
             NodeEvent::Service(message) => return self.call(step, id, message),
             _ => None,
         };
-        if let Some(remark) = remark {
+        // The votes and commits of a table happened before the run.
+        let cause = trace.get(EventId(id)).and_then(Event::cause);
+        let is_loaded = cause.is_some() && cause == self.frame.loaded_at();
+        if let Some(remark) = remark.filter(|it| !is_loaded || matches!(it, Remark::Leads(_))) {
             self.note(step, id, Party::Node(node), remark);
         }
     }

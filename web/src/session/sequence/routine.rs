@@ -39,6 +39,7 @@ impl Routine {
             }
             MessageKind::Heartbeat => packet.label != 0 || !confirms_read(trace, sent),
             MessageKind::HeartbeatResponse => packet.label != 0 || !answers_read_round(trace, sent),
+            MessageKind::Append if is_ordered(trace, sent) => false,
             MessageKind::Append if packet.label == 0 && packet.entries == 0 => {
                 let receiver = frame.node(packet.to).map(|node| node.state);
                 let arrives = matches!(receiver, Some(NodeState::Up(_)))
@@ -52,6 +53,12 @@ impl Routine {
             _ => false,
         }
     }
+}
+
+/// Whether the user has made a message, or has asked for it.
+fn is_ordered(trace: &Trace, sent: EventId) -> bool {
+    let trigger = trace.get(trace.trigger(sent)).map(|event| &event.kind);
+    matches!(trigger, Some(EventKind::Acted { action, .. }) if action.is_order())
 }
 
 /// Whether a leader sends a heartbeat because a read has arrived, and not because its timer has expired.

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use glassraft_core::scene::Picture;
+
 use crate::browser;
 use crate::model::{CommandError, Notice, PageView, Tab, Theme, Voice};
 use crate::session::command::SessionCommand;
@@ -116,6 +118,11 @@ impl Store {
                 view.prompt = None;
                 session().submit(node, line)?;
                 view.playing = true;
+            }
+            SessionCommand::ExplainLine(node, line) => {
+                (view.prompt, view.tab) = (None, Tab::Rules);
+                view.picture_choice.choose(Some(Picture::Logs));
+                session().submit(node, line)?;
             }
             SessionCommand::TypeInput(id, line) => session().type_input(id, line.as_deref()),
             SessionCommand::StopCommand(id) => session().stop_command(id),

@@ -5,8 +5,9 @@ use std::rc::Rc;
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::backup::Backup;
 use glassraft_core::share::{Position, Start, link, read_session, wrapped_json};
+use glassraft_core::systems::raft::Order;
 use glassraft_core::task::{TaskSource, is_task};
-use glassraft_core::trace::Recording;
+use glassraft_core::trace::{RecordedAction, Recording};
 use glassraft_core::world::Setup;
 
 use crate::browser;
@@ -63,7 +64,14 @@ impl Store {
     }
 
     pub(super) fn start_run(&self, setup: &Setup, view: &mut View) -> Result<(), CommandError> {
-        let recording = empty_recording(view.start, setup);
+        let mut recording = empty_recording(view.start, setup);
+        // A table and the settings with which it was loaded belong to the start.
+        let is_load = |it: &RecordedAction| matches!(Order::of(&it.action), Some(Order::Load(_)));
+        recording.actions = self.query(|session| {
+            let actions = &session.recording().actions;
+            let last = actions.iter().position(is_load);
+            last.map_or(Vec::new(), |last| actions[..=last].to_vec())
+        });
         self.replace_session(Session::open(recording, None)?, None, view);
         Ok(())
     }

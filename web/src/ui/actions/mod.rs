@@ -97,7 +97,9 @@ pub(crate) fn try_what_if(view: &View, question: WhatIf) -> Option<SessionComman
         WhatIf::DiesAfterOk => {
             let (write, node) = (book_line(view, leader?), leader?.node);
             let lose = match view.setup.system {
-                SystemId::Etcd | SystemId::Maelstrom => format!("message from {node} drop"),
+                SystemId::Etcd | SystemId::Raft | SystemId::Maelstrom => {
+                    format!("message from {node} drop")
+                }
                 // Their connections send again what was dropped.
                 _ => format!("cut {node}"),
             };

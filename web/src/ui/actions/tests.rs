@@ -65,7 +65,7 @@ fn wait(run: &mut Run) {
 
 #[test]
 fn a_slow_leader_is_replaced() {
-    for system in systems::ALL {
+    for system in systems::all() {
         let (mut run, old) = after(system, 7, WhatIf::SlowLeader);
         wait(&mut run);
         let state = run.frame().node(old).map(|node| node.state);

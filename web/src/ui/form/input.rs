@@ -1,6 +1,6 @@
 //! The input of a form as commands of the console.
 
-use glassraft_core::world::{Action, ActionError, DiskChange, LinkChange, Setup};
+use glassraft_core::world::{Action, ActionError, DiskChange, LinkChange, Setup, SystemId};
 
 use crate::model::{FormField, FormSubject, InputError};
 use crate::session::{SessionCommand, Store};
@@ -54,7 +54,10 @@ impl<'a> FormInput<'a> {
     /// The first field with an invalid value.
     pub(super) fn command(&self, store: &Store) -> Result<SessionCommand, FieldProblem> {
         if let FormSubject::Request(node) = self.subject {
-            return Ok(SessionCommand::SubmitLine(node, self.request()?));
+            return Ok(SessionCommand::SubmitLine(
+                node,
+                self.request(store.view().setup.system)?,
+            ));
         }
         if let FormSubject::PeerUrls(_, asked) = self.subject {
             return Ok(SessionCommand::SubmitLine(asked, self.address(store)?));
@@ -122,6 +125,7 @@ impl<'a> FormInput<'a> {
             FormSubject::ElectionTimeout(node) => format!("election-timeout {node}"),
             FormSubject::Options(node) => format!("set {node}"),
             FormSubject::AllOptions => "set all".to_owned(),
+            FormSubject::Variants => "set".to_owned(),
             FormSubject::MessageDelay(sent) => format!("message {} delay", sent.0),
             FormSubject::Clients => "clients".to_owned(),
             FormSubject::Partition => "partition".to_owned(),
@@ -221,7 +225,7 @@ impl<'a> FormInput<'a> {
     }
 
     /// The line for a request.
-    fn request(&self) -> Result<String, FieldProblem> {
+    fn request(&self, system: SystemId) -> Result<String, FieldProblem> {
         let key = self.value(FormField::Key);
         if key.is_empty() {
             return Err((FormField::Key, InputError::Invalid));
@@ -231,7 +235,11 @@ impl<'a> FormInput<'a> {
             "put" => format!(" {}", quoted(self.value(FormField::Value))),
             _ => String::new(),
         };
-        Ok(format!("etcdctl {verb} -- {}{value}", quoted(key)))
+        let key = quoted(key);
+        Ok(match system {
+            SystemId::Raft => format!("kv {verb} {key}{value}"),
+            _ => format!("etcdctl {verb} -- {key}{value}"),
+        })
     }
 
     /// The line for new peer URLs. The cluster checks them; this only checks the syntax.

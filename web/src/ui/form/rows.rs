@@ -3,11 +3,13 @@
 use glassraft_core::base::{NodeId, NodeOptions};
 use glassraft_core::console::{notation, presets};
 use glassraft_core::etcd_api;
+use glassraft_core::systems::raft::Settings;
 use glassraft_core::trace::{Frame, Machine, NodeState};
-use glassraft_core::world::{DiskSetup, NetworkSetup, Workload};
+use glassraft_core::world::{DiskSetup, NetworkSetup, SystemId, Workload};
 
 use crate::model::{FormField, FormSubject};
 use crate::session::View;
+use crate::words::systems::first_keys;
 
 /// A field with its values.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,13 +53,20 @@ pub(super) fn rows(subject: FormSubject, view: &View) -> Vec<FormRow> {
         )],
         FormSubject::Options(node) => options(view, Some(node)),
         FormSubject::AllOptions => options(view, None),
+        FormSubject::Variants => variants(frame.raft_settings()),
         FormSubject::MessageDelay(_) => {
             vec![one_time(
                 FormField::Delay,
                 notation::time(presets::DELAY_US),
             )]
         }
-        FormSubject::Clients => clients(&frame.workload),
+        FormSubject::Clients => {
+            let mut rows = clients(&frame.workload);
+            // In the paper's Raft, every read goes through the log.
+            let is_paper = view.setup.system == SystemId::Raft;
+            rows.retain(|row| !is_paper || row.field != FormField::Serializable);
+            rows
+        }
         FormSubject::Partition => vec![one_time(FormField::Groups, halves(frame))],
         FormSubject::Membership => voters(frame),
         FormSubject::PeerUrls(node, _) => {
@@ -66,7 +75,7 @@ pub(super) fn rows(subject: FormSubject, view: &View) -> Vec<FormRow> {
         }
         FormSubject::Request(_) => vec![
             one_time(FormField::Verb, "put"),
-            one_time(FormField::Key, "/shelf/4"),
+            one_time(FormField::Key, first_keys(view.setup.system)[0]),
             one_time(FormField::Value, "dune"),
         ],
     }
@@ -230,6 +239,26 @@ fn options(view: &View, node: Option<NodeId>) -> Vec<FormRow> {
 
 fn switch(on: bool) -> String {
     if on { "on" } else { "off" }.to_owned()
+}
+
+fn variants(now: Settings) -> Vec<FormRow> {
+    let of = |field: FormField, value: fn(Settings) -> String| {
+        row(field, value(now), value(Settings::default()))
+    };
+    vec![
+        of(FormField::NoOp, |settings| switch(settings.no_op())),
+        of(FormField::FastBackUp, |settings| {
+            switch(settings.fast_back_up())
+        }),
+        of(FormField::MaxEntries, |settings| {
+            let count = settings.max_entries();
+            count.map_or_else(|| "unlimited".to_owned(), |count| count.to_string())
+        }),
+        of(FormField::Manual, |settings| {
+            let parts = [settings.timers(), settings.sending()];
+            common(parts.into_iter(), |is_automatic| switch(!is_automatic))
+        }),
+    ]
 }
 
 fn clients(now: &Workload) -> Vec<FormRow> {

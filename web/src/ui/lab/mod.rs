@@ -21,13 +21,14 @@ use partitions::Partitions;
 #[component]
 pub(crate) fn Lab() -> Html {
     // The key discards unapplied input when another run starts.
-    let (run, has_links, is_etcd) = use_view(|view| {
-        let is_etcd = view.setup.system == SystemId::Etcd;
-        (view.runs, view.frame.nodes.len() > 1, is_etcd)
-    });
+    let (run, has_links, system) =
+        use_view(|view| (view.runs, view.frame.nodes.len() > 1, view.setup.system));
     let form = |subject: FormSubject| html! { <Form key={run} {subject} /> };
     html! {
         <div class="lab scroller" tabindex="-1">
+            if system == SystemId::Raft {
+                <Section title={texts::paper::settings()}>{ form(FormSubject::Variants) }</Section>
+            }
             if has_links { <Partitions /> }
             <details class="lab-more" open={!has_links}>
                 <summary data-testid="lab-more">{ texts::lab::more() }</summary>
@@ -36,7 +37,7 @@ pub(crate) fn Lab() -> Html {
                 }
                 <Section title={texts::lab::disks()} note={texts::lab::disks_note()}>{ form(FormSubject::AllDisks) }</Section>
                 <Section title={texts::lab::clients()} note={texts::lab::clients_note()}>{ form(FormSubject::Clients) }</Section>
-                if is_etcd {
+                if system == SystemId::Etcd {
                     <Members />
                     <Section title={texts::lab::node_settings()} note={texts::lab::node_settings_note()}>{ form(FormSubject::AllOptions) }</Section>
                     <ConsoleFiles />

@@ -25,8 +25,10 @@ pub(super) fn Topics() -> Html {
     let store = use_store();
     let (progress, system) = use_view(|view| (Rc::clone(&view.progress), view.setup.system));
     // The topics of the path begin closed, so that all their bars are in sight.
-    let open =
-        use_state_eq(|| (system != SystemId::Etcd).then_some(Section::Topic(Topic::Systems)));
+    let open = use_state_eq(|| {
+        (!matches!(system, SystemId::Etcd | SystemId::Raft))
+            .then_some(Section::Topic(Topic::Systems))
+    });
     let button = |section: Section, id: &str, content: Html| {
         let (set, is_open) = (open.setter(), *open == Some(section));
         let onclick = Callback::from(move |_: MouseEvent| set.set((!is_open).then_some(section)));

@@ -1,4 +1,4 @@
-//! What is asked in place of the sentence above the stage. Nothing covers the picture.
+//! What is asked in place of the sentence above the stage, or below the picture. Nothing covers the picture.
 
 use yew::prelude::*;
 
@@ -6,6 +6,7 @@ use crate::model::{Prompt, WhatIf};
 use crate::session::{View, use_view};
 use crate::texts;
 use crate::ui::actions::try_what_if;
+use crate::ui::paper::{HandForm, ManualMode};
 use crate::words;
 
 use super::own_value::OwnValue;
@@ -16,7 +17,8 @@ pub(crate) fn Prompted() -> Html {
     let prompt = use_view(|view| view.prompt.clone());
     let buttons = use_view(what_if_buttons);
     match prompt.as_deref() {
-        None => html! {},
+        None => html! { <ManualMode /> },
+        Some(&Prompt::Hand(node)) => html! { <HandForm key={node.number()} {node} /> },
         Some(Prompt::Write(draft)) => html! { <OwnValue draft={draft.clone()} /> },
         Some(Prompt::WhatIf) => html! {
             <div class="stage-prompt what-if" data-testid="what-if" role="group" aria-label={texts::lecture::what_if()}>

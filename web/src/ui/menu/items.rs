@@ -5,10 +5,9 @@ use glassraft_core::console::presets;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use glassraft_core::world::{
     Action, ClockChange, DiskChange, EventId, LinkChange, MessageFault, ProgramAction, Setup,
-    SystemId,
 };
 
-use crate::model::{FormSubject, MenuAction, MenuTarget};
+use crate::model::{FormSubject, MenuAction, MenuTarget, Prompt};
 use crate::session::View;
 
 /// The effect of an item.
@@ -18,6 +17,8 @@ pub(crate) enum MenuChoice {
     Act(Vec<Action>),
     /// Open another menu.
     Open(MenuTarget),
+    /// Ask something beside the picture.
+    Ask(Prompt),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -83,9 +84,8 @@ pub(super) fn items(target: MenuTarget, view: &View) -> Vec<MenuItem> {
             }
         }
     }
-    let is_etcd = view.setup.system == SystemId::Etcd;
     let mut items = rows.items;
-    items.retain(|item| is_etcd || !item.action.is_for_etcd_only());
+    items.retain(|item| item.action.works_in(view.setup.system));
     items
 }
 
@@ -146,6 +146,9 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
                 FormSubject::ElectionTimeout(node),
             );
             rows.form(MenuAction::SendRequest, FormSubject::Request(node));
+            if frame.nodes.len() > 1 {
+                rows.row(MenuAction::HandMessage, MenuChoice::Ask(Prompt::Hand(node)));
+            }
         }
         NodeState::Paused(_) => {
             rows.act(MenuAction::Resume, [Action::Resume { node }]);

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::MenuTarget;
-use crate::session::{SessionCommand, use_store, use_view};
+use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::form::Form;
 use crate::words;
@@ -63,6 +63,10 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
             MenuChoice::Act(actions) => {
                 on_change.emit(None);
                 store.send(SessionCommand::Act(actions));
+            }
+            MenuChoice::Ask(prompt) => {
+                on_change.emit(None);
+                store.send(SessionCommand::Lecture(LectureCommand::Ask(Some(prompt))));
             }
             MenuChoice::Open(next) => on_change.emit(Some(next)),
         })

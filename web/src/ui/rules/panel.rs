@@ -25,15 +25,17 @@ pub(crate) fn RulesPanel() -> Html {
     let waiting = step.filter(|_| deciding != Some(Rule::OwnTerm));
     let waiting = waiting.and_then(|step| uncommitted(&step));
     // Every group keeps its place, so that one that the user has opened stays open from step to step.
-    let groups = Group::ALL.iter().map(|group| {
-        let rules = group.rules().iter().map(|rule| row(*rule, None));
-        html! {
+    let groups = Group::ALL.iter().filter_map(|group| {
+        let mut rules = group.rules_of(view.setup.system).peekable();
+        rules.peek()?;
+        let rules = rules.map(|rule| row(rule, None));
+        Some(html! {
             <details data-testid="rule-group">
                 <summary>{ group.heading() }</summary>
                 <p class="rules-source">{ group.source().text() }</p>
                 <ul>{ for rules }</ul>
             </details>
-        }
+        })
     });
     html! {
         <div class="rules" data-testid="rules">

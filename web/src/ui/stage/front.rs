@@ -154,7 +154,7 @@ fn votes(frame: &Frame, candidate: &NodeFrame) -> Vec<(Pip, String)> {
 
 /// The other systems have other rules for what is committed.
 fn is_raft(view: &View) -> bool {
-    matches!(view.setup.system, SystemId::Etcd | SystemId::Consul)
+    view.setup.system.has_raft_log()
 }
 
 /// Whether two nodes lead, of which only one can commit.

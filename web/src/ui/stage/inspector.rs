@@ -34,7 +34,7 @@ pub(super) fn Inspector(props: &InspectorProps) -> Html {
         .and_then(|message| store.query(|session| session.message_line(message)));
     let card = shown.map(|(packet, whole, flag, lost): Found| {
         let of_raft = whole.filter(|_| system.has_raft_log());
-        let in_paper = of_raft.as_ref().and_then(words::fields::of);
+        let in_paper = of_raft.and_then(|message| words::fields::of(system, &message));
         let name = match (own_type, &in_paper) {
             (Some(own_type), _) => words::stage::same_messages(&own_type, 1),
             (None, Some(message)) if voice == Voice::Technical => message.name.to_owned(),

@@ -13,7 +13,7 @@ use glassraft_core::trace::{Frame, InFlightMessage, LOSS_SHOWN_US, LostMessage, 
 use glassraft_core::world::{EventId, LossReason, MessageKind, Packet, SystemId};
 use yew::prelude::*;
 
-use crate::model::{MenuTarget, MessageFlag, Voice};
+use crate::model::{MenuTarget, MessageFlag, Voice, as_shown};
 use crate::session::{Store, View, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::entries::value;
@@ -91,7 +91,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             (moving(view, shows_all, is_counted), queues(view))
         })
     };
-    let (paused, voice) = use_view(|view| (!view.playing, view.voice));
+    let (paused, voice, system) = use_view(|view| (!view.playing, view.voice, view.setup.system));
     let store = use_store();
     let known_types = use_mut_ref(OwnTypes::new);
     let scale = layout.measures.scale();
@@ -115,7 +115,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         let own_type = own_types.get(&message.sent).cloned();
         let text = match &own_type {
             Some(own_type) => shared_label(&messages, place, &own_types, own_type),
-            None => is_named.then(|| words::stage::message_label(&message.packet)).flatten(),
+            None => is_named.then(|| words::stage::message_label(system, &message.packet)).flatten(),
         };
         let label = text.and_then(|label| {
             let font = layout.measures.log * LABEL;
@@ -282,7 +282,7 @@ pub(crate) fn hidden_messages(view: &View) -> usize {
     let heartbeats = shows_heartbeats(view);
     let flights = view.frame.in_flight.iter();
     let hidden = flights.filter(|flight| {
-        let is_shown = heartbeats && flight.packet.kind.is_heartbeat();
+        let is_shown = heartbeats && view.setup.system.is_heartbeat(&flight.packet);
         !is_shown
             && !is_notable(
                 view.frame.news(&flight.packet),
@@ -314,7 +314,7 @@ pub(super) fn moving(
             lost: None,
         })
         .filter(|message| {
-            let is_heartbeat = message.packet.kind.is_heartbeat();
+            let is_heartbeat = view.setup.system.is_heartbeat(&message.packet);
             shows_all || is_notable(message.news, message.flag) || heartbeats && is_heartbeat
         });
     // The frame removes old losses only with its next event.
@@ -325,7 +325,7 @@ pub(super) fn moving(
         .iter()
         .filter(is_recent)
         .filter(|loss| {
-            let is_routine = loss.packet.kind.is_heartbeat()
+            let is_routine = view.setup.system.is_heartbeat(&loss.packet)
                 || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
             (shows_all || !is_routine) && !is_counted(loss)
         });
@@ -415,7 +415,7 @@ pub(super) fn Mark(props: &MarkProps) -> Html {
         (None, _) => {
             let shape = html! {
                 <>
-                    { message_shape(packet, *scale) }
+                    { message_shape(&as_shown(store.view().setup.system, packet), *scale) }
                     { for props.label.as_ref().map(|(label, edge)| html! {
                         <text class="label" x={px(edge.x)} y={px(edge.y)} font-size={px(font * LABEL)}>{ label }</text>
                     }) }

@@ -60,7 +60,7 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
         }
         (None, _) => {
             walk.pass(Rule::OneVote, [format!("votedFor {}", vote_of(None))]);
-            if let Some(leader) = leader {
+            if let Some(leader) = leader.filter(|_| !walk.is_paper()) {
                 walk.decide(Rule::KnownLeader, [format!("leaderId {leader}")]);
                 walk.departs(raft_rules::note_known_leader());
                 return Some(phrase!(raft_rules::RefusesLed, refuses, leader, term));
@@ -197,7 +197,9 @@ fn take_office(walk: &mut Walk<'_>) {
         ]
     });
     walk.pass(Rule::TakeOffice, values.into_iter().flatten());
-    walk.departs(raft_rules::note_no_op());
+    if walk.after.last_index() > walk.before.last_index() {
+        walk.adds(raft_rules::note_no_op());
+    }
 }
 
 fn campaign(walk: &mut Walk<'_>) {

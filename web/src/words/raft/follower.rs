@@ -3,7 +3,7 @@
 use glassraft_core::base::Role;
 use glassraft_core::world::Packet;
 
-use crate::texts::{Phrase, phrase, raft_rules};
+use crate::texts::{Phrase, paper, phrase, raft_rules};
 
 use super::reasoning::{Walk, change, compare, entries, named_entries, slice, term_at};
 use super::rule::Rule;
@@ -24,14 +24,18 @@ pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let reply = *walk.step.reply()?;
     concede(walk, packet);
     let (node, index, commit) = (walk.node, u64::from(packet.index), walk.before.commit);
-    if index < commit {
+    if index < commit && !walk.is_paper() {
         let below = format!("prevLogIndex {index} < commitIndex {commit}");
         walk.decide(Rule::CommittedPrefix, [below]);
         walk.departs(raft_rules::note_committed_prefix());
         return Some(phrase!(raft_rules::SkipsCommitted, node, index, commit));
     }
-    if let Some(hint) = reply.reject_hint {
-        walk.departs(raft_rules::note_hint(hint));
+    if reply.packet.reject {
+        match reply.reject_hint {
+            Some(_) if walk.is_paper() => walk.adds(paper::note_conflict()),
+            Some(hint) => walk.departs(raft_rules::note_hint(hint)),
+            None => {}
+        }
         return Some(reject(walk, packet));
     }
     let last_new = u64::from(reply.packet.index);
@@ -92,6 +96,11 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
         None if has_committed => {
             walk.deciding = Some(Rule::FollowCommit);
             learns_commit(walk, packet)
+        }
+        None if walk.before.role() == Some(Role::Leader) => {
+            walk.deciding = Some(Rule::NewerTerm);
+            let (term, current) = (packet.term, walk.before.term);
+            phrase!(raft_rules::StepsDown, node, from, term, current)
         }
         None => phrase!(raft_rules::AcceptsEmpty, node, from, index),
     }

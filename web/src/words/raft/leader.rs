@@ -4,7 +4,7 @@ use glassraft_core::base::{BrokenRule, NodeId, Role, TimerKind};
 use glassraft_core::trace::{RaftStep, RaftTrigger};
 use glassraft_core::world::{MessageKind, Packet, PeerProgress, ProgressState, RaftMessage};
 
-use crate::texts::{Phrase, phrase, raft_rules};
+use crate::texts::{Phrase, paper, phrase, raft_rules};
 
 use super::reasoning::{Walk, change, compare, electorates, named_entries, set, slice, term_at};
 use super::rule::Rule;
@@ -18,10 +18,14 @@ pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
         walk.decide(Rule::Outdated, []);
         return Some(phrase!(raft_rules::NoLongerAsks, node, from));
     };
-    if let Some(hint) = message.reject_hint {
-        return back_up(walk, packet, hint, [before, after?]);
+    if packet.reject {
+        return back_up(walk, packet, message.reject_hint, [before, after?]);
     }
     let matched = before.match_index();
+    // The reply to a heartbeat shows that a follower which is behind can be reached again.
+    if index <= matched && walk.is_paper() && walk.produced(MessageKind::Append).is_some() {
+        return send(walk);
+    }
     if index <= matched {
         let known = format!("matchIndex {index} ≤ matchIndex[{from}] {matched}");
         let next = after.and_then(|after| next_change(before, after));
@@ -54,7 +58,7 @@ fn next_change(before: PeerProgress, after: PeerProgress) -> Option<String> {
 fn back_up(
     walk: &mut Walk<'_>,
     packet: &Packet,
-    hint: u32,
+    hint: Option<u32>,
     [before, after]: [PeerProgress; 2],
 ) -> Option<Phrase> {
     let (node, from, index) = (walk.node, packet.from, u64::from(packet.index));
@@ -77,11 +81,12 @@ fn back_up(
         Rule::BackUp,
         next_change(before, after).into_iter().chain(lost),
     );
-    if was_pipelining && !is_lost {
-        walk.departs(raft_rules::note_fall_back());
-    } else {
-        let term = packet.log_term;
-        walk.departs(phrase!(raft_rules::NoteSkip, index = hint, term));
+    let term = packet.log_term;
+    match hint {
+        None => {}
+        Some(_) if walk.is_paper() => walk.adds(fast_back_up(walk, from, term.into())),
+        Some(_) if was_pipelining && !is_lost => walk.departs(raft_rules::note_fall_back()),
+        Some(index) => walk.departs(phrase!(raft_rules::NoteSkip, index, term)),
     }
     let lowered = after.next_index();
     Some(if walk.produced(MessageKind::Snapshot).is_some() {
@@ -92,6 +97,17 @@ fn back_up(
     } else {
         phrase!(raft_rules::BacksUp, node, from, index, next = lowered)
     })
+}
+
+/// Which of its three cases applies. `term` is XTerm, or 0 if the follower's log is too short.
+fn fast_back_up(walk: &Walk<'_>, from: NodeId, term: u64) -> Phrase {
+    let node = walk.node;
+    let mut entries = walk.before.newest_entries();
+    match term {
+        0 => paper::note_past_end(from),
+        _ if entries.any(|entry| entry.term() == term) => phrase!(paper::NotePastTerm, node, term),
+        _ => phrase!(paper::NoteBeforeTerm, node, from, term),
+    }
 }
 
 fn compacted(walk: &Walk<'_>, progress: PeerProgress) -> String {

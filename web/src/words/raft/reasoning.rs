@@ -6,7 +6,7 @@ use glassraft_core::base::{BrokenRule, NodeId};
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{NodeFrame, RaftStep};
-use glassraft_core::world::{MessageKind, Packet, Setup};
+use glassraft_core::world::{MessageKind, Packet, Setup, SystemId};
 
 use crate::texts::{Phrase, list, phrase, raft_rules, width};
 use crate::words::shared::value;
@@ -43,7 +43,7 @@ pub(crate) struct Check {
 /// How a step differs from the paper.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Note {
-    /// The system always works this way.
+    /// The system works this way. In the paper's Raft, this is a variant or an addition to Figure 2.
     Departure(Phrase),
     /// The user has told the node to break a rule.
     Broken(Phrase),
@@ -93,9 +93,22 @@ impl<'a> Walk<'a> {
         self.deciding = Some(rule);
     }
 
-    /// There is room for one note: the first departure, unless a rule is broken.
+    /// Whether the node runs the paper's Raft, in which the departures of the raft crate are undone.
+    pub(super) fn is_paper(&self) -> bool {
+        self.setup.system == SystemId::Raft
+    }
+
+    /// Notes how the raft crate differs from the paper.
     pub(super) fn departs(&mut self, how: impl Into<Phrase>) {
-        self.note.get_or_insert_with(|| Note::Departure(how.into()));
+        if !self.is_paper() {
+            self.adds(how);
+        }
+    }
+
+    /// There is room for one note: the first, unless a rule is broken.
+    pub(super) fn adds(&mut self, what: impl Into<Phrase>) {
+        self.note
+            .get_or_insert_with(|| Note::Departure(what.into()));
     }
 
     pub(super) fn breaks(&mut self, how: &str) {
@@ -180,9 +193,12 @@ pub(super) fn named_entries(node: &NodeFrame, indexes: &RangeInclusive<u64>) -> 
         return entries;
     }
     let written = indexes.clone().map(|index| {
-        let subject = Subject::of_entry(node.entry(index)?);
+        let entry = node.entry(index)?;
+        let subject = Subject::of_entry(entry);
         let bytes = subject.value().filter(|bytes| !bytes.is_empty())?;
-        let is_plain = !matches!(subject, Subject::Object(_));
+        // The value of an entry from a table only repeats its index and its term.
+        let is_made_up = bytes == format!("{index}.{}", entry.term()).as_bytes();
+        let is_plain = !matches!(subject, Subject::Object(_)) && !is_made_up;
         is_plain.then(|| value(bytes))
     });
     match written.collect::<Option<Vec<_>>>().map(list) {

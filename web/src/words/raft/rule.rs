@@ -1,5 +1,7 @@
 //! The rules of Raft: those of the paper's Figure 2, snapshots, joint consensus, and what the raft crate adds.
 
+use glassraft_core::world::SystemId;
+
 use crate::texts::{Phrase, phrase, raft_rules};
 
 /// Declares the groups with their headings, and the rules of each with their full and their short text.
@@ -114,6 +116,12 @@ rules! {
 }
 
 impl Group {
+    /// Those of its rules that a system has.
+    pub(crate) fn rules_of(self, system: SystemId) -> impl Iterator<Item = Rule> {
+        let all = self.rules().iter().copied();
+        all.filter(move |rule| rule.is_of(system))
+    }
+
     /// Where the paper has these rules.
     pub(crate) fn source(self) -> Phrase {
         let (figure, sections) = match self {
@@ -130,6 +138,12 @@ impl Group {
 }
 
 impl Rule {
+    /// Whether a system has this rule. The paper's Raft has only those of Figure 2.
+    pub(crate) fn is_of(self, system: SystemId) -> bool {
+        let is_in_figure_2 = !matches!(self.group(), Group::Snapshots | Group::Members);
+        system != SystemId::Raft || is_in_figure_2 && self.is_basic()
+    }
+
     /// Whether it is one of the rules that the paper gives for its group, and not an addition of the raft crate.
     pub(crate) fn is_basic(self) -> bool {
         !matches!(

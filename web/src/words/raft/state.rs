@@ -1,9 +1,10 @@
 //! What happens to a node in any role: it goes down, starts, and applies entries and configurations.
 
 use glassraft_core::base::BrokenRule;
+use glassraft_core::systems::raft::RaftContents;
 use glassraft_core::trace::{NodeFrame, NodeState, RaftTrigger};
 
-use crate::texts::{Phrase, list, phrase, raft_rules};
+use crate::texts::{Phrase, list, paper, phrase, raft_rules};
 
 use super::reasoning::{Note, Walk, change, named_entries, set, vote_of};
 use super::rule::Rule;
@@ -22,6 +23,12 @@ pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
     if after.state == NodeState::Removed {
         walk.decide(Rule::Removed, []);
         return Some(raft_rules::is_removed(node));
+    }
+    // Apart from a full disk, only the loss of committed entries stops such a node while it handles a message.
+    let stops_itself = walk.is_paper() && walk.step.received().is_some();
+    if after.role().is_none() && stops_itself && !before.machine.disk_full {
+        walk.decide(Rule::Conflict, [format!("commitIndex {}", before.commit)]);
+        return Some(paper::would_lose_committed(node));
     }
     if after.role().is_none() {
         walk.decide(Rule::Persist, on_disk());
@@ -56,6 +63,9 @@ pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phra
         return outcome;
     }
     walk.pass(Rule::Apply, [applied]);
+    if duplicates(after) > duplicates(before) {
+        walk.adds(paper::note_duplicate());
+    }
     let deciding = *walk.deciding.get_or_insert(Rule::Apply);
     let reconfigured = reconfigure(walk);
     // Deleted entries matter more than a new configuration, and that matters more than the commit before it.
@@ -67,6 +77,12 @@ pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phra
         let entries = named_entries(after, &(before.applied + 1..=after.applied));
         Some(phrase!(raft_rules::Applies, node = walk.node, entries))
     })
+}
+
+/// How many repeated requests of clients the node has filtered out (§8).
+fn duplicates(node: &NodeFrame) -> u64 {
+    let store = node.contents.as_ref().and_then(|contents| contents.get());
+    store.map_or(0, RaftContents::duplicates)
 }
 
 /// A disk write that lets the node apply nothing. The log shrinks only when the node's snapshot is on its disk.

@@ -22,6 +22,9 @@ pub(crate) fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
         let told = state::apply(&mut walk, outcome).or_else(|| state::sync(&mut walk));
         told.unwrap_or_else(|| without_rule(&mut walk))
     });
+    // Figure 2 has no rule for a reply that is obsolete, for example, so the sentence alone explains such a step.
+    walk.checks.retain(|check| check.rule.is_of(setup.system));
+    walk.deciding.take_if(|rule| !rule.is_of(setup.system));
     Reasoning {
         title: title(&walk),
         checks: walk.checks,

@@ -20,7 +20,7 @@ const TERM_RULES: &[Rule] = &[
 pub(super) const OF_TERMS: &[Claim] = &[
     (
         "X rejects the {text} because Y's term {number} is earlier than its own term {number}.",
-        &[Rule::AppendTerm],
+        &[Rule::AppendTerm, Rule::VoteTerm],
         |f, a| {
             is_earlier(f, a)
                 && f.answer()
@@ -67,6 +67,11 @@ pub(super) const OF_TERMS: &[Claim] = &[
 ];
 
 pub(super) const OF_FOLLOWERS: &[Claim] = &[
+    (
+        "X stops because the AppendEntries would delete entries that it has committed.",
+        &[Rule::Conflict],
+        |f, _| f.would_delete_committed(),
+    ),
     (
         "X skips the AppendEntries because prevLogIndex {number} is below its commitIndex {number}.",
         &[Rule::CommittedPrefix],

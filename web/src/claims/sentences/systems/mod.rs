@@ -1,7 +1,8 @@
-//! Redis, ZooKeeper and Consul.
+//! Redis, ZooKeeper, Consul and the paper's Raft.
 
 mod clients;
 mod consul;
+mod paper;
 mod quiet;
 mod redis;
 mod servers;
@@ -20,6 +21,7 @@ pub(super) fn own(system: SystemId) -> &'static [Claim] {
         SystemId::Redis => redis::CLAIMS,
         SystemId::ZooKeeper => zookeeper::CLAIMS,
         SystemId::Consul => consul::CLAIMS,
-        SystemId::Etcd | SystemId::Raft | SystemId::Maelstrom => &[],
+        SystemId::Raft => paper::CLAIMS,
+        SystemId::Etcd | SystemId::Maelstrom => &[],
     }
 }

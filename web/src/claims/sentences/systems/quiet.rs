@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::systems::consul::ConsulContents;
+use glassraft_core::systems::raft::RaftContents;
 use glassraft_core::systems::redis::RedisContents;
 use glassraft_core::systems::zookeeper::ZooKeeperContents;
 use glassraft_core::trace::{NodeFrame, NodeState};
@@ -112,6 +113,12 @@ pub(super) fn keys(node: &NodeFrame) -> BTreeMap<String, String> {
                 let value = entry.data.as_deref().unwrap_or_default();
                 (path.to_string(), data(value))
             })
+            .collect();
+    }
+    if let Some(store) = contents.get::<RaftContents>() {
+        let keys = store.keys();
+        return keys
+            .map(|(key, value)| (key.into(), value.into()))
             .collect();
     }
     let consul = contents.get::<ConsulContents>();

@@ -148,7 +148,7 @@ fn behind(moment: &Moment<'_>, value: Option<&str>) -> Vec<Vec<NodeId>> {
     let newest_node = match moment.run.setup().system {
         SystemId::Redis => newest_leader(frame).and_then(|node| frame.node(node)),
         // The others learn of a commit when they apply it.
-        SystemId::Consul => running().max_by_key(|node| node.applied),
+        SystemId::Consul | SystemId::Raft => running().max_by_key(|node| node.applied),
         _ => running().max_by_key(|node| node.commit),
     };
     let newest = newest_node.map(|node| keys(node)).unwrap_or_default();

@@ -2,7 +2,7 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::trace::RaftStep;
-use glassraft_core::world::{Packet, RaftMessage};
+use glassraft_core::world::{Packet, RaftMessage, SystemId};
 use yew::prelude::*;
 
 use crate::texts::{self, list, phrase};
@@ -38,10 +38,10 @@ struct Card {
 }
 
 impl Card {
-    fn of(message: &RaftMessage) -> Option<Self> {
+    fn of(system: SystemId, message: &RaftMessage) -> Option<Self> {
         let Packet { from, to, .. } = message.packet;
         Some(Self {
-            message: fields::of(message)?,
+            message: fields::of(system, message)?,
             from,
             to: vec![to],
         })
@@ -77,13 +77,14 @@ fn field_em(field: &Field) -> f64 {
 }
 
 /// The message that the node has received, and what it sends back. Without the first, what it sends of its own accord.
-fn cards(step: &RaftStep) -> Vec<Card> {
+fn cards(system: SystemId, step: &RaftStep) -> Vec<Card> {
+    let card = |message| Card::of(system, message);
     let outgoing = || step.sent.iter().chain(&step.waiting);
     let received = step.received();
     let to_sender =
         || outgoing().find(|sent| Some(sent.packet.to) == received.map(|it| it.packet.from));
     let answer = match step.reply() {
-        Some(reply) => Card::of(reply).map(|mut card| {
+        Some(reply) => card(reply).map(|mut card| {
             // The card beside it has the rejected index.
             card.message
                 .fields
@@ -92,21 +93,17 @@ fn cards(step: &RaftStep) -> Vec<Card> {
         }),
         None => to_sender()
             .or(outgoing().next())
-            .and_then(Card::of)
+            .and_then(card)
             .map(|first| {
-                let alike =
-                    outgoing().filter(|sent| fields::of(sent).as_ref() == Some(&first.message));
+                let alike = outgoing()
+                    .filter(|sent| fields::of(system, sent).as_ref() == Some(&first.message));
                 let mut to: Vec<NodeId> = alike.map(|sent| sent.packet.to).collect();
                 to.sort_unstable();
                 to.dedup();
                 Card { to, ..first }
             }),
     };
-    received
-        .and_then(Card::of)
-        .into_iter()
-        .chain(answer)
-        .collect()
+    received.and_then(card).into_iter().chain(answer).collect()
 }
 
 pub(super) fn draw(sheet: &Sheet) -> Html {
@@ -114,7 +111,7 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
         return html! { <g /> };
     };
     let small = sheet.heights.small;
-    let (cards, gap, height) = (cards(step), small * CARD_GAP, small * CARD);
+    let (cards, gap, height) = (cards(sheet.system, step), small * CARD_GAP, small * CARD);
     let widths = cards.iter().map(Card::width_em);
     // The width of an em, if the cards fill their room.
     let em = if is_stacked {

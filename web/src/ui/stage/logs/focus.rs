@@ -37,7 +37,9 @@ impl Focus {
         let chosen = leaders(frame).find(|leader| Some(leader.node) == selected);
         Self {
             leader: chosen.or(frame.leader()).map(|leader| leader.node),
-            compared: step.and_then(compared).unwrap_or_default(),
+            compared: step
+                .and_then(|step| compared(frame, step))
+                .unwrap_or_default(),
             named: named.entries(frame),
         }
     }
@@ -134,7 +136,7 @@ fn of_users(frame: &Frame) -> Vec<u64> {
 
 /// The cells of the log check of AppendEntries, or the two last entries that a voter compares. `None` if the node did not
 /// get as far as that check.
-fn compared(step: &RaftStep) -> Option<Vec<(NodeId, u64)>> {
+fn compared(frame: &Frame, step: &RaftStep) -> Option<Vec<(NodeId, u64)>> {
     let packet = step.received()?.packet;
     step.reply()?;
     let (before, term, index) = (
@@ -142,16 +144,21 @@ fn compared(step: &RaftStep) -> Option<Vec<(NodeId, u64)>> {
         u64::from(packet.term),
         u64::from(packet.index),
     );
+    let is_paper = before.has_paper_raft();
     let own = match packet.kind {
         // The raft crate trusts what it has committed without looking.
-        MessageKind::Append if term >= before.term && index >= before.commit => index,
+        MessageKind::Append if term >= before.term && (index >= before.commit || is_paper) => index,
         MessageKind::VoteRequest | MessageKind::PreVoteRequest => {
-            let is_free = before.vote.is_none() && before.leader.is_none();
+            let is_free = before.vote.is_none() && (before.leader.is_none() || is_paper);
             let may_vote = is_free || before.vote == Some(packet.from);
             (term > before.term || term == before.term && may_vote).then(|| before.last_index())?
         }
         _ => return None,
     };
-    let cells = [(packet.from, index), (packet.to, own)].into_iter();
+    // A hand-made message can name an entry that its sender does not have.
+    let named = frame.node(packet.from)?.entry(index);
+    let is_senders = !is_paper || named.is_some_and(|it| it.term() == u64::from(packet.log_term));
+    let senders = is_senders.then_some((packet.from, index));
+    let cells = senders.into_iter().chain([(packet.to, own)]);
     Some(cells.filter(|(_, at)| *at > 0).collect())
 }

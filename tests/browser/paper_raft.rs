@@ -1,0 +1,60 @@
+//! The controls of the paper's Raft: its variants, manual mode, and hand-made messages.
+
+use anyhow::{Result, ensure};
+
+use crate::keyboard::{FOCUSED, press, press_until, retype};
+use crate::page::with_page;
+
+/// A late AppendEntries deletes nothing, although the follower has entries after those that it brings.
+#[test]
+fn a_hand_made_message_is_refused_beside_the_form_or_explained_by_its_rule() -> Result<()> {
+    with_page("hand", "#nodes=3&seed=7", |page| {
+        page.click_in_menu("run-menu", "system-raft")?;
+        let term = page.leader_after(0)?.term;
+        page.click("picture-logs")?;
+        page.click("try-hand")?;
+        page.wait_for("the focus", &format!("{FOCUSED} === 'hand-call'"))?;
+        press_until(page, "Tab", "hand-prevLogIndex")?;
+        retype(page, "0")?;
+        press_until(page, "Tab", "hand-entries")?;
+        retype(page, &term.to_string())?;
+        press(page, "Enter")?;
+        page.wait_for_text("hand-wrong", "0 for index 0")?;
+        page.check_accessibility()?;
+        press_until(page, "Shift+Tab", "hand-prevLogTerm")?;
+        retype(page, "0")?;
+        press(page, "Enter")?;
+        page.wait_for_text("sentence", "already has entry 1")?;
+        page.wait_for_attribute("rules-step", "data-rule", "append_new")?;
+        ensure!(
+            page.count("message-card")? == 2,
+            "the request and its reply"
+        );
+        ensure!(page.count("rule-group")? == 6, "only the rules of Figure 2");
+        Ok(())
+    })
+}
+
+#[test]
+fn manual_mode_is_in_sight_and_a_node_times_out_on_request() -> Result<()> {
+    with_page("manual-mode", "#nodes=3&seed=7", |page| {
+        page.click_in_menu("run-menu", "system-raft")?;
+        let leader = page.leader_after(0)?;
+        page.show_tab("tab-lab")?;
+        for field in ["no-op", "manual"] {
+            let option = format!("[data-testid=\"variants-{field}\"] option[value=\"on\"]");
+            page.session().click(&option)?;
+        }
+        page.click("variants-apply")?;
+        page.wait_for_text("manual-mode", "only when they are told to")?;
+        page.click("picture-logs")?;
+        page.click("try-hand")?;
+        page.click("hand-time-out")?;
+        page.wait_for_attribute("rules-step", "data-rule", "campaign")?;
+        page.click("leave-manual-mode")?;
+        page.wait_for_text("rule-note", "no-op entry")?;
+        ensure!(page.count("manual-mode")? == 0, "the line has gone");
+        page.click("picture-cluster")?;
+        page.leader_after(leader.term).map(drop)
+    })
+}

@@ -1,0 +1,15 @@
+//! The heartbeats of the paper's Raft, which have no kind of message of their own.
+
+use glassraft_core::world::{MessageKind, Packet, SystemId};
+
+/// A message with the kind that decides its shape and its name, so that heartbeats look alike in all systems.
+pub(crate) fn as_shown(system: SystemId, packet: &Packet) -> Packet {
+    let kind = match packet.kind {
+        MessageKind::Append if system.is_heartbeat(packet) => MessageKind::Heartbeat,
+        MessageKind::AppendResponse if system.is_heartbeat(packet) => {
+            MessageKind::HeartbeatResponse
+        }
+        kind => kind,
+    };
+    Packet { kind, ..*packet }
+}

@@ -1,0 +1,35 @@
+//! The line that explains why nothing happens in manual mode.
+
+use glassraft_core::systems::raft::{Order, Setting};
+use yew::prelude::*;
+
+use crate::session::{SessionCommand, use_store, use_view};
+use crate::texts::paper;
+use crate::words;
+
+/// A lesson tells the nodes what to do, so it needs no such line.
+#[component]
+pub(crate) fn ManualMode() -> Html {
+    let store = use_store();
+    let told = use_view(|view| {
+        let is_free = view.throttled.scene.is_none();
+        words::paper::manual_mode(view.frame.raft_settings()).filter(|_| is_free)
+    });
+    let Some(told) = told else {
+        return html! {};
+    };
+    let settings = [Setting::Timers(true), Setting::Sending(true)];
+    let actions = settings.map(|setting| Order::Set(setting).action());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        store.send(SessionCommand::Act(actions.to_vec()));
+        if !store.view().playing {
+            store.send(SessionCommand::TogglePlay);
+        }
+    });
+    html! {
+        <p class="manual-mode" data-testid="manual-mode">
+            { told.text() }{ " " }
+            <button type="button" class="plain" data-testid="leave-manual-mode" {onclick}>{ paper::leave_manual_mode() }</button>
+        </p>
+    }
+}

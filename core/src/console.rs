@@ -23,7 +23,7 @@
 pub use glassraft_console::{
     BlockingConsole, ConditionWait, Console, ConsoleEntry, EntryId, EventOrTime, MAX_WAITING,
     NOT_CERTAIN, OutputLimits, PlaybackError, PlaybackResult, Player, TextCommand, WaitResult,
-    command_name, complete, is_client_line, is_misunderstood, is_valid_line, notation,
-    parse_actions, parse_duration_us, presets, program_name, prompt_node, text_commands,
+    command_name, complete, current_table, is_client_line, is_misunderstood, is_valid_line,
+    notation, parse_actions, parse_duration_us, presets, program_name, prompt_node, text_commands,
     words_and_input,
 };

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_run::Frame;
+use glassraft_world::SystemId;
 
 use super::etcdctl::{Tool, candidates};
 use super::lab;
@@ -24,14 +25,23 @@ pub fn complete(frame: &Frame, line: &str) -> Vec<String> {
         typed.drain(..2);
     }
     let nodes = || frame.nodes.iter().map(|node| node.node.to_string());
-    let commands = || lab::names().map(str::to_owned);
+    // A frame does not name its system, and only these two differ in what is worth offering.
+    let system = match frame.nodes.iter().any(|node| node.has_paper_raft()) {
+        true => SystemId::Raft,
+        false => SystemId::Etcd,
+    };
+    let commands = || lab::names(system).map(str::to_owned);
     let mut words: Vec<String> = match typed.split_first() {
+        None if system == SystemId::Raft => {
+            let requests = ["put", "get", "del", "append"].map(str::to_owned);
+            requests.into_iter().chain(commands()).collect()
+        }
         None => {
             let tools = Tool::ALL.iter().map(|tool| tool.name().to_owned());
             tools.chain(commands()).collect()
         }
         Some((first, _)) if first == "help" => commands().collect(),
-        Some((name, rest)) => match (Tool::parse(name), lab::completions(name)) {
+        Some((name, rest)) => match (Tool::parse(name), lab::completions(system, name)) {
             (Some(tool), _) => complete_etcdctl(frame, tool, rest, prefix),
             (None, words) if words.is_empty() => Vec::new(),
             (None, words) => nodes()

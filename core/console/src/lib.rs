@@ -21,6 +21,7 @@ mod context;
 mod entries;
 mod etcdctl;
 mod lab;
+mod logs;
 pub mod notation;
 mod player;
 mod shell;
@@ -38,8 +39,9 @@ pub use lab::condition::{ConditionContext, Course, Past, Progress, limited_figur
 pub use lab::wait::{ConditionWait, EventOrTime, WaitResult};
 pub use lab::{
     NOT_CERTAIN, command_name, is_client_line, is_valid_line, parse_actions, parse_settings,
-    presets,
+    parse_settings_of, presets,
 };
+pub use logs::current_table;
 pub use player::{PlaybackError, PlaybackResult, Player};
 pub use shell::script::{TextCommand, text_commands};
 pub use shell::start::program_name;

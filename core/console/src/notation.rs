@@ -119,6 +119,37 @@ pub fn groups(groups: &[Vec<NodeId>]) -> String {
     groups.join(" | ")
 }
 
+/// The terms of a log: `1124`, `[9,10,10]` if a term has several digits, or `-` if it is empty.
+#[must_use]
+pub fn log(terms: &[u64]) -> String {
+    let texts: Vec<String> = terms.iter().map(u64::to_string).collect();
+    match terms.iter().max() {
+        None => "-".to_owned(),
+        Some(..=9) => texts.concat(),
+        Some(_) => format!("[{}]", texts.join(",")),
+    }
+}
+
+/// Parses the terms of a log, as [`log`] writes them. Terms with commas between them need no brackets.
+pub(crate) fn parse_log(text: &str) -> Option<Vec<u64>> {
+    let inside = text
+        .strip_prefix('[')
+        .and_then(|rest| rest.strip_suffix(']'));
+    let terms: Option<Vec<u64>> = match inside.or(text.contains(',').then_some(text)) {
+        Some("") => Some(Vec::new()),
+        Some(list) => list
+            .split(',')
+            .map(|term| term.trim().parse().ok())
+            .collect(),
+        None if text == "-" => Some(Vec::new()),
+        None => text
+            .chars()
+            .map(|digit| digit.to_digit(10).map(u64::from))
+            .collect(),
+    };
+    terms.filter(|all| !all.contains(&0))
+}
+
 /// Seconds without trailing zeros: `1.5 s`.
 pub(crate) fn short_seconds(us: Micros) -> String {
     format!("{} s", trimmed_seconds(us))

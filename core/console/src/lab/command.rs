@@ -1,6 +1,7 @@
 //! The commands of the lab as data.
 
 use glassraft_base::{Micros, NodeId};
+use glassraft_raft::Order;
 use glassraft_run::StepKind;
 use glassraft_world::Action;
 
@@ -17,6 +18,11 @@ pub(crate) enum LabCommand {
     Act {
         actions: Vec<Action>,
         message: String,
+    },
+    /// Gives orders of one kind to a node of the paper's Raft, and reports what comes of them.
+    Orders {
+        node: NodeId,
+        orders: Vec<Order>,
     },
     Print(String),
     /// Empties the console.

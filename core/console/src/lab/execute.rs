@@ -17,6 +17,7 @@ use super::command::LabCommand;
 use super::condition::{Condition, ConditionContext};
 use super::help::is_client_line;
 use super::members::MemberProcess;
+use super::paper;
 use super::processes::{StepProcess, UntilProcess};
 
 pub(crate) fn execute(
@@ -27,6 +28,9 @@ pub(crate) fn execute(
     let run = &mut *context.run;
     Ok(match command {
         LabCommand::Act { actions, message } => Started::Ended(act(run, name, actions, &message)),
+        LabCommand::Orders { node, orders } => {
+            paper::execute(run, node, &orders).map_err(|error| error.into_output(name))?
+        }
         LabCommand::Print(text) => Started::Ended(CommandOutput::success(&text)),
         LabCommand::Clear => Started::Clear,
         LabCommand::Run(us) => Started::waiting(Sleep::advancing_until(run.now() + us)),

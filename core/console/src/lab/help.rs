@@ -33,6 +33,7 @@ You can combine conditions with `and' and negate them with `not':
       = != > >= < <= NUMBER [on NODE|leader|all]   without `on', the highest value on any node
   next-index NODE | match-index NODE               the leader's nextIndex or matchIndex for NODE
       = != > >= < <= NUMBER [on NODE]              without `on', the leader with the highest term
+  logs = LOG … | log NODE = LOG [from INDEX]       the terms of the entries: 1124, [9,10], - (empty) or ? (any)
   rejections [of NODE] = != > >= < <= NUMBER       AppendEntries that have failed the consistency check
   event = != > >= < <= NUMBER                      the latest event, numbered as in `trace'
   time = != > >= < <= TIME                         the time since the start of the run
@@ -182,6 +183,36 @@ topics! {
          are proposed by the node after `on', or by default by the leader.",
         ["reconfigure n3 n4 n5", "reconfigure n1 n2 n3 learners n4", "reconfigure n1 n2 on n3"], ["learners", "on", "all"];
 
+    SetRaft: "paper", "set", ["set [SETTING VALUE …]"], "change the cluster's settings, or print them",
+        "The settings apply to all nodes at once:\n\
+         \x20 no-op on|off               a new leader appends a no-op entry\n\
+         \x20 fast-back-up on|off        a rejection carries XTerm, XIndex and XLen, so the leader skips whole terms\n\
+         \x20 max-entries N|unlimited    the number of entries in one AppendEntries\n\
+         \x20 timers on|off              without timers, only `stand' and `campaign' start elections\n\
+         \x20 sending on|off             without it, a leader sends only when you use `replicate'\n\
+         \x20 manual on|off              `on' turns both timers and sending off",
+        ["set", "set no-op on", "set fast-back-up on max-entries 1", "set max-entries unlimited", "set manual on"],
+        ["no-op", "fast-back-up", "max-entries", "timers", "sending", "manual", "on", "off", "unlimited"];
+    Stand: "paper", "stand", ["stand NODE [term N] [asks NODES|nobody]"], "hold an election, and wait for the votes",
+        "The node times out until it reaches term N, by default the next term that no node has seen. With\n\
+         `asks', its other vote requests are lost. Use `set manual on' so that nothing else happens.",
+        ["stand n2", "stand n2 term 4 asks n3 n4", "stand n2 asks nobody"], ["term", "asks", "nobody"];
+    Propose: "paper", "propose", ["propose [NODE] [COUNT]"], "make the leader append entries, without a client",
+        "NODE defaults to the leader with the highest term, and COUNT to 1. The command waits until the\n\
+         entries are on the leader's disk.", ["propose", "propose 3", "propose leader 2"], ["leader"];
+    Replicate: "paper", "replicate", ["replicate [NODE >] NODES [through INDEX] [once]"], "make the leader send entries, and wait for the replies",
+        "The leader sends AppendEntries until NODES have its log up to INDEX, by default to its end. With\n\
+         `once', it sends only one message to each. `through 0' sends a heartbeat.",
+        ["replicate followers", "replicate n2 n3 once", "replicate leader > n2 n3 through 0"], ["followers", "leader", "through", "once"];
+    Hand: "paper", "hand", ["hand NODE AppendEntries [from NODE] [term N] [prevLogIndex N] [prevLogTerm N] [entries TERMS] [leaderCommit N]",
+        "hand NODE RequestVote [from NODE] [term N] [lastLogIndex N] [lastLogTerm N]"], "give a node a message, and print its answer",
+        "TERMS are the terms of the entries, such as 224 or [9,10]. Fields that you leave out come from\n\
+         the sender's state, and the sender defaults to the leader or a candidate. The message arrives at\n\
+         once, and the answer travels to the sender as usual. A message that no correct node would send\n\
+         can violate Raft's properties.",
+        ["hand n2 AppendEntries prevLogIndex 2 prevLogTerm 1 entries 22", "hand n2 RequestVote from n3 term 5 lastLogIndex 4 lastLogTerm 2"],
+        ["AppendEntries", "RequestVote", "from", "term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit", "lastLogIndex", "lastLogTerm"];
+
     Run: "time", "run", ["run TIME"], "advance simulated time", "", ["run 3s", "run 500ms"], [];
     Step: "time", "step", ["step [COUNT] [event|message|role|commit|request|change] [within TIME]"], "advance to the next event, or by COUNT events",
         "Events at the same instant are never split across steps. Stepping by message skips heartbeats\n\
@@ -193,26 +224,27 @@ topics! {
         "until value /k = v on all and quiet", "until term > 3", "until request 7 answered", "until role n3 candidate",
         "until a property is violated within 5s", "until event >= 900", "until time >= 30s",
         "until leaders >= 2", "until no leader for 5s", "until failed writes > 0 while no majority", "until no leader then leader",
-        "until next-index n3 = 5", "until rejections of n3 >= 1"],
+        "until next-index n3 = 5", "until rejections of n3 >= 1", "until log n2 = 1124"],
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
         "request", "quiet", "a", "property", "violated", "changes", "with", "majority", "on", "and", "within", "all", "is",
         "logged", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections", "writes", "reads",
-        "ok", "failed", "lost", "stale", "for", "while", "next-index", "match-index", "rejections"];
+        "ok", "failed", "lost", "stale", "for", "while", "next-index", "match-index", "rejections", "log", "logs"];
     Expect: "time", "expect", ["expect CONDITION", "expect output [%JOB] TEXT", "expect exit STATUS"], "check a condition, or a client's output or exit status", CONDITIONS,
         ["expect leader n2", "expect not value /k = v on n2", "expect n3 is down", "expect revision >= 5 on all",
         "expect no property is violated", "expect time < 1m", "expect output OK", "expect output %1 OK",
         "expect exit 0", "expect crashes <= 2", "expect stale reads = 0", "expect logged /k = v on 3 nodes",
-        "expect match-index n3 >= 4 on n1", "expect rejections = 0"],
+        "expect match-index n3 >= 4 on n1", "expect rejections = 0", "expect logs = 124 12 - ? 13"],
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
         "request", "quiet", "property", "violated", "on", "and", "all", "is", "output", "exit",
         "logged", "majority", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections",
-        "writes", "reads", "ok", "failed", "lost", "stale", "next-index", "match-index", "rejections"];
+        "writes", "reads", "ok", "failed", "lost", "stale", "next-index", "match-index", "rejections", "log", "logs"];
 
-    Show: "looking", "show", ["show [KEY]", "show --progress"], "print each node's state, or its value for a key",
+    Show: "looking", "show", ["show [KEY]", "show --progress", "show --logs"], "print each node's state, or its value for a key",
         "Without KEY, it also reports any violated properties, in the line labelled `promises'.\n\
          A Kubernetes object is printed field by field. --progress prints the nextIndex and matchIndex\n\
-         that each leader of etcd or Consul keeps for its peers.",
-        ["show", "show /shelf/4", "show --progress"], ["--progress"];
+         that each leader of Raft, etcd or Consul keeps for its peers. --logs prints the logs as a\n\
+         table, from which you can start a new run.",
+        ["show", "show /shelf/4", "show --progress", "show --logs"], ["--progress", "--logs"];
     Log: "looking", "log", ["log NODE [COUNT]"], "print the last entries of a node's log", "", ["log n2", "log leader 5"], ["leader"];
     Messages: "looking", "messages", ["messages [COUNT]"], "print the messages in flight", "", ["messages", "messages 5"], [];
     Trace: "looking", "trace", ["trace [COUNT]"], "print the most recent events", "", ["trace", "trace 50"], [];
@@ -238,7 +270,21 @@ impl CommandName {
     pub(crate) fn takes_symbols(self) -> bool {
         matches!(
             self,
-            Self::Partition | Self::Cut | Self::Heal | Self::Link | Self::Until | Self::Expect
+            Self::Partition
+                | Self::Cut
+                | Self::Heal
+                | Self::Link
+                | Self::Until
+                | Self::Expect
+                | Self::Replicate
+        )
+    }
+
+    /// Whether only the paper's Raft can run it, although no other system has a use for its name.
+    pub(crate) fn is_only_for_raft(self) -> bool {
+        matches!(
+            self,
+            Self::Stand | Self::Propose | Self::Replicate | Self::Hand
         )
     }
 }
@@ -268,15 +314,27 @@ fn programs(system: SystemId) -> &'static str {
     }
 }
 
-/// Whether a command exists only for etcd's members.
-fn is_about_raft(topic: &Topic) -> bool {
-    topic.command == CommandName::Restore || topic.group == "raft"
+fn has(system: SystemId, topic: &Topic) -> bool {
+    match (topic.command, topic.group) {
+        (CommandName::Campaign | CommandName::ElectionTimeout, _) => {
+            matches!(system, SystemId::Etcd | SystemId::Raft)
+        }
+        (CommandName::Restore, _) | (_, "raft") => system == SystemId::Etcd,
+        (_, "paper") => system == SystemId::Raft,
+        _ => true,
+    }
 }
 
 /// The commands that a system has.
 pub(super) fn topics(system: SystemId) -> impl Iterator<Item = &'static Topic> {
     let topics = TOPICS.iter();
-    topics.filter(move |topic| system == SystemId::Etcd || !is_about_raft(topic))
+    topics.filter(move |topic| has(system, topic))
+}
+
+/// The command that a system's console takes a name for, if only to explain that it belongs to another system.
+pub(super) fn recognised(system: SystemId, name: &str) -> Option<&'static Topic> {
+    let mut named = TOPICS.iter().filter(|topic| topic.name == name);
+    named.find(|topic| has(system, topic) || topic.command.is_only_for_raft())
 }
 
 /// `help`.
@@ -309,7 +367,8 @@ pub(crate) fn about(system: SystemId, name: &str) -> Option<String> {
     if is_client {
         return Some(programs(system).to_owned());
     }
-    let topic = topic(name)?;
+    let any = || TOPICS.iter().find(|topic| topic.name == name);
+    let topic = recognised(system, name).or_else(any)?;
     let mut text = String::new();
     for usage in topic.usage {
         let _ = writeln!(text, "{usage}");
@@ -338,7 +397,7 @@ pub(crate) fn about(system: SystemId, name: &str) -> Option<String> {
 #[must_use]
 pub fn is_client_line(system: SystemId, line: &str) -> bool {
     let name = command_name(line);
-    !name.is_empty() && topics(system).all(|topic| topic.name != name)
+    !name.is_empty() && recognised(system, name).is_none()
 }
 
 /// The name of the command of a line, also if `timeout` or `retry` runs it.
@@ -349,8 +408,4 @@ pub fn command_name(line: &str) -> &str {
         words.next();
     }
     words.next().unwrap_or_default()
-}
-
-pub(crate) fn topic(name: &str) -> Option<&'static Topic> {
-    TOPICS.iter().find(|topic| topic.name == name)
 }

@@ -13,18 +13,26 @@ use glassraft_world::promises::Verdict;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, EventKind, SystemId};
 
+use crate::logs::current_table;
+
 use super::arguments::{Arguments, LabError};
 use super::command::{LabCommand, LabResult};
 
 const DEFAULT_LINES: usize = 20;
 const MAX_LINES: usize = 1_000;
 
-/// `show [KEY]` and `show --progress`.
+/// `show [KEY]`, `show --progress` and `show --logs`.
 pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) -> LabResult {
     let frame = args.frame();
     if args.take("--progress") {
         args.end()?;
         return progress(run.setup().system, frame).map(LabCommand::Print);
+    }
+    if args.take("--logs") {
+        args.end()?;
+        let table = current_table(run.setup().system, frame);
+        let text = table.map_err(|reason| LabError::failed(reason.to_string()))?;
+        return Ok(LabCommand::Print(text.to_string()));
     }
     if !args.is_empty() {
         let key = args.parse("a key", |word| Some(word.to_owned()))?;
@@ -43,6 +51,7 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
         frame.requests.len(),
         match run.setup().system {
             SystemId::Etcd => members(frame) + &configurations(frame),
+            SystemId::Raft => paper_nodes(frame),
             _ => contents(frame),
         },
         promises(run, observer),
@@ -53,7 +62,7 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
 /// What each leader believes about the logs of its peers.
 fn progress(system: SystemId, frame: &Frame) -> Result<String, LabError> {
     if !system.has_raft_log() {
-        let message = "only the leaders of etcd and Consul report nextIndex and matchIndex";
+        let message = "only the leaders of Raft, etcd and Consul report nextIndex and matchIndex";
         return Err(LabError::failed(message));
     }
     if frame.leader().is_none() {
@@ -143,6 +152,22 @@ fn members(frame: &Frame) -> String {
         .map(str::to_owned),
     ];
     rows.extend(frame.nodes.iter().map(|node| node_row(node)));
+    table(&rows)
+}
+
+/// The nodes of the paper's Raft, which has neither snapshots nor revisions.
+fn paper_nodes(frame: &Frame) -> String {
+    let header = [
+        "node", "state", "term", "vote", "leader", "commit", "applied", "last", "synced",
+    ];
+    let nodes = frame.nodes.iter().map(|node| {
+        let [shared @ .., _snapshot, _revision] = node_row(node);
+        shared
+    });
+    let rows: Vec<_> = [header.map(str::to_owned)]
+        .into_iter()
+        .chain(nodes)
+        .collect();
     table(&rows)
 }
 

@@ -16,6 +16,7 @@ mod inspect;
 mod members;
 mod network;
 mod nodes;
+mod paper;
 pub mod presets;
 mod processes;
 mod time;
@@ -30,6 +31,7 @@ mod tests;
 
 use glassraft_base::stdio::CommandOutput;
 use glassraft_base::{BrokenRule, NodeOptions};
+use glassraft_raft::Settings;
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Frame, Run};
 use glassraft_world::{Action, SystemId};
@@ -40,21 +42,26 @@ use super::shell::{lexer, words};
 use arguments::{Arguments, LabError};
 use command::{LabCommand, LabResult};
 
-/// The names of all commands, with those of the shell.
-pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-    help::TOPICS.iter().map(|topic| topic.name)
+/// The names of a system's commands, with those of the shell.
+pub(crate) fn names(system: SystemId) -> impl Iterator<Item = &'static str> {
+    help::topics(system).map(|topic| topic.name)
+}
+
+/// Whether the console of any system has a command with this name.
+pub(crate) fn is_name(name: &str) -> bool {
+    help::TOPICS.iter().any(|topic| topic.name == name)
 }
 
 /// The command of the lab or the shell that has this name in the console of a system.
 pub(crate) fn find_command(system: SystemId, name: &str) -> Option<CommandName> {
-    let mut topics = help::topics(system);
-    Some(topics.find(|topic| topic.name == name)?.command)
+    Some(help::recognised(system, name)?.command)
 }
 
 /// The words that completion offers as arguments of a command.
-pub(crate) fn completions(name: &str) -> Vec<&'static str> {
-    let mut words = help::topic(name).map_or(Vec::new(), |topic| topic.words.to_vec());
-    if name == "set" {
+pub(crate) fn completions(system: SystemId, name: &str) -> Vec<&'static str> {
+    let topic = help::topics(system).find(|topic| topic.name == name);
+    let mut words = topic.map_or(Vec::new(), |found| found.words.to_vec());
+    if find_command(system, name) == Some(CommandName::Set) {
         words.extend(BrokenRule::ALL.map(BrokenRule::name));
     }
     words
@@ -79,6 +86,9 @@ pub(crate) fn start(
 pub fn parse_actions(run: &Run, line: &str) -> Option<Vec<Action>> {
     match parse_line(run, line)? {
         LabCommand::Act { actions, .. } => Some(actions),
+        LabCommand::Orders { node, orders } => {
+            Some(orders.iter().map(|order| order.at(node)).collect())
+        }
         _ => None,
     }
 }
@@ -96,6 +106,40 @@ pub fn parse_settings(text: &str, options: &mut NodeOptions) -> Result<(), Strin
     parsed.map_err(|error| error.message)
 }
 
+/// Does the same for a cluster of one of these systems, whose settings may include those of the paper's Raft.
+pub fn parse_settings_of(
+    systems: &[SystemId],
+    text: &str,
+    options: &mut NodeOptions,
+    settings: &mut Settings,
+) -> Result<(), String> {
+    let words: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
+    let frame = Frame::new(0);
+    let args = &mut Arguments::new(&words, &frame);
+    loop {
+        let name = args.peek().unwrap_or_default();
+        let is_timing = ["tick", "election-ticks", "heartbeat-ticks"].contains(&name);
+        let read = if paper::is_setting(name) && !systems.contains(&SystemId::Raft) {
+            return Err(only_for_raft(name).message);
+        } else if paper::is_setting(name) || systems == [SystemId::Raft] && !is_timing {
+            let changes = paper::read_setting(args);
+            changes.map(|all| *settings = all.into_iter().fold(*settings, |sum, one| sum.with(one)))
+        } else {
+            nodes::set_option(args, options)
+        };
+        read.map_err(|error| error.message)?;
+        if args.is_empty() {
+            return Ok(());
+        }
+    }
+}
+
+fn only_for_raft(name: &str) -> LabError {
+    LabError::failed(format!(
+        "`{name}' works only with the system Raft, which follows the paper"
+    ))
+}
+
 fn parse_line(run: &Run, line: &str) -> Option<LabCommand> {
     let parsed = lexer::split(line).ok()?;
     let words = words::words_and_symbols(&parsed.tokens).ok()?;
@@ -105,7 +149,19 @@ fn parse_line(run: &Run, line: &str) -> Option<LabCommand> {
 
 fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Option<LabResult> {
     let args = &mut Arguments::new(words, run.frame());
-    Some(match find_command(run.setup().system, name)? {
+    let system = run.setup().system;
+    Some(match find_command(system, name)? {
+        command if command.is_only_for_raft() && system != SystemId::Raft => {
+            Err(only_for_raft(name))
+        }
+        CommandName::Set if let Some(word) = words.iter().find(|word| paper::is_setting(word)) => {
+            Err(only_for_raft(word))
+        }
+        CommandName::SetRaft => paper::set(args),
+        CommandName::Hand => paper::hand(args),
+        CommandName::Stand => paper::stand(args),
+        CommandName::Propose => paper::propose(args),
+        CommandName::Replicate => paper::replicate(args),
         CommandName::Kill => nodes::each(args, nodes::is_up, |node| Action::Crash { node }),
         CommandName::Restart => nodes::each(args, nodes::is_down, |node| Action::Restart { node }),
         CommandName::Pause if args.take("clients") => nodes::pause_clients(args, true),

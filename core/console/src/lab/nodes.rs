@@ -221,7 +221,10 @@ pub(crate) fn set_options(
     Ok(())
 }
 
-fn set_option(args: &mut Arguments<'_>, options: &mut NodeOptions) -> Result<(), LabError> {
+pub(super) fn set_option(
+    args: &mut Arguments<'_>,
+    options: &mut NodeOptions,
+) -> Result<(), LabError> {
     const COUNT: &str = "a whole number";
     let expected = "a setting (pre-vote, check-quorum, read-mode, election-ticks, heartbeat-ticks, snapshot-entries, \
         catch-up-entries, max-inflight, max-message-size, quota, tick, break or keep)";
@@ -250,7 +253,7 @@ fn set_option(args: &mut Arguments<'_>, options: &mut NodeOptions) -> Result<(),
     Ok(())
 }
 
-fn on_off(args: &mut Arguments<'_>) -> Result<bool, LabError> {
+pub(super) fn on_off(args: &mut Arguments<'_>) -> Result<bool, LabError> {
     args.parse("on or off", |word| match word {
         "on" => Some(true),
         "off" => Some(false),

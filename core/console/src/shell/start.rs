@@ -197,7 +197,7 @@ fn start_timeout(
     let word = command.first().map_or("", |token| token.text.as_str());
     let name = program_name(context.run.setup().system, word);
     let is_program = Tool::parse(name).is_some() || client_program::is_known(context.run, name);
-    if !is_program && !lab::names().any(|known| known == name) {
+    if !is_program && !lab::is_name(name) {
         let name = displayed(name);
         let message = format!("timeout: failed to run command ‘{name}’: No such file or directory");
         return Err(CommandOutput::failure(message, 127));
@@ -244,7 +244,7 @@ fn not_found(name: &str) -> CommandOutput {
         );
         return CommandOutput::failure(message, 127);
     }
-    let known = lab::names()
+    let known = lab::names(SystemId::Etcd)
         .chain(Tool::ALL.map(Tool::name))
         .chain(SHELL_ONLY);
     let help = match nearest(name, known) {

@@ -75,9 +75,11 @@ impl Condition {
                 None => "no property is violated".to_owned(),
                 Some((property, at)) => format!("event {} violated {}", at.0, property.name()),
             },
-            Self::Logged { .. } | Self::Majority(_) | Self::Count(..) | Self::Index(..) => {
-                self.seen(context, wording!("yet")).to_string()
-            }
+            Self::Logged { .. }
+            | Self::Majority(_)
+            | Self::Count(..)
+            | Self::Index(..)
+            | Self::Logs(_) => self.seen(context, wording!("yet")).to_string(),
             Self::Not(condition) => condition.describe_actual(context),
             Self::All(all) => {
                 let all = all.iter().map(|one| one.describe_actual(context));
@@ -126,6 +128,7 @@ impl fmt::Display for Condition {
                 write!(f, "{name} {} {symbol} {value}", index.peer)?;
                 write_selector(f, index.leader.map(NodeSelector::Node))
             }
+            Self::Logs(logs) => logs.fmt(f),
             Self::Event(comparison, number) => write!(f, "event {} {number}", comparison.symbol()),
             Self::Time(comparison, time) => {
                 write!(f, "time {} {}", comparison.symbol(), run_time(*time))

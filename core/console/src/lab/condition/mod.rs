@@ -10,6 +10,7 @@ mod course;
 mod display;
 mod figure;
 mod limits;
+mod logs;
 mod metric;
 mod parse;
 mod progress;
@@ -29,6 +30,7 @@ use glassraft_world::promises::Promise;
 
 use cluster::{has_logged, is_quiet, reach};
 use count::Counted;
+use logs::ExpectedLogs;
 use metric::{Comparison, NodeMetric};
 use progress::PeerIndex;
 
@@ -93,6 +95,8 @@ pub(crate) enum Condition {
     },
     /// A leader's nextIndex or matchIndex for a peer.
     Index(PeerIndex, Comparison, u64),
+    /// The terms of the entries in one log, or in all.
+    Logs(ExpectedLogs),
     /// The number of the last event.
     Event(Comparison, u64),
     /// The time since the start of the run.
@@ -194,6 +198,7 @@ impl Condition {
                 let found = index.value(frame);
                 found.is_some_and(|found| comparison.holds(found, *value))
             }
+            Self::Logs(logs) => logs.holds(frame),
             Self::Event(comparison, number) => {
                 let last = frame.events.checked_sub(1);
                 last.is_some_and(|last| comparison.holds(last, *number))

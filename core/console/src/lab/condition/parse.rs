@@ -7,6 +7,7 @@ use glassraft_maelstrom::figures::Figure;
 
 use super::count::Counted;
 use super::figure::parse_limit;
+use super::logs::ExpectedLogs;
 use super::metric::{Comparison, METRICS, NodeMetric};
 use super::progress::{IndexKind, PeerIndex};
 use super::{Condition, NodeSelector, STATES};
@@ -128,6 +129,7 @@ impl Condition {
             }
             "role" => Ok(Self::Role(args.node()?, args.parse(ROLE, parse_role)?)),
             "value" => Self::parse_value(args),
+            "log" | "logs" => ExpectedLogs::parse(args, word == "logs").map(Self::Logs),
             "logged" => Self::parse_logged(args),
             "request" => {
                 let id = args.number("a request number")?;

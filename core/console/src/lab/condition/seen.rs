@@ -29,6 +29,7 @@ impl Condition {
             },
             Self::Metric { metric, on, .. } => numbers(frame, *metric, *on),
             Self::Index(index, ..) => index.seen(frame),
+            Self::Logs(logs) => logs.seen(frame),
             Self::Event(_, number) if frame.events > *number => {
                 wording!("event {number} has happened", number = *number)
             }

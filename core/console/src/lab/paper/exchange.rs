@@ -1,0 +1,239 @@
+//! `stand`, `propose` and `replicate` while they wait for replies and disks.
+
+use std::collections::BTreeMap;
+
+use glassraft_base::stdio::{CommandOutput, OutputLine};
+use glassraft_base::{Micros, NodeId, Role, Wording};
+use glassraft_raft::Order;
+use glassraft_run::{Frame, NodeFrame, NodeState, Run};
+use glassraft_world::{EventId, EventKind, MessageKind, Packet};
+
+use crate::context::{CommandContext, Process};
+use crate::logs::described_log;
+
+/// How long the command waits for the next reply, in µs. A held message or a stuck disk would never end the wait.
+const MAX_SILENCE_US: Micros = 5_000_000;
+
+/// The messages that follow an order, until the last reply has arrived or is lost.
+#[derive(Debug)]
+pub(super) struct Exchange {
+    node: NodeId,
+    goal: Goal,
+    peers: BTreeMap<NodeId, Peer>,
+    /// The node's commitIndex before the order.
+    commit: u64,
+    next_event: EventId,
+    deadline: Micros,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Goal {
+    Votes {
+        term: u64,
+    },
+    /// The node has synced its log.
+    Disk,
+    Acknowledgements {
+        through: u64,
+        once: bool,
+    },
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Peer {
+    /// Whether the last reply was positive; `None` before the first.
+    has_agreed: Option<bool>,
+    rejections: u32,
+    /// Whether no further reply is expected.
+    is_done: bool,
+}
+
+impl Exchange {
+    /// Begins to watch a run in which a node is about to get these orders.
+    pub(super) fn new(run: &Run, node: NodeId, orders: &[Order]) -> Self {
+        let frame = run.frame();
+        let (last, commit) = frame
+            .node(node)
+            .map_or((0, 0), |own| (own.last_index(), own.commit));
+        let (mut goal, mut peers) = (Goal::Disk, Vec::new());
+        for order in orders {
+            match *order {
+                // The requests to those that are not asked are lost, which takes a write, too.
+                Order::Stand { term, .. } => {
+                    goal = Goal::Votes { term };
+                    peers.extend(
+                        frame
+                            .nodes
+                            .iter()
+                            .map(|each| each.node)
+                            .filter(|id| *id != node),
+                    );
+                }
+                Order::Replicate { to, through, once } => {
+                    let through = through.unwrap_or(last);
+                    goal = Goal::Acknowledgements { through, once };
+                    peers.push(to);
+                }
+                _ => {}
+            }
+        }
+        Self {
+            node,
+            goal,
+            peers: peers.into_iter().map(|id| (id, Peer::default())).collect(),
+            commit,
+            next_event: EventId(run.trace().len()),
+            deadline: run.now() + MAX_SILENCE_US,
+        }
+    }
+
+    /// The peer that a message of this exchange comes from or goes to.
+    fn peer_of(&mut self, packet: &Packet) -> Option<&mut Peer> {
+        let belongs = match (self.goal, packet.kind) {
+            (Goal::Votes { term }, MessageKind::VoteRequest | MessageKind::VoteResponse) => {
+                u64::from(packet.term) >= term
+            }
+            (Goal::Acknowledgements { .. }, MessageKind::Append | MessageKind::AppendResponse) => {
+                true
+            }
+            _ => false,
+        };
+        let (own, other) = match packet.kind.is_response() {
+            true => (packet.to, packet.from),
+            false => (packet.from, packet.to),
+        };
+        let is_own = belongs && own == self.node;
+        self.peers
+            .get_mut(&other)
+            .filter(|peer| is_own && !peer.is_done)
+    }
+
+    fn observe(&mut self, event: &EventKind, at: Micros) {
+        let goal = self.goal;
+        match event {
+            EventKind::Lost { packet, .. } => {
+                if let Some(peer) = self.peer_of(packet) {
+                    peer.is_done = true;
+                }
+            }
+            EventKind::Delivered { packet, .. } if packet.kind.is_response() => {
+                let Some(peer) = self.peer_of(packet) else {
+                    return;
+                };
+                let is_news = packet.reject || packet.entries > 0;
+                peer.has_agreed = Some(!packet.reject);
+                peer.rejections += u32::from(packet.reject);
+                peer.is_done = match goal {
+                    Goal::Acknowledgements {
+                        through,
+                        once: false,
+                    } => !packet.reject && u64::from(packet.index) >= through,
+                    _ => true,
+                };
+                if is_news {
+                    self.deadline = at + MAX_SILENCE_US;
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn has_ended(&self, frame: &Frame, own: &NodeFrame) -> bool {
+        let NodeState::Up(role) = own.state else {
+            return true;
+        };
+        let is_paused = |id: NodeId| {
+            frame
+                .node(id)
+                .is_some_and(|it| matches!(it.state, NodeState::Paused(_)))
+        };
+        // A leader that was deposed sends no more requests, so only the first reply of each peer is still to come.
+        let is_deposed = matches!(self.goal, Goal::Acknowledgements { .. }) && role != Role::Leader;
+        let mut peers = self.peers.iter();
+        match self.goal {
+            Goal::Disk => own.synced >= own.last_index(),
+            Goal::Votes { .. } if self.peers.is_empty() => role != Role::Candidate,
+            _ => peers.all(|(id, peer)| {
+                peer.is_done || is_paused(*id) || is_deposed && peer.has_agreed.is_some()
+            }),
+        }
+    }
+
+    fn election(&self, own: &NodeFrame, term: u64) -> String {
+        let node = self.node;
+        let with_answer = |answer: bool| -> Vec<NodeId> {
+            let found = self
+                .peers
+                .iter()
+                .filter(|(_, peer)| peer.has_agreed == Some(answer));
+            found.map(|(id, _)| *id).collect()
+        };
+        let mut text = if own.role() == Some(Role::Leader) && own.term == term {
+            format!("{node} is the leader of term {term}")
+        } else {
+            format!("{node} has not won term {term}")
+        };
+        for (voters, deed) in [
+            (with_answer(true), "voted for it"),
+            (with_answer(false), "refused"),
+        ] {
+            if !voters.is_empty() {
+                text += &format!("; {} {deed}", Wording::Nodes(voters));
+            }
+        }
+        text
+    }
+
+    fn replication(&self, frame: &Frame, own: &NodeFrame) -> Vec<String> {
+        let peers = self.peers.iter().filter_map(|(id, peer)| {
+            let log = described_log(frame.node(*id)?);
+            Some(match (peer.has_agreed, peer.rejections) {
+                (None, _) => format!("{id} has not answered"),
+                (_, 0) => format!("{id} has {log}"),
+                (_, 1) => format!("{id} has {log}, after one rejection"),
+                (_, count) => format!("{id} has {log}, after {count} rejections"),
+            })
+        });
+        let deposed = own.role() != Some(Role::Leader);
+        let fate = deposed.then(|| format!("{} is no longer the leader", self.node));
+        peers.chain(fate).collect()
+    }
+}
+
+impl Process for Exchange {
+    fn poll(
+        &mut self,
+        context: &mut CommandContext<'_>,
+        _: &mut Vec<OutputLine>,
+    ) -> Option<CommandOutput> {
+        let (run, frame) = (&*context.run, context.run.frame());
+        for (id, event) in run.trace().since(self.next_event) {
+            self.next_event = EventId(id.0 + 1);
+            self.observe(&event.kind, event.at);
+        }
+        let own = frame.node(self.node)?;
+        if !self.has_ended(frame, own) && run.now() < self.deadline {
+            return None;
+        }
+        let mut lines = match self.goal {
+            Goal::Votes { term } => vec![self.election(own, term)],
+            Goal::Disk => vec![format!("{} has {}", self.node, described_log(own))],
+            Goal::Acknowledgements { .. } => self.replication(frame, own),
+        };
+        if own.commit > self.commit {
+            lines.push(format!(
+                "{} has committed up to index {}",
+                self.node, own.commit
+            ));
+        }
+        Some(CommandOutput::success(&lines.join("\n")))
+    }
+
+    fn next_deadline(&self) -> Option<Micros> {
+        Some(self.deadline)
+    }
+
+    fn advances_time(&self) -> bool {
+        true
+    }
+}

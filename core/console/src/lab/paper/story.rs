@@ -1,0 +1,95 @@
+//! `stand`, `propose` and `replicate`, which play a story step by step.
+
+use glassraft_base::{NodeId, Role};
+use glassraft_raft::Order;
+
+use crate::lab::arguments::{Arguments, LabError};
+use crate::lab::command::{LabCommand, LabResult};
+use crate::lab::nodes::is_member;
+
+/// `stand NODE [term N] [asks NODES]`.
+pub(crate) fn stand(args: &mut Arguments<'_>) -> LabResult {
+    let (frame, node) = (args.frame(), args.node()?);
+    let highest = frame.nodes.iter().map(|each| each.term).max();
+    let mut term = highest.unwrap_or(0) + 1;
+    let mut asks = args.nodes_where(is_member);
+    while !args.is_empty() {
+        if args.take("term") {
+            term = args.number("a term")?;
+        } else if !args.take("asks") {
+            return Err(args.expected("`term' or `asks', as in `stand n1 term 4 asks n2 n3'"));
+        } else if args.take("nobody") {
+            asks.clear();
+        } else {
+            asks = args.nodes(is_member)?;
+        }
+    }
+    asks.retain(|voter| *voter != node);
+    if frame.node(node).and_then(|own| own.role()) == Some(Role::Leader) {
+        return Err(LabError::failed(format!(
+            "{node} is a leader and has no election timer; use `kill {node}' and `restart {node}' first"
+        )));
+    }
+    let orders = vec![Order::Stand { term, asks }];
+    Ok(LabCommand::Orders { node, orders })
+}
+
+/// `propose [NODE] [COUNT]`.
+pub(crate) fn propose(args: &mut Arguments<'_>) -> LabResult {
+    let names_node = args.peek().is_some_and(|word| word.parse::<u64>().is_err());
+    let node = if names_node {
+        args.node()?
+    } else {
+        args.leader()?
+    };
+    let count = if args.is_empty() {
+        1
+    } else {
+        args.number("a number of entries")?
+    };
+    args.end()?;
+    let orders = vec![Order::Propose { count }];
+    Ok(LabCommand::Orders { node, orders })
+}
+
+/// `replicate [NODE >] NODES [through INDEX] [once]`.
+pub(crate) fn replicate(args: &mut Arguments<'_>) -> LabResult {
+    let (node, mut peers) = leader_and_peers(args)?;
+    peers.retain(|peer| *peer != node);
+    if peers.is_empty() {
+        return Err(LabError::usage(format!(
+            "{node} cannot replicate to itself"
+        )));
+    }
+    let (mut through, mut once) = (None, false);
+    while !args.is_empty() {
+        if args.take("through") {
+            through = Some(args.number("an index")?);
+        } else if args.take("once") {
+            once = true;
+        } else {
+            return Err(args.expected("a node, `through' or `once'"));
+        }
+    }
+    let last = args.frame().node(node).map_or(0, |own| own.last_index());
+    if let Some(index) = through.filter(|index| *index > last) {
+        let message = format!("{node} has no entry {index}, because its last index is {last}");
+        return Err(LabError::failed(message));
+    }
+    let orders = peers
+        .into_iter()
+        .map(|to| Order::Replicate { to, through, once });
+    let orders = orders.collect();
+    Ok(LabCommand::Orders { node, orders })
+}
+
+fn leader_and_peers(args: &mut Arguments<'_>) -> Result<(NodeId, Vec<NodeId>), LabError> {
+    let first = args.nodes(is_member)?;
+    if !args.take(">") && !args.take("->") {
+        return Ok((args.leader()?, first));
+    }
+    match first[..] {
+        [leader] => Ok((leader, args.nodes(is_member)?)),
+        _ => Err(LabError::usage("name only the leader before `>'")),
+    }
+}

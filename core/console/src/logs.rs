@@ -1,0 +1,149 @@
+//! The logs of a frame as terms, and as a table from which a new run can start.
+
+use glassraft_base::{NodeId, Role, Wording, wording};
+use glassraft_logs::{MAX_ENTRIES, MAX_FIRST_INDEX, MAX_ROWS, NodeStart, Row, Table};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::SystemId;
+use glassraft_world::raft_log::LogEntry;
+
+use crate::notation;
+
+/// The terms of a node's entries from an index on; `None` if it has compacted some of them.
+pub(crate) fn terms_from(node: &NodeFrame, first: u64) -> Option<impl Iterator<Item = u64>> {
+    let entries = (first..=node.last_index()).filter_map(|index| node.entry(index));
+    (first >= node.first_index).then(|| entries.map(LogEntry::term))
+}
+
+/// The first index from which the logs of these nodes fit a table.
+pub(crate) fn first_shown<'a>(nodes: impl Iterator<Item = &'a NodeFrame>) -> u64 {
+    let fitting = |node: &NodeFrame| (node.last_index() + 1).saturating_sub(MAX_ENTRIES as u64);
+    let firsts = nodes.map(|node| fitting(node).max(node.first_index));
+    firsts.max().unwrap_or(1)
+}
+
+/// `the log 124`, `an empty log`, or the end of a long log.
+pub(crate) fn described_log(node: &NodeFrame) -> String {
+    let first = first_shown([node].into_iter());
+    let terms: Vec<u64> = terms_from(node, first).into_iter().flatten().collect();
+    match first {
+        1 if terms.is_empty() => "an empty log".to_owned(),
+        1 => format!("the log {}", notation::log(&terms)),
+        _ => format!("the log {} from index {first}", notation::log(&terms)),
+    }
+}
+
+/// The logs, terms, votes, commit indexes, leaders and crashed nodes of a frame as a table. It names only the settings
+/// that differ from a table's defaults. Long logs begin at a later index if the entries before it are committed on
+/// all nodes.
+///
+/// # Errors
+/// The system has no Raft log, or the cluster does not fit the limits of a table.
+pub fn current_table(system: SystemId, frame: &Frame) -> Result<Table, Wording> {
+    if !system.has_raft_log() {
+        return Err(wording!(
+            "Only Raft, etcd and Consul have logs that fit a table."
+        ));
+    }
+    if frame.nodes.len() > MAX_ROWS {
+        return Err(wording!(
+            "A table can have at most {most} nodes, but this cluster has {count}.",
+            most = MAX_ROWS,
+            count = frame.nodes.len()
+        ));
+    }
+    if let Some(node) = non_voter(frame) {
+        return Err(wording!(
+            "All nodes of a table are voters, but {node} is not.",
+            node = node
+        ));
+    }
+    let first_index = first_index(frame)?;
+    let rows = frame.nodes.iter().map(|node| {
+        let log = terms_from(node, first_index)
+            .into_iter()
+            .flatten()
+            .collect();
+        let leads = node.role() == Some(Role::Leader);
+        let row = Row::new(Some(log))
+            .with_leading(leads)
+            .with_down(node.role().is_none());
+        row.with_term(leads.then_some(node.term))
+    });
+    let table_of = |rows: &[Row]| {
+        Table::of_rows(rows.to_vec(), first_index).map_err(|error| error.wording().clone())
+    };
+    let mut rows: Vec<Row> = rows.collect();
+    // The default of a vote depends on the terms, so naming one setting can change the default of another.
+    loop {
+        let table = table_of(&rows)?;
+        let defaults = table.to_start().unwrap_or_default();
+        let nodes = frame.nodes.iter().zip(&rows).enumerate();
+        let named = nodes
+            .map(|(at, (node, row))| with_differences(row, node, defaults.get(at), first_index));
+        let next: Vec<Row> = named.collect();
+        if next == rows {
+            return Ok(table);
+        }
+        rows = next;
+    }
+}
+
+/// A row that also names each setting in which a node differs from its start. Without a start, it names them all.
+fn with_differences(
+    row: &Row,
+    node: &NodeFrame,
+    start: Option<&NodeStart>,
+    first_index: u64,
+) -> Row {
+    let commit = node.commit.max(first_index - 1);
+    let mut named = row.clone();
+    if start.is_none_or(|usual| usual.term() != node.term) {
+        named = named.with_term(Some(node.term));
+    }
+    if start.is_none_or(|usual| usual.term() == node.term && usual.vote() != node.vote) {
+        named = named.with_vote(Some(node.vote));
+    }
+    if start.is_none_or(|usual| usual.commit() != commit) {
+        named = named.with_commit(Some(commit));
+    }
+    named
+}
+
+/// A node that was removed, or that the leader does not count as a voter.
+fn non_voter(frame: &Frame) -> Option<NodeId> {
+    let voters = frame.leader().map(|leader| &leader.configuration.voters);
+    let listed = voters.filter(|all| !all.is_empty());
+    let found = frame.nodes.iter().find(|node| {
+        node.state == NodeState::Removed
+            || node.configuration.learners.contains(&node.node)
+            || listed.is_some_and(|all| !all.contains(&node.node))
+    });
+    found.map(|node| node.node)
+}
+
+/// The lowest index from which all logs fit. A table takes the entries before it to be equal and committed.
+fn first_index(frame: &Frame) -> Result<u64, Wording> {
+    let first = first_shown(frame.nodes.iter().map(|node| &**node));
+    if first > MAX_FIRST_INDEX {
+        return Err(wording!(
+            "These logs are too long for a table, which has at most {most} entries and begins no later than index {index}.",
+            most = MAX_ENTRIES,
+            index = MAX_FIRST_INDEX
+        ));
+    }
+    // Equal entries at the first index imply equal logs before it, and keep the ranks of the logs as they are.
+    let term = |node: &NodeFrame| node.entry(first).map(LogEntry::term);
+    let committer = frame
+        .nodes
+        .iter()
+        .find(|node| node.commit >= first && term(node).is_some());
+    let is_shared =
+        committer.is_some_and(|one| frame.nodes.iter().all(|node| term(node) == term(one)));
+    if first > 1 && !is_shared {
+        return Err(wording!(
+            "A table would have to begin at index {index} to hold these logs, but not all nodes have a committed entry there.",
+            index = first
+        ));
+    }
+    Ok(first)
+}

@@ -4,13 +4,15 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
 use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::Setup;
+use glassraft_core::share::TableStart;
+use glassraft_core::world::{Setup, SystemId};
 
 use crate::arguments::{self, option, path_operand, subcommand, value};
 use crate::input::{BadLine, Lines};
+use crate::logs;
 use crate::output::Output;
 use crate::promises;
 
@@ -43,7 +45,11 @@ pub(crate) fn command() -> Command {
             path_operand("file", "FILE").help("Read the commands from this file instead of standard input."),
             arguments::system(),
             option("nodes", "N").value_parser(parse_nodes).help(
-                "Start N nodes, from 1 to 15. The default is 5 for etcd and 3 for the other systems.",
+                "Start N nodes, from 1 to 15. The default is 5 for etcd and Raft, and 3 for the other systems.",
+            ),
+            option("logs", "TABLE").help(
+                "Start the paper's Raft from this table of logs, without waiting for a leader. `glassraft logs --help' \
+                 explains the notation.",
             ),
             option("seed", "S")
                 .value_parser(arguments::seed)
@@ -59,16 +65,39 @@ fn parse_nodes(text: &str) -> Result<u8, String> {
         .map_err(|_| format!("`{text}' is not a number from 1 to 15"))
 }
 
+/// Starts the cluster that the options describe.
+fn start(matches: &ArgMatches) -> anyhow::Result<BlockingConsole> {
+    let (system, nodes) = (value(matches, "system"), value::<u8>(matches, "nodes"));
+    let seed = value(matches, "seed").unwrap_or(DEFAULT_SEED);
+    let Some(text) = value::<String>(matches, "logs") else {
+        let mut setup = system.map_or_else(Setup::default, Setup::of);
+        setup.nodes = nodes.unwrap_or(setup.nodes);
+        return BlockingConsole::new(setup, seed).context("cannot start the cluster");
+    };
+    ensure!(
+        system.is_none_or(|named| named == SystemId::Raft),
+        "--logs can only be used with --system raft"
+    );
+    let table = logs::read_text_or_file(&text)
+        .context("--logs")?
+        .into_table();
+    let rows = table.rows().len();
+    if let Some(count) = nodes.filter(|count| usize::from(*count) != rows) {
+        bail!("--nodes is {count}, but the table has {rows} nodes");
+    }
+    let run = TableStart::new(table, seed).run();
+    Ok(BlockingConsole::with_run(
+        run.context("--logs: nodes cannot start from this table")?,
+    ))
+}
+
 /// Runs lines one after the other, and prints the output of each before it reads the next.
 ///
 /// # Errors
 /// The options are invalid, or a file cannot be read or written.
 pub(crate) fn exec(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
-    let mut setup = value(matches, "system").map_or_else(Setup::default, Setup::of);
-    setup.nodes = value(matches, "nodes").unwrap_or(setup.nodes);
-    let seed = value(matches, "seed").unwrap_or(DEFAULT_SEED);
     let mut lines = Lines::open(matches.get_one::<OsString>("file").map(Path::new))?;
-    let mut console = BlockingConsole::new(setup, seed).context("cannot start the cluster")?;
+    let mut console = start(matches)?;
     let mut output = Output::new();
     while let Some(line) = lines.next()? {
         let printed = match line {

@@ -9,7 +9,7 @@ use std::path::Path;
 use anyhow::{Context as _, bail};
 use glassraft_core::share::limits::Size;
 use glassraft_core::share::scenario::MAX_FILE_BYTES;
-use glassraft_core::share::{self, Session};
+use glassraft_core::share::{self, ReadError, Session, TableStart};
 use glassraft_core::stdio::{MAX_LINE_BYTES, TextError, decode_text};
 use glassraft_core::trace::{Recording, Run};
 
@@ -31,7 +31,15 @@ pub(crate) fn read_recording(text: &str) -> anyhow::Result<Recording> {
 /// # Errors
 /// The text holds no valid recording.
 pub(crate) fn read_session(text: &str) -> anyhow::Result<Session> {
-    Ok(share::read_session_of_size(text, Size::Live)?)
+    share::read_session_of_size(text, Size::Live).or_else(|error| {
+        // The error of a link does not say what is wrong with a table.
+        if matches!(error, ReadError::Link(_))
+            && let Some(start) = TableStart::from_address(text.trim())
+        {
+            start?.run().context("nodes cannot start from this table")?;
+        }
+        Err(error.into())
+    })
 }
 
 /// The shown run of a session, as [`read_recording`] returns it.

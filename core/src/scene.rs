@@ -3,7 +3,8 @@
 //! [`glassraft_lessons::scene`] explains the design.
 
 pub use glassraft_lessons::scene::{
-    BuiltInScene, CHECKED_SEEDS, FaultRecorder, MAX_SCENE_BYTES, Pause, Picture, PlayedPart,
-    PlayedQuestion, PlayedScene, PlayedStep, Scene, SceneError, ScenePlayer, SceneSource, Span,
-    SpanStyle, Text, Translation, built_in_scenes, clients_line, exercises, recorded_faults,
+    Beat, BeatKind, BuiltInScene, CHECKED_SEEDS, FaultRecorder, MAX_SCENE_BYTES, Pause, Picture,
+    PlayedPart, PlayedQuestion, PlayedScene, PlayedStep, Scene, SceneError, ScenePlayer,
+    SceneSource, Span, SpanStyle, Story, Text, Translation, built_in_scenes, clients_line,
+    exercises, recorded_faults,
 };

@@ -3,9 +3,10 @@
 //! [`glassraft_share`] explains the design.
 
 pub use glassraft_share::{
-    DecodeError, LinkError, PackedLog, Piece, Position, ReadError, Scenario, ScenarioError,
-    Session, SessionError, Start, StartError, backup, export, limits, link, may_differ, read,
-    read_session, read_session_of_size, run_log, scenario, session, wrapped_json,
+    AddressError, DecodeError, LinkError, PackedLog, Piece, Position, ReadError, Scenario,
+    ScenarioError, Session, SessionError, Start, StartError, TableStart, backup, export, limits,
+    link, may_differ, read, read_session, read_session_of_size, run_log, scenario, session,
+    wrapped_json,
 };
 
 /// Another name for [`Position`], which older programs use.

@@ -5,6 +5,7 @@
 //! anywhere: it is checked against the [`limits`] before a recording is replayed, and an error names
 //! the place in the text. [`export`] writes the events of a run in the formats of other tools.
 
+mod address;
 pub mod backup;
 mod behaviour;
 pub mod export;
@@ -17,6 +18,7 @@ pub mod run_log;
 pub mod scenario;
 pub mod session;
 mod start;
+mod table_start;
 mod wire;
 
 pub use behaviour::may_differ;
@@ -27,4 +29,5 @@ pub use read::{ReadError, read, read_session, read_session_of_size, wrapped_json
 pub use scenario::{Scenario, ScenarioError};
 pub use session::{Session, SessionError};
 pub use start::{Start, StartError};
+pub use table_start::{AddressError, TableStart};
 pub use wire::DecodeError;

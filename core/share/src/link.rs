@@ -3,6 +3,7 @@
 //! A run without actions on the default setup is `nodes=5&seed=42`. Any other run is `run=1.…`:
 //! the version of the format, then in base64url without padding a CRC-32 (big-endian) and the
 //! deflated bytes of the module `wire`. If nodes break rules, it is `modified-raft=1.…`.
+//! A run can also start from a table, as in `logs=124+12+13` ([`TableStart`]).
 //!
 //! Either can end with the shown moment, `&at=493.2850000`: after 493 events, at 2.85 s.
 //!
@@ -24,15 +25,19 @@ use miniz_oxide::deflate::core::{
     CompressorOxide, TDEFLFlush, compress_to_output, create_comp_flags_from_zip_params,
 };
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
-use percent_encoding::percent_decode_str;
 
 use glassraft_base::Behaviour;
 use glassraft_run::Recording;
 
+use super::address::parameters;
 use super::limits::{self, LimitError};
 use super::position::Position;
 use super::start::{Start, StartError, quoted};
+use super::table_start::TableStart;
 use super::wire::{self, DecodeError};
+
+#[doc(hidden)]
+pub use super::address::unescaped;
 
 /// The maximum length of a link. Browsers allow more, some programs that forward links less.
 pub const MAX_CHARS: usize = 262_144;
@@ -57,9 +62,6 @@ const LANGUAGE: &str = "lang=";
 
 /// Begins the view in which the run is drawn.
 const PICTURE: &str = "picture=";
-
-/// How often a link can have been encoded: by a platform, and again by a mail filter.
-const MAX_ENCODINGS: usize = 2;
 
 /// The CRC-32 of Ethernet and gzip.
 const CHECKSUM: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
@@ -153,32 +155,6 @@ pub fn encode(recording: &Recording) -> Result<String, LinkError> {
     Ok(format!("{name}={packed}"))
 }
 
-/// A text without what chats, mail filters and editors add to a link within it.
-#[doc(hidden)]
-pub fn unescaped(text: &str) -> String {
-    // Editors add the last three, so that a long word can be broken.
-    const ENTITIES: [(&str, &str); 10] = [
-        ("&amp;", "&"),
-        ("&#38;", "&"),
-        ("&#038;", "&"),
-        ("&#x26;", "&"),
-        ("&gt;", ">"),
-        ("&quot;", "\""),
-        ("&#61;", "="),
-        ("<wbr>", ""),
-        ("\u{200b}", ""),
-        ("\u{ad}", ""),
-    ];
-    let mut plain = text.to_owned();
-    for _ in 0..MAX_ENCODINGS {
-        plain = percent_decode_str(&plain).decode_utf8_lossy().into_owned();
-    }
-    for (entity, sign) in ENTITIES.repeat(MAX_ENCODINGS) {
-        plain = plain.replace(entity, sign);
-    }
-    plain
-}
-
 /// The fragment of an address as it comes out of a chat or a wiki: with `&amp;`, or with the end of a sentence. Its
 /// language and its picture are left out, because they change nothing of what the address opens.
 #[must_use]
@@ -212,15 +188,6 @@ pub fn picture_of(address: &str) -> Option<String> {
 #[must_use]
 pub fn with_picture(fragment: &str, name: &str) -> String {
     format!("{fragment}&{PICTURE}{name}")
-}
-
-fn parameters(address: &str) -> Vec<String> {
-    let plain = unescaped(address);
-    let fragment = plain.rsplit('#').next().unwrap_or_default();
-    // No link ends with any other sign.
-    let is_added = |sign: char| !sign.is_alphanumeric() && !"-_=".contains(sign);
-    let all = fragment.trim_end_matches(is_added).split('&');
-    all.map(str::to_owned).collect()
 }
 
 /// A fragment without the view of the page at its end: `&view=present`.
@@ -278,6 +245,9 @@ pub fn decode_text(packed: &str) -> Result<String, LinkError> {
 pub fn decode(fragment: &str, default: Start) -> Result<Recording, LinkError> {
     check_length(fragment.len())?;
     let (fragment, _) = split_moment(fragment.strip_prefix('#').unwrap_or(fragment));
+    if let Some(start) = TableStart::from_address(fragment) {
+        return table_recording(start.ok());
+    }
     let named = fragment.split_once('=');
     let Some((_, run)) = named.filter(|(name, _)| [NAME, MODIFIED_NAME].contains(name)) else {
         let start = Start::parse(fragment, default).map_err(LinkError::Start)?;
@@ -289,6 +259,23 @@ pub fn decode(fragment: &str, default: Start) -> Result<Recording, LinkError> {
         });
     };
     Ok(wire::read(&unpack(run)?)?)
+}
+
+/// A [`LinkError`] has no room for the reason, which [`TableStart`] gives.
+fn table_recording(start: Option<TableStart>) -> Result<Recording, LinkError> {
+    let unreadable = DecodeError::Unreadable {
+        part: "table of logs, or a parameter beside it,",
+        place: None,
+    };
+    let impossible = LimitError::Action {
+        place: 0,
+        what: "the table of logs",
+        allowed: "one that Raft can reach",
+    };
+    Ok(start
+        .ok_or(unreadable)?
+        .recording()
+        .map_err(|_| impossible)?)
 }
 
 /// The number of the behaviour with which the run of a valid link was recorded. A short link means the present one.

@@ -4,16 +4,13 @@ use std::borrow::Cow;
 
 use pulldown_cmark::HeadingLevel;
 
-use glassraft_base::MAX_PROGRAM_NODES;
 use glassraft_base::stdio::clean_text;
-use glassraft_console::notation;
-use glassraft_run::systems;
-use glassraft_world::{DurationRange, MAX_NODES, Setup, SystemId};
+use glassraft_world::{DurationRange, Setup, SystemId};
 
 use super::command::{Command, commands, take_picture};
 use super::markdown::{self, Answer, Block, BlockKind, LocatedText};
-use super::paper;
-use super::text::Text;
+use super::opening::Opening;
+use super::settings::{Header, change_start, read_systems};
 use super::{Picture, SceneError};
 
 /// The longest scene, in bytes.
@@ -37,6 +34,7 @@ pub struct Scene {
     /// The systems that the part being read is about; `None` for all.
     only: Option<Vec<SystemId>>,
     pub(super) setup: Setup,
+    pub(super) opening: Opening,
     pub(super) seed: u64,
     /// The latency of all links, if it is not that of the system.
     latency: Option<DurationRange>,
@@ -57,8 +55,8 @@ pub struct Scene {
 #[derive(Debug)]
 pub(super) struct Step {
     pub(super) heading: LocatedText,
-    /// The setup of the new run, if the run begins anew for this step.
-    pub(super) again: Option<Setup>,
+    /// The start of the new run, if the run begins anew for this step.
+    pub(super) again: Option<(Setup, Opening)>,
     pub(super) part: Part,
     pub(super) question: Option<Question>,
 }
@@ -153,6 +151,7 @@ impl Scene {
             systems: vec![SystemId::Etcd],
             only: None,
             setup: Setup::default(),
+            opening: Opening::default(),
             seed: 1,
             latency: None,
             counts_from_zero: false,
@@ -232,6 +231,20 @@ impl Scene {
         setup
     }
 
+    fn adopt(&mut self, header: Header) {
+        self.title = header.title;
+        self.minutes = header.minutes;
+        self.paper = header.paper;
+        self.systems = header.systems;
+        self.setup = header.setup;
+        self.opening = header.opening;
+        self.seed = header.seed;
+        self.latency = header.latency;
+        self.counts_from_zero = header.counts_from_zero;
+        self.picture = header.picture;
+        self.remember = header.remember;
+    }
+
     fn add(&mut self, block: Block) -> Result<(), SceneError> {
         let Block { line, kind } = block;
         let is_heading = matches!(kind, BlockKind::Heading(..));
@@ -245,7 +258,7 @@ impl Scene {
             return Ok(());
         }
         match (kind, self.steps.last_mut()) {
-            (BlockKind::Settings(settings), None) => return self.read_settings(line, &settings),
+            (BlockKind::Settings(settings), None) => self.adopt(Header::read(line, &settings)?),
             (BlockKind::Heading(HeadingLevel::H2, heading), _) => {
                 if self.steps.len() == MAX_STEPS {
                     let reason = format!("a lesson can have at most {MAX_STEPS} steps");
@@ -319,112 +332,12 @@ impl Scene {
             if !can_restart {
                 return Err(error(AGAIN_NEEDS_ONE_SYSTEM.to_owned()));
             }
-            let mut setup = self.setup.clone();
-            change_setup(&mut setup, settings).map_err(error)?;
-            step.again = Some(setup);
+            let (mut setup, mut opening) = (self.setup.clone(), self.opening.clone());
+            change_start(&mut setup, &mut opening, command.line, settings)?;
+            step.again = Some((setup, opening));
             step.part.commands.remove(0);
         }
         Ok(())
-    }
-
-    /// Reads the `name: value` lines at the start of the file.
-    fn read_settings(&mut self, first: usize, settings: &str) -> Result<(), SceneError> {
-        let names_programs =
-            |line: &str| line.starts_with("system") && line.contains(SystemId::Maelstrom.name());
-        let is_for_programs = settings.lines().any(names_programs);
-        let mut picture = None;
-        for (line, setting) in (first + 1..).zip(settings.lines()) {
-            let (name, after_colon) = setting.split_once(':').unwrap_or((setting, ""));
-            let value = after_colon.trim();
-            let error =
-                |expected: &str| SceneError::new(line, format!("`{value}' is not {expected}"));
-            match name.trim() {
-                "title" => value.clone_into(&mut self.title),
-                "minutes" => {
-                    let minutes = value.parse().ok();
-                    self.minutes = minutes.ok_or_else(|| error("a number of minutes"))?;
-                }
-                "paper" => {
-                    let sections = paper::sections(value);
-                    self.paper = sections.ok_or_else(|| error(paper::EXPECTED))?;
-                }
-                key @ ("nodes" | "node-count") if is_for_programs => {
-                    let nodes = value
-                        .parse()
-                        .ok()
-                        .filter(|count| (1..=MAX_PROGRAM_NODES).contains(count));
-                    self.setup.nodes = nodes.ok_or_else(|| error("a number from 1 to 25"))?;
-                    self.counts_from_zero = key == "node-count";
-                }
-                "latency" if is_for_programs => {
-                    let range = notation::parse_range(value);
-                    self.latency = Some(
-                        range.ok_or_else(|| error("a duration, such as 100ms or 40ms..120ms"))?,
-                    );
-                }
-                "nodes" => {
-                    let nodes = number_of_nodes(value);
-                    self.setup.nodes = nodes.ok_or_else(|| error(NUMBER_OF_NODES))?;
-                }
-                "system" => {
-                    let known: Vec<SystemId> = systems::with_programs().collect();
-                    self.systems = read_systems(line, value, &known)?;
-                    if self.systems.len() > 1 && self.systems.contains(&SystemId::Maelstrom) {
-                        let reason = format!(
-                            "`{}' cannot be combined with other systems",
-                            SystemId::Maelstrom.name()
-                        );
-                        return Err(SceneError::new(line, reason));
-                    }
-                }
-                "seed" => {
-                    let seed = value.parse().ok();
-                    self.seed = seed.ok_or_else(|| error("a whole number below 2^64"))?;
-                }
-                "settings" => glassraft_console::parse_settings(value, &mut self.setup.options)
-                    .map_err(|reason| SceneError::new(line, reason))?,
-                "picture" => picture = Some((line, value)),
-                "remember" => {
-                    let text = Text::plain(value);
-                    self.remember = (!value.is_empty()).then_some(LocatedText { line, text });
-                }
-                "" => {}
-                other => {
-                    let known = "title, minutes, paper, system, nodes, seed, settings, picture and remember";
-                    let reason =
-                        format!("`{other}' is not a lesson setting; the settings are {known}");
-                    return Err(SceneError::new(line, reason));
-                }
-            }
-        }
-        // The systems may come later in the file.
-        if let Some((line, name)) = picture {
-            let read = Picture::read(name, &self.systems);
-            self.picture = Some(read.map_err(|reason| SceneError::new(line, reason))?);
-        }
-        Ok(())
-    }
-}
-
-pub(crate) const NUMBER_OF_NODES: &str = "a number from 1 to 15";
-
-pub(crate) fn number_of_nodes(text: &str) -> Option<u8> {
-    let nodes = text.parse().ok();
-    nodes.filter(|nodes| (1..=MAX_NODES).contains(nodes))
-}
-
-/// Changes a setup by what follows `again`: `nodes 4`, then the settings of the nodes.
-fn change_setup(setup: &mut Setup, settings: &str) -> Result<(), String> {
-    let mut settings = settings;
-    if let Some(nodes) = settings.strip_prefix("nodes ") {
-        let (number, rest) = nodes.split_once(' ').unwrap_or((nodes, ""));
-        setup.nodes = number_of_nodes(number)
-            .ok_or_else(|| format!("`{number}' is not {NUMBER_OF_NODES}"))?;
-        settings = rest.trim_start();
-    }
-    match settings {
-        "" => Ok(()),
-        settings => glassraft_console::parse_settings(settings, &mut setup.options),
     }
 }
 
@@ -446,37 +359,6 @@ pub(crate) fn with_plain_blanks(source: &str) -> Cow<'_, str> {
         }
     });
     lines.collect::<String>().into()
-}
-
-/// Reads names of systems, with commas between them.
-pub(crate) fn read_systems(
-    line: usize,
-    names: &str,
-    known: &[SystemId],
-) -> Result<Vec<SystemId>, SceneError> {
-    let system = |name: &str| {
-        let is_named = |system: &&SystemId| system.name() == name;
-        known.iter().find(is_named).copied().ok_or_else(|| {
-            let known = known
-                .iter()
-                .map(|system| system.name())
-                .collect::<Vec<_>>()
-                .join(", ");
-            SceneError::new(
-                line,
-                format!("`{name}' is not a known system; the systems are {known}"),
-            )
-        })
-    };
-    let mut systems = Vec::new();
-    for name in names.split(',').map(str::trim) {
-        let system = system(name)?;
-        if systems.contains(&system) {
-            return Err(SceneError::new(line, format!("`{name}' occurs twice")));
-        }
-        systems.push(system);
-    }
-    Ok(systems)
 }
 
 const NO_SETTINGS: &str =

@@ -47,7 +47,7 @@ impl Picture {
             .ok_or_else(|| format!("`{name}' is not a view; choose cluster, logs or sequence"))?;
         match systems.iter().find(|system| !picture.suits(**system)) {
             Some(system) => Err(format!(
-                "the view `{name}' shows the Raft logs of etcd or Consul, so it cannot show {}",
+                "the view `{name}' shows the logs of Raft, etcd or Consul, so it cannot show {}",
                 system.name()
             )),
             None => Ok(picture),

@@ -11,6 +11,7 @@ use glassraft_world::{Action, ActionError, Setup};
 
 use super::command::Command;
 use super::markdown::LocatedText;
+use super::opening::Opening;
 use super::parse::{Part, Scene, Step};
 use super::text::Text;
 use super::{Names, SceneError};
@@ -183,8 +184,7 @@ impl ScenePlayer {
     /// # Errors
     /// The settings are impossible.
     pub fn new(scene: Scene) -> Result<Self, SceneError> {
-        let run = Run::new(scene.setup.clone(), scene.seed)
-            .map_err(|error| SceneError::new(1, error.to_string()))?;
+        let run = scene.opening.start(scene.setup.clone(), scene.seed)?;
         let mut player = Self::on(run, Names::default(), scene);
         if player.scene.preparation.is_empty() {
             player.end_preparation()?;
@@ -374,8 +374,8 @@ impl ScenePlayer {
                 },
                 Stage::Step => match scene.steps.get(played) {
                     Some(Step {
-                        again: Some(setup), ..
-                    }) if self.again.is_none() => self.begin_again(setup)?,
+                        again: Some(start), ..
+                    }) if self.again.is_none() => self.begin_again(start)?,
                     Some(step) => match step.part.commands.get(self.started) {
                         Some(command) => self.start(command)?,
                         None => self.end_step(step)?,
@@ -465,9 +465,8 @@ impl ScenePlayer {
     }
 
     /// Begins the run anew, with the same random numbers, for the next step.
-    fn begin_again(&mut self, setup: &Setup) -> Result<(), SceneError> {
-        let run = Run::new(setup.clone(), self.scene.seed)
-            .map_err(|error| SceneError::new(1, error.to_string()))?;
+    fn begin_again(&mut self, (setup, opening): &(Setup, Opening)) -> Result<(), SceneError> {
+        let run = opening.start(setup.clone(), self.scene.seed)?;
         let earlier = std::mem::replace(&mut self.run, run);
         // All runs together take no longer than one.
         self.limit = self.limit.saturating_sub(earlier.now());

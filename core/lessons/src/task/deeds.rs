@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use glassraft_base::etcd_api::{Error, Request, Response, StreamRequest};
 use glassraft_base::{MAX_NODES, NodeId, RequestId, shorten};
 use glassraft_console::notation;
+use glassraft_raft::Order;
 use glassraft_run::systems;
 use glassraft_run::{RecordedAction, Recording};
 use glassraft_share::Position;
@@ -195,7 +196,14 @@ fn fault(action: &Action, group: &[RecordedAction]) -> Option<String> {
         notation::nodes(&all)
     };
     Some(match action {
-        Action::StartProgram { words, .. } => command(words),
+        Action::StartProgram { node, words } => match Order::of(action) {
+            Some(Order::Set(_)) => "change a setting".to_owned(),
+            Some(Order::Hand { .. }) => format!("hand {node} a message"),
+            Some(Order::Stand { term, .. }) => format!("let {node} stand in term {term}"),
+            Some(Order::Propose { .. }) => format!("append at {node}"),
+            Some(Order::Replicate { to, .. }) => format!("replicate from {node} to {to}"),
+            _ => command(words),
+        },
         Action::Crash { node } => format!("crash {node}"),
         Action::Restart { node } => format!("restart {node}"),
         Action::Pause { node } => format!("pause {node}"),

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::etcd_api::{Request, StreamRequest};
+use glassraft_raft::Order;
 use glassraft_world::{Action, DiskChange, LinkChange, ProgramAction, Setup};
 
 /// A kind of action that a task can allow or forbid. Reading, writing, and undoing a fault are always allowed.
@@ -24,10 +25,12 @@ enum Means {
     Break,
     Wipe,
     Restore,
+    Story,
+    Hand,
 }
 
 /// Each with its name, and whether a task allows it without saying so. The others would change what a task is about.
-const MEANS: [(&str, Means, bool); 16] = [
+const MEANS: [(&str, Means, bool); 18] = [
     ("kill", Means::Kill, true),
     ("pause", Means::Pause, true),
     ("cut", Means::Cut, true),
@@ -44,6 +47,8 @@ const MEANS: [(&str, Means, bool); 16] = [
     ("break", Means::Break, false),
     ("wipe", Means::Wipe, false),
     ("restore", Means::Restore, false),
+    ("story", Means::Story, false),
+    ("hand", Means::Hand, false),
 ];
 
 /// The kinds of actions that a task allows.
@@ -78,8 +83,17 @@ impl Allowed {
 
     /// Whether an action is allowed in a run with this setup.
     pub(super) fn has(&self, action: &Action, setup: &Setup) -> bool {
-        // An order could put the nodes into any state.
-        !action.is_order() && means_of(action, setup).is_none_or(|means| self.0.contains(&means))
+        let means = match Order::of(action) {
+            None => means_of(action, setup),
+            Some(Order::Set(_)) => Some(Means::Set),
+            Some(Order::Hand { .. }) => Some(Means::Hand),
+            Some(Order::Stand { .. } | Order::Propose { .. } | Order::Replicate { .. }) => {
+                Some(Means::Story)
+            }
+            // A table could put the nodes into any state.
+            Some(_) => return false,
+        };
+        means.is_none_or(|needed| self.0.contains(&needed))
     }
 }
 

@@ -3,8 +3,8 @@
 use pulldown_cmark::HeadingLevel;
 
 use crate::scene::{
-    self, Block, BlockKind, Command, LocatedText, MAX_SCENE_BYTES, NUMBER_OF_NODES, Picture, Scene,
-    SceneError, Text,
+    self, Block, BlockKind, Command, LOGS, LocatedText, MAX_SCENE_BYTES, NUMBER_OF_NODES,
+    NamedValue, Opening, Picture, Scene, SceneError, Text,
 };
 use glassraft_base::stdio::clean_text;
 use glassraft_run::systems;
@@ -14,6 +14,10 @@ use super::means::Allowed;
 
 /// The maximum number of goals, of conditions in a goal, and of hints.
 const MAX_PARTS: usize = 8;
+
+const NAMES: [&str; 9] = [
+    "title", "system", "nodes", LOGS, "seed", "settings", "picture", "allow", "forbid",
+];
 
 const GOAL: &str = "goal";
 const DECISIVE_GOAL: &str = "decisive goal";
@@ -30,6 +34,7 @@ const NO_SETTINGS: &str =
 pub struct Task {
     pub(super) title: String,
     pub(super) setup: Setup,
+    pub(super) opening: Opening,
     pub(super) seed: u64,
     pub(super) allowed: Allowed,
     pub(super) picture: Option<Picture>,
@@ -162,52 +167,72 @@ impl Task {
 
     /// Reads the `name: value` lines at the start of the file.
     fn with_settings(first: usize, settings: &str) -> Result<Self, SceneError> {
-        let mut named: Vec<(usize, &str, &str)> = Vec::new();
-        for (line, setting) in (first + 1..).zip(settings.lines()) {
-            let (name, value) = setting.split_once(':').unwrap_or((setting, ""));
-            named.push((line, name.trim(), value.trim()));
-        }
-        // The system brings the defaults for the others.
-        named.sort_by_key(|(_, name, _)| *name != "system");
+        let mut named = scene::named_values(first, settings, &NAMES);
+        // The table and the system bring the defaults for the others.
+        named.sort_by_key(|setting| (setting.name != LOGS, setting.name != "system"));
         let mut task = Self {
             seed: 1,
             ..Self::default()
         };
-        for (line, name, value) in named {
-            task.set(name, value)
+        for NamedValue { line, name, value } in named {
+            if name == LOGS {
+                task.opening.read_table(line, &value)?;
+                task.set_system(SystemId::Raft);
+                task.picture = Some(Picture::Logs);
+                continue;
+            }
+            task.set(name, &value)
                 .map_err(|reason| SceneError::new(line, reason))?;
         }
         Ok(task)
+    }
+
+    fn set_system(&mut self, system: SystemId) {
+        self.setup = Setup::of(system);
+        self.setup.nodes = self.opening.nodes().unwrap_or(self.setup.nodes);
     }
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let is_not = |expected: &str| format!("`{value}' is not {expected}");
         match name {
             "title" => value.clone_into(&mut self.title),
-            "system" => {
-                match scene::read_systems(1, value, &Vec::from_iter(systems::all())).as_deref() {
-                    Ok([system]) => self.setup = Setup::of(*system),
-                    Ok(_) => return Err("a task can have only one system".to_owned()),
-                    Err(error) => return Err(error.reason.clone()),
+            "system" => match scene::read_systems(1, value, &systems::all().collect::<Vec<_>>())
+                .as_deref()
+            {
+                Ok([system]) => {
+                    self.opening.check_systems(&[*system])?;
+                    self.set_system(*system);
                 }
-            }
+                Ok(_) => return Err("a task can have only one system".to_owned()),
+                Err(error) => return Err(error.reason.clone()),
+            },
             "nodes" => {
                 let nodes = scene::number_of_nodes(value);
                 self.setup.nodes = nodes.ok_or_else(|| is_not(NUMBER_OF_NODES))?;
+                self.opening.check_nodes(self.setup.nodes)?;
             }
             "seed" => {
                 let seed = value.parse().ok();
                 self.seed = seed.ok_or_else(|| is_not("a whole number below 2^64"))?;
             }
-            "settings" => glassraft_console::parse_settings(value, &mut self.setup.options)?,
+            "settings" => {
+                let (options, settings) = (&mut self.setup.options, &mut self.opening.settings);
+                glassraft_console::parse_settings_of(
+                    &[self.setup.system],
+                    value,
+                    options,
+                    settings,
+                )?;
+            }
             "picture" => self.picture = Some(Picture::read(value, &[self.setup.system])?),
             "allow" => self.allowed.change(value, true)?,
             "forbid" => self.allowed.change(value, false)?,
             "" => {}
             _ => {
-                let known = "title, system, nodes, seed, settings, picture, allow and forbid";
+                let [most @ .., last] = NAMES;
+                let known = most.join(", ");
                 return Err(format!(
-                    "`{name}' is not a task setting; the settings are {known}"
+                    "`{name}' is not a task setting; the settings are {known} and {last}"
                 ));
             }
         }

@@ -112,8 +112,7 @@ impl Task {
             behaviour,
             ..self.setup.clone()
         };
-        let run =
-            Run::new(setup, self.seed).map_err(|error| SceneError::new(1, error.to_string()))?;
+        let run = self.opening.start(setup, self.seed)?;
         let mut player = ScenePlayer::of_lines(run, Names::default(), self.preparation.clone());
         loop {
             let has_ended = player.advance(|| true).map_err(about_task)?;

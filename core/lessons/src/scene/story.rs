@@ -1,0 +1,284 @@
+//! An example from the analysis of a table as a lesson, so that real nodes can play it.
+//!
+//! The lines only say who times out, who hears of it, and how far a leader replicates. The nodes decide the rest, and
+//! the `expect` lines compare the result with the example.
+
+use std::ops::Range;
+
+use glassraft_base::NodeId;
+use glassraft_console::notation;
+use glassraft_logs::{Example, Round, Row, Table};
+
+use super::parse::MAX_STEPS;
+
+/// The most entries that one `propose` appends.
+const MAX_PROPOSED: u64 = 64;
+
+/// An example as console lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Story {
+    start: Table,
+    beats: Vec<Beat>,
+}
+
+/// One step of a story.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Beat {
+    kind: BeatKind,
+    rounds: Range<usize>,
+    restarted: Vec<NodeId>,
+    /// The lines that act, and those that check the result.
+    deeds: String,
+    checks: String,
+}
+
+/// What happens in a [`Beat`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BeatKind {
+    /// Nothing, because the example has no round.
+    Start,
+    /// The leader of the round is elected.
+    Election,
+    /// The leader appends entries.
+    Append,
+    /// The leader replicates its log.
+    Copies,
+    /// One or more whole rounds, in an example that has more beats than a lesson has steps.
+    Rounds,
+}
+
+impl Beat {
+    /// What happens.
+    #[must_use]
+    pub fn kind(&self) -> BeatKind {
+        self.kind
+    }
+
+    /// The indices of its rounds in the example. Only [`BeatKind::Rounds`] can have several.
+    #[must_use]
+    pub fn rounds(&self) -> Range<usize> {
+        self.rounds.clone()
+    }
+
+    /// The nodes that restart before an election: the previous leader, unless it is a voter and steps down by itself,
+    /// and nodes that were down.
+    #[must_use]
+    pub fn restarted(&self) -> &[NodeId] {
+        &self.restarted
+    }
+
+    /// The console lines, which end with `expect` lines for the leader and the logs.
+    #[must_use]
+    pub fn lines(&self) -> String {
+        format!("{}{}", self.deeds, self.checks)
+    }
+}
+
+impl Story {
+    /// The story of an example.
+    #[must_use]
+    pub fn of(example: &Example) -> Self {
+        let start = example.start().clone();
+        let mut teller = Teller {
+            first_index: start.first_index(),
+            leader: None,
+            down: start
+                .nodes()
+                .filter(|node| start.row(*node).is_some_and(Row::is_down))
+                .collect(),
+        };
+        let rounds = example.rounds();
+        let told = rounds
+            .iter()
+            .enumerate()
+            .map(|(index, round)| teller.beats(index, round, index + 1 == rounds.len()));
+        let by_round: Vec<Vec<Beat>> = told.collect();
+        let beats = match by_round.iter().map(Vec::len).sum() {
+            0 => vec![at_start(&start)],
+            1..=MAX_STEPS => by_round.concat(),
+            _ => {
+                let groups = by_round.chunks(by_round.len().div_ceil(MAX_STEPS));
+                groups
+                    .filter_map(|group| group.concat().into_iter().reduce(merged))
+                    .collect()
+            }
+        };
+        Self { start, beats }
+    }
+
+    /// The beats: at least one, and no more than a lesson can have steps.
+    #[must_use]
+    pub fn beats(&self) -> &[Beat] {
+        &self.beats
+    }
+
+    /// The lines with which a lesson sets up the story.
+    #[must_use]
+    pub fn settings(&self) -> String {
+        format!("logs: {}\nsettings: manual on\n", self.start)
+    }
+
+    /// The text of a lesson with one step for each beat. `caption` returns the heading and the text of a step, which are
+    /// Markdown, like `intro`.
+    #[must_use]
+    pub fn lesson(
+        &self,
+        title: &str,
+        intro: &str,
+        mut caption: impl FnMut(&Beat) -> (String, String),
+    ) -> String {
+        let one_line = |text: &str| text.replace(['\n', '\r'], " ");
+        let mut lesson = format!(
+            "---\ntitle: {}\n{}---\n\n{intro}\n",
+            one_line(title),
+            self.settings()
+        );
+        for beat in &self.beats {
+            let (heading, text) = caption(beat);
+            lesson += &format!(
+                "\n## {}\n\n{text}\n\n```console\n{}```\n",
+                one_line(&heading),
+                beat.lines()
+            );
+        }
+        lesson
+    }
+}
+
+fn at_start(start: &Table) -> Beat {
+    let logs = start
+        .rows()
+        .iter()
+        .map(|row| row.log().map_or("?".to_owned(), notation::log));
+    Beat {
+        kind: BeatKind::Start,
+        rounds: 0..0,
+        restarted: Vec::new(),
+        deeds: String::new(),
+        checks: format!(
+            "expect no leader\n{}",
+            expect_logs(logs, start.first_index())
+        ),
+    }
+}
+
+/// Two successive beats as one, which checks only its end, so that the lesson stays within its size.
+fn merged(first: Beat, second: Beat) -> Beat {
+    Beat {
+        kind: BeatKind::Rounds,
+        rounds: first.rounds.start..second.rounds.end,
+        restarted: first.restarted,
+        deeds: first.deeds + &second.deeds,
+        checks: second.checks,
+    }
+}
+
+fn expect_logs(logs: impl Iterator<Item = String>, first_index: u64) -> String {
+    let all = logs.collect::<Vec<_>>().join(" ");
+    match first_index {
+        1 => format!("expect logs = {all}\n"),
+        _ => format!("expect logs = {all} from {first_index}\n"),
+    }
+}
+
+/// Writes the rounds one after the other.
+struct Teller {
+    first_index: u64,
+    /// The leader of the previous round.
+    leader: Option<NodeId>,
+    down: Vec<NodeId>,
+}
+
+impl Teller {
+    fn beats(&mut self, index: usize, round: &Round, is_last: bool) -> Vec<Beat> {
+        let (leader, term, first_index) = (round.leader(), round.term(), self.first_index);
+        let beat = |kind, deeds, logs: &[Vec<u64>]| {
+            let shown = logs
+                .iter()
+                .map(|log| notation::log(log.get(first_index as usize - 1..).unwrap_or_default()));
+            Beat {
+                kind,
+                rounds: index..index + 1,
+                restarted: Vec::new(),
+                deeds,
+                checks: format!(
+                    "expect leader {leader} and term = {term}\n{}",
+                    expect_logs(shown, first_index)
+                ),
+            }
+        };
+        let (restarted, election) = self.election(round);
+        let mut beats = vec![Beat {
+            restarted,
+            ..beat(BeatKind::Election, election, round.logs_before())
+        }];
+        let own = &round.logs_after()[leader.index()];
+        if round.appends() > 0 {
+            let mut logs = round.logs_before().to_vec();
+            logs[leader.index()].clone_from(own);
+            let batches = (0..round.appends()).step_by(MAX_PROPOSED as usize);
+            let lines = batches.map(|done| {
+                format!(
+                    "propose {leader} {}\n",
+                    (round.appends() - done).min(MAX_PROPOSED)
+                )
+            });
+            beats.push(beat(BeatKind::Append, lines.collect(), &logs));
+        }
+        if !round.copies().is_empty() {
+            let mut copies = beat(BeatKind::Copies, replication(round), round.logs_after());
+            let holders = receivers(round, own.len() as u64);
+            // Followers learn of a commit only from a further message, and the story would end without one.
+            if is_last && round.appends() > 0 && holders.len() >= round.logs_after().len() / 2 {
+                copies.deeds += &format!("replicate {leader} > {}\n", notation::nodes(&holders));
+                copies.checks += &format!("expect commit = {} on {leader}\n", own.len());
+            }
+            beats.push(copies);
+        }
+        beats
+    }
+
+    /// The nodes that restart, and the lines up to the end of the election.
+    fn election(&mut self, round: &Round) -> (Vec<NodeId>, String) {
+        let (leader, voters) = (round.leader(), round.voters());
+        // Otherwise the previous leader would go on taking itself for the leader, and could not stand again.
+        let deposed = self
+            .leader
+            .replace(leader)
+            .filter(|old| !voters.contains(old));
+        let mut lines = deposed.map_or_else(String::new, |old| format!("kill {old}\n"));
+        let is_needed = |node: &mut NodeId| {
+            *node == leader
+                || voters.contains(node)
+                || round.copies().iter().any(|(to, _)| to == node)
+        };
+        let restarted: Vec<NodeId> = self.down.extract_if(.., is_needed).chain(deposed).collect();
+        if !restarted.is_empty() {
+            lines += &format!("restart {}\n", notation::nodes(&restarted));
+        }
+        let asked = match voters {
+            [] => "nobody".to_owned(),
+            _ => notation::nodes(voters),
+        };
+        lines += &format!("stand {leader} term {} asks {asked}\n", round.term());
+        (restarted, lines)
+    }
+}
+
+/// The nodes that get the leader's log up to exactly this index.
+fn receivers(round: &Round, through: u64) -> Vec<NodeId> {
+    let copies = round.copies().iter().filter(|(_, last)| *last == through);
+    copies.map(|(node, _)| *node).collect()
+}
+
+/// One line for each index up to which the leader replicates.
+fn replication(round: &Round) -> String {
+    let mut ends: Vec<u64> = round.copies().iter().map(|(_, through)| *through).collect();
+    ends.sort_unstable();
+    ends.dedup();
+    let lines = ends.iter().map(|&through| {
+        let nodes = notation::nodes(&receivers(round, through));
+        format!("replicate {} > {nodes} through {through}\n", round.leader())
+    });
+    lines.collect()
+}

@@ -9,6 +9,7 @@ use serde_json::json;
 use crate::languages::{message, prefer, translated, wait_for_language};
 use crate::live::program;
 use crate::page::{LIMIT, Page, with_page_at};
+use crate::rules::MISMATCH;
 
 const SCENE: &str = "minority-cannot-write";
 
@@ -263,5 +264,33 @@ fn each_phone_has_its_own_language() -> Result<()> {
         page.session().run(french, &[])?;
         italian.wait_for_words("answers", &answer("fr")?)?;
         wait_for_count(page, 1, 2)
+    })
+}
+
+#[test]
+fn the_projector_and_the_phones_show_the_deciding_rule_after_the_vote() -> Result<()> {
+    let class = start("a-log-is-repaired")?;
+    let driver = Driver::start(&Programs::find()?.chromedriver)?;
+    with_page_at(&class.screen, "class-rules", |page| {
+        let phone = Phone::open(&driver, &class.phones)?;
+        page.wait_for_attribute("join", "data-phones", "1")?;
+        press(page, "PageDown")?;
+        for _ in 0..10 {
+            press(page, "+")?;
+        }
+        page.wait_for("the first pause", WAITS)?;
+        next_pause(page)?;
+        phone.answer(2)?;
+        wait_for_count(page, 1, 1)?;
+        ensure!(page.count("rule-line")? == 0);
+        ensure!(phone.0.eval("document.querySelector('.rule') === null")? == true);
+        press(page, "PageDown")?;
+        page.wait_for(
+            "the end of the vote",
+            "document.querySelector('.count [role=status]') === null",
+        )?;
+        next_pause(page)?;
+        page.wait_for_text("rule-line", MISMATCH)?;
+        phone.wait_for_words("sentence", MISMATCH)
     })
 }

@@ -6,6 +6,7 @@ use std::process::Command;
 use anyhow::{Context as _, Result, ensure};
 
 use crate::page::{Page, screenshots, with_page};
+use crate::rules::{LESSON, MISMATCH};
 use crate::scenes::wait_for_pause;
 use crate::share::KEEP_OUTPUT;
 
@@ -160,4 +161,30 @@ fn a_long_film_can_be_cancelled_and_its_steps_looked_at() -> Result<()> {
             wait_for_pause(page, 1)
         },
     )
+}
+
+#[test]
+fn a_film_of_the_logs_view_states_the_rule_after_the_question() -> Result<()> {
+    with_page("film-rules", &format!("{LESSON}&pause=1"), |page| {
+        wait_for_pause(page, 1)?;
+        open_film(page)?;
+        page.click("film-as-zip")?;
+        page.click("film-of-lesson")?;
+        page.wait_for(
+            "the steps",
+            "document.querySelectorAll('[data-testid=\"film-step\"] img').length == 8",
+        )?;
+        let step = |number: usize| {
+            let image =
+                format!("document.querySelector('.film-preview li:nth-child({number}) img')");
+            let file = page
+                .session()
+                .eval(&format!("decodeURIComponent({image}.src)"))?;
+            anyhow::Ok(file.as_str().unwrap_or_default().to_owned())
+        };
+        let (question, answer) = (step(2)?, step(3)?);
+        ensure!(question.contains("class=\"logs-view") && !question.contains("class=\"decided"));
+        ensure!(answer.contains("class=\"decided") && answer.contains(MISMATCH));
+        Ok(())
+    })
 }

@@ -12,6 +12,7 @@ use crate::film::{keep, output};
 use crate::keyboard::press;
 use crate::languages::{languages, wait_for_language};
 use crate::page::{Page, with_page};
+use crate::rules::{LESSON, MISMATCH};
 use crate::scenes::wait_for_pause;
 
 /// Names, with width and height in inches.
@@ -118,6 +119,33 @@ fn a_lesson_is_one_sheet_in_every_language() -> Result<()> {
             check_sheets(page, &format!("lesson-{tag}"), &["example.org"])?;
             press(page, "Escape")?;
         }
+        Ok(())
+    })
+}
+
+/// The sheet asks about the first rejection, so it states the rule only for the second.
+#[test]
+fn a_handout_states_the_rules_that_it_does_not_ask_about() -> Result<()> {
+    with_page("handout-rules", &format!("{LESSON}&pause=1"), |page| {
+        wait_for_pause(page, 1)?;
+        open_handout(page)?;
+        let sheet = page.text("handout")?.unwrap_or_default();
+        ensure!(sheet.contains("log[4].term 3 ≠ prevLogTerm 2"), "{sheet}");
+        ensure!(!sheet.contains(MISMATCH), "{sheet}");
+        let steps = "[...document.querySelectorAll('.printed .pictures > li')]";
+        let ruled = page.session().eval(&format!(
+            "{steps}.map(it => it.querySelector('.decided') !== null)"
+        ))?;
+        ensure!(
+            ruled[1] == false && ruled[2] == true && ruled[4] == false,
+            "{ruled}"
+        );
+        ensure!(is_grey(&print(
+            page,
+            "rules.pdf",
+            PAPERS[0].1,
+            PAPERS[0].2
+        )?)?);
         Ok(())
     })
 }

@@ -1,14 +1,14 @@
-//! The Rules panel, and the line with the deciding rule on a projector.
+//! The Rules panel, and the line with the deciding rule.
 
 use anyhow::{Result, ensure};
 
 use crate::page::{Page, with_page};
 use crate::scenes::{skip_to, wait_for_pause};
 
-const LESSON: &str = "#scene=a-log-is-repaired";
+pub(crate) const LESSON: &str = "#scene=a-log-is-repaired";
 
 /// The comparison that fails at the first rejection of that lesson.
-const MISMATCH: &str = "log[6].term 3 ≠ prevLogTerm 4";
+pub(crate) const MISMATCH: &str = "log[6].term 3 ≠ prevLogTerm 4";
 
 fn open_all_rules(page: &Page) -> Result<()> {
     let script =
@@ -44,4 +44,28 @@ fn the_rules_explain_a_step_once_the_question_is_answered() -> Result<()> {
         page.wait_for_text("rule-line", MISMATCH)?;
         page.check_accessibility()
     })
+}
+
+/// A frame has the line below the Logs view, and without a lesson a button that opens the panel.
+#[test]
+fn an_embedded_page_shows_the_rules() -> Result<()> {
+    with_page(
+        "rules-embedded",
+        &format!("{LESSON}&pause=3&view=embed"),
+        |page| {
+            page.wait_for_text("rule-line", MISMATCH)?;
+            page.click("back")?;
+            wait_for_pause(page, 2)?;
+            ensure!(
+                page.text("rule-line")?.as_deref() == Some(""),
+                "a question is open"
+            );
+            page.open("#nodes=3&seed=7&view=embed")?;
+            page.click("show-rules")?;
+            page.wait_for_attribute("show-rules", "aria-expanded", "true")?;
+            ensure!(page.count("rule-group")? == 8, "all rules can be read");
+            page.click("play")?;
+            page.check_accessibility()
+        },
+    )
 }

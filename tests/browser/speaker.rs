@@ -9,6 +9,7 @@ use crate::class::{Phone, start};
 use crate::keyboard::{press, retype, wait_for_focus};
 use crate::one_file;
 use crate::page::{LIMIT, Page, WINDOW, with_page, with_page_at};
+use crate::rules::{LESSON, MISMATCH};
 
 const AT_QUESTION: &str = "#scene=minority-cannot-write&pause=3&view=present";
 
@@ -200,6 +201,25 @@ fn the_speaker_knows_the_verdicts_on_systems_side_by_side() -> Result<()> {
                 &format!("{PROJECTOR}.querySelector('[data-covered=\"false\"]') !== null"),
             )?;
             page.wait_for_text("speaker-end", "the end")
+        },
+    )
+}
+
+#[test]
+fn the_speaker_sees_the_rules_unless_a_question_is_open() -> Result<()> {
+    with_page(
+        "speaker-rules",
+        &format!("{LESSON}&pause=3&view=present"),
+        |page| {
+            page.wait_for_text("rule-line", MISMATCH)?;
+            open_speaker(page)?;
+            page.wait_for_text("rules-step", MISMATCH)?;
+            wait_for_projector(page, ".rule-line", MISMATCH)?;
+            page.check_accessibility()?;
+            press(page, "\u{e012}")?;
+            wait_for_projector(page, ".question", "It deletes entry 6")?;
+            ensure!(page.count("rules-step")? == 0);
+            Ok(())
         },
     )
 }

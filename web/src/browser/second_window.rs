@@ -75,7 +75,7 @@ fn is_for_page(event: &KeyboardEvent) -> bool {
     let target = event.target().map(JsCast::unchecked_into::<Element>);
     let is_used = target.is_some_and(|target| match &*target.tag_name() {
         "INPUT" => true,
-        "BUTTON" => key == " " || key == "Enter",
+        "BUTTON" | "SUMMARY" => key == " " || key == "Enter",
         _ => false,
     });
     let is_function_key = key.len() > 1 && key.starts_with('F');

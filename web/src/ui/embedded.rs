@@ -6,6 +6,7 @@ use crate::browser;
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
+use crate::ui::rules::{RuleLine, RulesPanel};
 use crate::ui::scenes::ScenePanel;
 use crate::ui::stage::Stage;
 use crate::ui::tasks::TaskPanel;
@@ -15,17 +16,31 @@ use crate::ui::widgets::Button;
 pub(crate) fn Embedded() -> Html {
     let scene = use_view(|view| view.throttled.scene.clone());
     let task = use_view(|view| view.throttled.task.clone());
-    let has_text = scene.is_some() || task.is_some();
+    let is_guided = scene.is_some() || task.is_some();
+    // A lesson or a task offers the rules in its own panel.
+    let offers_rules = use_view(|view| view.setup.system.has_raft_log()) && !is_guided;
+    let wants_rules = use_state_eq(|| false);
+    let shows_rules = offers_rules && *wants_rules;
+    let toggle_rules = Callback::from(move |_: MouseEvent| wants_rules.set(!shows_rules));
+    let has_text = is_guided || shows_rules;
     html! {
         <main class={classes!("embedded", has_text.then_some("has-text"))}>
             <h1 class="unseen">{ texts::header::name() }</h1>
-            <Stage />
+            <Stage>if !shows_rules { <RuleLine /> }</Stage>
             if let Some(scene) = scene {
                 <section class="card embedded-text scroller" tabindex="0"><ScenePanel {scene} embedded=true /></section>
             } else if let Some(task) = task {
                 <section class="card embedded-text scroller" tabindex="0"><TaskPanel {task} /></section>
+            } else if shows_rules {
+                <section class="card embedded-text scroller" tabindex="0" aria-label={texts::views::rules()}><RulesPanel /></section>
             }
-            <div class="embedded-row"><Buttons /><OpenFull /></div>
+            <div class="embedded-row">
+                <Buttons />
+                if offers_rules {
+                    <button type="button" data-testid="show-rules" aria-expanded={shows_rules.to_string()} onclick={toggle_rules}>{ texts::views::rules() }</button>
+                }
+                <OpenFull />
+            </div>
         </main>
     }
 }

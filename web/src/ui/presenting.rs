@@ -1,9 +1,8 @@
 //! The view for a projector: the sentence, the stage, a thin timeline, and the keys; or what a class votes on.
 
-use glassraft_core::scene::Picture;
 use yew::prelude::*;
 
-use crate::model::{PageView, Tab};
+use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::actions::ask_for_value;
@@ -35,10 +34,6 @@ pub(crate) fn Presenting() -> Html {
             store.send(ask_for_value(&store.view()));
         })
     };
-    let shows_rule = use_view(|view| {
-        view.setup.system.has_raft_log()
-            && (view.picture == Picture::Logs || view.tab == Tab::Rules)
-    });
     let main = use_lost_focus();
     let is_voting_now = vote.is_some();
     let content = vote.unwrap_or_else(|| {
@@ -46,7 +41,7 @@ pub(crate) fn Presenting() -> Html {
             <>
                 <Stage kind={StageKind::Projected} {on_sentence}>
                     <Prompted />
-                    if shows_rule { <RuleLine /> }
+                    <RuleLine />
                     if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
                 </Stage>
                 if let Some(scene) = scene { <SceneQuestion {scene} /> }

@@ -6,9 +6,10 @@ use yew::prelude::*;
 
 use crate::browser::{self, Size};
 use crate::model::{Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces};
-use crate::session::{SceneView, Store, use_store, use_view};
+use crate::session::{SceneView, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase, Piece, phrase};
 use crate::ui::headline::headline;
+use crate::ui::rules::DecidingRule;
 use crate::ui::stage::{BarePicture, StageKind};
 
 use super::languages::{languages, send};
@@ -86,10 +87,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
             )
             .text(),
             dark: view.is_dark(),
-            sentence: headline(&view)
-                .as_ref()
-                .map(pieces_of_phrase)
-                .unwrap_or_default(),
+            sentence: sentence(&view),
             question: question
                 .map(|question| pieces(&question.text))
                 .unwrap_or_default(),
@@ -102,6 +100,17 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
         result,
         translations: Vec::new(),
     })
+}
+
+/// The sentence about the shown moment, followed by the rule that has decided it.
+fn sentence(view: &View) -> Pieces {
+    let told = headline(view);
+    let mut pieces = told.as_ref().map(pieces_of_phrase).unwrap_or_default();
+    if let Some(rule) = DecidingRule::of(view) {
+        let kind = if rule.is_broken { "broken" } else { "rule" };
+        pieces.extend([(rule.text().to_owned(), kind), (rule.values, "values")]);
+    }
+    pieces
 }
 
 fn phone_question(scene: &SceneView, answers: usize) -> Option<PhoneQuestion> {

@@ -12,6 +12,7 @@ use crate::session::{SceneView, SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::headline::headline;
 use crate::ui::playback::ThinTimeline;
+use crate::ui::rules::RuleLine;
 use crate::ui::scenes::{letter, text_html};
 use crate::ui::stage::Stage;
 use crate::ui::widgets::{phrase_html, px};
@@ -76,7 +77,7 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
             </header>
             <ScaledStage />
             { choices(question, pause.answered && scene.arrived, votes) }
-            if pause.answered { <ThinTimeline /> } else { <Count class={Rc::clone(class)} {phase} on_next={on_next} /> }
+            if pause.answered { <RuleLine /><ThinTimeline /> } else { <Count class={Rc::clone(class)} {phase} on_next={on_next} /> }
         </>
     }
 }

@@ -5,11 +5,12 @@ use yew::prelude::*;
 
 use crate::browser::{self, Size};
 use crate::model::Notice;
-use crate::session::{Shot, Store, Studio};
+use crate::session::{Shot, Store, Studio, View};
 use crate::texts;
 use crate::texts::Phrase;
 use crate::ui::headline::headline;
-use crate::ui::stage::{BarePicture, StageKind};
+use crate::ui::rules::{DecidingRule, has_rule_line};
+use crate::ui::stage::{BarePicture, StageKind, text_em};
 use crate::ui::widgets::px;
 use crate::words;
 
@@ -29,6 +30,9 @@ const SCREEN: (u16, u16) = (1_280, 720);
 const TEXT_HEIGHT: f64 = 150.0;
 const MARGIN: (f64, f64) = (36.0, 12.0);
 
+/// The line with the deciding rule, below the stage.
+const RULE_HEIGHT: f64 = 48.0;
+
 /// On paper, the stage is laid out as on a phone.
 const PAPER: (u16, u16) = (470, 236);
 
@@ -47,6 +51,7 @@ pub(super) struct Picture {
     xml: String,
     look: Look,
     pub(super) text: Phrase,
+    pub(super) rule: Option<DecidingRule>,
 }
 
 /// The size of a film of this width.
@@ -60,15 +65,22 @@ impl Picture {
             let notice = words::notice(&Notice::CommandFailed(error));
             JsValue::from(notice.text())
         })?;
-        let sentence = shot.text.clone().or_else(|| headline(&store.view()));
+        let view = store.view();
+        let sentence = shot.text.clone().or_else(|| headline(&view));
+        let rule = DecidingRule::of(&view).filter(|_| !leads_to_question(&view));
         let text = sentence.unwrap_or_default();
         let content = match look {
             Look::Paper => paper(),
-            Look::Light | Look::Dark => screen(&text),
+            Look::Light | Look::Dark => screen(&text, has_rule_line(&view), rule.as_ref()),
         };
         let drawing = html! { <svg><ContextProvider<Store> context={store}>{ content }</ContextProvider<Store>></svg> };
         let xml = browser::xml(drawing).await?;
-        Ok(Self { xml, look, text })
+        Ok(Self {
+            xml,
+            look,
+            text,
+            rule,
+        })
     }
 
     /// The text of an SVG file of this size.
@@ -97,6 +109,14 @@ impl Picture {
     }
 }
 
+/// Whether the picture shows a question of the lesson, or the way to one.
+fn leads_to_question(view: &View) -> bool {
+    view.throttled.scene.as_ref().is_some_and(|scene| {
+        let pause = scene.pauses[scene.current];
+        !pause.answered && scene.played.steps[pause.step].question.is_some()
+    })
+}
+
 fn paper() -> Html {
     let size = Size {
         width: PAPER.0.into(),
@@ -105,7 +125,8 @@ fn paper() -> Html {
     html! { <g class="picture"><BarePicture kind={StageKind::Page} {size} names_only=true /></g> }
 }
 
-fn screen(text: &Phrase) -> Html {
+/// The line for a rule keeps its room while it is empty, so that the picture does not jump.
+fn screen(text: &Phrase, has_line: bool, rule: Option<&DecidingRule>) -> Html {
     let (width, height) = (f64::from(SCREEN.0), f64::from(SCREEN.1));
     let (font, lines) = fit(text, width - 2.0 * MARGIN.0, TEXT_HEIGHT - MARGIN.1);
     let line = |(place, spans): (usize, Vec<Span>)| {
@@ -115,7 +136,7 @@ fn screen(text: &Phrase) -> Html {
     };
     let size = Size {
         width,
-        height: height - TEXT_HEIGHT - MARGIN.1,
+        height: height - TEXT_HEIGHT - MARGIN.1 - if has_line { RULE_HEIGHT } else { 0.0 },
     };
     html! {
         <>
@@ -124,6 +145,22 @@ fn screen(text: &Phrase) -> Html {
             <g class="picture" transform={format!("translate(0 {TEXT_HEIGHT})")}>
                 <BarePicture kind={StageKind::Projected} {size} />
             </g>
+            { for rule.map(|rule| rule_line(rule, TEXT_HEIGHT + size.height)) }
         </>
+    }
+}
+
+fn rule_line(rule: &DecidingRule, top: f64) -> Html {
+    let width = f64::from(SCREEN.0) - 2.0 * MARGIN.0;
+    // The values have letters of one width, 0.62 em at most. Three more em are the margins and the gap.
+    let em = text_em(rule.text()) + 0.62 * texts::width(&rule.values) as f64 + 3.0;
+    let font = (width / em).min(RULE_HEIGHT * 0.56);
+    html! {
+        <g class={classes!("decided", rule.is_broken.then_some("is-broken"))} transform={format!("translate({} {top})", MARGIN.0)}>
+            <rect width={px(width)} height={px(RULE_HEIGHT)} rx="9" />
+            <text x="16" y={px(RULE_HEIGHT / 2.0 + font * 0.35)} font-size={px(font)}>
+                <tspan class="rule">{ rule.text() }</tspan><tspan class="values" dx="0.9em">{ rule.values.clone() }</tspan>
+            </text>
+        </g>
     }
 }

@@ -32,6 +32,8 @@ struct Step {
     number: usize,
     /// The index of its picture in the film.
     picture: usize,
+    /// Whether the sheet asks about its moment, so that the deciding rule could give the answer away.
+    is_asked: bool,
     heading: Html,
     text: Html,
 }
@@ -60,6 +62,13 @@ fn lesson(film: &Film, scene: &SceneView) -> Content {
         remember: remember.as_ref().map(phrase),
         opens: (1, film.steps().next().map_or(0, |(picture, _)| picture)),
     };
+    let asking = scene
+        .pauses
+        .iter()
+        .filter(|pause| steps[pause.step].question.is_some());
+    let asked: Vec<_> = asking
+        .map(|pause| Some((pause.run, pause.position)))
+        .collect();
     let mut before = None;
     for ((picture, _), pause) in film.steps().zip(scene.pauses.iter()) {
         let (step, number) = (&steps[pause.step], pause.step + 1);
@@ -89,6 +98,7 @@ fn lesson(film: &Film, scene: &SceneView) -> Content {
             content.steps.push(Step {
                 number,
                 picture,
+                is_asked: asked.contains(&place),
                 heading: text_html(&step.heading),
                 text,
             });
@@ -102,6 +112,8 @@ fn write(film: &Film, drawing: &Drawing, view: &View) -> Content {
     let step = |(number, (picture, name))| Step {
         number,
         picture,
+        // The question is after which of these steps the write is committed.
+        is_asked: true,
         heading: phrase_html(&words::film::step(system, name)),
         text: html! { <p>{ for drawing.picture(picture).map(|drawn| phrase_html(&drawn.text)) }</p> },
     };
@@ -161,9 +173,15 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
     let link = page.as_ref().zip(fragment.as_ref().as_ref());
     let address = link.map(|(page, fragment)| format!("{page}#{fragment}"));
     let step = |step: Step| {
+        let drawn = drawing.picture(step.picture);
+        let rule = drawn
+            .as_ref()
+            .and_then(|drawn| drawn.rule.clone())
+            .filter(|_| !step.is_asked);
         html! {
             <li key={step.number}>
-                <Image picture={drawing.picture(step.picture).map(PtrEq)} />
+                <Image picture={drawn.map(PtrEq)} />
+                if let Some(rule) = rule { <p class="decided" data-testid="handout-rule">{ rule.html() }</p> }
                 <h4><b class="number">{ step.number }</b><span>{ step.heading }</span></h4>
                 { step.text }
             </li>

@@ -1,49 +1,92 @@
-//! The deciding rule in one line, for a projector.
+//! The deciding rule in one line, wherever the panel has no room.
 
+use glassraft_core::scene::Picture;
 use yew::prelude::*;
 
 use crate::browser::set_style;
-use crate::session::use_store;
+use crate::model::Tab;
+use crate::session::{View, use_store, use_view};
 use crate::texts::{raft_rules, width};
+use crate::ui::widgets::PtrEq;
 use crate::words::raft::{Check, Note, Rule, explain};
 
-use super::shown::use_step;
+use super::shown::{is_question_open, present_step};
 
 /// The number of characters that fit on a line in large letters. Further values are left out.
 const MAX_CHARS: usize = 84;
 
-/// The line keeps its room when it is empty, so that the picture does not jump.
+/// The rule that has decided the step at the shown moment.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct DecidingRule {
+    rule: Rule,
+    /// The values that the node has compared.
+    pub(crate) values: String,
+    /// Whether the node has deliberately broken it.
+    pub(crate) is_broken: bool,
+}
+
+impl DecidingRule {
+    /// `None` while a question is open, and in views that have no line for it.
+    pub(crate) fn of(view: &View) -> Option<Self> {
+        let is_shown = has_rule_line(view) && !is_question_open(view);
+        let reasoning = explain(present_step(view).filter(|_| is_shown)?, &view.setup);
+        let check = reasoning.check(reasoning.deciding?)?;
+        Some(Self {
+            rule: check.rule,
+            values: fitting_values(check),
+            is_broken: matches!(reasoning.note, Some(Note::Broken(_))),
+        })
+    }
+
+    pub(crate) fn text(&self) -> &'static str {
+        self.rule.short_text()
+    }
+
+    /// The rule and its values, as the content of a paragraph.
+    pub(crate) fn html(&self) -> Html {
+        html! {
+            <>
+                if self.is_broken {
+                    <span class="unseen">{ raft_rules::broken() }</span><s>{ self.text() }</s>
+                } else {
+                    <span class="unseen">{ raft_rules::deciding() }</span><span>{ self.text() }</span>
+                }
+                if !self.values.is_empty() { { " " }<code>{ self.values.clone() }</code> }
+            </>
+        }
+    }
+}
+
+/// The line belongs to the Logs view. Selecting the tab *Rules* brings it to the other views.
+pub(crate) fn has_rule_line(view: &View) -> bool {
+    view.setup.system.has_raft_log() && (view.picture == Picture::Logs || view.tab == Tab::Rules)
+}
+
+/// The line keeps its room when it is empty, so that the picture does not jump. Only a question takes that room.
 #[component]
 pub(crate) fn RuleLine() -> Html {
-    let (store, step, line) = (use_store(), use_step(), use_node_ref());
-    let reasoning = step.map(|step| explain(&step, &store.view().setup));
-    let check = reasoning.as_ref().and_then(|it| it.check(it.deciding?));
-    let (text, values) = check.map_or(("", String::new()), |check| {
-        (check.rule.short_text(), fitting_values(check))
+    let (store, line) = (use_store(), use_node_ref());
+    let inputs = use_view(|view| {
+        let has_room = has_rule_line(view) && !is_question_open(view);
+        let step = present_step(view).filter(|_| has_room).cloned().map(PtrEq);
+        (has_room, step, view.language)
     });
+    let has_room = inputs.0;
+    let deciding = use_memo(inputs, |_| DecidingRule::of(&store.view()));
+    let deciding = deciding.as_ref().as_ref();
+    let chars = deciding.map_or(1, |it| width(it.text()) + width(&it.values));
     // The style sheet makes the letters as large as this length allows.
-    use_effect_with(
-        (line.clone(), width(text) + width(&values)),
-        |(line, chars)| {
-            set_style(line, "--chars", &(*chars).max(1).to_string());
-        },
-    );
-    let is_broken = reasoning
-        .as_ref()
-        .is_some_and(|it| matches!(it.note, Some(Note::Broken(_))));
+    use_effect_with((line.clone(), chars), |(line, chars)| {
+        set_style(line, "--chars", &chars.to_string());
+    });
     let class = classes!(
         "rule-line",
-        check.map(|_| "decides"),
-        is_broken.then_some("is-broken")
+        deciding.map(|_| "decides"),
+        deciding.and_then(|it| it.is_broken.then_some("is-broken"))
     );
     html! {
-        <p ref={line} {class} data-testid="rule-line" data-rule={check.map(|check| check.rule.id())}>
-            if is_broken {
-                <span class="unseen">{ raft_rules::broken() }</span><s>{ text }</s>
-            } else if check.is_some() {
-                <span class="unseen">{ raft_rules::deciding() }</span><span>{ text }</span>
-            }
-            if !values.is_empty() { <code>{ values }</code> }
+        <p ref={line} {class} hidden={!has_room} data-testid="rule-line" data-rule={deciding.map(|it| it.rule.id())}>
+            { for deciding.map(DecidingRule::html) }
         </p>
     }
 }

@@ -4,6 +4,6 @@ mod line;
 mod panel;
 mod shown;
 
-pub(crate) use line::RuleLine;
+pub(crate) use line::{DecidingRule, RuleLine, has_rule_line};
 pub(crate) use panel::RulesPanel;
 pub(crate) use shown::headline;

@@ -32,21 +32,27 @@ pub(super) fn use_step() -> Option<Rc<RaftStep>> {
     step.map(|step| step.0)
 }
 
-/// The sentence about the latest step, if the Logs view is shown and the narrator has nothing later to tell.
-pub(crate) fn headline(view: &View) -> Option<Phrase> {
+/// The latest step, unless the narrator has something later to tell.
+pub(super) fn present_step(view: &View) -> Option<&Rc<RaftStep>> {
     let throttled = &view.throttled;
-    let step = throttled.step.as_ref();
-    let step = step.filter(|_| view.picture == Picture::Logs)?;
+    let step = throttled.step.as_ref()?;
     let caption = throttled.caption.as_deref();
     let has_just_ended = step.events.end == throttled.frame.events && step.at == throttled.now;
     let is_overtaken = caption.is_some_and(|caption| {
         caption.events > step.events.end || matches!(caption.sentence, Sentence::Quiet(_))
     });
+    (has_just_ended || !is_overtaken).then_some(step)
+}
+
+/// The sentence about the present step, if the Logs view is shown.
+pub(crate) fn headline(view: &View) -> Option<Phrase> {
+    let step = present_step(view).filter(|_| view.picture == Picture::Logs)?;
+    let caption = view.throttled.caption.as_deref();
     // The narrator knows why a node went down or started, and what follows from that for the cluster.
     let has_run = step.before.role().is_some() && step.after.role().is_some();
     let is_narrated = caption.is_some_and(|caption| caption.events > step.events.start);
     let is_open = is_question_open(view);
-    if is_overtaken && !has_just_ended || is_narrated && (is_open || !has_run) {
+    if is_narrated && (is_open || !has_run) {
         return None;
     }
     let reasoning = explain(step, &view.setup);

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::session::{SceneView, use_view};
 use crate::texts::{self, speaker};
 use crate::ui::headline::headline;
+use crate::ui::rules::{RulesPanel, has_rule_line};
 use crate::ui::scenes::{paragraphs, remember_html, text_html};
 use crate::ui::widgets::phrase_html;
 
@@ -21,6 +22,7 @@ pub(super) struct SceneNotesProps {
 pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
     let SceneNotesProps { scene, is_covered } = props;
     let (report, shows_code) = use_view(|view| (view.presented_class(), view.shows_code));
+    let has_rules = use_view(has_rule_line);
     let pause = scene.pauses[scene.current];
     let steps = &scene.played.steps;
     let step = &steps[pause.step];
@@ -63,6 +65,7 @@ pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
                 if pause.step == 0 { { paragraphs(&scene.played.intro) } }
                 { paragraphs(&step.part.text) }
                 if let Some(asked) = &step.question { { question(text_html(&asked.text), answers(asked), class, hides) } }
+                if has_rules && !hides && !scene.waits_for_answer() { <RulesPanel /> }
             </section>
             { Next::html(next) }
             <section class="after" data-testid="speaker-after" tabindex="0">
@@ -98,11 +101,13 @@ fn answers(question: &PlayedQuestion) -> Vec<Answer> {
 #[component]
 pub(super) fn FreeNotes() -> Html {
     let sentence = use_view(headline);
+    let has_rules = use_view(|view| view.setup.system.has_raft_log());
     html! {
         <>
             <header class="lesson"><h1>{ speaker::no_lesson() }</h1></header>
             <section class="say" data-testid="speaker-notes" tabindex="0">
                 <p>{ for sentence.as_ref().map(phrase_html) }</p>
+                if has_rules { <RulesPanel /> }
             </section>
             { Next::html(Some(Next::new(texts::panel::next_step()))) }
         </>

@@ -25,6 +25,9 @@ const WHY_PX: f64 = 14.0;
 pub(super) struct CaptionBarProps {
     #[prop_or_default]
     pub(super) onclick: Option<Callback<MouseEvent>>,
+    /// The width of the switch between the views, which depends on the language and the system.
+    #[prop_or_default]
+    pub(super) switch_width: f64,
 }
 
 #[component]
@@ -55,11 +58,15 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
         announced.map(|caption| words::sentence(voice, system, &caption.sentence).text());
     let (room, line) = (use_node_ref(), use_node_ref());
     let (around, fitted, size) = (room.clone(), line.clone(), use_size(&room));
-    use_effect_with((sentence.clone(), size), move |_| {
-        let why = text_em(texts::stage::why()) * WHY_PX;
-        set_style(&around, "--why", &format!("{why:.0}px"));
-        shrink_to_fit(&fitted);
-    });
+    use_effect_with(
+        (sentence.clone(), size, props.switch_width),
+        move |(.., switch)| {
+            set_style(&around, "--switch", &format!("{switch:.0}px"));
+            let why = text_em(texts::stage::why()) * WHY_PX;
+            set_style(&around, "--why", &format!("{why:.0}px"));
+            shrink_to_fit(&fitted);
+        },
+    );
     html! {
         <header ref={room} class="headline" data-testid="event" data-event={events.to_string()}>
             <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>{ for sentence.as_ref().map(phrase_html) }</p>

@@ -110,6 +110,8 @@ pub(crate) struct StageProps {
 pub(crate) fn Stage(props: &StageProps) -> Html {
     let picture = use_node_ref();
     let size = use_size(&picture);
+    let switch = use_node_ref();
+    let switch_width = use_size(&switch).width;
     let (nodes, sides) = use_view(|view| (view.frame.nodes.len(), Sides::of(&view.frame)));
     // The nodes of a real cluster take no clicks.
     let inert = use_view(|view| view.report().is_some());
@@ -184,9 +186,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let is_drawn = size.width > 0.0 && size.height > 0.0 && nodes > 0;
     html! {
         <section class="card stage" aria-label={texts::stage::label()}>
-            <CaptionBar onclick={props.on_sentence.clone()} />
+            <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
             <Causes />
-            if !inert { <PictureSwitch /> }
+            if !inert { <PictureSwitch place={switch} /> }
             <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture} {inert} {onpointermove}>
                 if is_drawn && shown == Picture::Logs {
                     <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />

@@ -7,9 +7,15 @@ use crate::model::{next_picture, pictures_of};
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 
+#[derive(PartialEq, Properties)]
+pub(super) struct PictureSwitchProps {
+    /// The element of the switch, which the sentence makes room for.
+    pub(super) place: NodeRef,
+}
+
 /// A button for each view. In a small window, the style sheet shows a single button that goes through them instead.
 #[component]
-pub(super) fn PictureSwitch() -> Html {
+pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
     let store = use_store();
     let (shown, system) = use_view(|view| (view.picture, view.setup.system));
     let show = |picture| store.on_click(SessionCommand::ShowPicture(picture));
@@ -23,7 +29,7 @@ pub(super) fn PictureSwitch() -> Html {
     let to_next = texts::views::switch_to(name(next)).text();
     html! {
         <>
-            <div class="picture-switch" role="group" aria-label={texts::views::label()} title={texts::views::hint()}>
+            <div ref={props.place.clone()} class="picture-switch" role="group" aria-label={texts::views::label()} title={texts::views::hint()}>
                 { for pictures_of(system).map(button) }
             </div>
             <button type="button" class="next-picture" data-testid="next-picture" aria-label={to_next.clone()} title={to_next} onclick={show(next)}>

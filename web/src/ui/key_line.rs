@@ -80,7 +80,7 @@ pub(super) fn KeyLine() -> Html {
                 <>
                     <button type="button" class="primary" onclick={store.on_click(go_on)}><kbd>{ quick_actions::space_key() }</kbd>{ label }</button>
                     { key_hint(&["←", "→"], if has_scene { quick_actions::step_keys() } else { quick_actions::step() }) }
-                    { key_button(",", ",", texts::views::label()) }
+                    { key_button(",", ",", texts::views::view_key()) }
                     { key_button("w", "W", quick_actions::write_key()) }
                     { key_button("t", "T", lecture::type_key()) }
                     if let Some(node) = paused {

@@ -74,7 +74,7 @@ follow-commit = Raise commitIndex to leaderCommit, but not beyond the last entry
 follow-commit-short = Follow the leader's commitIndex
 take-heartbeat = Accept a heartbeat without a log check, and adopt its commit index if that is higher.
 take-heartbeat-short = Adopt a heartbeat's commit index
-read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has it, from the leader's term.
+read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has that entry with the leader's term.
 read-index-short = A read index is also a commit index
 
 lease = Ignore candidates while the current leader is still in contact.
@@ -129,7 +129,7 @@ probe-again-short = Probe again after a possible loss
 check-quorum = Step down if a majority has not been in contact recently.
 check-quorum-short = Step down without a majority in contact
 
-acknowledged = When a follower accepts entries, advance its matchIndex and nextIndex past them.
+acknowledged = When a follower accepts entries, advance its matchIndex and nextIndex accordingly.
 acknowledged-short = Record what a follower has stored
 back-up = When a follower rejects a request because the logs differ, lower its nextIndex and try again.
 back-up-short = After a rejection, lower nextIndex
@@ -170,7 +170,7 @@ note-no-reply = A request from an earlier term gets no reply, so its sender does
 note-bare-reply = The reply is not marked as a rejection. It only carries the later term, which makes the old leader step down.
 note-committed-prefix = The paper would check the log here and append any new entries. The leader will send those again.
 note-hint = The rejection carries a hint: the logs cannot match beyond index { $index }.
-note-heartbeat = A heartbeat is not an empty AppendEntries. It has no prevLogIndex, so the leader caps its commit index at the follower's matchIndex.
+note-heartbeat = A heartbeat is not an empty AppendEntries. It has no prevLogIndex, so the leader caps the commit index in it at the follower's matchIndex.
 note-lease = A node that has recently heard from its leader neither replies nor adopts the later term.
 note-pre-vote = PreVote is a trial election, which keeps a node that cannot win from raising everyone's term.
 note-known-leader = The paper would allow this vote, because votedFor is still empty.
@@ -249,7 +249,7 @@ refuses-voted = { $own ->
 }
 refuses-led = { $refuses } because { $leader } already leads *term { $term }*.
 refuses-last-term = { $refuses } because its own log ends in *term { $own }*, and { $from }'s only in *term { $term }*.
-refuses-shorter = { $refuses } because both logs end in *term { $term }*, but its own is longer: { $own } entries to { $index }.
+refuses-shorter = { $refuses } because both logs end in *term { $term }*, but its own is longer: { $own } entries against { $index }.
 refuses-snapshot = { $refuses } because its own snapshot is more up to date than { $from }'s log.
 refuses-old-term = { $node } refuses { $from } a pre-vote for *term { $term }* because it is already in *term { $current }*.
 

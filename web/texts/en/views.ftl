@@ -6,6 +6,8 @@ cluster = Cluster
 logs = Logs
 sequence = Sequence
 switch-to = Switch to the { $view } view
+# After the name of the key, when presenting.
+view-key = view
 # In the list of shortcuts.
 next = switch between the Cluster, Logs and Sequence views
 # The tab with the rules of Raft.

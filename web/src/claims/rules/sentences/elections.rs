@@ -66,7 +66,7 @@ pub(super) const OF_VOTERS: &[Claim] = &[
         },
     ),
     (
-        "X refuses Y {text} because both logs end in term {number}, but its own is longer: {number} entries to {number}.",
+        "X refuses Y {text} because both logs end in term {number}, but its own is longer: {number} entries against {number}.",
         &[Rule::UpToDate],
         |f, a| {
             let last = f.was.last_index();

@@ -22,8 +22,9 @@ pub(crate) fn RulesPanel() -> Html {
         None if is_open => html! { <p class="rules-empty">{ raft_rules::question_open() }</p> },
         None => html! { <p class="rules-empty">{ raft_rules::no_step() }</p> },
     };
-    let waiting = step.filter(|_| deciding != Some(Rule::OwnTerm));
-    let waiting = waiting.and_then(|step| uncommitted(&step));
+    let waiting = step
+        .filter(|_| deciding != Some(Rule::OwnTerm))
+        .and_then(|step| uncommitted(&step));
     // Every group keeps its place, so that one that the user has opened stays open from step to step.
     let groups = Group::ALL.iter().map(|group| {
         let rules = group.rules().iter().map(|rule| row(*rule, None));

@@ -11,7 +11,7 @@ use crate::scenes::wait_for_pause;
 use crate::share::KEEP_OUTPUT;
 
 /// A lesson that waits in the middle of a write.
-const IN_A_WRITE: &str = "#scene=a-write-becomes-durable&pause=2";
+const IN_A_WRITE: &str = "#scene=a-write-becomes-durable&pause=2&picture=cluster";
 
 /// Opens *Film*, with small pictures.
 fn open_film(page: &Page) -> Result<()> {
@@ -123,7 +123,7 @@ fn all_formats_hold_the_same_film_of_the_told_length() -> Result<()> {
         page.check_accessibility()?;
 
         // The run has gone on, and comes back to the same moment.
-        page.open("#scene=a-write-becomes-durable&pause=3")?;
+        page.open("#scene=a-write-becomes-durable&pause=3&picture=cluster")?;
         wait_for_pause(page, 3)?;
         page.click("scene-back")?;
         wait_for_pause(page, 2)?;

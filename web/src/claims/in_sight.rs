@@ -1,12 +1,18 @@
-//! Whatever a step of a lesson or its question names is in the picture, at every size.
+//! Whatever a step of a lesson, its question or a task names is in the picture at every size, and so is every entry in
+//! which the logs differ.
 
 use std::collections::BTreeSet;
+use std::mem::discriminant;
+use std::sync::LazyLock;
 
 use glassraft_core::narration::Subject;
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::scene::{Picture, SceneSource, SpanStyle, Text, built_in_scenes};
+use glassraft_core::task::{TaskSource, built_in_tasks};
 use glassraft_core::trace::Frame;
+use glassraft_core::world::{EventId, EventKind};
 use regex::Regex;
-use scraper::{Html, Selector};
+use scraper::{ElementRef, Html, Selector};
 
 use crate::session::{SceneView, Store};
 use crate::ui::stage::still::{self, SCREENS, SMALL_SCREENS};
@@ -48,87 +54,253 @@ fn exists(frame: &Frame, value: &str) -> bool {
     })
 }
 
-/// The words that are drawn in the elements of a selector. Tooltips do not count.
-fn words(html: &Html, selector: &str) -> BTreeSet<String> {
-    let elements = Selector::parse(selector).expect("the selector is valid");
-    let texts = html
-        .select(&elements)
-        .flat_map(|element| element.children());
-    texts
-        .filter_map(|node| Some(node.value().as_text()?.trim().to_owned()))
-        .collect()
+/// Whether a client has asked for a write of this value. The Sequence view shows the past, too.
+fn was_requested(store: &Store, events: u64, value: &str) -> bool {
+    store.query(|session| {
+        let past = session.run().trace().since(EventId(0));
+        past.take_while(|(id, _)| id.0 < events).any(|(_, event)| {
+            matches!(&event.kind, EventKind::Requested { request, .. }
+                if Subject::of_request(request).value() == Some(value.as_bytes()))
+        })
+    })
+}
+
+/// Something that a picture has to show.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Name {
+    Value(String),
+    Key(String),
+    Node(String),
+    Term(u64),
+    Index(u64),
+    /// A selector for a mark or a field of the Logs view.
+    Variable(&'static str),
+}
+
+fn regex(expression: &str) -> Regex {
+    Regex::new(expression).expect("the expression is valid")
+}
+
+static NUMBERED: LazyLock<Regex> = LazyLock::new(|| {
+    regex(r"(?i)\b(?:entry|entries|index|indexes) (\d+(?:(?:, | and | to |–)\d+)*)")
+});
+static RANGE: LazyLock<Regex> = LazyLock::new(|| regex(r"(\d+)(?:(?: to |–)(\d+))?"));
+static TERM: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)\bterm (\d+)"));
+static NODE: LazyLock<Regex> = LazyLock::new(|| regex(r"\bn\d+\b"));
+static KEY: LazyLock<Regex> = LazyLock::new(|| regex(r"\B/[\w/-]+"));
+
+/// What some texts name, as far as it exists at the shown moment.
+fn names(store: &Store, told: &[&Text]) -> BTreeSet<Name> {
+    let view = store.view();
+    let (frame, picture) = (&view.frame, view.picture);
+    let nodes = || frame.nodes.iter();
+    let whole: String = told.iter().map(|text| format!("{text}\n")).collect();
+    let number = |digits: &str| digits.parse::<u64>().expect("it is a number");
+    let mut names = BTreeSet::new();
+    for span in told.iter().flat_map(|text| &text.spans) {
+        let value = &span.text;
+        let is_past = || picture == Picture::Sequence && was_requested(store, frame.events, value);
+        if span.style != SpanStyle::Plain && (exists(frame, value) || is_past()) {
+            names.insert(Name::Value(value.clone()));
+        }
+    }
+    let keys = KEY.find_iter(&whole).map(|found| found.as_str());
+    let held = keys.filter(|key| nodes().any(|node| node.held(key.as_bytes()).is_some()));
+    names.extend(held.map(|key| Name::Key(key.to_owned())));
+    let called = NODE
+        .find_iter(&whole)
+        .map(|found| found.as_str().to_owned());
+    let members = called.filter(|name| nodes().any(|node| node.node.to_string() == *name));
+    names.extend(members.map(Name::Node));
+    let is_shown_term = |term: &u64| {
+        let mut entries = nodes().flat_map(|node| node.log.iter());
+        nodes().any(|node| node.role().is_some() && node.term == *term)
+            || picture == Picture::Logs && entries.any(|entry| entry.term() == *term)
+    };
+    let terms = TERM.captures_iter(&whole).map(|found| number(&found[1]));
+    names.extend(terms.filter(is_shown_term).map(Name::Term));
+    for list in NUMBERED.captures_iter(&whole) {
+        for range in RANGE.captures_iter(&list[1]) {
+            let last = range.get(2).map_or(&range[1], |end| end.as_str());
+            let indexes = number(&range[1])..=number(last);
+            let kept = indexes.filter(|index| nodes().any(|node| node.entry(*index).is_some()));
+            names.extend(kept.map(Name::Index));
+        }
+    }
+    let has_leader = frame.leader().is_some();
+    let variables = [
+        ("nextIndex", "[data-mark=nextIndex]", has_leader),
+        ("matchIndex", "[data-mark=matchIndex]", has_leader),
+        ("commitIndex", "[data-field=commitIndex]", true),
+        ("commit index", "[data-field=commitIndex]", true),
+        ("lastApplied", "[data-field=lastApplied]", true),
+        ("currentTerm", "[data-field=currentTerm]", true),
+        ("votedFor", "[data-field=votedFor]", true),
+    ];
+    for (said, selector, is_defined) in variables {
+        if picture == Picture::Logs && is_defined && whole.contains(said) {
+            names.insert(Name::Variable(selector));
+        }
+    }
+    names
+}
+
+fn selector(text: &str) -> Selector {
+    Selector::parse(text).expect("the selector is valid")
+}
+
+/// Whether these words are drawn in an element of a selector. Tooltips do not count.
+fn has_words(html: &Html, elements: &str, wanted: &str) -> bool {
+    let spaced = format!(" {wanted} ");
+    html.select(&selector(elements))
+        .flat_map(|element| element.children())
+        .filter_map(|node| node.value().as_text())
+        .any(|text| format!(" {} ", &**text).contains(&spaced))
+}
+
+fn shows(html: &Html, name: &Name) -> bool {
+    const TERMS: &str = ".term-chip text, .chip .term, .cell .number, [data-field=currentTerm]";
+    match name {
+        Name::Value(value) => has_words(html, "svg text, svg tspan", value),
+        Name::Key(key) => {
+            // A key can be broken into lines.
+            let (labels, lines) = (selector(".key-name"), selector("tspan"));
+            let joined = |label: ElementRef<'_>| {
+                label
+                    .select(&lines)
+                    .flat_map(|line| line.text())
+                    .collect::<String>()
+            };
+            has_words(html, "svg text", key)
+                || html.select(&labels).any(|label| joined(label) == *key)
+        }
+        Name::Node(node) => has_words(html, "svg .name", node),
+        Name::Term(term) => {
+            has_words(html, TERMS, &term.to_string())
+                || has_words(html, "svg text", &format!("term {term}"))
+        }
+        Name::Index(index) => has_words(html, ".index text", &index.to_string()),
+        Name::Variable(elements) => html.select(&selector(elements)).next().is_some(),
+    }
+}
+
+/// The indexes at which the logs differ, but which have no place of their own in the Cluster view.
+fn folded_differences(html: &Html, frame: &Frame) -> Vec<u64> {
+    let own: BTreeSet<u64> = html
+        .select(&selector(".log-line > .chip:not(.stack)"))
+        .filter_map(|cell| cell.attr("data-index")?.parse().ok())
+        .collect();
+    let last = frame.nodes.iter().map(|node| node.last_index()).max();
+    let differs = |index: &u64| {
+        let known = frame.nodes.iter().filter(|node| node.first_index <= *index);
+        let terms: BTreeSet<_> = known
+            .map(|node| node.entry(*index).map(LogEntry::term))
+            .collect();
+        terms.len() > 1
+    };
+    let folded = (1..=last.unwrap_or(0)).filter(|index| !own.contains(index));
+    folded.filter(differs).collect()
+}
+
+/// What is wrong with the shown moment on any screen. `turn` chooses the one on which every mark is checked.
+fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) -> Vec<String> {
+    let (view, mut wrong) = (store.view(), Vec::new());
+    for (place, screen) in SCREENS.into_iter().chain(SMALL_SCREENS).enumerate() {
+        let drawn = still::html(store, screen);
+        let html = Html::parse_fragment(&drawn);
+        let lacking = names.iter().filter(|name| !shows(&html, name));
+        let mut errors: Vec<_> = lacking
+            .map(|name| format!("{name:?} is not in the picture"))
+            .collect();
+        if view.picture == Picture::Cluster {
+            let folded = folded_differences(&html, &view.frame);
+            errors.extend(
+                (!folded.is_empty()).then(|| format!("the logs differ in the folded {folded:?}")),
+            );
+        }
+        // Names change what is folded, so the picture is held to the nodes once more.
+        if place == turn % (SCREENS.len() + SMALL_SCREENS.len())
+            && view.picture != Picture::Sequence
+            && !screen.names_only
+        {
+            errors.extend(store.query(|session| marks::check(&drawn, &view, session.run())));
+        }
+        wrong.extend(
+            errors
+                .iter()
+                .map(|error| format!("{moment}, {}: {error}", screen.name)),
+        );
+    }
+    wrong
 }
 
 #[test]
 fn each_pause_of_each_lesson_shows_what_its_text_names() {
-    let numbered = Regex::new(r"(?i)\b(?:entry|index) (\d+)").expect("the expression is valid");
-    let (mut wrong, mut checked) = (Vec::new(), 0);
+    let (mut wrong, mut kinds) = (Vec::new(), Vec::new());
     for lesson in built_in_scenes() {
         let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
-        let pauses = store
-            .view()
-            .throttled
-            .scene
-            .as_ref()
-            .map_or(0, |scene| scene.pauses.len());
-        for pause in 0..pauses {
+        let scene = store.view().throttled.scene.clone().expect("it is open");
+        for pause in 0..scene.pauses.len() {
             store.show_still_pause(pause);
             let view = store.view();
-            let told = texts(view.throttled.scene.as_ref().expect("the lesson is open"));
-            let spans = told.iter().flat_map(|text| &text.spans);
-            let marked = spans
-                .filter(|span| span.style != SpanStyle::Plain)
-                .map(|span| &span.text);
-            let values: BTreeSet<_> = marked.filter(|value| exists(&view.frame, value)).collect();
-            let is_logs = view.picture == Picture::Logs;
-            let whole = told
-                .iter()
-                .map(ToString::to_string)
-                .collect::<Vec<_>>()
-                .join("\n");
-            let is_in_a_log = |index: &String| {
-                let mut nodes = view.frame.nodes.iter();
-                nodes.any(|node| index.parse().is_ok_and(|at| node.entry(at).is_some()))
-            };
-            let numbers = numbered
-                .captures_iter(&whole)
-                .map(|found| found[1].to_owned());
-            let indexes: Vec<String> = numbers
-                .filter(|index| is_logs && is_in_a_log(index))
-                .collect();
-            if values.is_empty() && !is_logs {
-                continue;
-            }
-            for (place, screen) in SCREENS.into_iter().chain(SMALL_SCREENS).enumerate() {
-                let at = format!("{}, pause {}, {}", lesson.name, pause + 1, screen.name);
-                let drawn = still::html(&store, screen);
-                let html = Html::parse_fragment(&drawn);
-                let (shown, headings) = (
-                    words(&html, "svg text, svg tspan"),
-                    words(&html, ".index text"),
-                );
-                let lacking = values
-                    .iter()
-                    .copied()
-                    .filter(|value| !shown.contains(*value));
-                let folded = indexes.iter().filter(|index| !headings.contains(*index));
-                wrong.extend(
-                    lacking
-                        .chain(folded)
-                        .map(|name| format!("{at}: {name} is not in the picture")),
-                );
-                checked += values.len();
-                // Names change what is folded, so the picture is held to the nodes once more, on one screen after
-                // the other.
-                let is_its_turn =
-                    place == (pause + lesson.name.len()) % (SCREENS.len() + SMALL_SCREENS.len());
-                if is_its_turn && view.picture != Picture::Sequence {
-                    let errors = store.query(|session| marks::check(&drawn, &view, session.run()));
-                    wrong.extend(errors.into_iter().map(|error| format!("{at}: {error}")));
-                }
-            }
+            let named = names(
+                &store,
+                &texts(view.throttled.scene.as_ref().expect("it is open")),
+            );
+            let moment = format!("{}, pause {}", lesson.name, pause + 1);
+            wrong.extend(mistakes(&store, &named, &moment, pause + lesson.name.len()));
+            kinds.extend(named.iter().map(discriminant));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(checked > 500, "only {checked} names were checked");
+    let samples = [
+        Name::Value(String::new()),
+        Name::Key(String::new()),
+        Name::Node(String::new()),
+        Name::Term(0),
+        Name::Index(0),
+        Name::Variable(""),
+    ];
+    for sample in samples {
+        assert!(
+            kinds.contains(&discriminant(&sample)),
+            "nothing like {sample:?} was checked"
+        );
+    }
+}
+
+#[test]
+fn each_task_opens_with_what_its_text_names() {
+    let mut wrong = Vec::new();
+    for (turn, task) in built_in_tasks().enumerate() {
+        let store = Store::still_task(TaskSource::BuiltIn(task));
+        let view = store.view();
+        let prepared = &view.throttled.task.as_ref().expect("it is open").prepared;
+        let told: Vec<_> = prepared.intro.iter().chain(&prepared.goals).collect();
+        wrong.extend(mistakes(&store, &names(&store, &told), task.name, turn));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// The 40 entries that a node has missed have room on a page, but not on a phone.
+#[test]
+fn a_difference_is_folded_only_if_it_has_no_room_and_then_it_is_marked() {
+    let writes = "etcdctl put /shelf/4 dune\n".repeat(40);
+    let source = format!(
+        "---\ntitle: A gap\nnodes: 5\nseed: 7\n---\n\n## A gap\n\nA node misses many writes.\n\n\
+         ```console\nuntil leader and quiet\nkill n5\n{writes}expect last = 1 on n5\n```\n"
+    );
+    let store = Store::still_lesson(SceneSource::Text(source));
+    let [page, _, phone] = SCREENS;
+    for (screen, has_room) in [(page, true), (phone, false)] {
+        let html = Html::parse_fragment(&still::html(&store, screen));
+        let is_marked = html.select(&selector(".stack .unequal")).next().is_some();
+        let is_whole = folded_differences(&html, &store.view().frame).is_empty();
+        assert_eq!(
+            (is_whole, is_marked),
+            (has_room, !has_room),
+            "{}",
+            screen.name
+        );
+    }
 }

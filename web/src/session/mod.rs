@@ -79,7 +79,8 @@ pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};
 pub(crate) use sequence::{
-    Answer, Arrow, Chart, Content, Extent, Fault, Party, Payload, Remark, SLANT_EM, Scale, WAIT_EM,
+    Answer, Arrow, Chart, Content, Extent, Fault, Note, Party, Payload, Remark, SLANT_EM, Scale,
+    WAIT_EM,
 };
 pub(crate) use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
 pub(crate) use state::Session;

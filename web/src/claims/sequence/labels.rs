@@ -19,7 +19,7 @@ pub(super) fn check(diagram: &Diagram<'_>) -> Result<(), String> {
     for label in diagram.all(".remark") {
         let (id, said) = (event_in(label, "data-event"), text(label));
         ensure(
-            id < diagram.view.frame.events && is_true(diagram, id, &said),
+            id < diagram.view.frame.events && is_true(diagram, id, said.trim_start_matches("← ")),
             || format!("“{said}” stands for {:?}", diagram.event(id)),
         )?;
         let (x, y, half) = (
@@ -87,8 +87,7 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
                     && (rest.is_empty() || rest.ends_with(&format!(" {term}")))
             }
             NodeEvent::Committed { index } => {
-                let value = said.strip_prefix("commits ");
-                value.is_some_and(|value| names_entry(value, &node(), *index))
+                names_entry(said.trim_start_matches("commits "), &node(), *index)
             }
             NodeEvent::Crashed(_) => said == "crashes",
             NodeEvent::Halted { .. } => said == "stops",
@@ -129,7 +128,10 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
             }
         },
         EventKind::Program { event: of, .. } => match of {
-            ProgramEvent::Typed(words) => words.join(" ").starts_with(said.trim_end_matches('…')),
+            ProgramEvent::Typed(words) => {
+                words.join(" ").starts_with(said.trim_end_matches('…'))
+                    || words.iter().any(|word| word == said)
+            }
             ProgramEvent::Printed(output) => {
                 ["OK", "outcome unknown"].contains(&said)
                     || output

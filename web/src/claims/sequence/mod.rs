@@ -10,16 +10,14 @@ mod lanes;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use glassraft_core::scene::{
-    BuiltInScene, Picture, PlayedStep, Scene, SceneSource, built_in_scenes,
-};
+use glassraft_core::scene::{BuiltInScene, Picture, Scene, SceneSource, built_in_scenes};
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{Run, TraceLimits};
 use glassraft_core::world::{Action, EventId, EventKind, Setup, SystemId, Workload};
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::stage::still::{self, SCREENS, Screen, VOTING_SCREENS};
+use crate::ui::stage::still::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::lectures::lecture;
 use super::programs;
@@ -127,7 +125,7 @@ fn a_run_that_has_forgotten_its_beginning_is_drawn() {
     assert_drawn(&check_run(run, "a long run"), &["arrives", "leader"]);
 }
 
-/// At each pause, the diagram is true and has the values that the text names. On a large screen, it also has every request
+/// At each pause, the diagram is true. On a large screen, it also has every request
 /// since the previous pause.
 #[test]
 fn diagrams_of_lessons_show_what_they_are_about() {
@@ -148,13 +146,10 @@ fn diagrams_of_lessons_show_what_they_are_about() {
                 .last()
                 .filter(|of| of.run == pause.run);
             let since = previous.map_or(scene.played.start_of(pause.run), |of| of.position);
-            let named = named_values(&scene.played.steps[pause.step], pause.answered);
-            for screen in SCREENS.into_iter().chain(VOTING_SCREENS) {
+            for screen in SCREENS.into_iter().chain(SMALL_SCREENS) {
                 let name = format!("{}, pause {}", lesson.name, place + 1);
                 check(&store, screen, &name);
                 let html = still::html(&store, screen);
-                let absent = named.iter().filter(|value| !html.contains(**value));
-                wrong.extend(absent.map(|value| format!("{name}, {}: no {value}", screen.name)));
                 let cut_off = requests(&store, since.events..pause.position.events)
                     .into_iter()
                     .filter(|id| {
@@ -166,17 +161,6 @@ fn diagrams_of_lessons_show_what_they_are_about() {
         }
     }
     assert!(pictures > 0 && wrong.is_empty(), "{wrong:#?}");
-}
-
-/// The values of the lessons that the text of a step, or the explanation of its answer, names.
-fn named_values(step: &PlayedStep, is_answered: bool) -> Vec<&'static str> {
-    let answer = step.question.as_ref().filter(|_| is_answered);
-    let texts = &answer.map_or(&step.part, |question| &question.reveal).text;
-    let is_named = |value: &&str| texts.iter().any(|text| text.to_string().contains(*value));
-    ["dune", "emma", "ubik"]
-        .into_iter()
-        .filter(is_named)
-        .collect()
 }
 
 /// The requests and responses among some events.

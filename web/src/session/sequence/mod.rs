@@ -14,6 +14,6 @@ mod routine;
 
 pub(crate) use axis::{Extent, SLANT_EM, Scale, WAIT_EM};
 pub(crate) use chart::Chart;
-pub(crate) use items::{Answer, Arrow, Content, Fault, Party, Remark};
+pub(crate) use items::{Answer, Arrow, Content, Fault, Note, Party, Remark};
 pub(crate) use payload::Payload;
 pub(super) use recorder::Recorder;

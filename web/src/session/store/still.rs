@@ -6,6 +6,7 @@ use glassraft_core::base::Micros;
 use glassraft_core::narration::Sentence;
 use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::Start;
+use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{Branches, Run};
 use glassraft_core::world::EventId;
 
@@ -37,6 +38,13 @@ impl Store {
         finish(&mut session).expect("the lesson holds");
         let store = Self::detached(session);
         store.show_still_pause(0);
+        store
+    }
+
+    /// A store of a task that was just opened.
+    pub(crate) fn still_task(source: TaskSource) -> Self {
+        let store = Self::detached(Session::open_task(source).expect("the task is valid"));
+        store.show(|_| Ok(()));
         store
     }
 

@@ -130,7 +130,7 @@ fn log(props: &ColumnsProps, node: &NodeContent, width: f64) -> Html {
     let left = (width - used * font) / 2.0;
     let cells = content.slots.iter().zip(&node.cells).map(|(slot, cell)| {
         let area = (left + slot.left_em * font, slot.width_em * font, height);
-        draw_cell(slot, cell, area, content.has_terms, on_entry)
+        draw_cell(slot, cell, area, content, on_entry)
     });
     let arrow = node.applied_em.map(|em| {
         let (x, end) = (left + em * font, layout.measures.arrow - 3.0);
@@ -145,16 +145,27 @@ fn log(props: &ColumnsProps, node: &NodeContent, width: f64) -> Html {
     html! { <g class="log-line" font-size={px(font)}>{ for cells }<>{ arrow }</></g> }
 }
 
+/// The sign ≠ on the corner of a stack in which the logs differ.
+fn unequal(x: f64, height: f64) -> Html {
+    let scale = (height / 30.0).max(0.7);
+    html! {
+        <g class="unequal" transform={format!("translate({x:.1} 0) scale({scale:.2})")}>
+            <circle r="8" />
+            <path d="M-4 -2h8M-4 2h8M2 -5L-2 5" />
+        </g>
+    }
+}
+
 /// `area` is the left edge, the width and the height.
 fn draw_cell(
     slot: &Slot,
     cell: &Cell,
     area: (f64, f64, f64),
-    has_terms: bool,
+    content: &Content,
     on_entry: &Callback<EntryId>,
 ) -> Html {
     let (x, width, height) = area;
-    let key = slot.index;
+    let (key, has_terms) = (slot.index, content.has_terms);
     let rect = |class: &'static str| {
         html! { <rect {class} x={px(x)} width={px(width)} height={px(height)} rx="5" /> }
     };
@@ -186,6 +197,7 @@ fn draw_cell(
                     if slot.is_spelled {
                         <text x={px(x + width / 2.0)} y={px(height / 2.0)} dy="0.36em">{ words::stage::older(*count) }</text>
                     }
+                    if content.folds_difference { { unequal(x, height) } }
                 </g>
             };
         }

@@ -31,6 +31,8 @@ pub(super) struct Content {
     pub(super) slots: Vec<Slot>,
     /// Whether entries of two terms are in sight, so that they need the numbers of their terms.
     pub(super) has_terms: bool,
+    /// Whether the logs differ in entries for which there is no room.
+    pub(super) folds_difference: bool,
     /// The size of the letters in the logs.
     pub(super) log_font: f64,
     pub(super) keys: ShownKeys,
@@ -99,6 +101,7 @@ impl Content {
         let places = log::Places::of(frame, &named.entries(frame), room, layout.measures.log);
         let wanted = WantedKeys::of(frame, typed, named, &places.spelled(frame, &named.values));
         let (keys, mut values) = catalog::keys(frame, system, layout, room, &wanted);
+        let folds_difference = places.folds_difference(frame);
         let log::Places {
             slots,
             has_terms,
@@ -122,6 +125,7 @@ impl Content {
         Self {
             slots,
             has_terms,
+            folds_difference,
             log_font: font,
             keys,
             nodes,

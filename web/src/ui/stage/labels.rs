@@ -13,6 +13,7 @@ use crate::words::{ending, readable, shortened};
 use super::content::{CardRow, Content};
 use super::layout::{Layout, Row};
 use super::measures::StageKind;
+use super::named::use_named;
 use super::text_width::{letters, text_em};
 
 /// How much wider the letters of a title are.
@@ -23,6 +24,9 @@ const MAX_TITLE_CHARS: usize = 400;
 
 /// With less room than this, only the end of a key is named: there keys usually differ.
 const FEW_CHARS: usize = 8;
+
+/// The width of each letter of a key.
+const KEY_LETTER_EM: f64 = 0.605;
 
 /// Smaller letters cannot be read.
 const SMALLEST_PX: f64 = 7.0;
@@ -41,14 +45,21 @@ pub(super) fn Labels(props: &LabelsProps) -> Html {
         SystemId::Consul => texts::stage::keys(),
         _ => texts::stage::catalog(),
     });
+    let named = use_named();
     let rows = layout
         .rows
         .iter()
-        .map(|row| names(layout, content, row, catalog));
+        .map(|row| names(layout, content, row, catalog, &named.keys));
     html! { <g class="names">{ for rows }</g> }
 }
 
-fn names(layout: &Layout, content: &Content, row: &Row, catalog: &'static str) -> Html {
+fn names(
+    layout: &Layout,
+    content: &Content,
+    row: &Row,
+    catalog: &'static str,
+    named: &[String],
+) -> Html {
     let measures = &layout.measures;
     let x = match (layout.is_narrow(), layout.kind) {
         (true, _) => 5.0,
@@ -84,6 +95,15 @@ fn names(layout: &Layout, content: &Content, row: &Row, catalog: &'static str) -
             letters(room, font).max(3)
         };
         let y = row.card + measures.card * middle;
+        let title = html! { <title>{ readable(&key.key, MAX_TITLE_CHARS) }</title> };
+        let whole = named.iter().find(|name| *name.as_bytes() == *key.name);
+        if let Some(whole) = whole.filter(|_| chars < key.name.len()) {
+            let height = measures.card * (key.span.1 - key.span.0);
+            let (lines, small) = broken(whole, x, (room, height), font);
+            return html! {
+                <g key={place}><text class="key-name" y={px(y)} font-size={px(small)}>{ title }{ lines }</text></g>
+            };
+        }
         // The kind of an object stands above its name.
         let y = if key.kind.is_some() { y + font * 0.45 } else { y };
         let kind = key.kind.as_ref().and_then(|kind| {
@@ -96,7 +116,7 @@ fn names(layout: &Layout, content: &Content, row: &Row, catalog: &'static str) -
             <g key={place}>
                 { kind }
                 <text class={classes!("key-name", key.kind.is_some().then_some("object"))} x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}>
-                    <title>{ readable(&key.key, MAX_TITLE_CHARS) }</title>{ name(&key.name, chars) }
+                    { title }{ name(&key.name, chars) }
                 </text>
             </g>
         }
@@ -110,11 +130,31 @@ fn names(layout: &Layout, content: &Content, row: &Row, catalog: &'static str) -
     }
 }
 
+/// A whole key in two lines, broken at its last slash, and the size of the letters with which they have room.
+fn broken(key: &str, x: f64, (width, height): (f64, f64), font: f64) -> (Html, f64) {
+    let (first, second) = key.split_at(key.rfind('/').unwrap_or(0));
+    let longest_em = first.len().max(second.len()) as f64 * KEY_LETTER_EM;
+    let lines = html! {
+        <>
+            if first.is_empty() {
+                <tspan x={px(x)} dy="0.36em">{ second }</tspan>
+            } else {
+                <tspan x={px(x)} dy="-0.14em">{ first }</tspan><tspan x={px(x)} dy="1em">{ second }</tspan>
+            }
+        </>
+    };
+    (
+        lines,
+        font.min(width / longest_em)
+            .min((height / 2.0).max(SMALLEST_PX)),
+    )
+}
+
 /// The width of a name in em. Only keys have letters of one width.
 fn name_em(key: &CardRow) -> f64 {
     match key.kind {
         Some(_) => text_em(&readable(&key.name, MAX_TITLE_CHARS)),
-        None => key.name.len() as f64 * 0.605,
+        None => key.name.len() as f64 * KEY_LETTER_EM,
     }
 }
 

@@ -1,4 +1,4 @@
-//! What the text beside the picture names: values, keys and log indexes. Every picture keeps them in sight.
+//! What the text beside the picture names: values, keys, log indexes, terms and variables. Every picture keeps them in sight.
 
 use std::rc::Rc;
 
@@ -15,6 +15,14 @@ use crate::ui::widgets::PtrEq;
 /// The maximum number of log indexes that are kept in sight for a text.
 const MAX_NAMED_ENTRIES: usize = 12;
 
+/// How a text can name a variable of a node, and its name in the paper.
+const VARIABLES: [(&str, &str); 4] = [
+    ("votedFor", "votedFor"),
+    ("commitIndex", "commitIndex"),
+    ("commit index", "commitIndex"),
+    ("lastApplied", "lastApplied"),
+];
+
 /// The things that a text names, those of a question first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Named {
@@ -22,6 +30,9 @@ pub(super) struct Named {
     pub(super) values: Vec<String>,
     pub(super) keys: Vec<String>,
     pub(super) indexes: Vec<u64>,
+    pub(super) terms: Vec<u64>,
+    /// The variables of a node, by their names in the paper.
+    pub(super) variables: Vec<&'static str>,
     /// The values in the question, or in the heading if there is no question.
     topic: Vec<String>,
 }
@@ -105,23 +116,37 @@ impl Named {
         named
     }
 
-    /// Finds keys, and the numbers in “entry 2”, “index 2”, “entries 3 and 4” or “entries 6 to 9”.
+    /// Finds keys, variables, and the numbers in “term 2”, “entry 2”, “index 2”, “entries 3 and 4” or “entries 6 to 9”.
     fn read_words(&mut self, text: &str) {
-        let mut follows_noun = false;
-        for written in text.split([' ', '–']) {
+        for (_, variable) in VARIABLES.iter().filter(|(said, _)| text.contains(said)) {
+            add(&mut self.variables, variable);
+        }
+        let (mut follows_noun, mut last_index) = (false, None);
+        let mut previous = String::new();
+        for written in text.replace('–', " to ").split(' ') {
             let word = written.trim_matches(|letter: char| "(),.:;?!\"“”".contains(letter));
             if word.len() > 1 && word.starts_with('/') {
                 add(&mut self.keys, word.to_owned());
             }
-            follows_noun = match (word.to_lowercase().as_str(), word.parse()) {
+            let lower = word.to_lowercase();
+            follows_noun = match (lower.as_str(), word.parse::<u64>()) {
+                (_, Ok(term)) if previous == "term" => {
+                    add(&mut self.terms, term);
+                    false
+                }
                 (_, Ok(index)) if follows_noun => {
-                    add(&mut self.indexes, index);
+                    let start = last_index.replace(index).filter(|_| previous == "to");
+                    let between = (start.unwrap_or(index)..index).take(MAX_NAMED_ENTRIES);
+                    for each in between.chain([index]) {
+                        add(&mut self.indexes, each);
+                    }
                     true
                 }
                 ("entry" | "entries" | "index" | "indexes", _) => true,
                 ("and" | "to", _) => follows_noun,
                 _ => false,
             } && !written.ends_with(['.', '?', ':']);
+            previous = lower;
         }
     }
 
@@ -212,7 +237,8 @@ mod tests {
     fn a_number_is_an_index_only_after_its_noun() {
         assert_eq!(read("It sends emma (entry 2) to n3.").indexes, [2]);
         assert_eq!(read("Entries 3, 4 and 7 of term 5").indexes, [3, 4, 7]);
-        assert_eq!(read("entries 6–9, then index 1").indexes, [6, 9, 1]);
+        assert_eq!(read("entries 6–9, then index 1").indexes, [6, 7, 8, 9, 1]);
+        assert_eq!(read("Entry 3 of term 5").terms, [5]);
         assert!(read("It has 6 entries. 2 are new.").indexes.is_empty());
     }
 

@@ -17,6 +17,7 @@ use crate::words::{self, Piece};
 use super::appearance::NodeAppearance;
 use super::layout::Layout;
 use super::measures::StageKind;
+use super::named::use_named;
 use super::shapes::node_shape;
 use super::text_width::text_em;
 
@@ -62,7 +63,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         }
     });
     let is_named = use_view(move |view| is_named(view, id));
-    let store = use_store();
+    let (store, named) = (use_store(), use_named());
     let (Some(look), Some(center)) = (look, layout.center(id.index(), *lift)) else {
         return html! { <g /> };
     };
@@ -70,6 +71,9 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let mut lines = lines(&look, voice, system, layout);
     if *names_only || layout.is_narrow() && radius < LEGIBLE_RADIUS_PX {
         lines.truncate(1);
+        if named.terms.contains(&look.term) && !look.state.is_down() {
+            lines.push(words::stage::term(voice, system, look.term));
+        }
     }
     if let Some(reason) = unknown_role {
         lines.truncate(1);

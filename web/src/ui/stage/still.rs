@@ -15,6 +15,7 @@ pub(crate) struct Screen {
     pub(crate) name: &'static str,
     kind: StageKind,
     size: Size,
+    pub(crate) names_only: bool,
 }
 
 /// The stages of a page of 1440 × 900, of a projector of 1280 × 720, and of a phone of 390 × 844.
@@ -24,24 +25,27 @@ pub(crate) const SCREENS: [Screen; 3] = [
     screen("phone", StageKind::Page, 390.0, 444.0),
 ];
 
-/// The stages of a projector of 1280 × 720 during a vote, of the phones that vote, and of a handout.
-pub(crate) const VOTING_SCREENS: [Screen; 3] = [
-    screen("vote", StageKind::Projected, 720.0, 470.0),
-    screen("voting phone", StageKind::Page, 390.0, 320.0),
-    screen("paper", StageKind::Page, 470.0, 236.0),
-];
-
-/// The stages of a projector of 1280 × 720 above a question and beside a vote, of a phone above a question, and of a handout.
-pub(crate) const SMALL_SCREENS: [Screen; 4] = [
+/// The stages of a projector of 1280 × 720 above a question and beside a vote, of the phones that vote, of a phone above a
+/// question, and of a handout.
+pub(crate) const SMALL_SCREENS: [Screen; 5] = [
     screen("question", StageKind::Projected, 1280.0, 340.0),
     screen("vote", StageKind::Page, 390.0, 290.0),
+    screen("voting phone", StageKind::Page, 390.0, 320.0),
     screen("question on a phone", StageKind::Page, 390.0, 174.0),
-    screen("paper", StageKind::Page, 470.0, 236.0),
+    Screen {
+        names_only: true,
+        ..screen("paper", StageKind::Page, 470.0, 236.0)
+    },
 ];
 
 const fn screen(name: &'static str, kind: StageKind, width: f64, height: f64) -> Screen {
     let size = Size { width, height };
-    Screen { name, kind, size }
+    Screen {
+        name,
+        kind,
+        size,
+        names_only: false,
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -52,9 +56,14 @@ struct StillProps {
 
 #[component]
 fn Still(props: &StillProps) -> Html {
-    let Screen { kind, size, .. } = props.screen;
+    let Screen {
+        kind,
+        size,
+        names_only,
+        ..
+    } = props.screen;
     html! {
-        <ContextProvider<Store> context={props.store.clone()}><CaptionBar /><BarePicture {kind} {size} /></ContextProvider<Store>>
+        <ContextProvider<Store> context={props.store.clone()}><CaptionBar /><BarePicture {kind} {size} {names_only} /></ContextProvider<Store>>
     }
 }
 

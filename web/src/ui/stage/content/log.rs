@@ -1,8 +1,10 @@
 //! The ends of the logs. An entry has the same place in every log, so a missing one is a gap.
 
+use std::rc::Rc;
+
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 
 use crate::ui::entries::{is_doomed, value};
 use crate::words;
@@ -93,9 +95,6 @@ const COUNTED_EM: f64 = 6.0;
 /// Then only the edge of their stack is shown, so that a value has room.
 const EDGE_EM: f64 = 0.25;
 
-/// The most entries that are kept in sight because they differ or are named. The Logs view has room for more.
-const MAX_KEPT: u64 = 24;
-
 /// The width of a bar that has to make room. Only its colour tells its term.
 const THIN_BAR_EM: f64 = 0.3;
 
@@ -124,11 +123,18 @@ impl Places {
             has_terms,
             font,
         };
-        // What a workload or Kubernetes writes always differs somewhere, and the letters would never come to rest.
-        if frame.workload.clients > 0 || frame.has_kubernetes() {
+        // What a workload or Kubernetes writes always differs somewhere, and the letters would never come to rest. So
+        // only the lasting difference of a node that is down or cut off is unfolded.
+        let is_busy = frame.workload.clients > 0 || frame.has_kubernetes();
+        let is_apart = |node: &Rc<NodeFrame>| {
+            let mut others = frame.nodes.iter();
+            !matches!(node.state, NodeState::Up(_))
+                || others.any(|other| frame.links.get(other.node, node.node).cut)
+        };
+        let difference = first_difference(frame);
+        if is_busy && (difference.is_none() || !frame.nodes.iter().any(is_apart)) {
             return usual;
         }
-        let difference = first_difference(frame);
         let essential = named.essential();
         let mut own = usual.slots.iter().filter(|slot| !slot.is_stack);
         let newest_value = own.rfind(|slot| slot.is_spelled).map(|slot| slot.index);
@@ -139,7 +145,7 @@ impl Places {
         let wishes = [(difference, &named.indexes[..]), (difference, essential)]
             .into_iter()
             .chain(fewer)
-            .chain([(None, essential), (difference, &[][..])]);
+            .chain([(difference, &[][..]), (None, essential)]);
         for (attempt, (from, spelled)) in wishes.enumerate() {
             let Some(first) = spelled.iter().copied().chain(from).min() else {
                 continue;
@@ -182,7 +188,8 @@ impl Places {
         slot(first).is_some() && spelled.iter().all(is_whole)
     }
 
-    /// A place for each entry from `first` on, with letters as large as `room` allows. `None` if these are too many.
+    /// A place for each entry from `first` on, with letters as large as `room` allows. `None` if even the thinnest bars
+    /// have no room.
     fn from_index(
         frame: &Frame,
         first: u64,
@@ -191,7 +198,8 @@ impl Places {
         (room, font): (f64, f64),
     ) -> Option<Self> {
         let last = frame.nodes.iter().map(|node| node.last_index()).max()?;
-        if last.saturating_sub(first) >= MAX_KEPT {
+        let thinnest_px = (THIN_BAR_EM + GAP_EM) * SMALLEST_PX;
+        if last.saturating_sub(first) as f64 * thinnest_px > room {
             return None;
         }
         let entries = |index: u64| frame.nodes.iter().filter_map(move |node| node.entry(index));
@@ -232,6 +240,17 @@ impl Places {
             has_terms,
             font: font.min(room / (left_em - GAP_EM)),
         })
+    }
+
+    /// Whether an entry in which the logs differ has no place of its own.
+    pub(super) fn folds_difference(&self, frame: &Frame) -> bool {
+        let last = frame.nodes.iter().map(|node| node.last_index()).max();
+        first_difference(frame)
+            .zip(last)
+            .is_some_and(|(first, last)| {
+                let own = self.slots.iter().filter(|slot| !slot.is_stack);
+                own.filter(|slot| slot.index >= first).count() as u64 + first <= last
+            })
     }
 
     /// Which of these values the logs spell out.

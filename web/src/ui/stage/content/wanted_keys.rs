@@ -19,7 +19,7 @@ pub(in crate::ui::stage) struct WantedKeys {
     by_age: Vec<Rc<[u8]>>,
     /// The most important first.
     by_rank: Vec<Rc<[u8]>>,
-    /// How many of those have a named value that the logs do not show.
+    /// How many of those are named, or have a named value that the logs do not show.
     pub(in crate::ui::stage) essential: usize,
     /// Whether the user is about to write a key that no node has.
     pub(super) is_typed_new: bool,
@@ -54,12 +54,16 @@ impl WantedKeys {
         for key in unseen.filter_map(key_of) {
             add(&mut by_rank, Rc::clone(key));
         }
-        let essential = by_rank.len().min(MAX_KEYS);
         let is_named = |key: &&Rc<[u8]>| named.keys.iter().any(|name| *name.as_bytes() == ***key);
+        // A named key does not displace the newest one, which the picture is usually about.
+        for key in by_age.iter().filter(is_named) {
+            add(&mut by_rank, Rc::clone(key));
+            add(&mut by_rank, Rc::clone(&by_age[0]));
+        }
+        let essential = by_rank.len().min(MAX_KEYS);
         let others = by_age
             .first()
             .into_iter()
-            .chain(by_age.iter().filter(is_named))
             .chain(named.values.iter().filter_map(key_of))
             .chain(&by_age);
         for key in others {

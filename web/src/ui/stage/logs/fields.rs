@@ -50,6 +50,9 @@ impl Field {
             Self::Selector | Self::Catalog(..) => ("", ""),
             Self::Membership(_) => ("", texts::logs_view::configuration()),
             Self::CurrentTerm if !heights.has_tall_header => ("", "term"),
+            Self::VotedFor if !heights.has_tall_header => ("", "vote"),
+            Self::CommitIndex if !heights.has_tall_header => ("", "commit"),
+            Self::LastApplied if !heights.has_tall_header => ("", "applied"),
             _ => {
                 let name = self.name();
                 name.split_at(name.find(char::is_uppercase).unwrap_or(0))

@@ -102,7 +102,7 @@ impl Sheet {
         let [before, after] = fitting_fields(
             frame,
             view.setup.system,
-            &keys,
+            (&keys, &named.variables),
             &heights,
             right - left - needed,
         );
@@ -183,11 +183,11 @@ fn lane_width(heights: &Heights) -> f64 {
     heights.font * if heights.is_narrow() { 1.6 } else { 2.3 }
 }
 
-/// The fields before the logs and after them: those that are always shown, and then as many as fit into `room`.
+/// The fields before the logs and after them: those that are always shown or that the text names, and then as many as fit into `room`.
 fn fitting_fields(
     frame: &Frame,
     system: SystemId,
-    keys: &WantedKeys,
+    (keys, variables): (&WantedKeys, &[&str]),
     heights: &Heights,
     room: f64,
 ) -> [Vec<Field>; 2] {
@@ -196,8 +196,10 @@ fn fitting_fields(
     let joint = configuration.filter(|configuration| !configuration.outgoing.is_empty());
     let with = |extras: usize| {
         // A heading of two lines is needed for the names of the paper.
-        let named =
-            |rank: usize, field| (extras >= rank && heights.has_tall_header).then_some(field);
+        let named = |rank: usize, field: Field| {
+            let has_room = extras >= rank && heights.has_tall_header;
+            (has_room || variables.contains(&field.name())).then_some(field)
+        };
         let before = [
             (leaders(frame).count() > 1).then_some(Field::Selector),
             joint.cloned().map(Field::Membership),

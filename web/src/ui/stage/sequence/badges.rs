@@ -56,7 +56,7 @@ pub(super) fn Badges(props: &BadgesProps) -> Html {
         Some(html! { <g key={node.number()} data-node={node.number().to_string()}>{ chip(*term, at, sheet.chip()) }</g> })
     });
     html! { <><g>{ for badges }</g><g class="first-terms" aria-hidden="true">{ for chips }</g>
-        if sheet.has_values || sheet.values > 0.0 { <Values sheet={Rc::clone(sheet)} /> }
+        if sheet.shows_values() { <Values sheet={Rc::clone(sheet)} /> }
         if is_modified {
             <text class="modified" x={px(sheet.em * 0.5)} y={px(sheet.em * 0.75)} dy="0.36em" data-testid="modified"
                 font-size={px(sheet.em.min((sheet.left - sheet.em * 0.6) / (text_em(modified) * 1.1)))}>{ modified }</text>

@@ -7,15 +7,17 @@ use glassraft_core::world::SystemId;
 
 use crate::model::Voice;
 use crate::session::{
-    Arrow, Chart, Content, Extent, Fault, Party, Remark, SLANT_EM, Scale, WAIT_EM,
+    Arrow, Chart, Content, Extent, Fault, Note, Party, Remark, SLANT_EM, Scale, WAIT_EM,
 };
 use crate::texts::duration;
 use crate::ui::stage::geometry::Point;
+use crate::ui::stage::text_width::text_em;
 
 use super::figures::{
     BAND_LETTERS, Band, Drawing, End, Label, Line, Sign, SignKind, Stretch, chip_width,
 };
 use super::moving::WAITS_BETWEEN;
+use super::naming::{Mention, has_value};
 use super::placing::{Room, Side, Wish};
 use super::sheet::Sheet;
 use super::wording::{self, Tone};
@@ -51,6 +53,8 @@ pub(super) struct Excerpt {
     pub(super) current: Option<Range<u64>>,
     /// Whether the diagram ends in a long wait.
     pub(super) is_waiting: bool,
+    /// The values that the text beside the diagram names.
+    pub(super) mentions: Vec<Mention>,
     pub(super) voice: Voice,
     pub(super) system: SystemId,
 }
@@ -359,33 +363,112 @@ impl Drafter<'_> {
             }
         }
         wishes.sort_by_key(|(rank, ..)| *rank);
+        let excerpt = self.excerpt;
+        for mention in excerpt.mentions.iter().filter(|mention| !mention.is_held) {
+            let value = Some(&*mention.value);
+            let mut own = wishes
+                .iter()
+                .filter(|(.., note)| has_value(&note.remark, &mention.value));
+            if !own.any(|(_, event, at, note)| self.label(*event, *at, note, (0, value), room)) {
+                self.recall(mention, room);
+            }
+        }
         wishes.truncate(MAX_LABELS);
         for (rank, event, at, note) in wishes {
-            let class = wording::class(&note.remark);
-            let wish = Wish {
-                x: at.x,
-                rows: &self.rows(at.y, note.party, &note.remark),
-                font: self.sheet.em,
-                is_bold: !matches!(class, "quiet" | "asks"),
-                side: match note.remark {
-                    Remark::Leads(_) => Side::Right,
-                    _ if note.party.is_client() => Side::Near,
-                    _ => Side::Any,
-                },
-                max_crossings: if rank < MINOR { usize::MAX } else { 0 },
-            };
-            let texts = wording::label(self.excerpt.voice, self.excerpt.system, &note.remark);
-            let label = texts.into_iter().find_map(|text| {
-                Some(Label {
-                    event,
-                    class,
-                    at: room.place(&text, &wish)?,
-                    text,
-                })
-            });
-            self.drawing.labels.extend(label);
+            if self.drawing.labels.iter().all(|label| label.event != event) {
+                self.label(event, at, note, (rank, None), room);
+            }
         }
         self.drawing.labels.sort_by_key(|label| label.event);
+    }
+
+    /// Repeats the newest label of a named value at the left edge, if the diagram has scrolled past it.
+    fn recall(&mut self, mention: &Mention, room: &mut Room) {
+        let mut notes = self.chart.notes(mention.event..mention.event + 1);
+        let Some((event, note)) = notes
+            .next()
+            .filter(|(event, _)| self.x(*event) < self.inner.start + self.fixed(SLANT_EM))
+        else {
+            return;
+        };
+        let Some(y) = self.sheet.y(note.party) else {
+            return;
+        };
+        let (em, class) = (self.sheet.em, wording::class(&note.remark));
+        let rows = self.rows(y, note.party, &note.remark);
+        let texts = wording::naming(
+            self.excerpt.voice,
+            self.excerpt.system,
+            &note.remark,
+            &mention.value,
+        );
+        let label = texts.into_iter().find_map(|said| {
+            let text = format!("← {said}");
+            let wish = Wish {
+                x: self.inner.start + (text_em(&text) * 0.55 + 0.3) * em,
+                rows: &rows,
+                font: em,
+                is_bold: true,
+                side: Side::Right,
+                max_crossings: usize::MAX,
+            };
+            let at = room
+                .place(
+                    &text,
+                    &Wish {
+                        side: Side::Middle,
+                        ..wish
+                    },
+                )
+                .or_else(|| room.place(&text, &wish))?;
+            Some(Label {
+                event,
+                text,
+                class,
+                at,
+            })
+        });
+        self.drawing.labels.extend(label);
+    }
+
+    /// Gives a note the longest label that has room, and returns whether there is one. It has to include `value`.
+    fn label(
+        &mut self,
+        event: u64,
+        at: Point,
+        note: &Note,
+        (rank, value): (u8, Option<&str>),
+        room: &mut Room,
+    ) -> bool {
+        let class = wording::class(&note.remark);
+        let wish = Wish {
+            x: at.x,
+            rows: &self.rows(at.y, note.party, &note.remark),
+            font: self.sheet.em,
+            is_bold: !matches!(class, "quiet" | "asks"),
+            side: match note.remark {
+                Remark::Leads(_) => Side::Right,
+                _ if note.party.is_client() => Side::Near,
+                _ => Side::Any,
+            },
+            max_crossings: if rank < MINOR { usize::MAX } else { 0 },
+        };
+        let Excerpt { voice, system, .. } = *self.excerpt;
+        let texts = match value {
+            Some(named) => wording::naming(voice, system, &note.remark, named),
+            None => wording::label(voice, system, &note.remark),
+        };
+        let label = texts.into_iter().find_map(|text| {
+            Some(Label {
+                event,
+                class,
+                at: room.place(&text, &wish)?,
+                text,
+            })
+        });
+        label
+            .map(|placed| self.drawing.labels.push(placed))
+            .is_some()
     }
 
     /// Marks the place of a note that belongs to no arrow.

@@ -14,6 +14,7 @@ mod flow;
 mod layers;
 mod legend;
 mod moving;
+mod naming;
 mod picture;
 mod placing;
 mod sheet;

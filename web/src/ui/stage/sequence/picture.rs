@@ -11,6 +11,7 @@ use crate::model::Voice;
 use crate::session::{Chart, SceneView, View, use_store, use_view};
 use crate::texts;
 use crate::ui::stage::measures::StageKind;
+use crate::ui::stage::named::use_named;
 use crate::ui::stage::shapes::hatch;
 use crate::ui::stage::text_width::text_em;
 use crate::ui::widgets::{PtrEq, px};
@@ -23,6 +24,7 @@ use super::drawing::{Excerpt, draw};
 use super::flow::Flow;
 use super::legend::Legend;
 use super::moving::flying;
+use super::naming::{Mention, mentions};
 use super::sheet::Sheet;
 
 /// While the run plays, the drawing is renewed each time that the diagram has moved this far, in px.
@@ -99,6 +101,7 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     let sheet = use_memo((size, kind, chart.parties(end.events)), |(.., parties)| {
         Sheet::new(size, kind, parties.clone())
     });
+    let named = use_named();
     let scale = camera::scale(&chart, &sheet, seen.lesson.as_ref());
     let camera = Camera::new(&chart, &sheet, scale, seen.now, end);
     let identity = PtrEq(Rc::clone(&chart.identity));
@@ -108,7 +111,17 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     });
     let width = sheet.width();
     let left = (hands.borrow_mut().scroll).follow(&camera, width, seen.now, seen.is_playing);
-    let excerpt = excerpt(&chart, &camera, (left, width), end, &view);
+    // A text is about the moment at which the run stands still.
+    let still =
+        (!seen.is_playing).then(|| mentions(&named, &chart, seen.now.events, &sheet, &view.frame));
+    let excerpt = excerpt(
+        &chart,
+        &camera,
+        (left, width),
+        end,
+        &view,
+        still.unwrap_or_default(),
+    );
     let origin = excerpt.origin;
     let content = (identity, chart.revision, seen.language);
     let drawing = PtrEq(use_memo(
@@ -162,6 +175,7 @@ fn excerpt(
     (left, width): (f64, f64),
     end: Moment,
     view: &View,
+    mentions: Vec<Mention>,
 ) -> Excerpt {
     let (least, most) = if view.playing {
         let start = (left / STRIDE_PX).floor() * STRIDE_PX;
@@ -181,6 +195,7 @@ fn excerpt(
         events: chart.settled(end.events),
         current: current.map(|point| point.first..shown.min(point.last + 1)),
         is_waiting: camera.waiting.is_some(),
+        mentions,
         voice: view.voice,
         system: view.setup.system,
     }

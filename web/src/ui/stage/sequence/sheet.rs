@@ -119,6 +119,11 @@ impl Sheet {
         (self.em * 1.45).min(self.pitch * 0.92)
     }
 
+    /// Whether the values of the nodes have a place.
+    pub(super) fn shows_values(&self) -> bool {
+        self.has_values || self.values > 0.0
+    }
+
     pub(super) fn has_names_in_badges(&self) -> bool {
         self.radius >= BADGE_EM * self.em
     }

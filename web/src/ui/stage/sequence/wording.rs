@@ -177,6 +177,15 @@ pub(super) fn label(voice: Voice, system: SystemId, remark: &Remark) -> Vec<Stri
     vec![word.to_owned()]
 }
 
+/// The texts of a label that include a value of its note, down to the value alone.
+pub(super) fn naming(voice: Voice, system: SystemId, remark: &Remark, value: &str) -> Vec<String> {
+    let alone = shown(value.as_bytes());
+    let mut texts = label(voice, system, remark);
+    texts.retain(|text| text.contains(&alone) && *text != alone);
+    texts.push(alone);
+    texts
+}
+
 fn leads(voice: Voice, system: SystemId, of: u64) -> Vec<String> {
     let leader = DisplayState::Up(Role::Leader);
     let role = words::stage::role(voice, system, leader);

@@ -1,5 +1,6 @@
 //! A picture of a film or of a handout, as an SVG file with the style rules of the stage in it.
 
+use glassraft_core::scene;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -52,6 +53,8 @@ pub(super) struct Picture {
     look: Look,
     pub(super) text: Phrase,
     pub(super) rule: Option<DecidingRule>,
+    /// Whether it shows the Cluster view, which has no legend of its own.
+    pub(super) needs_legend: bool,
 }
 
 /// The size of a film of this width.
@@ -80,6 +83,7 @@ impl Picture {
             look,
             text,
             rule,
+            needs_legend: view.picture == scene::Picture::Cluster,
         })
     }
 

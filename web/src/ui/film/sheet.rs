@@ -187,18 +187,25 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
             </li>
         }
     };
+    let needs_legend = drawing
+        .pictures
+        .borrow()
+        .iter()
+        .any(|(_, drawn)| drawn.needs_legend);
     let key =
         |class: &'static str, name: &'static str| html! { <span><i {class} />{ name }</span> };
     html! {
         <article class="handout">
             <header><h3>{ phrase_html(&title(studio, film)) }</h3>{ content.intro }</header>
             <ol class="pictures">{ for content.steps.into_iter().map(step) }</ol>
-            <p class="legend">
-                <span>{ handout::legend() }</span>
-                { key("committed", if view.setup.system == SystemId::Redis { handout::executed() } else { handout::committed() }) }
-                { key("uncommitted", handout::uncommitted()) }
-                { key("missing", handout::missing()) }
-            </p>
+            if needs_legend {
+                <p class="legend">
+                    <span>{ handout::legend() }</span>
+                    { key("committed", if view.setup.system == SystemId::Redis { handout::executed() } else { handout::committed() }) }
+                    { key("uncommitted", handout::uncommitted()) }
+                    { key("missing", handout::missing()) }
+                </p>
+            }
             <div class="asks">{ for content.questions.iter().map(question) }</div>
             <footer>
                 if let Some(remember) = &content.remember { <p class="to-remember">{ phrase_html(remember) }</p> }

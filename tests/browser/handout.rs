@@ -59,7 +59,11 @@ fn print(page: &Page, name: &str, width: f64, height: f64) -> Result<PathBuf> {
 }
 
 fn is_grey(file: &Path) -> Result<bool> {
-    let picture = output(Command::new("pdftoppm").args(["-r", "40"]).arg(file))?;
+    let picture = output(
+        Command::new("pdftoppm")
+            .args(["-r", "40", "-l", "1"])
+            .arg(file),
+    )?;
     // The pixels are the end of the file, after a short header.
     let pixels = picture[32..].rchunks_exact(3);
     Ok(pixels

@@ -7,9 +7,10 @@ use crate::session::use_view;
 use crate::texts;
 use crate::ui::rules::RulesPanel;
 
-/// One line that opens the rules. They are drawn only while it is open.
-#[component]
-pub(crate) fn RulesOnRequest() -> Html {
+/// One line that opens the rules. They are drawn only while it is open. The panel keeps this state, so that they stay
+/// open when it replaces the text of a step.
+#[hook]
+pub(crate) fn use_rules_on_request() -> Html {
     let has_rules = use_view(|view| view.setup.system.has_raft_log());
     let is_open = use_state_eq(|| false);
     let set = is_open.setter();
@@ -24,7 +25,7 @@ pub(crate) fn RulesOnRequest() -> Html {
     });
     html! {
         if has_rules {
-            <details class="ran" data-testid="rules-on-request" {ontoggle}>
+            <details class="ran" data-testid="rules-on-request" open={*is_open} {ontoggle}>
                 <summary><span>{ texts::views::rules() }</span></summary>
                 if *is_open { <RulesPanel /> }
             </details>

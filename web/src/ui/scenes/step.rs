@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::model::{Item, Question};
 use crate::session::{LearnCommand, SceneView, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::rules_on_request::RulesOnRequest;
+use crate::ui::rules_on_request::use_rules_on_request;
 use crate::ui::widgets::{Button, use_lost_focus};
 use crate::words::{self, clipped};
 
@@ -75,6 +75,7 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
     });
     let panel = use_lost_focus();
     let body = use_fitted_text();
+    let rules = use_rules_on_request();
     html! {
         <section class="scene" ref={panel} aria-label={scene.played.title.to_string()} data-testid="scene" data-step={(pause.step + 1).to_string()}
             data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()} data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
@@ -92,7 +93,7 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
                     if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
                     <div class="explanation" data-testid="explanation">{ paragraphs(explanation) }</div>
                     { commands(part, &step.part, answered || !pause.answered && scene.arrived) }
-                    <RulesOnRequest />
+                    { rules }
                 </div>
                 if let Some(open) = open { { open } }
                 { remember.map(remember_html) }

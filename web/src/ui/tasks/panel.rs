@@ -10,7 +10,7 @@ use crate::session::{
     EarlierAttempt, LearnCommand, SessionCommand, Store, TaskView, use_store, use_view,
 };
 use crate::texts::{self, phrase};
-use crate::ui::rules_on_request::RulesOnRequest;
+use crate::ui::rules_on_request::use_rules_on_request;
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::widgets::{Button, use_lost_focus};
 use crate::words;
@@ -25,6 +25,7 @@ pub(crate) struct TaskPanelProps {
 
 #[component]
 pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
+    let rules = use_rules_on_request();
     let store = use_store();
     let place = use_lost_focus();
     let task = &props.task;
@@ -61,7 +62,7 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
                     <div aria-live="polite">{ for prepared.hints[..hints].iter().map(hint) }</div>
                 }
                 { attempts(&store, &task.attempts) }
-                <RulesOnRequest />
+                { rules }
             </div>
             if task.owner == TaskOwner::Other {
                 <div class="scene-buttons">

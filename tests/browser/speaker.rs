@@ -216,7 +216,7 @@ fn the_speaker_sees_the_rules_unless_a_question_is_open() -> Result<()> {
             page.wait_for_text("rules-step", MISMATCH)?;
             wait_for_projector(page, ".rule-line", MISMATCH)?;
             page.check_accessibility()?;
-            press(page, "\u{e012}")?;
+            press(page, "PageUp")?;
             wait_for_projector(page, ".question", "It deletes entry 6")?;
             ensure!(page.count("rules-step")? == 0);
             Ok(())

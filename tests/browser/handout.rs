@@ -59,16 +59,14 @@ fn print(page: &Page, name: &str, width: f64, height: f64) -> Result<PathBuf> {
 }
 
 fn is_grey(file: &Path) -> Result<bool> {
-    let picture = output(
-        Command::new("pdftoppm")
-            .args(["-r", "40", "-l", "1"])
-            .arg(file),
-    )?;
-    // The pixels are the end of the file, after a short header.
-    let pixels = picture[32..].rchunks_exact(3);
-    Ok(pixels
-        .into_iter()
-        .all(|rgb| rgb[0] == rgb[1] && rgb[1] == rgb[2]))
+    let pictures = output(Command::new("pdftoppm").args(["-r", "40"]).arg(file))?;
+    // Each page is three lines of header, followed by its pixels. The pages are equally large.
+    let header = pictures.split_inclusive(|byte| *byte == b'\n').take(3);
+    let header = header.collect::<Vec<_>>().concat();
+    let starts = pictures.windows(header.len()).filter(|it| *it == header);
+    let pages = pictures.chunks(pictures.len() / starts.count());
+    let mut pixels = pages.flat_map(|page| page[header.len()..].chunks_exact(3));
+    Ok(pixels.all(|rgb| rgb[0] == rgb[1] && rgb[1] == rgb[2]))
 }
 
 #[test]

@@ -28,7 +28,7 @@ pub(crate) const SCREENS: [Screen; 3] = [
 /// The stages of a projector of 1280 × 720 above a question and beside a vote, of the phones that vote, of a phone above a
 /// question, and of a handout.
 pub(crate) const SMALL_SCREENS: [Screen; 5] = [
-    screen("question", StageKind::Projected, 1280.0, 340.0),
+    screen("question", StageKind::Projected, 1280.0, 275.0),
     screen("vote", StageKind::Page, 390.0, 290.0),
     screen("voting phone", StageKind::Page, 390.0, 320.0),
     screen("question on a phone", StageKind::Page, 390.0, 174.0),

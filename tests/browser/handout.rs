@@ -12,6 +12,7 @@ use crate::film::{keep, output};
 use crate::keyboard::press;
 use crate::languages::{languages, wait_for_language};
 use crate::page::{Page, with_page};
+use crate::rules::{LESSON, MISMATCH};
 use crate::scenes::wait_for_pause;
 
 /// Names, with width and height in inches.
@@ -58,12 +59,14 @@ fn print(page: &Page, name: &str, width: f64, height: f64) -> Result<PathBuf> {
 }
 
 fn is_grey(file: &Path) -> Result<bool> {
-    let picture = output(Command::new("pdftoppm").args(["-r", "40"]).arg(file))?;
-    // The pixels are the end of the file, after a short header.
-    let pixels = picture[32..].rchunks_exact(3);
-    Ok(pixels
-        .into_iter()
-        .all(|rgb| rgb[0] == rgb[1] && rgb[1] == rgb[2]))
+    let pictures = output(Command::new("pdftoppm").args(["-r", "40"]).arg(file))?;
+    // Each page is three lines of header, followed by its pixels. The pages are equally large.
+    let header = pictures.split_inclusive(|byte| *byte == b'\n').take(3);
+    let header = header.collect::<Vec<_>>().concat();
+    let starts = pictures.windows(header.len()).filter(|it| *it == header);
+    let pages = pictures.chunks(pictures.len() / starts.count());
+    let mut pixels = pages.flat_map(|page| page[header.len()..].chunks_exact(3));
+    Ok(pixels.all(|rgb| rgb[0] == rgb[1] && rgb[1] == rgb[2]))
 }
 
 #[test]
@@ -118,6 +121,33 @@ fn a_lesson_is_one_sheet_in_every_language() -> Result<()> {
             check_sheets(page, &format!("lesson-{tag}"), &["example.org"])?;
             press(page, "Escape")?;
         }
+        Ok(())
+    })
+}
+
+/// The sheet asks about the first rejection, so it states the rule only for the second.
+#[test]
+fn a_handout_states_the_rules_that_it_does_not_ask_about() -> Result<()> {
+    with_page("handout-rules", &format!("{LESSON}&pause=1"), |page| {
+        wait_for_pause(page, 1)?;
+        open_handout(page)?;
+        let sheet = page.text("handout")?.unwrap_or_default();
+        ensure!(sheet.contains("log[4].term 3 ≠ prevLogTerm 2"), "{sheet}");
+        ensure!(!sheet.contains(MISMATCH), "{sheet}");
+        let steps = "[...document.querySelectorAll('.printed .pictures > li')]";
+        let ruled = page.session().eval(&format!(
+            "{steps}.map(it => it.querySelector('.decided') !== null)"
+        ))?;
+        ensure!(
+            ruled[1] == false && ruled[2] == true && ruled[4] == false,
+            "{ruled}"
+        );
+        ensure!(is_grey(&print(
+            page,
+            "rules.pdf",
+            PAPERS[0].1,
+            PAPERS[0].2
+        )?)?);
         Ok(())
     })
 }

@@ -9,6 +9,8 @@ pub(crate) enum Topic {
     Writes,
     Elections,
     Failures,
+    /// The figures of the Raft paper, and how etcd differs from it.
+    Figures,
     Clients,
     Operations,
     /// Redis, ZooKeeper and Consul.
@@ -19,10 +21,11 @@ pub(crate) enum Topic {
 
 impl Topic {
     /// The topics of the path, in their order.
-    pub(crate) const PATH: [Self; 5] = [
+    pub(crate) const PATH: [Self; 6] = [
         Self::Writes,
         Self::Elections,
         Self::Failures,
+        Self::Figures,
         Self::Clients,
         Self::Operations,
     ];
@@ -36,6 +39,7 @@ impl Topic {
             Self::Writes => "writes",
             Self::Elections => "elections",
             Self::Failures => "failures",
+            Self::Figures => "figures",
             Self::Clients => "clients",
             Self::Operations => "operations",
             Self::Systems => "systems",
@@ -73,6 +77,7 @@ impl Topic {
                 "a-log-is-repaired",
                 "counting-copies-is-not-enough",
             ],
+            Self::Figures => &["figure-6", "figure-7", "figure-8", "etcd-and-the-paper"],
             Self::Clients => &[
                 "a-stale-read",
                 "a-timeout-is-not-a-no",
@@ -135,12 +140,8 @@ impl Topic {
                 "a-follower-topples-n1",
                 "only-n5-can-win",
             ],
-            Self::Failures => &[
-                "two-crashes",
-                "gone-from-the-log",
-                "three-leaders",
-                "three-copies-and-lost",
-            ],
+            Self::Failures => &["two-crashes", "gone-from-the-log", "three-leaders"],
+            Self::Figures => &["three-copies-and-lost"],
             Self::Clients => &[
                 "an-old-answer",
                 "one-read-fails",

@@ -11,6 +11,7 @@ pub(crate) fn topic(topic: Topic) -> &'static str {
         Topic::Writes => texts::learn::writes(),
         Topic::Elections => texts::learn::elections(),
         Topic::Failures => texts::learn::failures(),
+        Topic::Figures => texts::learn::figures(),
         Topic::Clients => texts::learn::clients(),
         Topic::Operations => texts::learn::operations(),
         Topic::Systems => texts::learn::systems(),

@@ -21,6 +21,7 @@ test = Test yourself
 writes = Writes
 elections = Elections
 failures = When nodes fail
+figures = The paper's figures
 clients = Clients and reads
 operations = Running a cluster
 systems = Other systems

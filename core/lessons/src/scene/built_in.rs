@@ -31,7 +31,8 @@ macro_rules! scenes {
     };
 }
 
-const ETCD: &[BuiltInScene] = scenes!["scenes":
+/// The scenes of etcd, and of Raft as in the paper.
+const RAFT: &[BuiltInScene] = scenes!["scenes":
     "one-value-then-five-copies",
     "parts-of-a-cluster",
     "an-election",
@@ -46,6 +47,10 @@ const ETCD: &[BuiltInScene] = scenes!["scenes":
     "an-entry-is-overwritten",
     "a-log-is-repaired",
     "counting-copies-is-not-enough",
+    "figure-6",
+    "figure-7",
+    "figure-8",
+    "etcd-and-the-paper",
     "a-stale-read",
     "a-node-asks-first",
     "a-slow-follower",
@@ -122,5 +127,5 @@ pub fn exercises() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
 
 /// The built-in scenes, in the order in which a course would show them.
 pub fn built_in_scenes() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
-    ETCD.iter().chain(OTHERS)
+    RAFT.iter().chain(OTHERS)
 }

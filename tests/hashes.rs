@@ -9,10 +9,10 @@ use std::fmt::Write as _;
 
 use glassraft_core::etcd_api::Error;
 use glassraft_core::trace::{Run, TraceHash};
-use glassraft_core::world::{EventId, EventKind, StreamEvent};
+use glassraft_core::world::{Action, EventId, EventKind, Setup, StreamEvent, SystemId};
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
 use glassraft_tests::random_clients::RandomClients;
-use glassraft_tests::trace_hash;
+use glassraft_tests::{n, trace_hash};
 
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
@@ -29,6 +29,12 @@ const RANDOM_RESTORES: [(&str, &str); 1] = [(
     include_str!("golden/recovered-hashes.txt"),
 )];
 
+/// Runs of the paper's Raft that start from a table.
+const PAPER_RAFT: [(&str, &str); 1] = [(
+    "paper-raft-hashes.txt",
+    include_str!("golden/paper-raft-hashes.txt"),
+)];
+
 /// Runs with random actions: the hashes at an intermediate event, and at the end.
 const GOLDEN: [(&str, &str); 2] = [
     ("hashes.txt", include_str!("golden/hashes.txt")),
@@ -40,6 +46,8 @@ const RUNS: u64 = 200;
 const RANDOM_CLIENTS_RUNS: u64 = 12;
 
 const RANDOM_RESTORES_RUNS: u64 = 12;
+
+const PAPER_RAFT_RUNS: u64 = 12;
 
 /// The number of events of a run.
 const EVENTS: u64 = 5_000;
@@ -139,6 +147,46 @@ fn runs_with_random_restores_have_the_recorded_hashes() {
             .expect("writing to a string cannot fail");
     }
     compare(&[lines], RANDOM_RESTORES);
+}
+
+/// The table is written as a link records it, so this also checks that the words of orders keep their meaning.
+#[cfg_attr(not(target_arch = "wasm32"), test)]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+fn runs_of_the_papers_raft_have_the_recorded_hashes() {
+    const ORDERS: [(u8, &str); 6] = [
+        (
+            1,
+            "load 1,2,4/4/n1/1/4,3,4,4,4/up 1,2/4/n1/1/-/up 1,2/4/n1/0/-/up 1/3/n5/0/-/up 1,3/3/n5/0/-/down",
+        ),
+        (1, "set fast-back-up on"),
+        (1, "propose 2"),
+        (1, "replicate-once n2 4"),
+        (4, "hand n1 append-entries 4 1 1 2 1"),
+        (3, "stand 6 n2,n4"),
+    ];
+    let mut lines = String::new();
+    for seed in 0..PAPER_RAFT_RUNS {
+        let mut run = Run::new(Setup::of(SystemId::Raft), seed).expect("the setup is valid");
+        for (node, order) in ORDERS {
+            let words = std::iter::once("raftctl").chain(order.split(' '));
+            let (node, words) = (n(node), words.map(str::to_owned).collect());
+            run.act(Action::StartProgram { node, words }).expect(order);
+        }
+        let mut dice = Dice::new(seed);
+        while run.trace().len() < EVENTS {
+            run.advance(run.now() + dice.roll(300_000));
+            let node = n(dice.choose(&[1, 2, 3, 4, 5]));
+            let _may_be_refused = run.act(match dice.roll(8) {
+                0 => Action::Crash { node },
+                1..=3 => Action::Restart { node },
+                _ => chaos::random_fault(dice.draw(), run.frame()),
+            });
+        }
+        let hash = trace_hash(&run);
+        writeln!(lines, "{seed} {} {hash}", hash.events())
+            .expect("writing to a string cannot fail");
+    }
+    compare(&[lines], PAPER_RAFT);
 }
 
 /// Compares the hashes with the recorded files, or writes the files.

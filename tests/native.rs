@@ -17,6 +17,7 @@ mod logs;
 mod maelstrom;
 mod membership;
 mod narration;
+mod paper_raft;
 mod pauses;
 mod questions;
 mod redis;

@@ -128,7 +128,8 @@ pub fn any(random: &mut Random, actions: usize) -> Recording {
 fn any_setup(random: &mut Random) -> Setup {
     let mut setup = Setup::default();
     if random.chance(20) {
-        setup.system = systems::ALL[random.index(systems::ALL.len())];
+        let all = Vec::from_iter(systems::all());
+        setup.system = all[random.index(all.len())];
     }
     if random.chance(50) {
         setup.nodes = u8::try_from(1 + random.below(15)).expect("15 is small");

@@ -36,7 +36,7 @@ fn safety_properties_hold_under_every_fault_except_of_disks() {
 /// the milliseconds after some changes of the leader: `consul/faults.rs` has such a case.
 #[test]
 fn every_system_keeps_its_promises() {
-    for system in systems::ALL {
+    for system in systems::all() {
         let name = system.name();
         let reports = (0..10).map(|seed| (seed, soak_system(seed, options(system))));
         let (mut leaders, mut anomalies) = (0, 0);

@@ -72,7 +72,7 @@ fn outage_ms(system: SystemId, seed: u64, fault: fn(NodeId) -> Action) -> u64 {
     panic!("{system:?}, seed {seed}: no client can write");
 }
 
-fn assert_outage(fault: fn(NodeId) -> Action, expected: [(SystemId, RangeInclusive<u64>); 4]) {
+fn assert_outage(fault: fn(NodeId) -> Action, expected: [(SystemId, RangeInclusive<u64>); 5]) {
     for (system, range) in expected {
         let name = system.name();
         for seed in 1..=SEEDS {
@@ -88,6 +88,7 @@ fn clients_write_again_after_the_leader_dies() {
         |node| Action::Crash { node },
         [
             (SystemId::Etcd, 900..=2_500),
+            (SystemId::Raft, 900..=2_500),
             (SystemId::Redis, 30_300..=33_000),
             (SystemId::ZooKeeper, 300..=1_000),
             (SystemId::Consul, 5_000..=25_000),
@@ -103,6 +104,7 @@ fn clients_write_again_after_the_leader_is_cut_off() {
         },
         [
             (SystemId::Etcd, 900..=2_500),
+            (SystemId::Raft, 900..=2_500),
             (SystemId::Redis, 30_300..=33_000),
             (SystemId::ZooKeeper, 9_800..=10_800),
             (SystemId::Consul, 5_000..=25_000),
@@ -114,6 +116,7 @@ fn clients_write_again_after_the_leader_is_cut_off() {
 fn a_write_that_the_checks_do_not_follow_breaks_no_promise() {
     let put = "curl -s -X PUT -d 2 http://127.0.0.1:8500/v1/kv/k";
     let cases = [
+        (SystemId::Raft, ["put k 1", "append k 2", "get k"], "\"12\""),
         (SystemId::Redis, ["SET k 1", "INCR k", "GET k"], "\"2\""),
         (SystemId::Redis, ["SET k 1", "MULTI", "GET k"], "QUEUED"),
         (

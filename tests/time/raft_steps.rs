@@ -21,9 +21,9 @@ use super::{random_run, with_max_events};
 /// More than a chunk of the trace, so that frames of the past come from a key frame.
 const EVENTS: u64 = 10_000;
 
-/// Plays random runs of etcd and Consul. `visit` sees each after every step and action, and `judge` at its end.
+/// Plays random runs of the systems with a Raft log. `visit` sees each after every step and action, and `judge` at its end.
 fn for_random_runs(mut visit: impl FnMut(&Run), mut judge: impl FnMut(&Run)) {
-    let systems = [SystemId::Etcd, SystemId::Consul];
+    let systems = [SystemId::Etcd, SystemId::Consul, SystemId::Raft];
     for (system, seed) in systems
         .into_iter()
         .flat_map(|system| (0..6).map(move |seed| (system, seed)))
@@ -160,7 +160,14 @@ fn a_message_keeps_its_hint_on_its_way() {
             let what = format!("{}, event {}", name(run), after.events - 1);
             let packet = message.packet;
             let is_rejection = packet.kind == MessageKind::AppendResponse && packet.reject;
-            assert_eq!(message.reject_hint.is_some(), is_rejection, "{what}");
+            let has_hint = message.reject_hint.is_some();
+            if run.setup().system == SystemId::Raft {
+                // Only the fast back-up has hints, and the rejection of an old term has none.
+                let may_have_hint = is_rejection && after.raft_settings().fast_back_up();
+                assert!(may_have_hint || !has_hint, "{what}");
+            } else {
+                assert_eq!(has_hint, is_rejection, "{what}");
+            }
             hints += usize::from(is_rejection);
             transfers += usize::from(message.is_transfer);
             let same = match &event.kind {
@@ -244,7 +251,9 @@ fn the_reply_to_an_append_fits_the_log() {
             assert_eq!(reply.packet.index, acknowledged, "{what}");
             if let Some(hint) = reply.reject_hint.map(u64::from) {
                 assert!(hint <= index.min(node.last_index()), "{what}");
-                let hinted = term_at(hint);
+                // The fast back-up names no term if the log is too short.
+                let is_length = run.setup().system == SystemId::Raft && index > node.last_index();
+                let hinted = term_at(hint).map(|own| if is_length { 0 } else { own });
                 assert!(
                     hinted.is_none_or(|own| own == u64::from(reply.packet.log_term)),
                     "{what}"

@@ -9,7 +9,7 @@
 //! - `server.rs`: a running node, with its timers, its disk and its clients;
 //! - `replication.rs`: when a leader sends what;
 //! - `store.rs`: the state machine;
-//! - `client.rs`: the client program, and the clients of the workload;
+//! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
 //! - `settings.rs`, `order.rs`, `operator.rs`: the variants, tables and hand-made messages;
 //! - `node.rs`, `system.rs`: a node and the whole system, as the world calls them.
 //!
@@ -19,6 +19,7 @@
 
 mod adjusted;
 mod client;
+mod commands;
 mod node;
 mod operator;
 mod order;
@@ -54,8 +55,8 @@ pub fn start(
 
 /// What the list of systems says about the paper's Raft.
 pub const INFO: SystemInfo = SystemInfo {
-    programs: &[client::PROGRAM],
-    split_line: Some(client::split_line),
+    programs: &[commands::PROGRAM],
+    split_line: Some(commands::split_line),
     help: "\
 put KEY VALUE               write a key, as the client at the node in the prompt
 get KEY                     read a key; the read goes through the log
@@ -63,7 +64,7 @@ append KEY VALUE            add to the end of a value, and print the result
 del KEY                     delete a key
 kv put KEY VALUE            send one command as a new client
 ",
-    operation: client::operation,
-    value: client::value,
+    operation: commands::operation,
+    value: commands::value,
     messages: &[],
 };

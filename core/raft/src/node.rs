@@ -61,13 +61,13 @@ impl RaftNode {
         let Some(server) = &mut self.server else {
             return;
         };
-        let entries = (1..).zip(&row.log).map(|(index, &term)| Entry {
+        let made_up = (1..).zip(&row.log).map(|(index, &term)| Entry {
             index,
             term,
             data: Proposal::made_up(index, term).encode().into(),
             ..Entry::default()
         });
-        let mut entries: Vec<Entry> = entries.collect();
+        let mut entries: Vec<Entry> = made_up.collect();
         let mut log = empty_log(server.machine.nodes);
         log.set_hard_state(HardState {
             term: row.term,

@@ -139,8 +139,8 @@ fn check_terms(least: u64, terms: &[u64], most: u64) -> Checked {
     let allowed = "at least 1, and at least that of the entry before it";
     ensure_valid(is_rising, "the term of an entry", allowed)?;
     let is_past = terms.iter().all(|term| *term <= most);
-    let allowed = "at most the current term of the node that has it";
-    ensure_valid(is_past, "the term of an entry", allowed)
+    let highest = "at most the current term of the node that has it";
+    ensure_valid(is_past, "the term of an entry", highest)
 }
 
 fn check_request(receiver: &Server, request: &Request) -> Checked {
@@ -279,12 +279,12 @@ fn rpc_of(world: &World<PaperRaft>, request: &Request) -> Rpc {
             ref entries,
             leader_commit,
         } => {
-            let entries = (prev_log_index + 1..).zip(entries);
-            let entries = entries.map(|(index, of_entry)| entry_at(world, index, *of_entry));
+            let terms = (prev_log_index + 1..).zip(entries);
+            let made = terms.map(|(index, of_entry)| entry_at(world, index, *of_entry));
             let body = Body::AppendEntries {
                 prev_log_index,
                 prev_log_term,
-                entries: entries.collect(),
+                entries: made.collect(),
                 leader_commit,
             };
             Rpc { term, body }

@@ -135,11 +135,11 @@ impl Order {
     /// The order that an action gives, if it gives one.
     #[must_use]
     pub fn of(action: &Action) -> Option<Self> {
-        let words = match action {
+        let arguments = match action {
             Action::StartProgram { words, .. } if action.is_order() => &words[1..],
             _ => return None,
         };
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
         Some(match words[..] {
             ["load", ref rows @ ..] => {
                 let rows = rows.iter().map(|row| LoadedNode::read(row));

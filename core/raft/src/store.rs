@@ -154,8 +154,8 @@ impl NodeContents for RaftContents {
     }
 
     fn facts(&self, max: usize) -> Vec<Fact> {
-        let keys = self.keys().take(max);
-        let keys = keys.map(|(key, value)| Fact::new(wording!("Keys"), key, value));
+        let pairs = self.keys().take(max);
+        let keys = pairs.map(|(key, value)| Fact::new(wording!("Keys"), key, value));
         let clients = self.serial_numbers().take(max).map(|(client, serial)| {
             let name = wording!("client {name}", name = client);
             let value = wording!("request {number}", number = serial.to_string());

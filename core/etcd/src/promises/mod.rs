@@ -67,7 +67,7 @@ use std::rc::Rc;
 use glassraft_base::etcd_api::RestoreConfig;
 use glassraft_base::{MAX_NODES, Micros, NodeId};
 use glassraft_world::promises::{Checker, GivenAnswer, Reporter};
-use glassraft_world::{Action, Event, EventId, EventKind};
+use glassraft_world::{Action, Event, EventId, EventKind, MessageFault};
 
 use cluster::ClusterChecker;
 use leases::LeaderClock;
@@ -92,8 +92,8 @@ pub struct EtcdChecker {
     told: [ToldVote; MAX_NODES as usize],
     clocks: [LeaderClock; MAX_NODES as usize],
     watches: WatchChecker,
-    /// The event after the last order to the paper's Raft, which shares these checks.
-    after_order: Option<EventId>,
+    /// The event after the last action that can make a message: a duplication, or an order to the paper's Raft.
+    made_by_user: Option<EventId>,
 }
 
 impl Default for EtcdChecker {
@@ -105,7 +105,7 @@ impl Default for EtcdChecker {
             told: [ToldVote::default(); MAX_NODES as usize],
             clocks: [LeaderClock::default(); MAX_NODES as usize],
             watches: WatchChecker::default(),
-            after_order: None,
+            made_by_user: None,
         }
     }
 }
@@ -118,9 +118,9 @@ impl Checker for EtcdChecker {
                 let cluster = &mut self.clusters[self.cluster_of[node.index()]];
                 cluster.observe(*node, event, now, self.clocks[node.index()], report);
             }
-            // A hand-made message says nothing about its supposed sender.
-            EventKind::Sent { packet, .. } if self.after_order != Some(report.event) => {
-                self.told[packet.from.index()].send(packet, report)
+            // A hand-made message, or the copy of an old one, says nothing about what its sender remembers now.
+            EventKind::Sent { packet, .. } if self.made_by_user != Some(report.event) => {
+                self.told[packet.from.index()].send(packet, report);
             }
             EventKind::Delivered { packet, sent, .. } if self.clusters.len() > 1 => {
                 // A message sent before the sender was restored is from its former cluster.
@@ -179,7 +179,11 @@ impl EtcdChecker {
                     clock.is_changed = true;
                 }
             }
-            order if order.is_order() => self.after_order = Some(EventId(id.0 + 1)),
+            order if order.is_order() => self.made_by_user = Some(EventId(id.0 + 1)),
+            Action::Message {
+                fault: MessageFault::Duplicate,
+                ..
+            } => self.made_by_user = Some(EventId(id.0 + 1)),
             Action::Join { node } => {
                 self.told[node.index()] = ToldVote::default();
                 match self.clusters.len() {

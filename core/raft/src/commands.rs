@@ -1,0 +1,76 @@
+//! What a user types at the client program, and what it prints.
+
+use glassraft_world::{KeyAccess, Outcome};
+
+use crate::store::{Command, MAX_TEXT_BYTES, Response};
+
+pub(crate) const PROGRAM: &str = "kv";
+
+const USAGE: &str = "the commands are `put KEY VALUE', `get KEY', `append KEY VALUE' and `del KEY'";
+
+/// What `get` prints for a key that does not exist. Values are printed in quotes.
+const NO_VALUE: &str = "(nil)";
+
+/// The words of a line. Quotes keep blanks in a word.
+pub(crate) fn split_line(line: &str) -> Result<Vec<String>, String> {
+    let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
+    for character in line.chars() {
+        match (quote, character) {
+            (None, '"' | '\'') if word.is_none() => {
+                (quote, word) = (Some(character), Some(String::new()));
+            }
+            (None, _) if character.is_whitespace() => words.extend(word.take()),
+            _ if quote == Some(character) => quote = None,
+            _ => word.get_or_insert_default().push(character),
+        }
+    }
+    words.extend(word);
+    match quote {
+        Some(quote) => Err(format!("Error: the closing {quote} is missing")),
+        None => Ok(words),
+    }
+}
+
+pub(crate) fn parse(words: &[String]) -> Result<Command, String> {
+    if words.iter().any(|word| word.len() > MAX_TEXT_BYTES) {
+        return Err(too_long());
+    }
+    let name = words.first().map_or("", String::as_str);
+    Ok(match (name, words.get(1..).unwrap_or_default()) {
+        ("put", [key, value]) => Command::Put(key.clone(), value.clone()),
+        ("append", [key, value]) => Command::Append(key.clone(), value.clone()),
+        ("get", [key]) => Command::Get(key.clone()),
+        ("del", [key]) => Command::Del(key.clone()),
+        ("put" | "append", _) => return Err(format!("Error: {name} takes a key and a value")),
+        ("get" | "del", _) => return Err(format!("Error: {name} takes a key")),
+        _ => return Err(format!("Error: unknown command `{name}'; {USAGE}")),
+    })
+}
+
+fn too_long() -> String {
+    format!("Error: a key or a value can have at most {MAX_TEXT_BYTES} bytes")
+}
+
+/// What a command does, for the checks.
+pub(crate) fn operation(words: &[String]) -> Option<KeyAccess> {
+    Some(match parse(words).ok()? {
+        Command::Get(key) => KeyAccess::Read(key),
+        Command::Put(key, value) => KeyAccess::Write(key, value),
+        Command::Del(key) | Command::Append(key, _) => KeyAccess::OtherWrite(Some(key)),
+    })
+}
+
+/// What the program prints for a response.
+pub(crate) fn printed(response: &Response) -> (String, Outcome) {
+    match response {
+        Response::Done => ("OK".to_owned(), Outcome::Done),
+        Response::Value(None) => (NO_VALUE.to_owned(), Outcome::Done),
+        Response::Value(Some(value)) => (format!("\"{value}\""), Outcome::Done),
+        Response::TooLong => (too_long(), Outcome::Refused),
+    }
+}
+
+/// The value in what `get` has printed.
+pub(crate) fn value(text: &str) -> Option<String> {
+    Some(text.strip_prefix('"')?.strip_suffix('"')?.to_owned())
+}

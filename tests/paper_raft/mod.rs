@@ -1,0 +1,7 @@
+//! Raft as in the paper: against a transcription of Figure 2, from tables, and with its clients.
+
+mod clients;
+mod figure2;
+mod lab;
+mod lockstep;
+mod orders;

@@ -91,11 +91,14 @@ impl Narrator {
                     self.handed_over = u64::from(packet.term) + 1;
                 }
                 let is_refusal = packet.kind == MessageKind::VoteResponse && packet.reject;
-                is_refusal.then(|| Sentence::RejectedVote {
+                let reason = is_refusal.then(|| self.refusal_of(packet, before))?;
+                // The paper's Raft also refuses candidates of earlier terms, who do not stand in the term of its reply.
+                let is_in_term = reason.is_some() || !before.node(packet.from)?.has_paper_raft();
+                is_in_term.then_some(Sentence::RejectedVote {
                     node: packet.from,
                     candidate: packet.to,
                     term: packet.term.into(),
-                    reason: self.refusal_of(packet, before),
+                    reason,
                 })
             }
             EventKind::Acted { action, .. } => {
@@ -261,7 +264,13 @@ impl Narrator {
     fn narrate_commit(&mut self, was: &NodeFrame, is: &NodeFrame, index: u64) -> Option<Sentence> {
         self.commit = index;
         let named = last_written(is, was.commit + 1, index)?;
-        let newest = is.entry(index)?.term();
+        let last = is.entry(index)?;
+        let newest = last.term();
+        // In the paper's Raft, a read can be what commits the entries of earlier terms.
+        let is_no_op = |entry| Subject::of_entry(entry) == Subject::Empty(newest);
+        let mut entries = (was.commit + 1..=index).filter_map(|index| is.entry(index));
+        let is_by_read = is.has_paper_raft() && named.term() < newest && !entries.any(is_no_op);
+        let named = if is_by_read { last } else { named };
         Some(Sentence::Committed {
             node: is.node,
             subject: Subject::of_entry(named),

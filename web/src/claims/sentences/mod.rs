@@ -57,7 +57,7 @@ fn patterns(system: SystemId) -> Patterns {
     let topics = match system {
         SystemId::Etcd => ETCD.to_vec(),
         SystemId::Maelstrom => [OTHERS, &[program::CLAIMS], systems::CLAIMS].concat(),
-        _ => [OTHERS, systems::CLAIMS, &[systems::own(system)]].concat(),
+        _ => [OTHERS, systems::CLAIMS, systems::own(system)].concat(),
     };
     let claims = topics.into_iter().flatten();
     let words = claims.flat_map(|claim| claim.says.iter().map(move |words| (words, claim)));

@@ -1,5 +1,6 @@
 //! Redis, ZooKeeper, Consul and the paper's Raft.
 
+mod applying;
 mod clients;
 mod consul;
 mod paper;
@@ -16,12 +17,12 @@ use crate::claims::claim::Claim;
 pub(super) const CLAIMS: &[&[Claim]] = &[clients::CLAIMS, quiet::CLAIMS, servers::CLAIMS];
 
 /// The claims about one of the systems.
-pub(super) fn own(system: SystemId) -> &'static [Claim] {
+pub(super) fn own(system: SystemId) -> &'static [&'static [Claim]] {
     match system {
-        SystemId::Redis => redis::CLAIMS,
-        SystemId::ZooKeeper => zookeeper::CLAIMS,
-        SystemId::Consul => consul::CLAIMS,
-        SystemId::Raft => paper::CLAIMS,
+        SystemId::Redis => &[redis::CLAIMS],
+        SystemId::ZooKeeper => &[zookeeper::CLAIMS],
+        SystemId::Consul => &[consul::CLAIMS, applying::CLAIMS],
+        SystemId::Raft => &[paper::CLAIMS, applying::CLAIMS],
         SystemId::Etcd | SystemId::Maelstrom => &[],
     }
 }

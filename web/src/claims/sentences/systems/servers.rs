@@ -23,6 +23,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &["A single server has started, so its data is not replicated."],
+        holds: |moment, _| moment.after.nodes.len() == 1,
+    },
+    Claim {
         says: &["{node} has crashed."],
         holds: |moment, args| has_stopped(moment, args.node(0)),
     },

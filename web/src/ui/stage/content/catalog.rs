@@ -93,7 +93,7 @@ pub(super) fn keys(
         2
     };
     let keys = wanted.first(max_rows);
-    let total = total(frame) + usize::from(wanted.is_typed_new);
+    let total = total(frame, &keys) + usize::from(wanted.is_typed_new);
     let mut values = vec![Vec::new(); frame.nodes.len()];
     let mut rows = Vec::new();
     for (place, key) in keys.iter().enumerate() {
@@ -253,7 +253,7 @@ fn span(place: usize, rows: usize) -> (f64, f64) {
     }
 }
 
-fn total(frame: &Frame) -> usize {
+fn total(frame: &Frame, shown: &[Rc<[u8]>]) -> usize {
     let is_etcd = frame.nodes.iter().all(|node| node.contents.is_none());
     if is_etcd {
         frame
@@ -263,7 +263,11 @@ fn total(frame: &Frame) -> usize {
             .max()
             .unwrap_or(0)
     } else {
-        newest_keys(frame, MAX_COUNTED).len()
+        // A key that is only in a log counts if it is shown.
+        let is_held = |key: &[u8]| frame.nodes.iter().any(|node| node.held(key).is_some());
+        let keys = newest_keys(frame, MAX_COUNTED).into_iter();
+        keys.filter(|key| shown.contains(key) || is_held(key))
+            .count()
     }
 }
 

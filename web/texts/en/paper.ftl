@@ -45,6 +45,7 @@ would-lose-committed = { $node } stops because the AppendEntries would delete en
 
 ## Notes below the rules. The fast back-up is a variant in which a leader can skip many entries after one rejection.
 
+beyond = Beyond Figure 2
 note-conflict = With the fast back-up, the rejection also tells the leader how far to back up.
 note-past-end = { $from }'s log is too short, so the fast back-up moves nextIndex just past its end (XLen).
 note-past-term = { $node } also has entries from term { $term } (XTerm), so the fast back-up moves nextIndex just past the last of them.

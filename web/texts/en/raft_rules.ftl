@@ -18,7 +18,6 @@ no-step = Step through the run to see which rule decides what a node does.
 question-open = The deciding rule is hidden until the question has been answered.
 extension = extension
 differs = { $system ->
-    [raft] Beyond Figure 2
     [consul] Unlike the paper, in simulated Consul
    *[other] Unlike the paper, in etcd
 }

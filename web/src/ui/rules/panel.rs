@@ -4,7 +4,7 @@ use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::session::{use_store, use_view};
-use crate::texts::raft_rules;
+use crate::texts::{paper, raft_rules};
 use crate::ui::widgets::phrase_html;
 use crate::words::raft::{Check, Group, Note, Reasoning, Rule, explain, uncommitted};
 
@@ -66,6 +66,9 @@ fn current(reasoning: &Reasoning, system: SystemId) -> Html {
         });
     let note = reasoning.note.as_ref().map(|note| {
         let (class, label, text) = match note {
+            Note::Departure(text) if system == SystemId::Raft => {
+                (None, paper::beyond().to_owned(), text)
+            }
             Note::Departure(text) => (None, raft_rules::differs(system).text(), text),
             Note::Broken(text) => (Some("is-broken"), raft_rules::broken().to_owned(), text),
         };

@@ -8,6 +8,7 @@ pub mod catalog;
 mod live_run;
 mod long_runs;
 mod raft_crate;
+mod tables;
 
 use std::fmt::Write as _;
 use std::iter::once_with;
@@ -90,6 +91,7 @@ pub fn report(ticks: u64, now_ms: &impl Fn() -> f64) -> impl Iterator<Item = Str
                 .map(move |keys| seek_latencies(keys, 100_000, now_ms)),
         )
         .chain(once_with(links))
+        .chain(tables::report(now_ms))
 }
 
 /// Compares a cluster of `nodes` nodes with the bare raft crate.

@@ -294,3 +294,29 @@ fn the_projector_and_the_phones_show_the_deciding_rule_after_the_vote() -> Resul
         phone.wait_for_words("sentence", MISMATCH)
     })
 }
+
+/// No cluster can start from this table, so the phones get the table itself.
+#[test]
+fn a_class_votes_on_an_impossible_table() -> Result<()> {
+    let class = start(SCENE)?;
+    let driver = Driver::start(&Programs::find()?.chromedriver)?;
+    with_page_at(&class.screen, "class-table", |page| {
+        let phone = Phone::open(&driver, &class.phones)?;
+        page.wait_for_attribute("join", "data-phones", "1")?;
+        press(page, "PageDown")?;
+        page.wait_for(
+            "the lesson",
+            "location.hash.includes('pause=') && !document.querySelector('[data-testid=join]')",
+        )?;
+        page.session()
+            .run("location.hash = 'logs=1123+1223+11&view=present'", &[])?;
+        page.click("ask-class")?;
+        phone.wait_for(
+            "the question",
+            "document.body.textContent.includes('Can Raft reach these logs?')",
+        )?;
+        phone.answer(2)?;
+        wait_for_count(page, 1, 1)?;
+        page.wait_for_attribute("table-figure", "aria-label", "1123 1223 11")
+    })
+}

@@ -38,6 +38,7 @@ mod systems;
 mod tasks;
 mod time;
 mod viewports;
+mod what_if;
 
 use anyhow::{Context as _, Result, ensure};
 use glassraft_core::trace::Run;

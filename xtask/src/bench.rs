@@ -85,7 +85,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     }
     if is_wanted("wasm") {
         say(
-            "the simulation and the catalog on its own, in WebAssembly with the app's build profile",
+            "the simulation, the answers about tables and the catalog on its own, in WebAssembly with the app's build profile",
         );
         let mut tests = wasm::tests(&tools)?;
         check(

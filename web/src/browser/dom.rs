@@ -38,6 +38,17 @@ pub(crate) fn focus_in_place(element: &HtmlElement) {
     let _never_fails = element.focus_with_options(&options);
 }
 
+/// Scrolls the page until an element is in sight, if the focus is within an element that matches a selector.
+pub(crate) fn scroll_to_if_focused(node: &NodeRef, selector: &str) {
+    let focused = document().active_element();
+    if let (Some(element), Some(Ok(Some(_)))) = (
+        node.cast::<Element>(),
+        focused.map(|it| it.closest(selector)),
+    ) {
+        element.scroll_into_view();
+    }
+}
+
 /// Removes the focus from the focused element.
 pub(crate) fn blur() {
     let Some(focused) = document().active_element() else {

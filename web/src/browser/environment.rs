@@ -110,6 +110,11 @@ pub(crate) fn fragment() -> String {
     link::fragment_of(&hash)
 }
 
+/// The part of the address from `#` on, as it is. A table of logs can end with a sign that [`fragment`] drops.
+pub(crate) fn whole_fragment() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
 /// The picture that the address asks for.
 pub(crate) fn picture_in_address() -> Option<Picture> {
     let hash = window().location().hash().unwrap_or_default();
@@ -256,6 +261,11 @@ pub(crate) fn prefers_dark() -> bool {
 /// Whether the window is as narrow as a phone that is held upright.
 pub(crate) fn is_phone() -> bool {
     matches_media("(max-width: 639px)")
+}
+
+/// Whether the editor for a table stands above its answers, as `what-if.css` decides.
+pub(crate) fn is_single_column() -> bool {
+    IN_BROWSER && matches_media("(max-width: 1000px), (max-height: 519px)")
 }
 
 /// Whether the window is so low that the rules of `low.css` hold.

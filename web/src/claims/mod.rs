@@ -13,6 +13,7 @@
 //! - `marks`: the claims of the picture, by what they are about;
 //! - `rules`: the claims about steps of Raft and their rules;
 //! - `sequence`: the claims of the Sequence view;
+//! - `what_if`: the answers about a table of logs, its storyboards and its lessons;
 //! - `logs_view`: the runs and the moments in which the Logs view is checked;
 //! - `in_sight`: that a picture shows what its lesson names;
 //! - `played`: the runs and the moments in them;
@@ -37,6 +38,7 @@ mod rules;
 mod sentences;
 mod sequence;
 mod tables;
+mod what_if;
 
 use std::ops::Range;
 

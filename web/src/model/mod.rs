@@ -5,6 +5,7 @@
 
 mod class;
 mod condition;
+mod figure;
 mod file_error;
 mod film;
 mod form;
@@ -23,6 +24,7 @@ mod progress;
 mod quiz;
 mod saved_session;
 mod settings;
+mod table_draft;
 mod task;
 
 pub(crate) use class::{
@@ -30,6 +32,7 @@ pub(crate) use class::{
     Pieces, VotePhase,
 };
 pub(crate) use condition::{ConditionPreset, UntilResult};
+pub(crate) use figure::{Figure, FigureEntry, FigureRow, Ring, state_of};
 pub(crate) use file_error::{FileError, MAX_FILE_MIB};
 pub(crate) use film::{FilmFormat, FilmSubject, StepName};
 pub(crate) use form::{FormSubject, InputError};
@@ -51,4 +54,5 @@ pub(crate) use saved_session::{
     SessionMessage, SessionSummary, SessionToOpen, StorageError,
 };
 pub(crate) use settings::{Speed, Theme, Voice};
+pub(crate) use table_draft::{Answered, Asked, FIRST_TABLE, TableDraft, TableMode, TableTopic};
 pub(crate) use task::{TaskOwner, TaskToOpen};

@@ -66,6 +66,8 @@ pub(crate) enum Tab {
     Write,
     /// The rules of Raft at the current step.
     Rules,
+    /// What can happen from a table of logs. It comes with the editor for the table, and is never remembered.
+    WhatIf,
     /// The logs and catalogs of all nodes.
     Tables,
     /// Watches and leases.
@@ -78,10 +80,11 @@ pub(crate) enum Tab {
 
 impl Tab {
     /// In the order of the page.
-    pub(crate) const ALL: [Self; 7] = [
+    pub(crate) const ALL: [Self; 8] = [
         Self::Learn,
         Self::Write,
         Self::Rules,
+        Self::WhatIf,
         Self::Tables,
         Self::Streams,
         Self::Events,
@@ -97,6 +100,7 @@ impl Tab {
             Self::Learn => "tab-scenes",
             Self::Write => "tab-write",
             Self::Rules => "tab-rules",
+            Self::WhatIf => "tab-what-if",
             Self::Tables => "tab-tables",
             Self::Streams => "tab-streams",
             Self::Events => "tab-events",

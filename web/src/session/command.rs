@@ -4,16 +4,18 @@ use std::rc::Rc;
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::EntryId;
+use glassraft_core::logs::{Table, TableError};
 use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::backup::Backup;
 use glassraft_core::share::{Position, Start};
+use glassraft_core::systems::raft::Setting;
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
 
 use crate::model::{
-    Draft, Inspection, Item, Notice, PageView, Prompt, QuizKind, SessionToOpen, Speed, Tab,
-    TaskToOpen, Theme, Voice,
+    Asked, Draft, Inspection, Item, Notice, PageView, Prompt, QuizKind, SessionToOpen, Speed, Tab,
+    TableTopic, TaskToOpen, Theme, Voice,
 };
 
 /// A command of the user.
@@ -83,6 +85,9 @@ pub(crate) enum SessionCommand {
 
     /// A command about the path, a quiz or a task.
     Learn(LearnCommand),
+
+    /// A command about a table of logs.
+    Table(TableCommand),
 
     /// A command of the one who stands in front.
     Lecture(LectureCommand),
@@ -165,6 +170,34 @@ pub(crate) enum LearnCommand {
     ShowPath,
     /// Judge the run by the task that was left.
     ReturnToTask(TaskToOpen),
+}
+
+/// A command in the editor for a table of logs, or one that leads there.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum TableCommand {
+    Open,
+    /// Open the editor with the logs that the run shows.
+    EditLogs,
+    /// Return to the run.
+    Close,
+    /// The text of the field after a keystroke.
+    Type(String),
+    /// A whole new text.
+    Replace(String),
+    /// The result of a change in the grid.
+    Edit(Result<Table, TableError>),
+    Undo,
+    Ask(Asked),
+    /// Hide the answers on these topics, and show the others.
+    Cover(Vec<TableTopic>),
+    /// Choose a variant of Raft for `Start`.
+    Vary(Setting),
+    /// Open the lesson that plays the storyboard on real nodes.
+    Play,
+    /// Open the lesson that puts the questions to a vote.
+    AskClass,
+    /// Start a run of the paper's Raft from the table.
+    Start,
 }
 
 /// A command of a lecturer.

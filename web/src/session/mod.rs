@@ -72,7 +72,7 @@ mod wait;
 mod work;
 mod workloads;
 
-pub(crate) use command::{LearnCommand, LectureCommand, SessionCommand};
+pub(crate) use command::{LearnCommand, LectureCommand, SessionCommand, TableCommand};
 pub(crate) use conflict::Conflict;
 pub(crate) use film::{Film, Shot};
 pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};

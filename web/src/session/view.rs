@@ -20,7 +20,7 @@ use glassraft_core::world::{EventId, Setup};
 use crate::browser;
 use crate::model::{
     ClassReport, Day, Draft, Inspection, Notice, PageView, PictureChoice, Progress, Prompt,
-    Question, Quiz, Speed, Tab, Theme, UntilResult, Voice,
+    Question, Quiz, Speed, Tab, TableDraft, TableMode, TableTopic, Theme, UntilResult, Voice,
 };
 
 use super::captions::Caption;
@@ -41,6 +41,9 @@ pub(crate) struct View {
     pub(crate) side_by_side: Option<Rc<SceneSource>>,
     /// Whether the verdicts on these systems are shown. The class guesses first.
     pub(crate) shows_verdicts: bool,
+    /// The table of logs, once its editor has been opened.
+    pub(crate) table: Option<Rc<TableDraft>>,
+    pub(crate) table_mode: TableMode,
     /// The tab that the panel shows.
     pub(crate) tab: Tab,
     /// Whether the screen is blank, so that a class looks elsewhere.
@@ -196,6 +199,29 @@ impl View {
         if self.page == PageView::Presenting {
             self.page = PageView::Full;
         }
+    }
+
+    /// The table of logs, while its editor covers the run.
+    pub(crate) fn edited_table(&self) -> Option<Rc<TableDraft>> {
+        self.table
+            .clone()
+            .filter(|_| self.table_mode == TableMode::Editing)
+    }
+
+    /// The table that a lesson asks about at its present step, and the topic if the answer is known by now.
+    pub(crate) fn voted_table(&self) -> Option<(Rc<TableDraft>, Option<TableTopic>)> {
+        let draft = self
+            .table
+            .as_ref()
+            .filter(|_| self.table_mode == TableMode::Vote)?;
+        // The run must not show through while the lesson is still being prepared.
+        let scene = self.throttled.scene.as_ref();
+        let pause = scene.map(|scene| scene.pauses[scene.current]);
+        let topic = *draft.voted.get(pause.map_or(0, |pause| pause.step))?;
+        Some((
+            Rc::clone(draft),
+            pause.is_some_and(|pause| pause.answered).then_some(topic),
+        ))
     }
 
     /// The key and the value that the user is typing.

@@ -13,7 +13,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{Start, link};
+use glassraft_core::share::{Start, TableStart, link};
 use glassraft_core::task::TaskSource;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -97,9 +97,10 @@ async fn find_session(
     };
     let summary = selected.summary;
     let mut session = storage.read(&summary.id).await?;
-    let is_beside_scene = SceneSource::from_fragment(fragment)
-        .is_some_and(|scene| scene.is_ok_and(|(scene, _)| scene.is_for_several()));
-    if context.has_link && fragment != summary.fragment && !is_beside_scene {
+    let is_covered = SceneSource::from_fragment(fragment)
+        .is_some_and(|scene| scene.is_ok_and(|(scene, _)| scene.is_for_several()))
+        || TableStart::text_in(fragment).is_some();
+    if context.has_link && fragment != summary.fragment && !is_covered {
         // The address and the session are not saved at the same time. Either can have more actions, or they are two
         // different runs.
         let run = match TaskSource::from_fragment(fragment) {
@@ -128,7 +129,7 @@ async fn find_session(
         id: selected.keep_id.then(|| summary.id.clone()),
         playing: summary.playing,
         speed: summary.speed(),
-        task: if context.has_link && !is_beside_scene {
+        task: if context.has_link && !is_covered {
             TaskToOpen::of(fragment, summary.task_owner)
         } else {
             summary.task()

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Notice, PageDialog, PageView};
-use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
+use crate::session::{LearnCommand, SessionCommand, Store, View, use_store, use_view};
 use crate::texts;
 use crate::ui::class::{ForPhones, Join};
 use crate::ui::console::Console;
@@ -23,6 +23,7 @@ use crate::ui::share::Share;
 use crate::ui::speaker::Speaker;
 use crate::ui::stage::is_mesh;
 use crate::ui::systems::SideBySide;
+use crate::ui::what_if::{TableEditor, TableWithAnswers};
 use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
 use crate::words;
 
@@ -102,6 +103,7 @@ fn Page() -> Html {
         (view.shows_code || !class.has_started).then_some(class)
     })
     .and_then(|class| Some((class.address.clone()?, class)));
+    let table = use_view(View::edited_table);
     let content = match page {
         _ if joining.is_some() => {
             html! { { for joining.map(|(address, class)| html! { <Join {class} {address} /> }) } }
@@ -114,6 +116,9 @@ fn Page() -> Html {
             html! { <><NoticeBar />{ for systems }</> }
         }
         _ if is_real => html! { <><Header {on_dialog} /><NoticeBar /><Attached /></> },
+        PageView::Embedded | PageView::Presenting if table.is_some() => {
+            html! { <><NoticeBar />{ for table.map(|draft| html! { <TableWithAnswers {draft} /> }) }</> }
+        }
         PageView::Embedded => html! { <><NoticeBar /><Embedded /></> },
         PageView::Presenting => html! {
             <>
@@ -127,10 +132,14 @@ fn Page() -> Html {
                 { skip_link() }
                 <Header {on_dialog} />
                 <NoticeBar />
-                <main class="whole">
-                    <StageWithActions />
-                    <Playback />
-                    <Console />
+                <main class={if table.is_some() { "tabled" } else { "whole" }}>
+                    if let Some(draft) = table {
+                        <TableEditor {draft} />
+                    } else {
+                        <StageWithActions />
+                        <Playback />
+                        <Console />
+                    }
                     <Panel />
                 </main>
                 <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />

@@ -9,7 +9,8 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{Notice, PageDialog, PageView, Theme, Voice};
 use crate::session::{
-    FollowedCluster, LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
+    FollowedCluster, LearnCommand, LectureCommand, SessionCommand, Store, TableCommand, View,
+    use_store, use_view,
 };
 use crate::texts::{self, Piece, phrase};
 use crate::ui::widgets::{Button, Dropdown, Select, phrase_html};
@@ -38,7 +39,9 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     } else {
         texts::header::back_to_live_cluster()
     };
-    let has_scene = use_view(|view| view.throttled.scene.is_some() && view.question().is_none());
+    let has_scene = use_view(|view| {
+        view.throttled.scene.is_some() && view.question().is_none() && view.edited_table().is_none()
+    });
     let may_vote = use_view(|view| view.class.is_some());
     html! {
         <header class="head">
@@ -75,7 +78,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     }
 }
 
-/// The quiz, scene or task that is open.
+/// The quiz, scene, task or table that is open.
 #[derive(Clone, PartialEq)]
 struct Subject {
     kind: &'static str,
@@ -96,6 +99,19 @@ struct Leave {
 
 impl Subject {
     fn of(view: &View) -> Option<Self> {
+        if view.edited_table().is_some() {
+            return Some(Self {
+                kind: texts::what_if::tab(),
+                title: texts::what_if::title().to_owned(),
+                place: None,
+                leave: Leave {
+                    test_id: "leave-table",
+                    label: texts::what_if::leave(),
+                    hint: None,
+                    command: SessionCommand::Table(TableCommand::Close),
+                },
+            });
+        }
         if let Some(task) = &view.throttled.task {
             return Some(Self {
                 kind: texts::tasks::tasks(),
@@ -134,13 +150,21 @@ impl Subject {
             });
         }
         let step = scene.pauses[scene.current].step + 1;
+        let (kind, leave) = if view.table_mode.is_lesson() {
+            (texts::what_if::tab(), leave(texts::what_if::back(), None))
+        } else {
+            (
+                texts::header::scenes(),
+                leave(texts::scenes::leave(), Some(texts::scenes::leave_hint())),
+            )
+        };
         Some(Self {
-            kind: texts::header::scenes(),
+            kind,
             title,
             place: Some(
                 phrase!(texts::header::Step, step, steps = scene.played.steps.len()).text(),
             ),
-            leave: leave(texts::scenes::leave(), Some(texts::scenes::leave_hint())),
+            leave,
         })
     }
 }

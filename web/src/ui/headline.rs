@@ -11,6 +11,9 @@ pub(crate) const BROKEN_SHOWN_US: Micros = 1_000_000;
 
 /// What has happened, and what follows from it.
 pub(crate) fn headline(view: &View) -> Option<Phrase> {
+    if let Some((draft, revealed)) = view.voted_table() {
+        return Some(words::what_if::vote_headline(&draft.answered, revealed));
+    }
     if let Some(report) = view.report() {
         return Some(words::real_cluster::headline(report));
     }

@@ -50,6 +50,7 @@ mod systems;
 mod tables;
 mod tasks;
 mod time_dialogs;
+mod what_if;
 mod widgets;
 mod workloads;
 mod write_story;

@@ -5,7 +5,7 @@ use glassraft_core::world::{Exercise, SystemId};
 use yew::prelude::*;
 
 use crate::model::Prompt;
-use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
+use crate::session::{LectureCommand, SessionCommand, TableCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::actions::{ask_for_value, cut_or_heal, is_cut, kill_leader, write_value};
 use crate::ui::inspected::{InspectionButtons, inspected, use_inspection};
@@ -67,6 +67,7 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
     let (is_cut, nodes) = use_view(|view| (is_cut(&view.frame), view.frame.nodes.len()));
     let is_mesh = use_view(is_mesh);
     let is_sequence = use_view(|view| view.picture == Picture::Sequence);
+    let is_logs = use_view(|view| view.picture == Picture::Logs);
     let has_broadcasts = use_view(|view| {
         let test = view.throttled.frame.last_test.as_ref();
         test.is_some_and(|last| last.exercise == Some(Exercise::Broadcast))
@@ -103,6 +104,7 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
                 <Button test_id="try-cut" label={if is_cut { texts::quick_actions::heal() } else { texts::quick_actions::cut() }} onclick={act(cut_or_heal)} />
             }
             if !is_mesh { <Button test_id="try-what-if" label={texts::lecture::what_if()} onclick={act(what_if)} /> }
+            if is_logs { <Button test_id="edit-logs" label={texts::what_if::edit()} onclick={store.on_click(SessionCommand::Table(TableCommand::EditLogs))} /> }
             if is_sequence { <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} /> }
             <InspectionButtons />
             <Hidden shows_all={props.shows_all} on_show={props.on_show.clone()} />

@@ -14,6 +14,7 @@ use crate::ui::rules::RulesPanel;
 use crate::ui::scenes::ScenePanel;
 use crate::ui::tables::{CatalogTable, ContentsTable, LogTable, ProgramOutput, Promises};
 use crate::ui::tasks::TaskPanel;
+use crate::ui::what_if::AnswersPanel;
 use crate::ui::widgets::use_lost_focus;
 use crate::words;
 
@@ -42,7 +43,9 @@ pub(crate) fn Panel() -> Html {
             quiz,
         )
     });
+    let is_editing = use_view(|view| view.edited_table().is_some());
     let content = match (quiz, scene, task) {
+        _ if is_editing => html! { <Tabs /> },
         (Some(quiz), Some(scene), _) => html! { <QuizPanel {quiz} {scene} /> },
         (None, Some(scene), _) => html! { <ScenePanel {scene} /> },
         (_, None, Some(task)) => html! { <TaskPanel {task} /> },
@@ -55,7 +58,12 @@ pub(crate) fn Panel() -> Html {
 #[component]
 fn Tabs() -> Html {
     let store = use_store();
-    let (system, selected) = use_view(|view| (view.setup.system, view.tab));
+    let (system, selected) = use_view(|view| {
+        (
+            view.setup.system,
+            view.edited_table().map_or(view.tab, |_| Tab::WhatIf),
+        )
+    });
     let has_result = use_view(|view| view.quiz.is_some());
     let is_covering = use_state_eq(|| has_result && browser::is_phone());
     // A student's program need not report its log.
@@ -95,6 +103,7 @@ fn Tabs() -> Html {
         button(Tab::Learn),
         button(Tab::Write),
         button(Tab::Rules),
+        button(Tab::WhatIf),
         details,
         button(Tab::Lab),
     ]
@@ -120,6 +129,7 @@ fn Tabs() -> Html {
         Tab::Write => html! { <WriteStory {written} /> },
         Tab::Tables => html! { <><CatalogTable /><Promises /></> },
         Tab::Rules => html! { <RulesPanel /> },
+        Tab::WhatIf => html! { <AnswersPanel /> },
         Tab::Streams => html! { <Streams /> },
         Tab::Events => html! { <Events /> },
         Tab::Lab => html! { <Lab /> },
@@ -130,7 +140,7 @@ fn Tabs() -> Html {
     });
     html! {
         <>
-            <Explanation />
+            if shown != Tab::WhatIf { <Explanation /> }
             { tab_list(&store, "tabs", &all, &on_click) }
             if is_detail { { tab_list(&store, "tabs inner", &inner.collect::<Vec<_>>(), &on_click) } }
             <div class="tab-content" role="tabpanel" aria-label={words::panel::tab(system, shown)}>{ content }</div>

@@ -33,6 +33,7 @@ pub(crate) mod situation;
 pub(crate) mod stage;
 pub(crate) mod systems;
 mod text;
+pub(crate) mod what_if;
 pub(crate) mod workloads;
 mod write_story;
 

@@ -22,6 +22,7 @@ pub(crate) fn tab(system: SystemId, tab: Tab) -> &'static str {
         Tab::Streams => texts::panel::watches(),
         Tab::Events => texts::panel::events(),
         Tab::Rules => texts::views::rules(),
+        Tab::WhatIf => texts::what_if::tab(),
         Tab::Lab => texts::panel::lab(),
     }
 }

@@ -10,6 +10,7 @@ use crate::session::command::SessionCommand;
 use crate::session::view::{SceneView, View};
 
 use super::Store;
+use super::tables::table_fragment;
 
 impl Store {
     /// Connects to the process that serves the page, if it lets phones vote.
@@ -114,6 +115,9 @@ impl Store {
 
     /// The fragment of an address with the run up to the present pause of the scene, without the rest of it.
     pub(crate) fn run_so_far(&self) -> Option<String> {
+        if let Some(table) = table_fragment(&self.view()) {
+            return Some(table);
+        }
         let session = self.0.session.borrow();
         let scene = session.scripted()?;
         let (step, pause) = (&scene.played.steps[scene.pause().step], scene.pause());

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::scene::Picture;
 
 use crate::browser;
-use crate::model::{CommandError, Notice, PageView, Tab, Theme, Voice};
+use crate::model::{CommandError, Notice, PageView, Tab, TableMode, Theme, Voice};
 use crate::session::command::SessionCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
@@ -82,6 +82,7 @@ impl Store {
             SessionCommand::Guess(answer) => session().lesson.guess(answer),
             SessionCommand::LeaveScene => self.leave_scene(view)?,
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
+            SessionCommand::Table(table) => self.table(table, view)?,
             SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
             SessionCommand::Lecture(lecture) => self.lecture(lecture, view),
 
@@ -132,6 +133,7 @@ impl Store {
             SessionCommand::DismissNotice => view.notice = None,
             SessionCommand::ShowPage(page) => show_page(page, view),
             SessionCommand::ToggleBlank => view.blank = !view.blank,
+            SessionCommand::ShowTab(Tab::WhatIf) => self.open_editor(view),
             SessionCommand::ShowTab(tab) => show_tab(tab, view),
             SessionCommand::SetVoice(voice) => set_voice(voice, view),
             SessionCommand::SetTheme(theme) => set_theme(theme, view),
@@ -172,6 +174,7 @@ fn show_page(page: PageView, view: &mut View) {
 
 fn show_tab(tab: Tab, view: &mut View) {
     view.tab = tab;
+    view.table_mode = TableMode::Closed;
     browser::store(TAB_KEY, tab.test_id());
 }
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Behaviour;
 use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{self, LinkError, Start, link};
+use glassraft_core::share::{self, LinkError, Start, TableStart, link};
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::Recording;
 use glassraft_core::world::{Setup, SystemId};
@@ -34,7 +34,8 @@ pub(super) fn initial_session(
     let address = browser::fragment();
     let (fragment, page) = PageView::split(&address);
     let side_by_side = side_by_side(fragment);
-    let fragment = if side_by_side.is_some() || served_file().is_some() {
+    let has_table = TableStart::text_in(fragment).is_some();
+    let fragment = if side_by_side.is_some() || served_file().is_some() || has_table {
         ""
     } else {
         fragment

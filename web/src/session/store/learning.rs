@@ -112,6 +112,10 @@ impl Store {
 
     /// Ends the scene. The result of a quiz is shown in its place.
     pub(super) fn leave_scene(&self, view: &mut View) -> Result<(), CommandError> {
+        if view.table_mode.is_lesson() {
+            self.open_editor(view);
+            return Ok(());
+        }
         if view.question().is_some() {
             view.tab = Tab::Learn;
             view.end_quiz();

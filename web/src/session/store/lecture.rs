@@ -62,7 +62,7 @@ impl Store {
         }
     }
 
-    fn keep_and_replace(&self, session: Session, id: Option<String>, view: &mut View) {
+    pub(super) fn keep_and_replace(&self, session: Session, id: Option<String>, view: &mut View) {
         self.save_now();
         let former_id = self.0.autosave.own_id();
         let former = self.replace_session(session, id, view);

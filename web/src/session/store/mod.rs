@@ -16,6 +16,7 @@ mod saving;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod still;
 mod studio;
+mod tables;
 
 pub(crate) use hooks::{use_branches, use_store, use_view};
 pub(crate) use language::{load_language, take_wanted_language};
@@ -32,7 +33,7 @@ use gloo::render::AnimationFrame;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
-use crate::model::{Day, PageView, PictureChoice, Speed, Tab, Theme, Voice};
+use crate::model::{Day, PageView, PictureChoice, Speed, Tab, TableMode, Theme, Voice};
 use crate::storage::{Autosave, SessionStorage, StartupState, stored_progress};
 use crate::texts;
 
@@ -41,6 +42,7 @@ use super::state::Session;
 use super::view::{ThrottledView, View};
 use address_bar::AddressBar;
 use initial::{InitialSession, initial_session};
+use tables::CoveredRun;
 
 /// How often the [`ThrottledView`] is renewed at most, in ms.
 const THROTTLE_MS: f64 = 100.0;
@@ -79,6 +81,7 @@ struct Inner {
     class: RefCell<Option<Connection>>,
     /// The session before the last clean start, and the id under which it is saved.
     former: RefCell<Option<(Session, Option<String>)>>,
+    covered_run: RefCell<Option<CoveredRun>>,
 }
 
 /// The link to a run.
@@ -124,6 +127,7 @@ impl Store {
             AddressBar::new(browser::fragment()),
             autosave,
         );
+        store.open_table_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
         store.listen_to_page();
         store.connect_class();
         store.schedule_frame();
@@ -146,6 +150,7 @@ impl Store {
             page_listeners: RefCell::default(),
             class: RefCell::default(),
             former: RefCell::default(),
+            covered_run: RefCell::default(),
         }))
     }
 
@@ -270,6 +275,8 @@ fn first_view(session: &Session) -> View {
         picture_choice: PictureChoice::default(),
         side_by_side: None,
         shows_verdicts: false,
+        table: None,
+        table_mode: TableMode::default(),
         tab: Tab::default(),
         blank: false,
         class: None,

@@ -11,7 +11,9 @@ use glassraft_core::trace::{RecordedAction, Recording};
 use glassraft_core::world::Setup;
 
 use crate::browser;
-use crate::model::{CommandError, FileError, Inspection, Notice, PageView, SessionToOpen, Tab};
+use crate::model::{
+    CommandError, FileError, Inspection, Notice, PageView, SessionToOpen, Tab, TableMode,
+};
 use crate::session::command::SessionCommand;
 use crate::session::state::Session;
 use crate::session::view::View;
@@ -93,7 +95,7 @@ impl Store {
         let address = browser::fragment();
         let (fragment, page) = PageView::split(&address);
         view.side_by_side = side_by_side(fragment);
-        if view.side_by_side.is_some() {
+        if view.side_by_side.is_some() || self.open_table_in_address(view) {
             view.page = page;
             return;
         }
@@ -207,6 +209,8 @@ impl Store {
         view.end_quiz();
         view.runs += 1;
         view.side_by_side = None;
+        view.table_mode = TableMode::Closed;
+        *self.0.covered_run.borrow_mut() = None;
         view.playing = true;
         view.notice = None;
         view.picture_choice.forget_lesson();

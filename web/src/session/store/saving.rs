@@ -10,6 +10,7 @@ use crate::session::state::Session;
 use crate::session::view::View;
 use crate::storage::Fingerprint;
 
+use super::tables::table_fragment;
 use super::{RunLink, Store};
 
 impl Session {
@@ -23,6 +24,12 @@ impl Store {
     /// Writes what is shown to the address: the run, or the scene. While it is paused, the link
     /// holds the moment.
     pub(super) fn update_address(&self, session: &Session, view: &View) {
+        if let Some(table) =
+            table_fragment(view).filter(|_| session.remote.is_none() && view.side_by_side.is_none())
+        {
+            self.0.exceeds_link.set(false);
+            return self.0.address_bar.set(view.page.add_to(&table));
+        }
         // The address of a live page opens the cluster again.
         let scene = view.side_by_side.as_ref();
         if (session.is_busy() && scene.is_none()) || session.remote.is_some() {
@@ -59,6 +66,9 @@ impl Store {
     /// The address that opens the shown moment in a view of the page. If it is too long for a link,
     /// this is the last one that was not.
     pub(crate) fn address_of_moment(&self, page: PageView) -> String {
+        if let Some(table) = table_fragment(&self.view()) {
+            return browser::address_with(&page.add_to(&table));
+        }
         let session = self.0.session.borrow();
         let moment = if session.is_busy() {
             None
@@ -103,11 +113,11 @@ impl Store {
     pub(crate) fn to_saved(&self, name: &str) -> (SessionSummary, share::Session) {
         let session = self.0.session.borrow().to_saved(name.to_owned());
         let view = self.view();
-        // Systems side by side have an address of their own.
-        let run = view
-            .side_by_side
-            .as_ref()
-            .and_then(|_| self.moment_fragment(&self.0.session.borrow()));
+        // Systems side by side and a table of logs have an address of their own.
+        let is_covered = view.side_by_side.is_some() || view.edited_table().is_some();
+        let run = is_covered
+            .then(|| self.moment_fragment(&self.0.session.borrow()))
+            .flatten();
         let fragment = run.unwrap_or_else(|| self.last_fragment());
         let summary = SessionSummary {
             fragment,

@@ -6,7 +6,7 @@ use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::model::{Item, Progress, Topic};
-use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
+use crate::session::{LearnCommand, SessionCommand, Store, TableCommand, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::words;
 
@@ -121,5 +121,13 @@ fn items(store: &Store, progress: &Progress, topic: Topic) -> Html {
             </li>
         }
     };
-    html! { <ol class="path-items">{ for topic.items().map(row) }</ol> }
+    // Most questions on these two topics begin with a table of logs.
+    let own_logs = matches!(topic, Topic::Elections | Topic::Failures).then(|| html! {
+        <li>
+            <button type="button" data-kind="table" data-testid="own-logs" onclick={store.on_click(SessionCommand::Table(TableCommand::Open))}>
+                <span class="title">{ texts::what_if::title() }</span><span class="detail">{ texts::what_if::tab() }</span>
+            </button>
+        </li>
+    });
+    html! { <ol class="path-items"><>{ for topic.items().map(row) }</>{ own_logs }</ol> }
 }

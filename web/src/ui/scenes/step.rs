@@ -160,6 +160,10 @@ fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) 
                 words::learn::next(next).to_owned(),
                 SessionCommand::Learn(LearnCommand::Open(next)),
             ),
+            None if store.view().table_mode.is_lesson() => (
+                texts::what_if::back().to_owned(),
+                SessionCommand::LeaveScene,
+            ),
             None => (
                 texts::learn::to_path().to_owned(),
                 SessionCommand::Learn(LearnCommand::ShowPath),

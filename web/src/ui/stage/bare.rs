@@ -7,9 +7,10 @@ use glassraft_core::world::SystemId;
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::session::use_view;
+use crate::session::{View, use_view};
 
 use super::ClusterPicture;
+use super::figure::voted_figure;
 use super::layout::Layout;
 use super::logs::LogsPicture;
 use super::measures::StageKind;
@@ -38,6 +39,10 @@ pub(crate) fn BarePicture(props: &BarePictureProps) -> Html {
         Layout::new(view.frame.nodes.len(), &sides, size, kind, has_catalogs)
     });
     let picture = use_view(|view| view.picture);
+    let voted = use_view(View::voted_table);
+    if let Some((draft, revealed)) = voted {
+        return voted_figure(&draft, revealed, size);
+    }
     match picture {
         Picture::Logs => html! { <LogsPicture {size} {kind} /> },
         Picture::Sequence => html! { <SequencePicture {size} {kind} /> },

@@ -9,6 +9,7 @@ mod client;
 mod column;
 mod content;
 mod ends;
+mod figure;
 mod first_click;
 mod front;
 mod geometry;
@@ -40,6 +41,7 @@ mod timer;
 mod vitals;
 
 pub(crate) use bare::BarePicture;
+pub(crate) use figure::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
 pub(crate) use measures::StageKind;
 pub(crate) use mesh::is_mesh;
 pub(crate) use messages::hidden_messages;
@@ -57,7 +59,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::{Size, use_size};
 use crate::model::{MenuTarget, PageView};
-use crate::session::{use_store, use_view};
+use crate::session::{View, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::{EntryId, EntryStatus};
 use crate::ui::menu::{Menu, OpenMenu};
@@ -71,6 +73,7 @@ use client::Clients;
 use column::{Columns, entry_below};
 use content::{Content, Fingerprint, lift};
 use ends::Ends;
+use figure::voted_figure;
 use front::Fronts;
 use inspector::Inspector;
 use labels::Labels;
@@ -183,14 +186,17 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         })
     };
     let (of, is_open) = (*opened).clone();
+    let voted = use_view(View::voted_table);
     let is_drawn = size.width > 0.0 && size.height > 0.0 && nodes > 0;
     html! {
         <section class="card stage" aria-label={texts::stage::label()}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
-            <Causes />
-            if !inert { <PictureSwitch place={switch} /> }
+            if voted.is_none() { <Causes /> }
+            if !inert && voted.is_none() { <PictureSwitch place={switch} /> }
             <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture} {inert} {onpointermove}>
-                if is_drawn && shown == Picture::Logs {
+                if let Some((draft, revealed)) = voted.filter(|_| is_drawn) {
+                    { voted_figure(&draft, revealed, size) }
+                } else if is_drawn && shown == Picture::Logs {
                     <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
                 } else if is_drawn && shown == Picture::Sequence {
                     <SequencePicture {size} {kind} shows_all={props.shows_all} is_usable=true />

@@ -53,7 +53,7 @@ fn area(sheet: &Sheet, column: &Column) -> Area {
     }
 }
 
-fn rect(class: &'static str, area: Area) -> Html {
+pub(in super::super) fn rect(class: &'static str, area: Area) -> Html {
     let corner = (area.height * 0.15).min(area.width * 0.2);
     html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(corner)} /> }
 }
@@ -71,7 +71,7 @@ fn ring(sheet: &Sheet, inner: Area) -> Html {
 }
 
 /// The box of an entry, or of a fold that ends with it, and its classes.
-pub(super) fn body(area: Area, is_synced: bool, is_struck: bool) -> Html {
+pub(in super::super) fn body(area: Area, is_synced: bool, is_struck: bool) -> Html {
     let inset = area.height * 0.1;
     let stroke = format!(
         "M{} {}L{} {}",

@@ -40,6 +40,8 @@ use super::measures::StageKind;
 use super::named::use_named;
 use super::shapes::hatch;
 
+pub(super) use cells::{body as cell_body, rect as cell_rect};
+
 use badge::{Badge, BadgeTimer};
 use network::Flights;
 use sheet::Sheet;

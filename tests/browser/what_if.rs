@@ -1,0 +1,118 @@
+//! The editor for a table of logs, its answers, and the lessons that it opens.
+
+use anyhow::{Result, ensure};
+
+use crate::keyboard::press;
+use crate::page::{Page, with_page};
+use crate::pause;
+use crate::viewports::{PHONE, resize};
+
+const FIELD: &str = "document.querySelector('[data-testid=table-text]')";
+
+/// Replaces the text of the field, key by key.
+fn type_table(page: &Page, text: &str) -> Result<()> {
+    page.session()
+        .run(&format!("{FIELD}.focus(); {FIELD}.select()"), &[])?;
+    text.chars()
+        .try_for_each(|key| press(page, &key.to_string()))
+}
+
+fn wait_for_table(page: &Page, text: &str) -> Result<()> {
+    page.wait_for(text, &format!("{FIELD}?.value === '{text}'"))
+        .map(drop)
+}
+
+#[test]
+fn a_typed_table_is_answered_and_played_while_the_run_waits() -> Result<()> {
+    with_page("what-if", "#nodes=3&seed=7", |page| {
+        page.leader_after(0)?;
+        pause(page)?;
+        let run = (page.event()?, page.node_states()?);
+        page.click("tab-what-if")?;
+        wait_for_table(page, "1122224 1113 11222 1 112222")?;
+        page.wait_for_text(
+            "table-headline",
+            "Entry 3 of term 2 is on three of five nodes",
+        )?;
+        page.wait_for_text("card-leaders", "n1, n2 and n5")?;
+        page.check_accessibility()?;
+
+        type_table(page, "124 12 12 1 13")?;
+        page.wait_for_text("row-5", "n2, n3 and n4 would vote for it")?;
+        page.wait_for(
+            "the address",
+            "location.hash.startsWith('#logs=124+12+12+1+13')",
+        )?;
+        press(page, "%")?;
+        page.wait_for_text("table-remarks", "column 15")?;
+        page.wait_for_text("card-survival", "Entry 1.")?;
+
+        // The digit, which would otherwise crash a node, becomes an entry.
+        page.click("place-4-1")?;
+        page.wait_for_text("table-headline", "Entry 1 of term 1 is certain")?;
+        press(page, "ArrowRight")?;
+        press(page, "3")?;
+        wait_for_table(page, "124 12 12 13 13")?;
+        page.click("undo-table")?;
+        wait_for_table(page, "124 12 12 1 13%")?;
+        page.click("undo-table")?;
+
+        page.click("place-3-3")?;
+        page.click("play-example")?;
+        page.wait_for_attribute("scene", "data-arrived", "true")?;
+        page.wait_for_text("explanation", "n2 wins term 5")?;
+        page.wait_for_attribute("node-2", "data-role", "leader")?;
+        page.click("leave-scene")?;
+        page.wait_for_text("card-entry", "Can entry 3 of term 2 be lost?")?;
+        page.click("leave-table")?;
+        page.wait_for(
+            "the run",
+            "location.hash.startsWith('#nodes=3') || location.hash.startsWith('#run=')",
+        )?;
+        ensure!(
+            run == (page.event()?, page.node_states()?),
+            "the run has changed"
+        );
+
+        page.click("tab-what-if")?;
+        page.click("start-table")?;
+        page.wait_for_attribute("node-1", "data-last", "7")?;
+        page.click("edit-logs")?;
+        page.wait_for_text("card-survival", "Entries 1 to 2.")
+    })
+}
+
+#[test]
+fn a_phone_opens_an_impossible_table_and_votes_on_it() -> Result<()> {
+    with_page(
+        "what-if-vote",
+        "#logs=1123+1223+11&answers=covered",
+        |page| {
+            resize(page, PHONE)?;
+            page.wait_for_text("table-headline", "What can happen from here?")?;
+            page.click("ask-class")?;
+            page.wait_for_attribute("table-figure", "aria-label", "1123 1223 11")?;
+            page.click("answer-2")?;
+            page.click("scene-next")?;
+            page.wait_for_attribute("answer-2", "data-right", "true")?;
+            page.wait_for(
+                "the marks",
+                "document.querySelector('.table-figure .offending') !== null",
+            )?;
+            page.click("scene-next")?;
+
+            page.click("reveal-reach")?;
+            page.wait_for_text("card-reach", "Log Matching")?;
+            page.wait_for_attribute("start-table", "disabled", "disabled")?;
+            page.click("place-1-0")?;
+            page.check_accessibility()?;
+            type_table(page, &format!("{0} {0} 1", "1".repeat(32)))?;
+            page.wait_for_text("card-reach", "Yes")?;
+            page.wait_for(
+                "no overflow",
+                "document.documentElement.scrollWidth <= innerWidth",
+            )
+            .map(drop)
+        },
+    )
+}

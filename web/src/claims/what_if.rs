@@ -1,0 +1,349 @@
+//! What the editor says of a table agrees with the core, and real nodes play the lessons that it writes.
+
+use std::collections::BTreeSet;
+
+use glassraft_core::logs::{Cell, Fate, Possibility, Survival, Table, Verdict};
+use glassraft_core::scene::SceneSource;
+use regex::Regex;
+
+use crate::model::{Answered, Asked, Figure, Ring, TableDraft, TableTopic};
+use crate::session::Store;
+use crate::words::what_if::{
+    Story, beside_row, cards, example_lesson, examples, headline, vote_lesson, vote_topics,
+};
+
+use super::seeds;
+
+/// The examples of the editor, some tables with settings, and random tables, of which half are arbitrary.
+fn drafts(random: u64) -> impl Iterator<Item = TableDraft> {
+    let own = [
+        "1",
+        "- - -",
+        "3 334 335; first index 10",
+        "112 11 1; n1 is down",
+        "[9,10] [9,10] [9]",
+    ];
+    let written = examples()
+        .into_iter()
+        .map(|(_, text)| text)
+        .chain(own)
+        .map(str::to_owned);
+    let generated = seeds(random).map(|seed| {
+        let generate = if seed % 2 == 0 {
+            Table::random
+        } else {
+            Table::arbitrary
+        };
+        generate(seed, [3, 4, 5, 7, 9][(seed % 5) as usize], 6).to_string()
+    });
+    written.chain(generated).map(|text| {
+        let draft = TableDraft::new(&text, 1);
+        assert_eq!(draft.error, None, "{text}");
+        draft
+    })
+}
+
+/// The numbers in a text, which include those of its nodes.
+fn numbers(text: &str) -> Vec<u64> {
+    text.split(|sign: char| !sign.is_ascii_digit())
+        .filter_map(|digits| digits.parse().ok())
+        .collect()
+}
+
+/// The numbers that a right answer about a topic names.
+fn right_numbers(answered: &Answered, topic: TableTopic) -> Vec<u64> {
+    let (answers, first) = (&answered.answers, answered.table.first_index());
+    if topic == TableTopic::Leaders {
+        let winners = answers
+            .candidates()
+            .iter()
+            .filter(|it| it.can_win() == Verdict::Yes);
+        return winners.map(|it| it.node().raft_id()).collect();
+    }
+    let last = answers.survival().map_or(0, |it| it.safe_prefix());
+    Vec::from_iter(
+        BTreeSet::from([first, last])
+            .into_iter()
+            .filter(|_| last >= first),
+    )
+}
+
+/// All questions that a click can ask.
+fn questions(answered: &Answered) -> Vec<Asked> {
+    let entries = answered
+        .cells()
+        .flat_map(|cell| [Asked::Loss(cell), Asked::Survival(cell)]);
+    let leaders = answered.table.nodes().map(Asked::Leader);
+    [Asked::History]
+        .into_iter()
+        .chain(leaders)
+        .chain(entries)
+        .collect()
+}
+
+/// The terms in a figure, by node.
+fn logs_in(figure: &Figure) -> Vec<Vec<u64>> {
+    let rows = figure.rows.iter();
+    rows.map(|row| {
+        row.entries
+            .iter()
+            .flatten()
+            .map(|entry| entry.term)
+            .collect()
+    })
+    .collect()
+}
+
+#[test]
+fn the_answers_and_marks_are_those_of_the_core() {
+    for draft in drafts(200) {
+        let (answered, text) = (&draft.answered, &draft.text);
+        let said: Vec<String> = cards(&draft)
+            .iter()
+            .map(|card| card.answer.text())
+            .collect();
+        let figure = Figure::of(answered, |_| true, None);
+        let mut offending = BTreeSet::new();
+        for row in &figure.rows {
+            for entry in row.entries.iter().flatten() {
+                let cell = Cell {
+                    node: row.node,
+                    index: entry.index,
+                };
+                assert_eq!(Some(entry.term), answered.table.term_at(cell), "{text}");
+                assert_eq!(
+                    entry.fate,
+                    answered.answers.survival().and_then(|it| it.fate(cell)),
+                    "{text}"
+                );
+                offending.extend((entry.ring == Some(Ring::Offending)).then_some(cell));
+            }
+        }
+        match answered.answers.possible() {
+            Possibility::No(violation) => {
+                assert!(
+                    said[0].starts_with("No: ") && said[1..].concat().is_empty(),
+                    "{text}: {said:?}"
+                );
+                let drawn = violation
+                    .cells()
+                    .iter()
+                    .filter(|cell| answered.table.term_at(**cell).is_some());
+                assert_eq!(offending, drawn.copied().collect(), "{text}");
+                continue;
+            }
+            Possibility::Yes(_) => assert!(said[0].starts_with("Yes"), "{text}: {said:?}"),
+            Possibility::Undecided { .. } => assert_eq!(said[0], "No history was found.", "{text}"),
+        }
+        assert!(offending.is_empty(), "{text}");
+        if !said[1].contains("depends") {
+            assert_eq!(
+                numbers(&said[1]),
+                right_numbers(answered, TableTopic::Leaders),
+                "{text}"
+            );
+        }
+        assert_eq!(
+            numbers(&said[2]),
+            right_numbers(answered, TableTopic::Survival),
+            "{text}"
+        );
+        for (candidate, row) in answered.answers.candidates().iter().zip(&figure.rows) {
+            assert_eq!(row.can_win, Some(candidate.can_win()), "{text}");
+            let beside = beside_row(answered, row.node).unwrap_or_default().text();
+            if beside.contains("would vote") {
+                let voters: Vec<u64> = candidate
+                    .voters()
+                    .iter()
+                    .map(|node| node.raft_id())
+                    .collect();
+                assert_eq!(numbers(&beside), voters, "{text}");
+                let has_majority = 2 * (voters.len() + 1) > figure.rows.len();
+                assert_eq!(
+                    has_majority,
+                    !beside.starts_with("only") && !beside.starts_with("nobody"),
+                    "{text}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn each_headline_holds_and_its_storyboard_ends_as_it_says() {
+    let on_majority = Regex::new(r"is on (\w+) of").expect("the pattern is valid");
+    let words = [
+        "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine",
+    ];
+    for draft in drafts(40).filter(|draft| !draft.answered.is_impossible()) {
+        let (answered, table) = (&draft.answered, draft.table());
+        for asked in questions(answered) {
+            let (said, context) = (
+                headline(answered, Some(asked)).text(),
+                format!("{table}: {asked:?}"),
+            );
+            let example = answered.example(asked);
+            let story = example.map(|it| Story::of(answered, asked, &it));
+            let end = story
+                .as_ref()
+                .and_then(|it| it.panels.last())
+                .map(|panel| &panel.figure);
+            match asked {
+                Asked::History => {
+                    for (row, log) in table
+                        .rows()
+                        .iter()
+                        .zip(end.map(logs_in).unwrap_or_default())
+                    {
+                        assert!(row.log().is_none_or(|known| known == log), "{context}");
+                    }
+                }
+                Asked::Leader(node) => {
+                    assert_eq!(
+                        said == format!("{node} can become leader."),
+                        end.is_some(),
+                        "{context}: {said}"
+                    );
+                    let caption = story.as_ref().map(|it| it.panels[0].caption.text());
+                    assert!(
+                        caption.is_none_or(|it| it.starts_with(&format!("{node} wins"))),
+                        "{context}"
+                    );
+                }
+                Asked::Loss(cell) | Asked::Survival(cell) => {
+                    let term = table.term_at(cell).expect("the cell has an entry");
+                    assert_eq!(numbers(&said), [cell.index, term], "{context}");
+                    let holders = |figure: &Figure| {
+                        figure
+                            .entries()
+                            .filter(|it| (it.index, it.term) == (cell.index, term))
+                            .count()
+                    };
+                    if let Some(found) = on_majority.captures(&said) {
+                        let count = holders(&Figure::of(answered, |_| false, None));
+                        assert!(
+                            *words[count] == found[1] && 2 * count > table.rows().len(),
+                            "{context}"
+                        );
+                    }
+                    let (is_loss, fate) = (asked == Asked::Loss(cell), answered.fate(cell));
+                    assert_eq!(
+                        said.contains("certain"),
+                        fate == Some(Fate::Certain),
+                        "{context}"
+                    );
+                    if answered.answers.survival().is_some_and(Survival::is_exact) {
+                        let excluded = said.contains(if is_loss { "certain" } else { "never" });
+                        let expected = if is_loss { 0 } else { table.rows().len() };
+                        assert_eq!(
+                            end.map(holders),
+                            (!excluded).then_some(expected),
+                            "{context}: {said}"
+                        );
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn covered_answers_leave_no_trace() {
+    for mut draft in drafts(20) {
+        draft.cover(TableTopic::ALL.to_vec());
+        let figure = Figure::of(&draft.answered, |topic| draft.shows(topic), None);
+        assert!(
+            figure
+                .entries()
+                .all(|entry| entry.fate.is_none() && entry.ring.is_none()),
+            "{}",
+            draft.text
+        );
+        assert!(
+            figure.rows.iter().all(|row| row.can_win.is_none()),
+            "{}",
+            draft.text
+        );
+        assert_eq!(
+            (draft.focus(), draft.example(), cards(&draft).len()),
+            (None, None, 3),
+            "{}",
+            draft.text
+        );
+    }
+}
+
+/// Playing a lesson checks its `expect` lines.
+#[test]
+fn real_nodes_end_with_the_last_table_of_the_storyboard() {
+    for draft in drafts(10) {
+        let answered = &draft.answered;
+        for asked in [Asked::History, answered.most_telling()] {
+            let Some(example) = answered.example(asked) else {
+                continue;
+            };
+            let lesson = example_lesson(answered, asked, &example);
+            println!("{lesson}");
+            let store = Store::still_lesson(SceneSource::Text(lesson));
+            let pauses = store
+                .view()
+                .throttled
+                .scene
+                .as_ref()
+                .map_or(0, |scene| scene.pauses.len());
+            store.show_still_pause(pauses - 1);
+            let view = store.view();
+            let logs = view.frame.nodes.iter().map(|node| {
+                let entries = (answered.table.first_index()..).map_while(|index| node.entry(index));
+                entries.map(|entry| entry.term()).collect()
+            });
+            let end = Story::of(answered, asked, &example).panels.pop();
+            assert_eq!(
+                end.map(|panel| logs_in(&panel.figure)),
+                Some(logs.collect()),
+                "{}",
+                draft.text
+            );
+        }
+    }
+}
+
+#[test]
+fn a_vote_has_one_right_answer_among_different_ones() {
+    for draft in drafts(10) {
+        let (answered, text) = (&draft.answered, &draft.text);
+        let topics = vote_topics(answered);
+        assert_eq!(
+            answered.is_impossible(),
+            topics == [TableTopic::Reach] && answered.answers.survival().is_none(),
+            "{text}"
+        );
+        if topics.is_empty() {
+            continue;
+        }
+        let lesson = vote_lesson(answered, &topics);
+        println!("{lesson}");
+        let view = Store::still_lesson(SceneSource::Text(lesson)).view();
+        let steps = &view
+            .throttled
+            .scene
+            .as_ref()
+            .expect("the lesson is open")
+            .played
+            .steps;
+        for (topic, step) in topics.iter().zip(steps) {
+            let question = step.question.as_ref().expect("each topic is a question");
+            let answers: Vec<String> = question.answers.iter().map(ToString::to_string).collect();
+            assert_eq!(
+                BTreeSet::from_iter(&answers).len(),
+                answers.len(),
+                "{text}: {answers:?}"
+            );
+            let right = &answers[question.right];
+            match topic {
+                TableTopic::Reach => assert_eq!(right == "No", answered.is_impossible(), "{text}"),
+                _ => assert_eq!(numbers(right), right_numbers(answered, *topic), "{text}"),
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+//! A table of logs as it is drawn, without a run: in the editor, in a storyboard, and while a class votes.
+
+use glassraft_core::base::{NodeId, Role};
+use glassraft_core::logs::{Cell, Fate, Possibility, Row, Verdict};
+
+use super::node::DisplayState;
+use super::table_draft::{Answered, TableTopic};
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Figure {
+    pub(crate) first_index: u64,
+    pub(crate) rows: Vec<FigureRow>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct FigureRow {
+    pub(crate) node: NodeId,
+    pub(crate) state: DisplayState,
+    /// `None` if the log is unknown.
+    pub(crate) entries: Option<Vec<FigureEntry>>,
+    /// Whether the node can become leader, if the figure tells.
+    pub(crate) can_win: Option<Verdict>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct FigureEntry {
+    pub(crate) index: u64,
+    pub(crate) term: u64,
+    /// Whether it is at or below the node's commitIndex.
+    pub(crate) is_committed: bool,
+    /// What becomes of it, if the figure tells.
+    pub(crate) fate: Option<Fate>,
+    pub(crate) ring: Option<Ring>,
+}
+
+/// Why an entry stands out.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Ring {
+    /// The text is about it.
+    Named,
+    /// It violates a property of Raft.
+    Offending,
+}
+
+impl Figure {
+    /// A table with the marks of the answers on some topics. All replicas of the entry in `named` stand out.
+    pub(crate) fn of(
+        answered: &Answered,
+        shows: impl Fn(TableTopic) -> bool,
+        named: Option<Cell>,
+    ) -> Self {
+        let table = &answered.table;
+        let violation = match answered.answers.possible() {
+            Possibility::No(violation) if shows(TableTopic::Reach) => Some(violation),
+            _ => None,
+        };
+        let ring = |cell: Cell| match violation {
+            Some(violation) if violation.cells().contains(&cell) => Some(Ring::Offending),
+            Some(violation) => violation.context().contains(&cell).then_some(Ring::Named),
+            None => named
+                .filter(|named| {
+                    named.index == cell.index && table.term_at(*named) == table.term_at(cell)
+                })
+                .map(|_| Ring::Named),
+        };
+        let row = |(node, row): (NodeId, &Row)| {
+            let entry = |(index, term): (u64, &u64)| FigureEntry {
+                index,
+                term: *term,
+                is_committed: row.commit().is_some_and(|commit| index <= commit),
+                fate: answered
+                    .fate(Cell { node, index })
+                    .filter(|_| shows(TableTopic::Survival)),
+                ring: ring(Cell { node, index }),
+            };
+            FigureRow {
+                node,
+                state: state_of(row.leads(), row.is_down()),
+                entries: row
+                    .log()
+                    .map(|log| (table.first_index()..).zip(log).map(entry).collect()),
+                can_win: answered
+                    .can_win(node)
+                    .filter(|_| shows(TableTopic::Leaders)),
+            }
+        };
+        Self {
+            first_index: table.first_index(),
+            rows: table.nodes().zip(table.rows()).map(row).collect(),
+        }
+    }
+
+    /// The number of entries in the longest log. An unknown log takes the room of one.
+    pub(crate) fn columns(&self) -> usize {
+        let lengths = self
+            .rows
+            .iter()
+            .map(|row| row.entries.as_ref().map_or(1, Vec::len));
+        lengths.max().unwrap_or(0)
+    }
+
+    /// The logs in words for a screen reader, node by node.
+    pub(crate) fn to_text(&self) -> String {
+        let row = |row: &FigureRow| {
+            let terms = row
+                .entries
+                .iter()
+                .flatten()
+                .map(|entry| format!(" {}", entry.term));
+            format!("{}:{}", row.node, terms.collect::<String>())
+        };
+        self.rows.iter().map(row).collect::<Vec<_>>().join("; ")
+    }
+
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &FigureEntry> {
+        self.rows
+            .iter()
+            .flat_map(|row| row.entries.iter().flatten())
+    }
+}
+
+/// The badge of a node in a figure.
+pub(crate) fn state_of(leads: bool, is_down: bool) -> DisplayState {
+    match (is_down, leads) {
+        (true, _) => DisplayState::Crashed,
+        (_, true) => DisplayState::Up(Role::Leader),
+        _ => DisplayState::Up(Role::Follower),
+    }
+}

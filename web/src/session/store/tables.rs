@@ -1,0 +1,200 @@
+//! The editor for a table of logs. It covers the run, and so do the lessons that it opens.
+
+use std::rc::Rc;
+
+use glassraft_core::console::current_table;
+use glassraft_core::scene::{Picture, SceneSource};
+use glassraft_core::share::{Position, Start, TableStart};
+
+use crate::browser;
+use crate::model::{
+    CommandError, FIRST_TABLE, Notice, PictureChoice, TableDraft, TableMode, TableTopic,
+};
+use crate::session::command::TableCommand;
+use crate::session::state::Session;
+use crate::session::view::View;
+use crate::session::work::SceneOpening;
+use crate::texts::told;
+use crate::words::what_if::{example_lesson, vote_lesson, vote_topics};
+
+use super::Store;
+
+/// The key in local storage for the text that was typed last.
+const TEXT_KEY: &str = "glassraft.table";
+
+/// The parameter of an address whose table opens with covered answers.
+const COVERED: &str = "&answers=covered";
+
+/// The run behind the editor, while a lesson about the table has its place.
+pub(super) struct CoveredRun {
+    session: Session,
+    /// The id under which it is saved.
+    id: Option<String>,
+    playing: bool,
+    picture_choice: PictureChoice,
+}
+
+impl Store {
+    pub(super) fn table(&self, command: TableCommand, view: &mut View) -> Result<(), CommandError> {
+        match command {
+            TableCommand::Open => self.open_editor(view),
+            TableCommand::Close => view.table_mode = TableMode::Closed,
+            TableCommand::EditLogs => match current_table(view.setup.system, &view.frame) {
+                Ok(table) => {
+                    self.open_editor(view);
+                    change(view, |draft| draft.edit(Ok(table)));
+                }
+                Err(reason) => view.notice = Some(Rc::new(Notice::Refused(told(&reason)))),
+            },
+            TableCommand::Type(text) => change(view, |draft| draft.type_text(text)),
+            TableCommand::Replace(text) => change(view, |draft| draft.replace(text)),
+            TableCommand::Edit(edited) => change(view, |draft| draft.edit(edited)),
+            TableCommand::Undo => change(view, TableDraft::undo),
+            TableCommand::Ask(asked) => draft_mut(view).asked = Some(asked),
+            TableCommand::Cover(topics) => draft_mut(view).cover(topics),
+            TableCommand::Vary(setting) => {
+                let draft = draft_mut(view);
+                draft.variants = draft.variants.with(setting);
+            }
+            TableCommand::Play => {
+                let draft = draft_mut(view);
+                if let Some((asked, example)) = draft.example() {
+                    let lesson = example_lesson(&draft.answered, asked, &example);
+                    self.open_table_lesson(lesson, TableMode::Example, view)?;
+                }
+            }
+            TableCommand::AskClass => self.ask_class(view)?,
+            TableCommand::Start => self.start_from_table(view)?,
+        }
+        Ok(())
+    }
+
+    /// Shows the editor. If a lesson about the table has the place of the run, the run returns behind it.
+    pub(super) fn open_editor(&self, view: &mut View) {
+        if let Some(covered) = self.0.covered_run.take() {
+            self.replace_session(covered.session, covered.id, view);
+            (view.playing, view.picture_choice) = (covered.playing, covered.picture_choice);
+        } else if view.table_mode.is_lesson() {
+            self.0.session.borrow_mut().lesson.leave_scene();
+        }
+        draft_mut(view);
+        view.table_mode = TableMode::Editing;
+        (view.side_by_side, view.prompt) = (None, None);
+    }
+
+    /// Opens the editor if the page's address has a table, and returns whether it has.
+    pub(super) fn open_table_in_address(&self, view: &mut View) -> bool {
+        let whole = browser::whole_fragment();
+        let address = whole.replace(COVERED, "");
+        let Some(text) = TableStart::text_in(&address) else {
+            return false;
+        };
+        self.open_editor(view);
+        let draft = draft_mut(view);
+        let start = TableStart::from_address(&address).and_then(Result::ok);
+        // After a reload, the text stays as it was typed.
+        if draft.error.is_some()
+            || start
+                .as_ref()
+                .is_none_or(|start| start.table() != draft.table())
+        {
+            draft.replace(text);
+        }
+        draft.variants = start.as_ref().map(TableStart::settings).unwrap_or_default();
+        draft.seed = start.as_ref().map_or(draft.seed, TableStart::seed);
+        draft.cover(if whole == address {
+            Vec::new()
+        } else {
+            TableTopic::ALL.to_vec()
+        });
+        true
+    }
+
+    fn ask_class(&self, view: &mut View) -> Result<(), CommandError> {
+        let draft = draft_mut(view);
+        draft.voted = vote_topics(&draft.answered);
+        let lesson = vote_lesson(&draft.answered, &draft.voted);
+        self.open_table_lesson(lesson, TableMode::Vote, view)?;
+        if view
+            .class
+            .as_ref()
+            .is_some_and(|class| class.address.is_none())
+        {
+            self.open_class(view);
+        }
+        Ok(())
+    }
+
+    fn open_table_lesson(
+        &self,
+        lesson: String,
+        mode: TableMode,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        let opened = Session::open_scene(SceneSource::Text(lesson), SceneOpening::Start)?;
+        self.save_now();
+        let (id, playing, picture_choice) =
+            (self.0.autosave.own_id(), view.playing, view.picture_choice);
+        let session = self.replace_session(opened, None, view);
+        // The cluster of a process goes on meanwhile, so its session cannot be kept.
+        self.0
+            .covered_run
+            .replace(session.remote.is_none().then_some(CoveredRun {
+                session,
+                id,
+                playing,
+                picture_choice,
+            }));
+        view.picture_choice.choose(None);
+        view.table_mode = mode;
+        Ok(())
+    }
+
+    fn start_from_table(&self, view: &mut View) -> Result<(), CommandError> {
+        let run = start_of(draft_mut(view))
+            .run()
+            .map_err(|error| CommandError::Line(told(error.wording())))?;
+        let loaded = Position {
+            events: run.trace().len(),
+            at: run.now(),
+        };
+        let session = Session::open(run.recording().clone(), Some(loaded))?;
+        self.keep_and_replace(session, None, view);
+        view.picture_choice.choose(Some(Picture::Logs));
+        view.playing = false;
+        Ok(())
+    }
+}
+
+/// The draft, which begins as the user left it on an earlier visit.
+fn draft_mut(view: &mut View) -> &mut TableDraft {
+    Rc::make_mut(view.table.get_or_insert_with(|| {
+        let stored = browser::stored(TEXT_KEY).filter(|text| !text.trim().is_empty());
+        Rc::new(TableDraft::new(
+            stored.as_deref().unwrap_or(FIRST_TABLE),
+            Start::default().seed,
+        ))
+    }))
+}
+
+/// Changes the text, and keeps it for the next visit.
+fn change(view: &mut View, change: impl FnOnce(&mut TableDraft)) {
+    let draft = draft_mut(view);
+    change(draft);
+    browser::store(TEXT_KEY, &draft.text);
+}
+
+fn start_of(draft: &TableDraft) -> TableStart {
+    TableStart::new(draft.table().clone(), draft.seed).with_settings(draft.variants)
+}
+
+/// The fragment of the address while the page shows the table. A vote is shared as its table with covered answers.
+pub(super) fn table_fragment(view: &View) -> Option<String> {
+    let draft = view.table.as_ref()?;
+    let is_covered = match view.table_mode {
+        TableMode::Closed | TableMode::Example => return None,
+        TableMode::Editing => !draft.covered.is_empty(),
+        TableMode::Vote => true,
+    };
+    Some(start_of(draft).to_fragment() + if is_covered { COVERED } else { "" })
+}

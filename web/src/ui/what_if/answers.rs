@@ -1,0 +1,79 @@
+//! The panel "What can happen from here?": a card for each question, and the buttons for a class.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::model::{Asked, TableDraft, TableTopic};
+use crate::session::{SessionCommand, Store, TableCommand, View, use_store, use_view};
+use crate::texts::what_if;
+use crate::ui::widgets::Button;
+use crate::words::{self, what_if::Card};
+
+use super::handout::PrintButton;
+
+#[component]
+pub(crate) fn AnswersPanel() -> Html {
+    let store = use_store();
+    let Some(draft) = use_view(View::edited_table) else {
+        return html! {};
+    };
+    let send = |command| store.on_click(SessionCommand::Table(command));
+    let shown = draft.example().map(|(asked, _)| asked);
+    let cards = words::what_if::cards(&draft);
+    let has_entries = draft.answered.longest() > 0 && !draft.answered.is_impossible()
+        || !draft.covered.is_empty();
+    let has_vote = !words::what_if::vote_topics(&draft.answered).is_empty();
+    let (label, covered) = if draft.covered.is_empty() {
+        (what_if::cover(), TableTopic::ALL.to_vec())
+    } else {
+        (what_if::reveal_all(), Vec::new())
+    };
+    html! {
+        <div class={classes!("table-answers", draft.error.is_some().then_some("stale"))} data-testid="table-answers">
+            <h2>{ what_if::heading() }</h2>
+            { for cards.iter().map(|card| draw_card(&store, &draft, card, shown)) }
+            <p class="note">if has_entries { { what_if::ask_entry() } }</p>
+            <div class="class-buttons">
+                <Button test_id="cover-answers" {label} onclick={send(TableCommand::Cover(covered))} />
+                <button type="button" data-testid="ask-class" disabled={!has_vote} onclick={send(TableCommand::AskClass)}>{ what_if::ask_class() }</button>
+                <PrintButton draft={Rc::clone(&draft)} />
+            </div>
+        </div>
+    }
+}
+
+/// `shown` is the question of the storyboard.
+fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked>) -> Html {
+    let send = |command| store.on_click(SessionCommand::Table(command));
+    let example = |(number, (label, asked)): (usize, &(String, Asked))| {
+        html! {
+            <button type="button" data-testid={format!("show-{}-{number}", card.id)} aria-pressed={(shown == Some(*asked)).to_string()}
+                title={matches!(asked, Asked::Leader(_)).then(what_if::show_how)} onclick={send(TableCommand::Ask(*asked))}>{ label }</button>
+        }
+    };
+    let is_shown = draft.shows(card.topic);
+    let others = draft
+        .covered
+        .iter()
+        .copied()
+        .filter(|topic| *topic != card.topic)
+        .collect();
+    html! {
+        <section key={card.id} class="answer-card" data-testid={format!("card-{}", card.id)}>
+            // A screen reader says the question again with each new answer.
+            <div aria-live="polite" aria-atomic="true">
+                <h3>{ card.question.text() }</h3>
+                if is_shown {
+                    <p class="verdict">{ card.answer.text() }</p>
+                    { for card.notes.iter().map(|note| html! { <p>{ note.text() }</p> }) }
+                }
+            </div>
+            if !is_shown {
+                <button type="button" class="reveal" data-testid={format!("reveal-{}", card.id)} onclick={send(TableCommand::Cover(others))}>{ what_if::reveal() }</button>
+            } else if !card.examples.is_empty() {
+                <div class="examples">{ for (1..).zip(&card.examples).map(example) }</div>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,278 @@
+//! The table as a grid of buttons, with a row for each node and beside it whether that node can become leader.
+//!
+//! The grid is a single stop for the Tab key, and the arrow keys move within it.
+
+use std::rc::Rc;
+
+use glassraft_core::logs::Verdict;
+use yew::prelude::*;
+
+use crate::browser::{self, Size, use_size};
+use crate::model::{Asked, Figure, FigureEntry, FigureRow, Ring, TableDraft};
+use crate::session::{SessionCommand, Store, TableCommand, use_store};
+use crate::texts::{self, phrase, what_if};
+use crate::ui::stage::{badge, entry_classes, verdict_sign};
+use crate::ui::widgets::px;
+use crate::words::{self, clipped};
+
+use super::cursor::Cursor;
+
+/// The room that the verdict and the voters need beside a row, in px.
+const VERDICT_PX: f64 = 350.0;
+
+/// The room of the indexes above the rows, and of a verdict that stands below its row, in px.
+const LINE_PX: f64 = 21.0;
+
+/// The limits of a cell's size, in px. A grid that does not fit then scrolls.
+const MIN_CELL_PX: f64 = 22.0;
+const MAX_CELL_PX: f64 = 56.0;
+
+/// The grid asks for at least this height for each row, in px. If the window lacks it, the editor scrolls.
+const MIN_ROW_PX: f64 = 30.0;
+
+/// Cells that a finger has to hit are at least this large, in px.
+const MIN_TOUCHED_PX: f64 = 34.0;
+
+/// The longest label of a node that is shown.
+const MAX_LABEL_CHARS: usize = 16;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct GridProps {
+    pub(super) draft: Rc<TableDraft>,
+    pub(super) figure: Rc<Figure>,
+    pub(super) cursor: Option<Cursor>,
+    pub(super) on_cursor: Callback<Option<Cursor>>,
+}
+
+/// The size of the cells, and where the verdicts stand.
+#[derive(Clone, Copy, PartialEq)]
+struct Measures {
+    width: f64,
+    height: f64,
+    /// The entries of the longest log, and the button that appends one.
+    columns: usize,
+    has_verdicts_beside: bool,
+    /// The height that the whole grid asks for.
+    least_height: f64,
+}
+
+impl Measures {
+    fn of(figure: &Figure, room: Size, scrolls_page: bool) -> Self {
+        let (columns, rows) = (figure.columns() + 1, figure.rows.len() as f64);
+        // The badge takes a little more than a column.
+        let across = |free: f64| free / (columns as f64 + 1.3);
+        let has_verdicts_beside = across(room.width - VERDICT_PX) >= MIN_TOUCHED_PX;
+        let (free, below) = if has_verdicts_beside {
+            (room.width - VERDICT_PX, 0.0)
+        } else {
+            (room.width, LINE_PX)
+        };
+        let (least, down) = if scrolls_page {
+            (MIN_TOUCHED_PX, MAX_CELL_PX)
+        } else {
+            (MIN_CELL_PX, (room.height - LINE_PX) / rows - below)
+        };
+        let width = across(free)
+            .min(down * 1.25)
+            .clamp(least, MAX_CELL_PX)
+            .floor();
+        Self {
+            width,
+            height: down
+                .min(width * 1.1)
+                .clamp(least, MAX_CELL_PX - 4.0)
+                .floor(),
+            columns,
+            has_verdicts_beside,
+            least_height: LINE_PX + rows * (MIN_ROW_PX + below) + 1.0,
+        }
+    }
+}
+
+#[component]
+pub(super) fn Grid(props: &GridProps) -> Html {
+    let (store, room) = (use_store(), use_node_ref());
+    let figure = &props.figure;
+    let measures = Measures::of(figure, use_size(&room), browser::is_single_column());
+    use_effect_with((measures, room.clone()), |(measures, room)| {
+        browser::set_style(room, "--cell-width", &format!("{}px", px(measures.width)));
+        browser::set_style(room, "--cell-height", &format!("{}px", px(measures.height)));
+        browser::set_style(
+            room,
+            "--least-height",
+            &format!("{}px", px(measures.least_height)),
+        );
+        browser::set_style(room, "--columns", &measures.columns.to_string());
+    });
+    // The button that has the focus can disappear with the next rendering, and the next one may not exist yet.
+    let follows = use_mut_ref(|| false);
+    let (wanted, cursor) = (Rc::clone(&follows), props.cursor);
+    use_effect(move || {
+        if let Some(cursor) = cursor.filter(|_| wanted.take()) {
+            browser::focus_named(&cursor.test_id());
+        }
+    });
+    let rows = figure.rows.iter().map(|row| draw_row(&store, props, row));
+    let indexes = (figure.first_index..).take(measures.columns);
+    let has_verdicts = figure.rows.iter().any(|row| row.can_win.is_some());
+    let on_cursor = props.on_cursor.clone();
+    let onkeydown = on_key(
+        store.clone(),
+        props.cursor,
+        Callback::from(move |moved| {
+            follows.replace(true);
+            on_cursor.emit(moved);
+        }),
+    );
+    html! {
+        <div ref={room} class={classes!("table-grid", measures.has_verdicts_beside.then_some("wide"))} data-testid="table-grid"
+            role="group" aria-label={texts::logs_view::label()} {onkeydown}>
+            <div class="table-row indexes" aria-hidden="true">
+                <div class="places"><span class="badge" />{ for indexes.map(|index| html! { <span>{ index }</span> }) }</div>
+                if has_verdicts && measures.has_verdicts_beside { <p>{ what_if::leaders() }</p> }
+            </div>
+            { for rows }
+        </div>
+    }
+}
+
+fn on_key(
+    store: Store,
+    cursor: Option<Cursor>,
+    on_move: Callback<Option<Cursor>>,
+) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let (Some(draft), Some(cursor), key) = (store.view().edited_table(), cursor, event.key())
+        else {
+            return;
+        };
+        let has_modifier = event.ctrl_key() || event.meta_key();
+        let pressed = match key.as_str() {
+            "z" if has_modifier => Some((cursor, Some(TableCommand::Undo))),
+            _ if has_modifier || event.alt_key() => None,
+            _ => cursor.press(draft.table(), &key).map(|(moved, edited)| {
+                (
+                    moved,
+                    edited
+                        .map(TableCommand::Edit)
+                        .or_else(|| question(&draft, moved)),
+                )
+            }),
+        };
+        if let Some((moved, command)) = pressed {
+            event.prevent_default();
+            on_move.emit(Some(moved));
+            if let Some(command) = command {
+                store.send(SessionCommand::Table(command));
+            }
+        }
+    })
+}
+
+/// Asks about the node or the entry at a place.
+fn question(draft: &TableDraft, cursor: Cursor) -> Option<TableCommand> {
+    let asked = match cursor.place {
+        0 => Asked::Leader(cursor.node),
+        _ => draft.answered.about(cursor.cell(draft.table())?),
+    };
+    Some(TableCommand::Ask(asked))
+}
+
+fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
+    let (draft, node) = (&props.draft, row.node);
+    let button = |place: usize, class: Classes, label: String, content: Html| {
+        let here = Cursor { node, place };
+        let is_stop = props
+            .cursor
+            .map_or(node.index() == 0 && place == 0, |cursor| cursor == here);
+        let (store, draft, on_cursor) = (store.clone(), Rc::clone(draft), props.on_cursor.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            // Safari does not focus a button that is clicked.
+            browser::focus_named(&here.test_id());
+            on_cursor.emit(Some(here));
+            let command = question(&draft, here)
+                .unwrap_or_else(|| TableCommand::Edit(here.append(draft.table())));
+            store.send(SessionCommand::Table(command));
+        });
+        html! {
+            <button type="button" class={classes!(class, (props.cursor == Some(here)).then_some("selected"))}
+                data-testid={here.test_id()} tabindex={if is_stop { "0" } else { "-1" }} aria-label={label}
+                {onclick} onfocus={props.on_cursor.reform(move |_| Some(here))}>{ content }</button>
+        }
+    };
+    let entries = row.entries.as_deref().unwrap_or_default();
+    let cells = (1..).zip(entries).map(|(place, entry)| {
+        let class = classes!(
+            "slot",
+            entry_classes(entry),
+            (entry.term > 99).then_some("long")
+        );
+        button(
+            place,
+            class,
+            spoken(row, entry),
+            html! { <i>{ entry.term }</i> },
+        )
+    });
+    let (end, sign) = if row.entries.is_some() {
+        ("append", "+")
+    } else {
+        ("unknown", "?")
+    };
+    let mut append = what_if::append(node).text();
+    if row.entries.is_none() {
+        append = texts::series([what_if::unknown().to_owned(), append]).text();
+    }
+    let shape =
+        html! { <svg viewBox="-28 -28 56 56" aria-hidden="true">{ badge(node, row.state) }</svg> };
+    let places = [button(
+        0,
+        classes!("badge"),
+        what_if::settings(node).text(),
+        shape,
+    )]
+    .into_iter()
+    .chain(cells)
+    .chain([button(
+        entries.len() + 1,
+        classes!("slot", end),
+        append,
+        html! { <i>{ sign }</i> },
+    )]);
+    let label = draft.labels.get(node.index()).cloned().flatten();
+    html! {
+        <div class="table-row" data-testid={format!("row-{}", node.number())}>
+            <div class="places">{ for places }</div>
+            <p>
+                if let Some(label) = label { <code>{ clipped(&label, MAX_LABEL_CHARS) }</code> }
+                { row.can_win.map(|can_win| verdict(draft, row, can_win)) }
+            </p>
+        </div>
+    }
+}
+
+fn verdict(draft: &TableDraft, row: &FigureRow, can_win: Verdict) -> Html {
+    let (class, sign) = verdict_sign(can_win);
+    let voters = words::what_if::beside_row(&draft.answered, row.node).unwrap_or_default();
+    html! {
+        <>
+            <span class="unseen">{ what_if::leaders() }{ " " }{ row.node.to_string() }{ ": " }</span>
+            <b class={classes!("verdict", class)}><span aria-hidden="true">{ sign }</span>{ " " }{ words::what_if::verdict(can_win) }</b>
+            { " " }<span>{ voters.text() }</span>
+        </>
+    }
+}
+
+/// What a screen reader says of an entry.
+fn spoken(row: &FigureRow, entry: &FigureEntry) -> String {
+    let name = phrase!(
+        what_if::Entry,
+        index = entry.index,
+        term = entry.term,
+        node = row.node
+    );
+    let fate = entry.fate.map(words::what_if::fate);
+    let offence =
+        (entry.ring == Some(Ring::Offending)).then(|| what_if::example_impossible().to_owned());
+    texts::series([name.text()].into_iter().chain(fate).chain(offence)).text()
+}

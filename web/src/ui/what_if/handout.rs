@@ -1,0 +1,78 @@
+//! The table on paper, with its answers and its storyboard. Covered answers leave room for the students' own.
+
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use gloo::utils::{body, window};
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::{Figure, TableDraft};
+use crate::texts::{self, what_if};
+use crate::ui::stage::figure_svg;
+use crate::ui::widgets::Button;
+use crate::words::{
+    self,
+    what_if::{Card, Story},
+};
+
+use super::legend::legend;
+use super::storyboard::Storyboard;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct PrintButtonProps {
+    pub(super) draft: Rc<TableDraft>,
+}
+
+/// The sheet exists only while it is printed, so typing does not have to keep it up to date.
+#[component]
+pub(super) fn PrintButton(props: &PrintButtonProps) -> Html {
+    let is_printing = use_state_eq(|| false);
+    let set = is_printing.setter();
+    use_effect_with(*is_printing, move |is_printing| {
+        let listener = EventListener::new(&window(), "afterprint", move |_| set.set(false));
+        if *is_printing {
+            browser::print();
+        }
+        move || drop(listener)
+    });
+    let printed = is_printing.then(|| create_portal(sheet(&props.draft), body().into()));
+    let onclick = Callback::from(move |_: MouseEvent| is_printing.set(true));
+    html! { <><Button test_id="print-table" label={texts::handout::print()} {onclick} />{ printed }</> }
+}
+
+fn sheet(draft: &TableDraft) -> Html {
+    let answered = &draft.answered;
+    let named = draft.focus().and_then(|asked| asked.cell());
+    let (figure, text) = (
+        Figure::of(answered, |topic| draft.shows(topic), named),
+        draft.table().to_string(),
+    );
+    let card = |card: &Card| {
+        html! {
+            <section class={classes!((!draft.shows(card.topic)).then_some("open"))}>
+                <h4>{ card.question.text() }</h4>
+                if draft.shows(card.topic) {
+                    <p>{ card.notes.iter().cloned().fold(card.answer.clone(), words::Phrase::then).text() }</p>
+                }
+            </section>
+        }
+    };
+    let story = draft
+        .example()
+        .map(|(asked, example)| Story::of(answered, asked, &example));
+    html! {
+        <div class="printed" data-testid="table-handout">
+            <div class="handout table-handout">
+                <header><h3>{ what_if::heading() }</h3><code>{ &text }</code></header>
+                <div class="picture">{ figure_svg(&figure, 0, None, &text) }</div>
+                { legend(&figure) }
+                { for words::what_if::cards(draft).iter().map(card) }
+                if let Some(story) = story {
+                    <h4>{ story.title.text() }</h4>
+                    <Storyboard panels={Rc::<[_]>::from(story.panels)} />
+                }
+            </div>
+        </div>
+    }
+}

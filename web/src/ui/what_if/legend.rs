@@ -1,0 +1,22 @@
+//! The legend of the marks in a table.
+
+use glassraft_core::logs::Fate;
+use yew::prelude::*;
+
+use crate::model::Figure;
+use crate::ui::stage::fate_class;
+use crate::words;
+
+/// Explains the marks that are in use.
+pub(super) fn legend(figure: &Figure) -> Html {
+    let all = [Fate::Certain, Fate::Depends, Fate::Doomed, Fate::Unknown];
+    let used = all
+        .into_iter()
+        .filter(|fate| figure.entries().any(|entry| entry.fate == Some(*fate)));
+    let item = |fate: Fate| {
+        html! {
+            <li><span class={classes!("slot", "uncommitted", fate_class(fate))}><i /></span>{ words::what_if::fate(fate) }</li>
+        }
+    };
+    html! { <ul class="table-legend" data-testid="table-legend" aria-hidden="true">{ for used.map(item) }</ul> }
+}

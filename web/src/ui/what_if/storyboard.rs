@@ -1,0 +1,34 @@
+//! A series of small tables with a caption each, like Figure 8 of the Raft paper.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::ui::stage::figure_svg;
+use crate::ui::widgets::phrase_html;
+use crate::words::what_if::StoryPanel;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct StoryboardProps {
+    pub(crate) panels: Rc<[StoryPanel]>,
+}
+
+/// All tables have the same columns, so that the eye can compare them.
+#[component]
+pub(crate) fn Storyboard(props: &StoryboardProps) -> Html {
+    let columns = props
+        .panels
+        .iter()
+        .map(|panel| panel.figure.columns())
+        .max();
+    let panel = |(number, panel): (usize, &StoryPanel)| {
+        let label = panel.figure.to_text();
+        html! {
+            <li>
+                <div class="picture">{ figure_svg(&panel.figure, columns.unwrap_or(0), None, &label) }</div>
+                <p><b>{ number }</b>{ " " }{ phrase_html(&panel.caption) }</p>
+            </li>
+        }
+    };
+    html! { <ol class="storyboard" data-testid="storyboard" tabindex="0">{ for (1..).zip(&*props.panels).map(panel) }</ol> }
+}

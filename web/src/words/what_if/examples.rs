@@ -1,0 +1,29 @@
+//! The tables that the editor offers.
+
+use crate::model::FIRST_TABLE;
+use crate::texts::what_if;
+
+/// Each table with its name. The first three are from Ongaro and Ousterhout, "In Search of an Understandable Consensus
+/// Algorithm" (2014).
+pub(crate) fn examples() -> [(String, &'static str); 8] {
+    let paper = |figure: &str| what_if::from_paper(figure).text();
+    [
+        (
+            paper("6"),
+            "11123333 11123 11123333 11 1112333; n1 leads term 3",
+        ),
+        (
+            paper("7"),
+            "1114455666 111445566 1114 11144556666 111445566677 1114444 11122233333; n1 leads term 8",
+        ),
+        (paper("8(c)"), "124 12 12 1 13; n1 leads term 4"),
+        (what_if::example_majority().to_owned(), FIRST_TABLE),
+        (what_if::example_longest().to_owned(), "111111 112 1122"),
+        (
+            what_if::example_two_leaders().to_owned(),
+            "1125 1125 114 13 11",
+        ),
+        (what_if::example_impossible().to_owned(), "1123 1223 11"),
+        (what_if::example_unknown().to_owned(), "1122 1122 112 ? ?"),
+    ]
+}

@@ -33,6 +33,7 @@ mod soak;
 mod streams;
 mod structure;
 mod systems;
+mod table_starts;
 mod tasks;
 mod time;
 mod translations;

@@ -133,7 +133,10 @@ fn these_lines_are_refused() {
         ("exec --nodes", "option '--nodes' needs a value"),
         ("exec --nodes x --nodes 3", "--nodes: `x' is not a number"),
         ("exec --nodes 16 --system redis", "nodes is 16"),
-        ("exec --system=", "--system: `' is not one of etcd, redis"),
+        (
+            "exec --system=",
+            "--system: `' is not one of etcd, raft, redis",
+        ),
         ("exec a b --help", "unexpected argument \"b\""),
         ("check -x", "invalid option '-x'; `glassraft check --help'"),
         ("lessn", "did you mean `lesson'?"),

@@ -2,6 +2,7 @@
 
 mod lab;
 mod members;
+mod paper;
 mod pasted;
 mod safety;
 mod transcript;

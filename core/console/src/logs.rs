@@ -58,7 +58,7 @@ pub fn current_table(system: SystemId, frame: &Frame) -> Result<Table, Wording> 
         ));
     }
     let first_index = first_index(frame)?;
-    let rows = frame.nodes.iter().map(|node| {
+    let plain = frame.nodes.iter().map(|node| {
         let log = terms_from(node, first_index)
             .into_iter()
             .flatten()
@@ -72,7 +72,7 @@ pub fn current_table(system: SystemId, frame: &Frame) -> Result<Table, Wording> 
     let table_of = |rows: &[Row]| {
         Table::of_rows(rows.to_vec(), first_index).map_err(|error| error.wording().clone())
     };
-    let mut rows: Vec<Row> = rows.collect();
+    let mut rows: Vec<Row> = plain.collect();
     // The default of a vote depends on the terms, so naming one setting can change the default of another.
     loop {
         let table = table_of(&rows)?;

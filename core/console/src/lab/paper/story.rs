@@ -78,8 +78,8 @@ pub(crate) fn replicate(args: &mut Arguments<'_>) -> LabResult {
     }
     let orders = peers
         .into_iter()
-        .map(|to| Order::Replicate { to, through, once });
-    let orders = orders.collect();
+        .map(|to| Order::Replicate { to, through, once })
+        .collect();
     Ok(LabCommand::Orders { node, orders })
 }
 

@@ -1,0 +1,240 @@
+//! The console's commands and conditions for the paper's Raft.
+
+use glassraft_core::base::Role;
+use glassraft_core::console::{self, BlockingConsole};
+use glassraft_core::logs::Table;
+use glassraft_core::share::TableStart;
+use glassraft_core::systems::raft::Setting;
+use glassraft_core::trace::NodeFrame;
+use glassraft_core::world::{Setup, SystemId};
+
+/// A console on a table, where nothing happens unless a line asks for it.
+fn manual(table: &str) -> BlockingConsole {
+    let start = TableStart::new(table.parse().unwrap(), 1);
+    let settings = start
+        .settings()
+        .with(Setting::Timers(false))
+        .with(Setting::Sending(false));
+    BlockingConsole::with_run(start.with_settings(settings).run().unwrap())
+}
+
+/// Runs lines that have to succeed, and returns what the last one printed.
+fn play(console: &mut BlockingConsole, lines: &str) -> String {
+    let mut printed = String::new();
+    for line in lines.lines().map(str::trim) {
+        let output = console.run_line(line).unwrap();
+        let inside = output
+            .strip_prefix(&format!("$ {line}\n"))
+            .and_then(|rest| rest.strip_suffix("[exit 0]\n"));
+        printed = inside.unwrap_or_else(|| panic!("{output}")).to_owned();
+    }
+    printed
+}
+
+fn assert_fails(console: &mut BlockingConsole, line: &str, reason: &str) {
+    let output = console.run_line(line).unwrap();
+    assert!(
+        output.contains(reason) && !output.ends_with("[exit 0]\n"),
+        "{output}"
+    );
+}
+
+/// The step from (c) to (d) in Figure 8 of the paper takes two commands, which report what the nodes decided.
+#[test]
+fn a_story_is_played_by_hand() {
+    let console = &mut manual("124 12 12 1 13; n1 is down");
+    assert_eq!(
+        play(console, "stand n4 asks n2 n3"),
+        "n4 has not won term 5; n2 and n3 refused\n"
+    );
+    let election = play(console, "stand n5 term 7 asks n2 n4");
+    assert_eq!(
+        election,
+        "n5 is the leader of term 7; n2 and n4 voted for it\n"
+    );
+    let first = play(console, "replicate n1 n2 once");
+    assert_eq!(
+        first,
+        "n1 has not answered\nn2 has the log 12, after one rejection\n"
+    );
+    play(
+        console,
+        "restart n1\nreplicate followers\nexpect logs = 13 13 13 13 13\nexpect commit = 0",
+    );
+    assert_eq!(play(console, "propose 2"), "n5 has the log 1377\n");
+    let partial = play(console, "replicate n5 > n1 n2 through 3");
+    assert!(
+        partial.ends_with("n2 has the log 137\nn5 has committed up to index 3\n"),
+        "{partial}"
+    );
+    play(
+        console,
+        "set manual off\nuntil quiet\nexpect log n4 = 1377\nexpect no property is violated",
+    );
+}
+
+/// A node answers a hand-made message by the rules, and fields that are left out come from the sender.
+#[test]
+fn a_node_answers_the_message_that_it_is_handed() {
+    let console = &mut manual("111 22 22; n3 leads term 3");
+    let refusal = play(console, "hand n1 AppendEntries leaderCommit 2");
+    let expected = "n1 receives AppendEntries from n3: term 3, prevLogIndex 2, prevLogTerm 2, entries -, leaderCommit 2\n\
+                    n1 answers: term 3, success false\n\
+                    n1 is a follower in term 3, has the log 111, and its commitIndex is 0\n";
+    assert_eq!(refusal, expected);
+    let repair = play(
+        console,
+        "hand n1 append-entries prev-log-index=0 entries=22 leaderId=n3",
+    );
+    assert!(
+        repair.contains("success true") && repair.contains("the log 22"),
+        "{repair}"
+    );
+    assert!(
+        play(console, "hand n2 RequestVote lastLogIndex 5 lastLogTerm 1")
+            .contains("term 4, voteGranted false")
+    );
+    assert!(
+        play(console, "hand n2 RequestVote from n1 term 4").contains("term 4, voteGranted true")
+    );
+}
+
+/// The settings change what nodes do, and `set` prints them.
+#[test]
+fn the_variants_can_be_switched_on() {
+    let console = &mut manual("4666 455 4 4 4");
+    play(
+        console,
+        "set no-op on fast-back-up on\nstand n1\nexpect log leader = 46667",
+    );
+    assert!(play(console, "set").starts_with("no-op on\nfast-back-up on\nmax-entries unlimited\n"));
+    assert!(play(console, "hand n2 AppendEntries prevLogIndex 3").contains("XTerm 5, XIndex 2"));
+}
+
+/// The commands that the other systems have work on the paper's Raft, too.
+#[test]
+fn the_usual_commands_work() {
+    let console = &mut BlockingConsole::new(Setup::of(SystemId::Raft), 3).unwrap();
+    assert!(play(console, "put a b").ends_with("OK\n"));
+    play(
+        console,
+        "until quiet\nexpect value a = b on all\npartition minority\nuntil leader changes\nheal",
+    );
+    play(
+        console,
+        "until leaders = 1\nkill leader\ncampaign followers\nuntil leader\nrestart all\nput a c\nuntil quiet",
+    );
+    play(
+        console,
+        "expect next-index n1 = 3\nexpect majority\nclients 2\nrun 1s\nclients off\nuntil quiet",
+    );
+    assert!(play(console, "show --progress").contains("matchIndex"));
+    assert!(play(console, "show").contains("commit"));
+    let help = play(console, "help");
+    assert!(
+        help.contains("replicate") && !help.contains("reconfigure"),
+        "{help}"
+    );
+    assert!(play(console, "help set").contains("fast-back-up"));
+    let completed = |line| console::complete(console.run().frame(), line);
+    assert_eq!(completed("set no"), ["set no-op "]);
+    assert_eq!(completed("hand n2 App"), ["hand n2 AppendEntries "]);
+}
+
+/// A mistake is explained, and changes nothing.
+#[test]
+fn mistakes_are_explained() {
+    let console = &mut manual("12 12 1; n1 leads term 2");
+    let actions = console.run().action_count();
+    for (line, reason) in [
+        ("stand n1", "`kill n1' and `restart n1' first"),
+        ("stand n2 term 2", "must be"),
+        ("stand n2 term 99999999999", "must be"),
+        ("propose n2", "n2 is not the leader"),
+        ("propose 65", "must be"),
+        ("replicate n1", "cannot replicate to itself"),
+        ("replicate n2 through 3", "has no entry 3"),
+        ("hand n2 Heartbeat", "is not AppendEntries or RequestVote"),
+        (
+            "hand n2 RequestVote entries 1",
+            "is not a field of this message",
+        ),
+        ("hand n2 AppendEntries entries 21", "must be"),
+        ("hand n2 AppendEntries term x", "a whole number for term"),
+        ("set n1 no-op on", "whole cluster"),
+        ("set no-op on pre-vote on", "is not a setting of Raft"),
+        ("set max-entries 0", "from 1 to 1000"),
+        ("expect logs = 12 1x 1", "`1x' is not a log"),
+        ("expect logs = 12 12", "the logs are 12 12 1"),
+        ("expect logs != 12 ? 1", "the logs are 12 12 1"),
+        ("expect log n3 = -", "the log of n3 is 1"),
+    ] {
+        assert_fails(console, line, reason);
+    }
+    assert_eq!(console.run().action_count(), actions);
+    play(
+        console,
+        "expect logs = [1,2] ? 1 and log n3 != 12 and logs = 2 2 - from 2",
+    );
+}
+
+/// The other systems say whose commands these are.
+#[test]
+fn other_systems_refuse_the_commands() {
+    for system in [SystemId::Etcd, SystemId::Redis] {
+        let console = &mut BlockingConsole::new(Setup::of(system), 1).unwrap();
+        for line in ["stand n1", "propose", "replicate n2", "hand n1 RequestVote"] {
+            assert_fails(console, line, "only with the system Raft");
+        }
+        match system {
+            SystemId::Etcd => assert_fails(console, "set no-op on", "only with the system Raft"),
+            _ => assert_fails(console, "show --logs", "Only Raft, etcd and Consul"),
+        }
+    }
+}
+
+/// A run that starts from the output of `show --logs` has the same nodes.
+#[test]
+fn the_current_logs_are_a_new_start() {
+    let story = "stand n1 asks n2 n3\npropose\nreplicate n2 n3\nstand n5 asks n4\nkill n3";
+    let writes = "etcdctl put a b\nkill followers\netcdctl put a c &\nrun 100ms";
+    let of = |system| BlockingConsole::new(Setup::of(system), 2).unwrap();
+    for (mut console, lines) in [
+        (manual("12 12 1 1 1"), story),
+        (of(SystemId::Etcd), writes),
+        (of(SystemId::Consul), "consul kv put a b"),
+    ] {
+        let table: Table = play(&mut console, &format!("{lines}\nshow --logs"))
+            .parse()
+            .unwrap();
+        let restarted = TableStart::new(table.clone(), 1).run().unwrap();
+        for (old, new) in console
+            .run()
+            .frame()
+            .nodes
+            .iter()
+            .zip(&restarted.frame().nodes)
+        {
+            let state = |node: &NodeFrame| {
+                let terms: Vec<u64> = node.log.iter().map(|entry| entry.term()).collect();
+                let running = node.role().map(|role| (role == Role::Leader, node.commit));
+                (terms, node.term, node.vote, running)
+            };
+            assert_eq!(state(old), state(new), "{} in {table}", old.node);
+        }
+    }
+    assert_eq!(
+        play(&mut manual("124 12 12 1 13"), "show --logs"),
+        "124 12 12 1 13\n"
+    );
+}
+
+/// Long logs begin at a later index as long as that hides only what all nodes have in common.
+#[test]
+fn long_logs_get_a_first_index() {
+    let console = &mut manual("- - -");
+    play(console, "stand n1\npropose 40\nreplicate n2");
+    assert_fails(console, "show --logs", "would have to begin at index 9");
+    let table: Table = play(console, "replicate n3\nshow --logs").parse().unwrap();
+    assert_eq!(table.first_index(), 9);
+}

@@ -1,0 +1,287 @@
+//! A table of logs as the start of an address, a lesson or a task, and examples as lessons on real nodes.
+
+use glassraft_core::console::current_table;
+use glassraft_core::logs::{Answers, Candidate, Cell, Effort, Example, Possibility, Table};
+use glassraft_core::scene::{BeatKind, Picture, Scene, SceneError, ScenePlayer, Story};
+use glassraft_core::share::{self, TableStart, link};
+use glassraft_core::systems::raft::{Setting, Settings};
+use glassraft_core::task::Task;
+use glassraft_core::trace::Run;
+use glassraft_core::world::SystemId;
+
+/// Tables from which no run can start, each with a part of the reason.
+const REFUSED: [(&str, &str); 4] = [
+    ("113 123 1", "differ at entry 2"),
+    ("1 1 1 1 1 1 1 1 1 1", "9"),
+    ("111111111111111111111111111111111 1 1", "32"),
+    ("12 1~ 1", "column"),
+];
+
+fn table(text: &str) -> Table {
+    text.parse().unwrap()
+}
+
+fn play(lesson: &str) -> Result<ScenePlayer, SceneError> {
+    let mut player = ScenePlayer::new(Scene::parse(lesson)?)?;
+    while !player.advance(|| false)? {}
+    Ok(player)
+}
+
+fn lesson(settings: &str, steps: &[&str]) -> String {
+    let parts = steps
+        .iter()
+        .map(|lines| format!("## Step\n\n```console\n{lines}\n```\n"));
+    format!(
+        "---\ntitle: A table\n{settings}\n---\n{}",
+        parts.collect::<String>()
+    )
+}
+
+fn task(settings: &str) -> String {
+    format!(
+        "---\ntitle: A table\n{settings}\n---\n## Decisive goal: Entry 2 is replaced\n\n```console\nlog n1 = 13\n```\n\
+         ## Why it worked\n\nThe log of n3 was more up-to-date.\n\n## Solution\n\n```console\nstand n3\nreplicate n1\n```\n"
+    )
+}
+
+/// The address of a start reads back, and opens a run whose first frame is the table.
+#[test]
+fn an_address_holds_a_table() {
+    let variants = Settings::default()
+        .with(Setting::NoOp(true))
+        .with(Setting::FastBackUp(true));
+    for text in [
+        "124 12 12 1 13; n1 leads term 4; n5 is down",
+        "- [9,10] [9,10]",
+    ] {
+        let start = TableStart::new(table(text), 7).with_settings(variants);
+        let address = format!("https://example.org/#{}&picture=logs", start.to_fragment());
+        assert_eq!(TableStart::from_address(&address), Some(Ok(start.clone())));
+        let run = Run::replay(&share::read(&address).unwrap()).unwrap();
+        assert_eq!(
+            current_table(SystemId::Raft, run.frame()).as_ref(),
+            Ok(start.table())
+        );
+        assert_eq!(run.frame().raft_settings(), variants);
+        assert_eq!(
+            share::read(&link::encode(run.recording()).unwrap()).as_ref(),
+            Ok(run.recording())
+        );
+    }
+}
+
+/// Addresses are read as people type them and as chats pass them on.
+#[test]
+fn an_address_is_read_tolerantly() {
+    let expected = TableStart::new(table("12 - ?"), 1);
+    for address in [
+        "#logs=12+-+?",
+        "logs=12 - ?",
+        "(http://localhost/#logs=12%20-%20%3F).",
+        "#system=raft&amp;seed=1&amp;logs=12%2B-%2B?",
+        "#logs=S1:+1+2%0AS2:+-%0AS3:+?&lang=de&nodes=3",
+    ] {
+        for text in [address, &link::fragment_of(address)] {
+            assert_eq!(
+                TableStart::from_address(text),
+                Some(Ok(expected.clone())),
+                "{text}"
+            );
+        }
+    }
+    assert_eq!(TableStart::from_address("#seed=1&picture=logs"), None);
+    for (rest, reason) in [
+        ("seed=x", "seed is `x'"),
+        ("system=etcd", "must be raft"),
+        ("nodes=5", "must be 3"),
+        ("no-op=1", "on or off"),
+        ("logs=1", "twice"),
+        ("x=1", "`x' is not one of"),
+    ] {
+        let error = TableStart::from_address(&format!("logs=1+1+1&{rest}"))
+            .unwrap()
+            .unwrap_err();
+        assert!(error.to_string().contains(reason), "{error}");
+    }
+}
+
+/// An impossible, oversized or unreadable table is refused everywhere, with the reason and the line.
+#[test]
+fn no_run_starts_from_a_bad_table() {
+    for (text, reason) in REFUSED {
+        let address = format!("#logs={text}");
+        assert!(share::read(&address).is_err(), "{text}");
+        let refusal = match TableStart::from_address(&address).unwrap() {
+            Ok(start) => start.run().unwrap_err().to_string(),
+            Err(error) => error.to_string(),
+        };
+        assert!(refusal.contains(reason), "{refusal}");
+        let setting = format!("logs: {text}");
+        let again = format!("again logs {text}\nexpect no leader");
+        for (error, line) in [
+            (
+                play(&lesson(&setting, &["expect no leader"])).unwrap_err(),
+                3,
+            ),
+            (
+                play(&lesson("system: raft", &["expect no leader", &again])).unwrap_err(),
+                13,
+            ),
+            (Task::parse(&task(&setting)).unwrap_err(), 3),
+        ] {
+            assert!(
+                error.line == line && error.reason.contains(reason),
+                "{error}"
+            );
+        }
+    }
+}
+
+/// A lesson starts from its table with its settings, and `again` can change both.
+#[test]
+fn a_lesson_starts_from_a_table() {
+    let source = lesson(
+        "settings: manual on\nlogs: |\n  S1: 1 2\n  S2: 1 2\n  S3: 1\nseed: 4",
+        &[
+            "expect logs = 12 12 1\nrun 10s\nexpect no leader\nstand n1\nexpect log n1 = 12",
+            "again no-op on\nstand n1\nexpect logs = 123 12 1",
+            "again logs 1 1 - - -; n2 leads term 2\nreplicate n5\nexpect logs = 1 1 - - 1",
+        ],
+    );
+    let scene = Scene::parse(&source).unwrap();
+    assert_eq!(
+        (scene.systems(), scene.picture(), scene.seed()),
+        (&[SystemId::Raft][..], Some(Picture::Logs), 4)
+    );
+    play(&source).unwrap();
+    for (settings, line, reason) in [
+        ("logs: 1 1 1\nsystem: etcd", 4, "only the system Raft"),
+        ("nodes: 5\nlogs: 1 1 1", 3, "the table has 3"),
+        ("logs:\n  S1: 1\n  S2: 1 ~", 5, "cannot be read"),
+        ("settings: no-op on", 3, "only with the system Raft"),
+        (
+            "logs: 1 1 1\nsettings: pre-vote on",
+            4,
+            "not a setting of Raft",
+        ),
+    ] {
+        let in_lesson = Scene::parse(&lesson(settings, &["expect no leader"])).unwrap_err();
+        for error in [in_lesson, Task::parse(&task(settings)).unwrap_err()] {
+            assert!(
+                error.line == line && error.reason.contains(reason),
+                "{error}"
+            );
+        }
+    }
+}
+
+/// A task starts from its table, and a student may give only the orders that it allows.
+#[test]
+fn a_task_starts_from_a_table() {
+    let settings = "logs: 12 1 13\nsettings: manual on";
+    let allowing = Task::parse(&task(&format!("{settings}\nallow: story"))).unwrap();
+    let solved = allowing.check().unwrap();
+    assert!(allowing.prepare_for(solved.run.recording()).is_ok());
+    let forged = "hand n1 AppendEntries from n3 prevLogIndex 1 entries 3\nexpect log n1 = 13";
+    assert!(allowing.attempt(forged).unwrap().judge.solved().is_none());
+    assert!(Task::parse(&task(settings)).unwrap().check().is_err());
+    let other = TableStart::new(table("13 1 13"), 1).recording().unwrap();
+    assert!(allowing.prepare_for(&other).is_err());
+}
+
+/// Every distinct example that the answers offer for a table.
+fn examples(table: &Table) -> Vec<Example> {
+    let answers = Answers::of(table);
+    let mut all: Vec<Example> = answers
+        .candidates()
+        .iter()
+        .filter_map(Candidate::example)
+        .collect();
+    if let Possibility::Yes(history) = answers.possible() {
+        all.push(history.example().clone());
+    }
+    for (node, row) in table.nodes().zip(table.rows()) {
+        for (index, _) in (table.first_index()..).zip(row.log().unwrap_or_default()) {
+            let (cell, survival) = (Cell { node, index }, answers.survival());
+            let loss = survival.and_then(|it| it.example_of_loss(cell));
+            for example in loss
+                .into_iter()
+                .chain(survival.and_then(|it| it.example_of_survival(cell)))
+            {
+                if !all.contains(&example) {
+                    all.push(example);
+                }
+            }
+        }
+    }
+    all
+}
+
+/// Plays an example as a lesson, whose `expect` lines compare the nodes with it.
+fn replay(table: &Table, example: &Example) -> Story {
+    let story = Story::of(example);
+    let source = story.lesson("Example", "", |beat| {
+        (format!("{:?}", beat.kind()), "A caption.".to_owned())
+    });
+    let player = play(&source).unwrap_or_else(|error| panic!("{table}: {error}\n{source}"));
+    assert_eq!(
+        player.observer().first_violation(),
+        None,
+        "{table}\n{source}"
+    );
+    if let Some(last) = example.rounds().last() {
+        let nodes = player.run().frame().nodes.iter();
+        let logs: Vec<Vec<u64>> = nodes
+            .map(|node| node.log.iter().map(|entry| entry.term()).collect())
+            .collect();
+        assert_eq!(logs, last.logs_after(), "{table}");
+    }
+    story
+}
+
+/// Real nodes play every history, election, loss and survival of generated tables.
+#[test]
+fn real_nodes_play_every_example() {
+    let mut count = 0;
+    for seed in 0..200 {
+        let (nodes, entries) = (1 + seed as usize % 7, 2 + seed as usize % 5);
+        let generated = match seed % 2 {
+            0 => Table::random(seed, nodes, entries),
+            _ => Table::arbitrary(seed, nodes, entries),
+        };
+        let last = generated.nodes().last().unwrap();
+        let varied = match seed % 11 {
+            0 if nodes > 1 => generated.with_log(last, None).unwrap(),
+            1 => table(&format!("{generated}; {last} is down")),
+            2 => table(&format!(
+                "{generated}; term {}",
+                generated.highest_term() + 2
+            )),
+            3 => generated.with_first_index(5).unwrap(),
+            _ => generated,
+        };
+        for example in examples(&varied) {
+            replay(&varied, &example);
+            count += 1;
+        }
+    }
+    assert!(count > 600, "{count}");
+}
+
+/// The largest examples still fit a lesson, because several rounds share a step.
+#[test]
+fn a_long_example_fits_a_lesson() {
+    let own = |node: u64| (0..32).map(|index| 1 + node + 3 * index).collect();
+    let logs = (0..9).map(|node| if node < 3 { own(node) } else { Vec::new() });
+    let branches = Table::of_logs(logs.collect()).unwrap();
+    let late = table("3 334 335; first index 200");
+    for (long, kind) in [(branches, BeatKind::Rounds), (late, BeatKind::Election)] {
+        let Possibility::Yes(history) = Answers::with_effort(&long, Effort::Thorough)
+            .possible()
+            .clone()
+        else {
+            panic!("{long} has a history");
+        };
+        assert_eq!(replay(&long, history.example()).beats()[0].kind(), kind);
+    }
+}

@@ -2,6 +2,7 @@
 
 use glassraft_core::console::current_table;
 use glassraft_core::logs::{Answers, Candidate, Cell, Effort, Example, Possibility, Table};
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::scene::{BeatKind, Picture, Scene, SceneError, ScenePlayer, Story};
 use glassraft_core::share::{self, TableStart, link};
 use glassraft_core::systems::raft::{Setting, Settings};
@@ -232,7 +233,7 @@ fn replay(table: &Table, example: &Example) -> Story {
     if let Some(last) = example.rounds().last() {
         let nodes = player.run().frame().nodes.iter();
         let logs: Vec<Vec<u64>> = nodes
-            .map(|node| node.log.iter().map(|entry| entry.term()).collect())
+            .map(|node| node.log.iter().map(LogEntry::term).collect())
             .collect();
         assert_eq!(logs, last.logs_after(), "{table}");
     }
@@ -243,8 +244,8 @@ fn replay(table: &Table, example: &Example) -> Story {
 #[test]
 fn real_nodes_play_every_example() {
     let mut count = 0;
-    for seed in 0..200 {
-        let (nodes, entries) = (1 + seed as usize % 7, 2 + seed as usize % 5);
+    for (seed, size) in (0..200).zip(0..) {
+        let (nodes, entries) = (1 + size % 7, 2 + size % 5);
         let generated = match seed % 2 {
             0 => Table::random(seed, nodes, entries),
             _ => Table::arbitrary(seed, nodes, entries),

@@ -3,6 +3,7 @@
 use glassraft_core::base::Role;
 use glassraft_core::console::{self, BlockingConsole};
 use glassraft_core::logs::Table;
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::share::TableStart;
 use glassraft_core::systems::raft::Setting;
 use glassraft_core::trace::NodeFrame;
@@ -216,7 +217,7 @@ fn the_current_logs_are_a_new_start() {
             .zip(&restarted.frame().nodes)
         {
             let state = |node: &NodeFrame| {
-                let terms: Vec<u64> = node.log.iter().map(|entry| entry.term()).collect();
+                let terms: Vec<u64> = node.log.iter().map(LogEntry::term).collect();
                 let running = node.role().map(|role| (role == Role::Leader, node.commit));
                 (terms, node.term, node.vote, running)
             };

@@ -26,9 +26,10 @@ pub fn complete(frame: &Frame, line: &str) -> Vec<String> {
     }
     let nodes = || frame.nodes.iter().map(|node| node.node.to_string());
     // A frame does not name its system, and only these two differ in what is worth offering.
-    let system = match frame.nodes.iter().any(|node| node.has_paper_raft()) {
-        true => SystemId::Raft,
-        false => SystemId::Etcd,
+    let system = if frame.nodes.iter().any(|node| node.has_paper_raft()) {
+        SystemId::Raft
+    } else {
+        SystemId::Etcd
     };
     let commands = || lab::names(system).map(str::to_owned);
     let mut words: Vec<String> = match typed.split_first() {

@@ -4,6 +4,7 @@ use std::fmt;
 
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
+use glassraft_base::NodeId;
 use glassraft_logs::{Table, TableError};
 use glassraft_raft::{Order, Setting, Settings};
 use glassraft_run::{Recording, Run};
@@ -101,7 +102,7 @@ impl TableStart {
     pub fn run(&self) -> Result<Run, TableError> {
         let load = Order::load(&self.table)?;
         let setup = Setup {
-            nodes: self.table.nodes().last().map_or(1, |node| node.number()),
+            nodes: self.table.nodes().last().map_or(1, NodeId::number),
             ..Setup::of(SystemId::Raft)
         };
         let mut run = Run::new(setup, self.seed).expect("a table has no more nodes than a cluster");
@@ -179,7 +180,7 @@ impl TableStart {
                 _ if OF_VIEW.contains(&name) => continue,
                 _ if seen.contains(&name) => return Err(format!("`{name}' occurs twice")),
                 "seed" => {
-                    self.seed = Start::parse_seed(value).map_err(|error| error.to_string())?
+                    self.seed = Start::parse_seed(value).map_err(|error| error.to_string())?;
                 }
                 "no-op" => self.settings = self.settings.with(Setting::NoOp(is_on()?)),
                 "fast-back-up" => self.settings = self.settings.with(Setting::FastBackUp(is_on()?)),

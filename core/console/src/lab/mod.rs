@@ -123,7 +123,7 @@ pub fn parse_settings_of(
             return Err(only_for_raft(name).message);
         } else if paper::is_setting(name) || systems == [SystemId::Raft] && !is_timing {
             let changes = paper::read_setting(args);
-            changes.map(|all| *settings = all.into_iter().fold(*settings, |sum, one| sum.with(one)))
+            changes.map(|all| *settings = all.into_iter().fold(*settings, Settings::with))
         } else {
             nodes::set_option(args, options)
         };

@@ -192,10 +192,11 @@ struct Teller {
 impl Teller {
     fn beats(&mut self, index: usize, round: &Round, is_last: bool) -> Vec<Beat> {
         let (leader, term, first_index) = (round.leader(), round.term(), self.first_index);
+        let hidden = usize::try_from(first_index - 1).unwrap_or(usize::MAX);
         let beat = |kind, deeds, logs: &[Vec<u64>]| {
             let shown = logs
                 .iter()
-                .map(|log| notation::log(log.get(first_index as usize - 1..).unwrap_or_default()));
+                .map(|log| notation::log(log.get(hidden..).unwrap_or_default()));
             Beat {
                 kind,
                 rounds: index..index + 1,
@@ -216,13 +217,9 @@ impl Teller {
         if round.appends() > 0 {
             let mut logs = round.logs_before().to_vec();
             logs[leader.index()].clone_from(own);
-            let batches = (0..round.appends()).step_by(MAX_PROPOSED as usize);
-            let lines = batches.map(|done| {
-                format!(
-                    "propose {leader} {}\n",
-                    (round.appends() - done).min(MAX_PROPOSED)
-                )
-            });
+            let batches = (0..round.appends().div_ceil(MAX_PROPOSED))
+                .map(|batch| (round.appends() - batch * MAX_PROPOSED).min(MAX_PROPOSED));
+            let lines = batches.map(|count| format!("propose {leader} {count}\n"));
             beats.push(beat(BeatKind::Append, lines.collect(), &logs));
         }
         if !round.copies().is_empty() {

@@ -98,9 +98,10 @@ impl Exchange {
             }
             _ => false,
         };
-        let (own, other) = match packet.kind.is_response() {
-            true => (packet.to, packet.from),
-            false => (packet.from, packet.to),
+        let (own, other) = if packet.kind.is_response() {
+            (packet.to, packet.from)
+        } else {
+            (packet.from, packet.to)
         };
         let is_own = belongs && own == self.node;
         self.peers

@@ -40,20 +40,23 @@ pub(crate) fn hand(args: &mut Arguments<'_>) -> LabResult {
         let is_append = is_named(word, "AppendEntries");
         (is_append || is_named(word, "RequestVote")).then_some(is_append)
     })?;
-    let (names, role) = match is_append {
-        true => (&APPEND_FIELDS[..], Role::Leader),
-        false => (&VOTE_FIELDS[..], Role::Candidate),
+    let (names, role) = if is_append {
+        (&APPEND_FIELDS[..], Role::Leader)
+    } else {
+        (&VOTE_FIELDS[..], Role::Candidate)
     };
     let fields = Fields::read(args, names)?;
-    let from = fields.from.or_else(|| usual_sender(frame, node, role));
-    let Some((sender, receiver)) = from.and_then(|id| frame.node(id)).zip(frame.node(node)) else {
+    let chosen = fields.from.or_else(|| usual_sender(frame, node, role));
+    let Some((sender, receiver)) = chosen.and_then(|id| frame.node(id)).zip(frame.node(node))
+    else {
         return Err(LabError::failed(
             "the cluster has no other node that could send the message",
         ));
     };
-    let request = match is_append {
-        true => fields.append_entries(sender, receiver),
-        false => fields.request_vote(sender, receiver),
+    let request = if is_append {
+        fields.append_entries(sender, receiver)
+    } else {
+        fields.request_vote(sender, receiver)
     };
     let from = sender.node;
     let orders = vec![Order::Hand { from, request }];

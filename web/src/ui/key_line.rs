@@ -3,6 +3,7 @@
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::browser;
@@ -10,7 +11,7 @@ use crate::model::Prompt;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, keys, lecture, quick_actions};
 use crate::ui::actions::paused_node;
-use crate::ui::widgets::{key_button, key_hint};
+use crate::ui::widgets::{key_button, key_hint, use_fit};
 
 /// How long the keys stay after the pointer has moved while the run plays, in ms.
 const KEYS_SHOWN_MS: u32 = 3_000;
@@ -42,9 +43,18 @@ fn use_is_asked() -> bool {
     *is_asked
 }
 
+/// Some languages need smaller letters than English for all keys to fit on the line.
+fn fit(line: &HtmlElement) {
+    let _stays_set = ["1", "0.93", "0.86", "0.8"].iter().any(|factor| {
+        let _never_fails = line.style().set_property("--fit", factor);
+        line.scroll_width() <= line.client_width()
+    });
+}
+
 /// The keys are shown at every pause, after a clean start, and for a while when they are asked for.
 #[component]
 pub(super) fn KeyLine() -> Html {
+    let line = use_fit(fit);
     let store = use_store();
     let (playing, has_scene, nodes) = use_view(|view| {
         let has_scene = view.throttled.scene.is_some();
@@ -102,5 +112,5 @@ pub(super) fn KeyLine() -> Html {
     } else {
         "keys"
     };
-    html! { <div class="key-line" data-testid={test_id}>{ content }</div> }
+    html! { <div ref={line} class="key-line" data-testid={test_id}>{ content }</div> }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
+use glassraft_core::base::{BrokenRules, NodeId};
 use glassraft_core::narration::recent_keys;
 use glassraft_core::world::SystemId;
 use yew::prelude::*;
@@ -35,8 +35,7 @@ pub(super) struct BadgesProps {
 pub(super) fn Badges(props: &BadgesProps) -> Html {
     let BadgesProps { sheet, terms } = props;
     let (voice, _) = use_view(|view| (view.voice, view.language));
-    let is_modified = use_view(|view| !view.frame.broken_rules(&view.setup.options).is_empty());
-    let modified = texts::stage::modified();
+    let broken_rules = use_view(|view| view.frame.broken_rules(&view.setup.options));
     let badges = sheet.lanes.iter().filter_map(|party| {
         let (y, key) = (sheet.y(*party)?, format!("{party:?}"));
         if let Party::Node(node) = *party {
@@ -57,11 +56,23 @@ pub(super) fn Badges(props: &BadgesProps) -> Html {
     });
     html! { <><g>{ for badges }</g><g class="first-terms" aria-hidden="true">{ for chips }</g>
         if sheet.shows_values() { <Values sheet={Rc::clone(sheet)} /> }
-        if is_modified {
-            <text class="modified" x={px(sheet.em * 0.5)} y={px(sheet.em * 0.75)} dy="0.36em" data-testid="modified"
-                font-size={px(sheet.em.min((sheet.left - sheet.em * 0.6) / (text_em(modified) * 1.1)))}>{ modified }</text>
-        }
+        { modified(sheet, broken_rules) }
     </> }
+}
+
+/// The notice in the corner above the names that the nodes break rules.
+fn modified(sheet: &Sheet, rules: BrokenRules) -> Option<Html> {
+    let more = if rules.iter().count() > 1 { " …" } else { "" };
+    let lines = [
+        format!("{}:", texts::stage::modified()),
+        format!("{}{more}", rules.iter().next()?.name()),
+    ];
+    let widest = lines.iter().map(|line| text_em(line)).fold(0.0, f64::max);
+    let font = (sheet.em * 0.75).min((sheet.left - sheet.em * 0.6) / (widest * 1.1));
+    let line = |(text, y): (String, f64)| html! { <text class="modified" x={px(sheet.em * 0.5)} y={px(font * y)}>{ text }</text> };
+    Some(
+        html! { <g data-testid="modified" font-size={px(font)}>{ for lines.into_iter().zip([1.1, 2.2]).map(line) }</g> },
+    )
 }
 
 #[derive(PartialEq, Properties)]

@@ -1,5 +1,6 @@
 //! Lays out the visible part of a chart. This takes time in proportion to what is visible.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use glassraft_core::base::Micros;
@@ -24,6 +25,10 @@ use super::wording::{self, Tone};
 
 /// The maximum number of arrows. The oldest are left out, and the legend says how many.
 const MAX_ARROWS: usize = 400;
+
+/// The maximum number of arrows that enter from the left on one link. A connection that waits behind a partition holds
+/// dozens of messages, whose arrows would merge into a wedge.
+const MAX_BACKLOG: usize = 3;
 
 /// The maximum number of notes that are offered a place. Those of the lowest rank are left out.
 const MAX_LABELS: usize = 48;
@@ -189,9 +194,10 @@ impl Drafter<'_> {
     }
 
     fn arrows(&mut self) {
-        let all: Vec<_> = self.chart.arrows(self.events.clone()).collect();
+        let mut all: Vec<_> = self.chart.arrows(self.events.clone()).collect();
+        let thinned = self.thin_backlogs(&mut all);
         let left_out = all.len().saturating_sub(MAX_ARROWS);
-        self.drawing.left_out = left_out;
+        self.drawing.left_out = thinned + left_out;
         // A step that begins with a message's arrival is about that message, and not about the replies.
         let ends_now = |arrow: &Arrow| arrow.end.is_some_and(|end| self.is_current(end));
         let is_arrival = |(sent, arrow): &(u64, &Arrow)| ends_now(arrow) && !self.is_current(*sent);
@@ -218,6 +224,31 @@ impl Drafter<'_> {
                 _ => self.drawing.lines.push(line),
             }
         }
+    }
+
+    /// Keeps only the newest arrow of each backlog, and returns how many others there were.
+    fn thin_backlogs(&self, arrows: &mut Vec<(u64, &Arrow)>) -> usize {
+        let enters = |sent: u64, arrow: &Arrow| {
+            let end = arrow.end.filter(|end| *end < self.excerpt.events);
+            let is_seen =
+                end.is_none_or(|end| self.x(end) > self.inner.start && !self.is_current(end));
+            is_seen && self.x(sent) < self.inner.start
+        };
+        let mut backlogs = BTreeMap::<_, usize>::new();
+        for (_, arrow) in arrows.iter().filter(|(sent, arrow)| enters(*sent, arrow)) {
+            *backlogs.entry((arrow.from, arrow.to)).or_default() += 1;
+        }
+        // A few messages under way are what any busy link has.
+        backlogs.retain(|_, count| *count > MAX_BACKLOG);
+        let before = arrows.len();
+        arrows.retain(|(sent, arrow)| {
+            let backlog = backlogs.get_mut(&(arrow.from, arrow.to));
+            backlog.filter(|_| enters(*sent, arrow)).is_none_or(|left| {
+                *left -= 1;
+                *left == 0
+            })
+        });
+        before - arrows.len()
     }
 
     fn line(&self, sent: u64, arrow: &Arrow) -> Option<Line> {

@@ -172,7 +172,7 @@ fn a_film_of_the_logs_view_states_the_rule_after_the_question() -> Result<()> {
         page.click("film-of-lesson")?;
         page.wait_for(
             "the steps",
-            "document.querySelectorAll('[data-testid=\"film-step\"] img').length == 8",
+            "document.querySelectorAll('[data-testid=\"film-step\"] img').length == 9",
         )?;
         let step = |number: usize| {
             let image =

@@ -23,7 +23,25 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
             format!("the step has no “{}”", attribute(card, "aria-label"))
         })?;
     }
+    check_deleted(stage, &step)?;
     check_compared(stage, &step)
+}
+
+/// A small struck cell stands for an entry that the node had before the step, and has no longer.
+fn check_deleted(stage: &Stage<'_>, step: &RaftStep) -> Result<(), String> {
+    let own = stage.peek(&format!("[data-row='{}'] .deleted", step.node.number()));
+    let all = stage.read(".deleted");
+    ensure(own.len() == all.len(), || {
+        "another node has deleted entries".to_owned()
+    })?;
+    all.into_iter().try_for_each(|cell| {
+        let index = attribute(cell, "data-at").parse().unwrap_or(0);
+        let [was, is] = [&step.before, &step.after]
+            .map(|node| node.entry(index).map(|entry| entry.term().to_string()));
+        ensure(was == texts(cell, ".former").pop() && was != is, || {
+            format!("entry {index} was not deleted")
+        })
+    })
 }
 
 fn shows(card: ElementRef<'_>, message: &RaftMessage) -> bool {

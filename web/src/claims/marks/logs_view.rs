@@ -181,7 +181,7 @@ fn check_log(
     node: &NodeFrame,
     columns: &[Column],
 ) -> Result<(), String> {
-    let mut chips = inside(row, ".chip").into_iter();
+    let mut chips = inside(row, ".chip:not(.deleted)").into_iter();
     for column in columns {
         let held: Vec<&LogEntry> = column
             .indexes

@@ -25,10 +25,11 @@ pub(crate) const SCREENS: [Screen; 3] = [
     screen("phone", StageKind::Page, 390.0, 444.0),
 ];
 
-/// The stages of a projector of 1280 × 720 above a question and beside a vote, of the phones that vote, of a phone above a
+/// The stages of a projector of 1280 × 720 above or beside a question and beside a vote, of the phones that vote, of a phone above a
 /// question, and of a handout.
-pub(crate) const SMALL_SCREENS: [Screen; 5] = [
+pub(crate) const SMALL_SCREENS: [Screen; 6] = [
     screen("question", StageKind::Projected, 1280.0, 275.0),
+    screen("beside a question", StageKind::Projected, 872.0, 430.0),
     screen("vote", StageKind::Page, 390.0, 290.0),
     screen("voting phone", StageKind::Page, 390.0, 320.0),
     screen("question on a phone", StageKind::Page, 390.0, 174.0),

@@ -11,7 +11,7 @@ use crate::words::fields::{self, Field, Fields};
 
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
-use super::heights::{CARD, CARD_GAP};
+use super::heights::Cards;
 use super::labels::BOLD;
 use super::sheet::Sheet;
 
@@ -57,10 +57,19 @@ impl Card {
         )
     }
 
+    fn title_em(&self) -> f64 {
+        text_em(self.message.name) * BOLD * 1.1 + SPACE_EM + text_em(&self.route())
+    }
+
     fn width_em(&self) -> f64 {
-        let title = text_em(self.message.name) * BOLD * 1.1 + SPACE_EM + text_em(&self.route());
         let fields: f64 = self.message.fields.iter().map(field_em).sum();
-        title.max(fields - SPACE_EM) + 2.0 * PADDING_EM
+        self.title_em().max(fields - SPACE_EM) + 2.0 * PADDING_EM
+    }
+
+    /// The width of everything on a single line.
+    fn line_em(&self) -> f64 {
+        let fields: f64 = self.message.fields.iter().map(pair_em).sum();
+        self.title_em() + fields + 2.0 * PADDING_EM
     }
 
     fn spoken(&self) -> String {
@@ -74,6 +83,15 @@ impl Card {
 
 fn field_em(field: &Field) -> f64 {
     text_em(field.name).max(text_em(&field.value) * VALUE_EM * BOLD) + SPACE_EM
+}
+
+/// The width of a value beside its name, and the space before them.
+fn pair_em(field: &Field) -> f64 {
+    SPACE_EM + name_em(field) + text_em(&field.value) * BOLD
+}
+
+fn name_em(field: &Field) -> f64 {
+    text_em(field.name) + SPACE_EM * 0.4
 }
 
 /// The message that the node has received, and what it sends back. Without the first, what it sends of its own accord.
@@ -110,27 +128,37 @@ fn cards(step: &RaftStep) -> Vec<Card> {
 }
 
 pub(super) fn draw(sheet: &Sheet) -> Html {
-    let Some(((room, is_stacked), step)) = sheet.heights.cards.zip(sheet.step.as_ref()) else {
+    let Some((place, step)) = sheet.heights.cards.zip(sheet.step.as_ref()) else {
         return html! { <g /> };
     };
+    let Cards {
+        first: room,
+        gap,
+        is_stacked,
+        is_slim,
+    } = place;
     let small = sheet.heights.small;
-    let (cards, gap, height) = (cards(step), small * CARD_GAP, small * CARD);
-    let widths = cards.iter().map(Card::width_em);
+    let cards = cards(step);
+    let widths = cards.iter().map(if is_slim {
+        Card::line_em
+    } else {
+        Card::width_em
+    });
     // The width of an em, if the cards fill their room.
     let em = if is_stacked {
         room.width / widths.fold(1.0, f64::max)
     } else {
         (room.width - gap) / widths.sum::<f64>().max(1.0)
     };
-    let mut area = Area { height, ..room };
-    let drawn = cards.iter().enumerate().map(|(place, card)| {
+    let mut area = room;
+    let drawn = cards.iter().enumerate().map(|(number, card)| {
         if !is_stacked {
             area.width = card.width_em() * em.min(small * MAX_STRETCH);
         }
-        let is_compared = place == 0 && !sheet.focus.compared.is_empty();
-        let html = draw_card(card, area, em.min(small), is_compared);
+        let is_compared = number == 0 && !sheet.focus.compared.is_empty();
+        let html = draw_card(card, area, em.min(small), (is_compared, is_slim));
         if is_stacked {
-            area.y += height + gap;
+            area.y += room.height + gap;
         } else {
             area.x += area.width + gap;
         }
@@ -139,19 +167,27 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
     html! { <g>{ for drawn }</g> }
 }
 
-fn draw_card(card: &Card, area: Area, font: f64, is_compared: bool) -> Html {
+fn draw_card(card: &Card, area: Area, font: f64, (is_compared, is_slim): (bool, bool)) -> Html {
     let Fields {
         name,
         fields,
         is_refusal,
     } = &card.message;
-    let line = |part: f64| px(area.y + area.height * part);
+    let line = |part: f64| px(area.y + area.height * if is_slim { 0.5 } else { part });
     let needed: f64 = fields.iter().map(field_em).sum();
     let em = ((area.width - (2.0 * PADDING_EM - SPACE_EM) * font) / needed).min(font * MAX_STRETCH);
     let mut left = area.x + PADDING_EM * font;
+    if is_slim {
+        left += (card.title_em() + SPACE_EM) * font;
+    }
     let drawn = fields.iter().map(|field| {
-        let x = px(left);
-        left += field_em(field) * em;
+        let (width, indent, value_em) = if is_slim {
+            (pair_em(field) * font, name_em(field) * font, 1.0)
+        } else {
+            (field_em(field) * em, 0.0, VALUE_EM)
+        };
+        let x = left;
+        left += width;
         let class = classes!(
             "given",
             "start",
@@ -160,15 +196,15 @@ fn draw_card(card: &Card, area: Area, font: f64, is_compared: bool) -> Html {
         );
         html! {
             <g data-name={field.name}>
-                <text class="field-name start" x={x.clone()} y={line(0.49)} dy="0.36em">{ field.name }</text>
-                <text {class} {x} y={line(0.77)} dy="0.36em" font-size={px(font * VALUE_EM)}>{ &field.value }</text>
+                <text class="field-name start" x={px(x)} y={line(0.49)} dy="0.36em">{ field.name }</text>
+                <text {class} x={px(x + indent)} y={line(0.77)} dy="0.36em" font-size={px(font * value_em)}>{ &field.value }</text>
             </g>
         }
     });
     html! {
         <g class={classes!("message-card", is_refusal.then_some("refusal"))} data-testid="message-card" role="img"
             aria-label={card.spoken()} font-size={px(font)}>
-            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(font * 0.7)} />
+            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px((font * 0.7).min(area.height * 0.25))} />
             <text class="start" x={px(area.x + PADDING_EM * font)} y={line(0.21)} dy="0.36em">
                 <tspan class="title" font-size={px(font * 1.1)}>{ *name }</tspan>
                 <tspan class="route" dx={px(font * SPACE_EM * 0.8)}>{ card.route() }</tspan>

@@ -37,9 +37,38 @@ pub(super) fn draw(sheet: &Sheet, node: &NodeFrame, on_entry: &Callback<EntryId>
             <>{ snapshot(sheet, node) }</>
             <g>{ for cells }</g>
             <g>{ for rings }</g>
+            { deleted(sheet, node) }
             { marks(sheet, node) }
         </g>
     }
+}
+
+/// The entries that the current step has deleted, as small struck cells above their former places.
+fn deleted(sheet: &Sheet, node: &NodeFrame) -> Html {
+    let step = sheet
+        .step
+        .as_ref()
+        .filter(|step| step.node == node.node && step.received().is_some());
+    let columns = sheet.columns.iter().filter(|column| !column.is_fold());
+    let cells = columns.filter_map(|column| {
+        let (step, index) = (step?, column.first);
+        let term = step.before.entry(index)?.term();
+        let is_kept = step.after.entry(index).is_some_and(|entry| entry.term() == term);
+        if is_kept || index < step.after.first_index {
+            return None;
+        }
+        let (below, font) = (area(sheet, column), sheet.log_font * 0.62);
+        let width = (font * (text_em(&term.to_string()) + 0.8)).min(below.width);
+        let small = Area { x: below.right() - width * 0.85, y: below.y - font * 0.7, width, height: font * 1.25 };
+        let middle = small.middle();
+        Some(html! {
+            <g key={index} class={classes!("chip", "deleted", "uncommitted", format!("term-{}", term % 8))} data-at={index.to_string()}>
+                { body(small, true, true) }
+                <text class="former" x={px(middle.x)} y={px(middle.y)} dy="0.36em" font-size={px(font)}>{ term }</text>
+            </g>
+        })
+    });
+    html! { <g>{ for cells }</g> }
 }
 
 fn area(sheet: &Sheet, column: &Column) -> Area {

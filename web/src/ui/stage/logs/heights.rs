@@ -12,17 +12,22 @@ use super::super::measures::{NARROW_PX, StageKind};
 const SHORT_HEADER: f64 = 1.7;
 const TALL_HEADER: f64 = 2.8;
 const LEGEND: f64 = 1.9;
-pub(super) const CARD: f64 = 4.7;
+const CARD: f64 = 4.7;
+
+/// The height of a card that has a single line.
+const SLIM_CARD: f64 = 1.7;
 
 /// The space around a card.
-pub(super) const CARD_GAP: f64 = 0.55;
+const CARD_GAP: f64 = 0.55;
+const SLIM_GAP: f64 = 0.2;
 
 /// From this width on, the header has two lines, and a message and its reply stand side by side.
 const TALL_HEADER_WIDTH: f64 = 36.0;
 const TWO_CARDS_WIDTH: f64 = 46.0;
 
-/// The card, and then the legend, are left out rather than make the rows lower than this.
+/// The cards shrink to a line each, and then they and the legend are left out, rather than make the rows lower than this.
 const ROW_WITH_CARD: f64 = 2.95;
+const ROW_WITH_SLIM_CARD: f64 = 2.05;
 const ROW_WITH_LEGEND: f64 = 2.6;
 
 /// The highest row, and its largest letters.
@@ -47,8 +52,18 @@ pub(super) struct Heights {
     pub(super) bottom: f64,
     /// The middle of the legend.
     pub(super) legend: Option<f64>,
-    /// The place of the cards, and whether one stands above the other.
-    pub(super) cards: Option<(Area, bool)>,
+    pub(super) cards: Option<Cards>,
+}
+
+/// The place of the cards of a message and its reply.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Cards {
+    /// The whole width, and the height of one card.
+    pub(super) first: Area,
+    pub(super) gap: f64,
+    /// Whether one stands above the other, and whether each has a single line.
+    pub(super) is_stacked: bool,
+    pub(super) is_slim: bool,
 }
 
 impl Heights {
@@ -80,30 +95,43 @@ impl Heights {
             } else {
                 SHORT_HEADER
             };
-        let is_stacked = size.width < TWO_CARDS_WIDTH * small;
-        let card = small * (CARD + CARD_GAP) * if is_stacked { 2.0 } else { 1.0 };
         let legend = small * LEGEND;
         let rows = nodes.max(1) as f64 + 0.05;
         let pitch_with = |below: f64| (size.height - header - below) / rows;
-        let has_card = wants_card && pitch_with(card + legend) >= ROW_WITH_CARD * small;
         let is_projected = kind == StageKind::Projected && !is_narrow;
-        let lowest = if is_projected && !wants_card {
-            ROW_WITH_CARD
+        let is_wide = size.width >= TWO_CARDS_WIDTH * small;
+        let whole = small * (CARD + CARD_GAP) * if is_wide { 1.0 } else { 2.0 };
+        let is_slim = pitch_with(whole + legend) < ROW_WITH_CARD * small;
+        let (height, gap, card) = if is_slim {
+            (SLIM_CARD, SLIM_GAP, small * (SLIM_CARD + SLIM_GAP) * 2.0)
         } else {
-            ROW_WITH_LEGEND
+            (CARD, CARD_GAP, whole)
         };
-        let has_legend = pitch_with(legend) >= lowest * small;
-        let below = if has_card { card } else { 0.0 } + if has_legend { legend } else { 0.0 };
+        // In a narrow picture, the letters of a single line are too small to be worth any height of the rows.
+        let is_worthwhile = if is_wide {
+            pitch_with(card) >= ROW_WITH_SLIM_CARD * small
+        } else {
+            !is_narrow && pitch_with(card + legend) >= ROW_WITH_LEGEND * small
+        };
+        let has_card = wants_card && (!is_slim || is_worthwhile);
+        let taken = if has_card { card } else { 0.0 };
+        let has_legend = pitch_with(taken + legend) >= ROW_WITH_LEGEND * small;
+        let below = taken + if has_legend { legend } else { 0.0 };
         let pitch = pitch_with(below).clamp(1.0, MAX_ROW * small);
         // Few rows stand a little above the middle of their room.
         let top = header + (pitch_with(below) - pitch).max(0.0) * rows * 0.3;
         let bottom = top + pitch * rows;
         let margin = if is_narrow { 4.0 } else { small * 1.2 };
-        let cards = Area {
-            x: margin,
-            y: (size.height - card).min(bottom + legend + small),
-            width: size.width - 2.0 * margin,
-            height: card - small * CARD_GAP,
+        let cards = Cards {
+            first: Area {
+                x: margin,
+                y: (size.height - card).min(bottom + legend + small),
+                width: size.width - 2.0 * margin,
+                height: small * height,
+            },
+            gap: small * gap,
+            is_stacked: is_slim || !is_wide,
+            is_slim,
         };
         let font = if is_projected {
             pitch * 0.46
@@ -120,7 +148,7 @@ impl Heights {
             pitch,
             bottom,
             legend: has_legend.then_some(bottom + legend * 0.45),
-            cards: has_card.then_some((cards, is_stacked)),
+            cards: has_card.then_some(cards),
         }
     }
 

@@ -65,8 +65,8 @@ impl Sheet {
         (size, kind): (Size, StageKind),
     ) -> Self {
         let frame = Fingerprint::frame(view);
-        // A class that votes should look at the logs.
-        let is_vote = is_asking && (kind == StageKind::Projected || size.width < NARROW_PX);
+        // A phone, or the picture beside a vote, has room only for the logs.
+        let is_vote = is_asking && size.width < NARROW_PX;
         let step = view.throttled.step.clone().filter(|_| !is_vote);
         let broken_rules = frame.broken_rules(&view.setup.options);
         let heights = Heights::new(

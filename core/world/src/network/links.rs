@@ -242,6 +242,7 @@ impl Links {
         self.links[index(from, to)].latency
     }
 
+    /// Whether this direction of the link is cut.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts[from.index()] >> to.index() & 1 == 1
     }

@@ -11,8 +11,8 @@ use glassraft_world::{
     Environment, EventKind, Node as _, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World,
 };
 
-use crate::PaperRaft;
 use crate::commands::{PROGRAM, parse, printed};
+use crate::name::PaperRaft;
 use crate::store::{Command, Proposal, Response};
 
 /// The maximum number of lines that wait until a command has ended.

@@ -20,6 +20,7 @@
 mod adjusted;
 mod client;
 mod commands;
+mod name;
 mod node;
 mod operator;
 mod order;
@@ -37,9 +38,7 @@ pub use store::{RaftContents, TABLE_KEYS};
 
 use glassraft_world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
 
-/// A cluster that runs the paper's Raft.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum PaperRaft {}
+use name::PaperRaft;
 
 /// Starts the cluster of a setup, and appends its first events to `events`.
 ///

@@ -8,9 +8,9 @@ use glassraft_base::{Clock, HaltReason, Micros, NodeId};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Node, PeerProgress};
 
-use crate::PaperRaft;
 use crate::adjusted::{Adjusted, Log, empty_log};
 use crate::client::ClientRequest;
+use crate::name::PaperRaft;
 use crate::order::LoadedNode;
 use crate::rpc::Rpc;
 use crate::server::{Host, Machine, Server};

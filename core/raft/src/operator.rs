@@ -8,7 +8,7 @@ use raft::eraftpb::Entry;
 use glassraft_base::{NodeId, TimerKind};
 use glassraft_world::{ActionError, Node as _, NodeEvent, World, ensure, ensure_valid};
 
-use crate::PaperRaft;
+use crate::name::PaperRaft;
 use crate::order::{LoadedNode, Order, Request};
 use crate::replication::Occasion;
 use crate::rpc::{Body, Rpc};

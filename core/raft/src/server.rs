@@ -14,9 +14,9 @@ use glassraft_world::{
     RandomStream, Setup,
 };
 
-use crate::PaperRaft;
 use crate::adjusted::{Adjusted, Log};
 use crate::client::{Answer, ClientRequest, Heard};
+use crate::name::PaperRaft;
 use crate::replication::{Occasion, Replication};
 use crate::rpc::{Body, Rpc};
 use crate::settings::Settings;

@@ -4,8 +4,8 @@ use glassraft_base::{Clock, NodeId};
 use glassraft_world::raft_log::EntryPool;
 use glassraft_world::{Action, ActionError, Parts, Setup, System, World, ensure_valid};
 
-use crate::PaperRaft;
 use crate::client::{self, Client, ClientRequest, Cluster, Heard, Timer};
+use crate::name::PaperRaft;
 use crate::node::RaftNode;
 use crate::operator;
 use crate::order::Order;

@@ -84,35 +84,32 @@ fn a_typed_table_is_answered_and_played_while_the_run_waits() -> Result<()> {
 
 #[test]
 fn a_phone_opens_an_impossible_table_and_votes_on_it() -> Result<()> {
-    with_page(
-        "what-if-vote",
-        "#logs=1123+1223+11&answers=covered",
-        |page| {
-            resize(page, PHONE)?;
-            page.wait_for_text("table-headline", "What can happen from here?")?;
-            page.click("ask-class")?;
-            page.wait_for_attribute("table-figure", "aria-label", "1123 1223 11")?;
-            page.click("answer-2")?;
-            page.click("scene-next")?;
-            page.wait_for_attribute("answer-2", "data-right", "true")?;
-            page.wait_for(
-                "the marks",
-                "document.querySelector('.table-figure .offending') !== null",
-            )?;
-            page.click("scene-next")?;
+    with_page("what-if-vote", "#seed=7", |page| {
+        resize(page, PHONE)?;
+        page.open("#logs=1123+1223+11&answers=covered")?;
+        page.wait_for_text("table-headline", "What can happen from here?")?;
+        page.click("ask-class")?;
+        page.wait_for_attribute("table-figure", "aria-label", "1123 1223 11")?;
+        page.click("answer-2")?;
+        page.click("scene-next")?;
+        page.wait_for_attribute("answer-2", "data-right", "true")?;
+        page.wait_for(
+            "the marks",
+            "document.querySelector('.table-figure .offending') !== null",
+        )?;
+        page.click("scene-next")?;
 
-            page.click("reveal-reach")?;
-            page.wait_for_text("card-reach", "Log Matching")?;
-            page.wait_for_attribute("start-table", "disabled", "disabled")?;
-            page.click("place-1-0")?;
-            page.check_accessibility()?;
-            type_table(page, &format!("{0} {0} 1", "1".repeat(32)))?;
-            page.wait_for_text("card-reach", "Yes")?;
-            page.wait_for(
-                "no overflow",
-                "document.documentElement.scrollWidth <= innerWidth",
-            )
-            .map(drop)
-        },
-    )
+        page.click("reveal-reach")?;
+        page.wait_for_text("card-reach", "Log Matching")?;
+        page.wait_for_attribute("start-table", "disabled", "disabled")?;
+        page.click("place-1-0")?;
+        page.check_accessibility()?;
+        type_table(page, &format!("{0} {0} 1", "1".repeat(32)))?;
+        page.wait_for_text("card-reach", "Yes")?;
+        page.wait_for(
+            "no overflow",
+            "document.documentElement.scrollWidth <= innerWidth",
+        )
+        .map(drop)
+    })
 }

@@ -95,6 +95,12 @@ impl HandMade {
     }
 }
 
+/// Whether an entry comes from a table or a hand-made message, so that its value only repeats its index and its term.
+pub(crate) fn is_made_up(entry: &LogEntry) -> bool {
+    let value = entry.as_command().and_then(|it| it.rsplit(' ').next());
+    value.is_some_and(|value| value == format!("{}.{}", entry.index(), entry.term()))
+}
+
 fn place(names: [&'static str; 2], node: &NodeFrame, index: u64) -> Vec<(&'static str, String)> {
     let term = node.entry(index).map_or(0, LogEntry::term);
     let values = [index, term].map(|value| value.to_string());

@@ -37,7 +37,7 @@ pub(crate) use file_error::{FileError, MAX_FILE_MIB};
 pub(crate) use film::{FilmFormat, FilmSubject, StepName};
 pub(crate) use form::{FormSubject, InputError};
 pub(crate) use form_field::FormField;
-pub(crate) use hand_made::{Call, HandMade};
+pub(crate) use hand_made::{Call, HandMade, is_made_up};
 pub(crate) use heartbeat::as_shown;
 pub(crate) use inspection::Inspection;
 pub(crate) use lecture::{Draft, DraftError, Prompt, WhatIf};

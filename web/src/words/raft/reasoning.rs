@@ -8,6 +8,7 @@ use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{NodeFrame, RaftStep};
 use glassraft_core::world::{MessageKind, Packet, Setup, SystemId};
 
+use crate::model::is_made_up;
 use crate::texts::{Phrase, list, phrase, raft_rules, width};
 use crate::words::shared::value;
 
@@ -196,9 +197,7 @@ pub(super) fn named_entries(node: &NodeFrame, indexes: &RangeInclusive<u64>) -> 
         let entry = node.entry(index)?;
         let subject = Subject::of_entry(entry);
         let bytes = subject.value().filter(|bytes| !bytes.is_empty())?;
-        // The value of an entry from a table only repeats its index and its term.
-        let is_made_up = bytes == format!("{index}.{}", entry.term()).as_bytes();
-        let is_plain = !matches!(subject, Subject::Object(_)) && !is_made_up;
+        let is_plain = !matches!(subject, Subject::Object(_)) && !is_made_up(entry);
         is_plain.then(|| value(bytes))
     });
     match written.collect::<Option<Vec<_>>>().map(list) {

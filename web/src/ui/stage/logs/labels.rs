@@ -4,6 +4,7 @@ use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::Frame;
 
+use crate::model::is_made_up;
 use crate::texts;
 use crate::ui::entries::value;
 
@@ -25,11 +26,13 @@ pub(super) const VALUE_EM: f64 = 0.9;
 /// How much wider bold letters are.
 pub(super) const BOLD: f64 = 1.13;
 
-/// The value that an entry writes, or else what it does. `None` for what Kubernetes writes for itself.
+/// The value that an entry writes, or else what it does. `None` for what Kubernetes writes for itself, and
+/// for the entries of a table unless a text names them.
 pub(super) fn label(frame: &Frame, entry: &LogEntry, named: &NamedEntries) -> Option<String> {
     match Subject::of_entry(entry) {
         Subject::Empty(_) => Some(texts::logs_view::no_op().to_owned()),
         subject if frame.is_background(&subject) => None,
+        _ if is_made_up(entry) && !named.values.contains(&value(entry, MAX_NAMED_CHARS)) => None,
         _ if named.indexes.contains(&entry.index()) => Some(value(entry, MAX_NAMED_CHARS)),
         _ => Some(value(entry, MAX_VALUE_CHARS)),
     }

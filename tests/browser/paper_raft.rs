@@ -52,7 +52,7 @@ fn manual_mode_is_in_sight_and_a_node_times_out_on_request() -> Result<()> {
         page.click("hand-time-out")?;
         page.wait_for_attribute("rules-step", "data-rule", "campaign")?;
         page.click("leave-manual-mode")?;
-        page.wait_for_text("rule-note", "no-op entry")?;
+        page.wait_for_text("picture", "no-op")?;
         ensure!(page.count("manual-mode")? == 0, "the line has gone");
         page.click("picture-cluster")?;
         page.leader_after(leader.term).map(drop)

@@ -91,7 +91,6 @@ fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
             let is_current = f.term() >= f.was.term;
             (is_current || f.is_paper()) && is_flag(is_current && (f.is(Kind::Snapshot) || matches))
         }
-        ("XLen", Kind::AppendResponse) => number()? == is.last_index(),
         ("XTerm", Kind::AppendResponse) => number()? == term_of(f.index())?,
         ("XIndex", Kind::AppendResponse) => {
             number() == (1..=f.index()).find(|it| term_of(*it) == term_of(f.index()))
@@ -108,7 +107,8 @@ fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
             number() == candidates.find(may_match)
         }
         ("hintTerm", Kind::AppendResponse) => number()? == term_of(message.reject_hint?.into())?,
-        ("lastLogIndex", Kind::VoteRequest | Kind::PreVoteRequest) => number()? == is.last_index(),
+        ("lastLogIndex", Kind::VoteRequest | Kind::PreVoteRequest)
+        | ("XLen", Kind::AppendResponse) => number()? == is.last_index(),
         ("lastLogTerm", Kind::VoteRequest | Kind::PreVoteRequest) => {
             number()? == term_of(is.last_index())?
         }

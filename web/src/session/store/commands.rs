@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_core::base::NodeId;
 use glassraft_core::scene::Picture;
 
 use crate::browser;
@@ -96,9 +97,7 @@ impl Store {
                 view.notice = None;
                 session().switch_branch(branch)?;
             }
-            SessionCommand::ShowBranchAt(branch, events) => {
-                session().show_branch_at(branch, events)?;
-            }
+            SessionCommand::ShowBranchAt(branch, at) => session().show_branch_at(branch, at)?,
             SessionCommand::RenameBranch(branch, name) => session().rename_branch(branch, &name)?,
             SessionCommand::DeleteBranch(branch) => session().delete_branch(branch)?,
             SessionCommand::UndeleteBranch => session().undelete_branch()?,
@@ -120,11 +119,7 @@ impl Store {
                 session().submit(node, line)?;
                 view.playing = true;
             }
-            SessionCommand::ExplainLine(node, line) => {
-                (view.prompt, view.tab) = (None, Tab::Rules);
-                view.picture_choice.choose(Some(Picture::Logs));
-                session().submit(node, line)?;
-            }
+            SessionCommand::ExplainLine(node, line) => explain(&mut session(), node, line, view)?,
             SessionCommand::TypeInput(id, line) => session().type_input(id, line.as_deref()),
             SessionCommand::StopCommand(id) => session().stop_command(id),
             SessionCommand::AddFile(name, bytes) => session().add_file(&name, bytes.to_vec())?,
@@ -153,6 +148,18 @@ fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandErro
         session.aim_at_next_pause();
     }
     Ok(())
+}
+
+/// Runs a line, and shows the logs and the rules, which explain the step that it causes.
+fn explain(
+    session: &mut Session,
+    node: NodeId,
+    line: String,
+    view: &mut View,
+) -> Result<(), CommandError> {
+    (view.prompt, view.tab) = (None, Tab::Rules);
+    view.picture_choice.choose(Some(Picture::Logs));
+    session.submit(node, line)
 }
 
 /// Whether a quiz waits for the student.

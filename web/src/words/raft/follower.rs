@@ -99,8 +99,8 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
         }
         None if walk.before.role() == Some(Role::Leader) => {
             walk.deciding = Some(Rule::NewerTerm);
-            let (term, current) = (packet.term, walk.before.term);
-            phrase!(raft_rules::StepsDown, node, from, term, current)
+            let (later, current) = (packet.term, walk.before.term);
+            phrase!(raft_rules::StepsDown, node, from, term = later, current)
         }
         None => phrase!(raft_rules::AcceptsEmpty, node, from, index),
     }

@@ -86,7 +86,7 @@ fn back_up(
         None => {}
         Some(_) if walk.is_paper() => walk.adds(fast_back_up(walk, from, term.into())),
         Some(_) if was_pipelining && !is_lost => walk.departs(raft_rules::note_fall_back()),
-        Some(index) => walk.departs(phrase!(raft_rules::NoteSkip, index, term)),
+        Some(hint) => walk.departs(phrase!(raft_rules::NoteSkip, index = hint, term)),
     }
     let lowered = after.next_index();
     Some(if walk.produced(MessageKind::Snapshot).is_some() {

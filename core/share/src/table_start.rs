@@ -17,7 +17,7 @@ use super::start::{Start, quoted};
 const ESCAPED: &AsciiSet = &CONTROLS.add(b'[').add(b']');
 
 /// The names of parameters that say how a run is shown, and not which run it is.
-const OF_VIEW: [&str; 4] = ["lang", "picture", "view", "at"];
+const OF_VIEW: [&str; 5] = ["lang", "picture", "view", "at", "answers"];
 
 /// The start of a run of the paper's Raft from a table of logs.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_core::logs::{Cell, Fate, Possibility, Survival, Table, Verdict};
+use glassraft_core::raft_log::LogEntry;
 use glassraft_core::scene::SceneSource;
 use regex::Regex;
 
@@ -60,7 +61,7 @@ fn right_numbers(answered: &Answered, topic: TableTopic) -> Vec<u64> {
             .filter(|it| it.can_win() == Verdict::Yes);
         return winners.map(|it| it.node().raft_id()).collect();
     }
-    let last = answers.survival().map_or(0, |it| it.safe_prefix());
+    let last = answers.survival().map_or(0, Survival::safe_prefix);
     Vec::from_iter(
         BTreeSet::from([first, last])
             .into_iter()
@@ -295,7 +296,7 @@ fn real_nodes_end_with_the_last_table_of_the_storyboard() {
             let view = store.view();
             let logs = view.frame.nodes.iter().map(|node| {
                 let entries = (answered.table.first_index()..).map_while(|index| node.entry(index));
-                entries.map(|entry| entry.term()).collect()
+                entries.map(LogEntry::term).collect()
             });
             let end = Story::of(answered, asked, &example).panels.pop();
             assert_eq!(

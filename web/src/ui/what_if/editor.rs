@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Figure, PageView, TableDraft};
+use crate::model::{Asked, Figure, PageView, TableDraft};
 use crate::session::{SessionCommand, TableCommand, use_store, use_view};
 use crate::texts::{self, what_if};
 use crate::ui::widgets::{Button, phrase_html};
@@ -57,7 +57,7 @@ pub(crate) fn TableEditor(props: &DraftProps) -> Html {
         use_callback((), move |moved: Option<Cursor>, ()| set.set(moved))
     };
     let focus = draft.focus();
-    let named = focus.and_then(|asked| asked.cell());
+    let named = focus.and_then(Asked::cell);
     let figure = Rc::new(Figure::of(
         &draft.answered,
         |topic| draft.shows(topic),

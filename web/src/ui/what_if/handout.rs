@@ -7,7 +7,7 @@ use gloo::utils::{body, window};
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Figure, TableDraft};
+use crate::model::{Asked, Figure, TableDraft};
 use crate::texts::{self, what_if};
 use crate::ui::stage::figure_svg;
 use crate::ui::widgets::Button;
@@ -43,7 +43,7 @@ pub(super) fn PrintButton(props: &PrintButtonProps) -> Html {
 
 fn sheet(draft: &TableDraft) -> Html {
     let answered = &draft.answered;
-    let named = draft.focus().and_then(|asked| asked.cell());
+    let named = draft.focus().and_then(Asked::cell);
     let (figure, text) = (
         Figure::of(answered, |topic| draft.shows(topic), named),
         draft.table().to_string(),

@@ -1,7 +1,7 @@
 //! An example as a series of small tables, each with its caption.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Example, Fate, Round};
+use glassraft_core::logs::{Example, Fate, Round, Row};
 
 use crate::model::{Answered, Asked, Figure, FigureEntry, FigureRow, Ring, state_of};
 use crate::texts::{Phrase, list, phrase, what_if};
@@ -169,10 +169,7 @@ fn figure(
         let shown = (1..).zip(log).filter(|(index, _)| *index >= first_index);
         FigureRow {
             node,
-            state: state_of(
-                node == leader,
-                start.row(node).is_some_and(|row| row.is_down()),
-            ),
+            state: state_of(node == leader, start.row(node).is_some_and(Row::is_down)),
             entries: Some(shown.map(entry).collect()),
             can_win: None,
         }

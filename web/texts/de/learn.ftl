@@ -46,6 +46,9 @@ elections = Wahlen
 # failures = When nodes fail
 failures = Ausfälle
 
+# figures = The paper's figures
+figures = Die Abbildungen des Papers
+
 # clients = Clients and reads
 clients = Clients
 

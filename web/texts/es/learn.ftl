@@ -46,6 +46,9 @@ elections = Elecciones
 # failures = When nodes fail
 failures = Fallos
 
+# figures = The paper's figures
+figures = Las figuras del artículo
+
 # clients = Clients and reads
 clients = Clientes
 

@@ -46,6 +46,9 @@ elections = Élections
 # failures = When nodes fail
 failures = Pannes
 
+# figures = The paper's figures
+figures = Les figures de l’article
+
 # clients = Clients and reads
 clients = Côté client
 

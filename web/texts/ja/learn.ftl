@@ -43,6 +43,9 @@ elections = 選挙
 # failures = When nodes fail
 failures = ノードの障害
 
+# figures = The paper's figures
+figures = 論文の図
+
 # clients = Clients and reads
 clients = クライアントと読み取り
 

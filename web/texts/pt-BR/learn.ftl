@@ -46,6 +46,9 @@ elections = Eleições
 # failures = When nodes fail
 failures = Falhas de nós
 
+# figures = The paper's figures
+figures = As figuras do artigo
+
 # clients = Clients and reads
 clients = Clientes
 

@@ -43,6 +43,9 @@ elections = 选举
 # failures = When nodes fail
 failures = 节点故障
 
+# figures = The paper's figures
+figures = 论文中的图
+
 # clients = Clients and reads
 clients = 客户端与读取
 

@@ -1,0 +1,363 @@
+# tab = What if
+tab = Was, wenn
+
+# title = Your own logs
+title = Deine eigenen Logs
+
+# heading = What can happen from here?
+heading = Wie kann es weitergehen?
+
+# edit = Edit the logs
+edit = Logs bearbeiten
+
+# leave = Back to the run
+leave = Zurück zum Lauf
+
+# back = Back to the table
+back = Zurück zur Tabelle
+
+# field = Table of logs
+field = Tabelle der Logs
+
+# hint = Each digit is an entry's term. You can also paste a table.
+hint = Jede Ziffer ist der Term eines Eintrags. Du kannst auch eine Tabelle einfügen.
+
+# stale = The grid shows the last table that could be read.
+stale = Das Raster zeigt die letzte lesbare Tabelle.
+
+# examples = Examples
+examples = Beispiele
+
+# random = Random
+random = Zufall
+
+# undo = Undo
+undo = Rückgängig
+
+# add-node = Add a node
+add-node = Neuer Knoten
+
+# start = Start the cluster here
+start = Cluster hier starten
+
+# no-start = No cluster can start from impossible logs.
+no-start = Mit unmöglichen Logs kann kein Cluster starten.
+
+# variants = Variants
+variants = Varianten
+
+# no-op = A new leader appends a no-op entry
+no-op = Ein neuer Leader hängt einen No-op-Eintrag an
+
+# fast-back-up = The leader backs up by whole terms
+fast-back-up = Der Leader geht um ganze Terms zurück
+
+# append = Append an entry to the log of { $node }
+append = Einen Eintrag an das Log von { $node } anhängen
+
+# settings = Settings of { $node }
+settings = Einstellungen von { $node }
+
+# entry = Entry { $index } of term { $term } on { $node }
+entry = Eintrag { $index } aus Term { $term } auf { $node }
+
+# term = Term
+term = Term
+
+# delete = Delete
+delete = Löschen
+
+# leads = leader
+leads = Leader
+
+# down = down
+down = aus
+
+# unknown = unknown log
+unknown = Log unbekannt
+
+# nobody = nobody
+nobody = niemand
+
+# first-index = First index
+first-index = Erster Index
+
+# remove-node = Remove the node
+remove-node = Knoten entfernen
+
+# from-paper = Figure { $figure } of the Raft paper
+from-paper = Abbildung { $figure } des Raft-Papers
+
+# example-majority = A majority is not enough
+example-majority = Eine Mehrheit genügt nicht
+
+# example-longest = The longest log loses
+example-longest = Das längste Log verliert
+
+# example-two-leaders = Lost only after several elections
+example-two-leaders = Erst nach mehreren Wahlen verloren
+
+# example-impossible = Impossible logs
+example-impossible = Unmögliche Logs
+
+# example-unknown = Two logs are unknown
+example-unknown = Zwei Logs sind unbekannt
+
+# reach = Can Raft reach these logs?
+reach = Können diese Logs in Raft entstehen?
+
+# reached = { $elections ->
+#     [0] Yes, without any election.
+#     [one] Yes, with one election.
+#    *[other] Yes, with { SPELL($elections) } elections.
+# }
+reached = { $elections ->
+    [0] Ja, ganz ohne Wahl.
+    [one] Ja, mit einer Wahl.
+   *[other] Ja, mit { SPELL($elections) } Wahlen.
+}
+
+# unshown = { $count ->
+#     [one] This history needs a leader in term { $terms }, which the table does not show.
+#    *[other] This history needs leaders in terms { $terms }, which the table does not show.
+# }
+unshown = { $count ->
+    [one] Dieser Ablauf braucht einen Leader in Term { $terms }, den die Tabelle nicht zeigt.
+   *[other] Dieser Ablauf braucht Leader in den Terms { $terms }, die die Tabelle nicht zeigt.
+}
+
+# violated = No: { $property } (§{ $section }).
+violated = Nein: { $property } (§{ $section }).
+
+# assumed = Taken as given: { $facts }
+assumed = Als gegeben gilt: { $facts }
+
+# no-history = No history was found.
+no-history = Es wurde kein Ablauf gefunden.
+
+# not-exact = The search is limited, so this does not prove that there is none.
+not-exact = Die Suche ist begrenzt und beweist daher nicht, dass es keinen gibt.
+
+# possible = Raft *can* reach these logs.
+possible = Diese Logs *können* in Raft entstehen.
+
+# impossible = Raft can *never* reach these logs.
+impossible = Diese Logs können in Raft *nie* entstehen.
+
+# pointless = There is no answer for impossible logs.
+pointless = Für unmögliche Logs gibt es keine Antwort.
+
+# leaders = Who can become leader?
+leaders = Wer kann Leader werden?
+
+# winners = { $nodes }.
+winners = { $nodes }.
+
+# no-winner = Nobody.
+no-winner = Niemand.
+
+# perhaps-winners = For { $nodes }, it depends on the unknown logs.
+perhaps-winners = Bei { $nodes } hängt es von den unbekannten Logs ab.
+
+# verdict = { $verdict ->
+#     [yes] yes
+#     [no] no
+#    *[unknown] perhaps
+# }
+verdict = { $verdict ->
+    [yes] ja
+    [no] nein
+   *[unknown] vielleicht
+}
+
+# voters = { $nodes } would vote for it
+voters = würde von { $nodes } gewählt
+
+# few-voters = only { $nodes } would vote for it
+few-voters = würde nur von { $nodes } gewählt
+
+# no-voters = nobody else would vote for it
+no-voters = würde von niemandem sonst gewählt
+
+# open-voters = it depends on the unknown logs
+open-voters = hängt von den unbekannten Logs ab
+
+# can-win = { $verdict ->
+#     [yes] { $node } *can* become leader.
+#     [no] { $node } *cannot* become leader.
+#    *[unknown] Whether { $node } can become leader depends on the unknown logs.
+# }
+can-win = { $verdict ->
+    [yes] { $node } *kann* Leader werden.
+    [no] { $node } kann *nicht* Leader werden.
+   *[unknown] Ob { $node } Leader werden kann, hängt von den unbekannten Logs ab.
+}
+
+# longest-loses = { $node } has the longest log, and yet it *cannot* become leader.
+longest-loses = { $node } hat das längste Log und kann trotzdem *nicht* Leader werden.
+
+# survival = What is certain to survive if all nodes restart?
+survival = Was bleibt sicher erhalten, wenn alle Knoten neu starten?
+
+# safe = { $count ->
+#     [0] None of these entries.
+#     [one] Entry { $first }.
+#    *[other] Entries { $first } to { $last }.
+# }
+safe = { $count ->
+    [0] Keiner dieser Einträge.
+    [one] Eintrag { $first }.
+   *[other] Die Einträge { $first } bis { $last }.
+}
+
+# perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
+perhaps-more = Das ist nicht exakt: Bei unbekannten Logs gelten nur Einträge bis zu einem commitIndex als sicher.
+
+# assumption = This assumes that no stale leader or old message is left, since either could change the answer.
+assumption = Das setzt voraus, dass weder ein veralteter Leader noch eine alte Nachricht übrig ist, denn beides könnte die Antwort ändern.
+
+# fate = { $fate ->
+#     [certain] certain to survive
+#     [doomed] must go
+#     [depends] depends on the next leaders
+#    *[unknown] undecided
+# }
+fate = { $fate ->
+    [certain] bleibt sicher erhalten
+    [doomed] muss weichen
+    [depends] hängt von den nächsten Leadern ab
+   *[unknown] offen
+}
+
+# ask-entry = Click any entry to ask about it.
+ask-entry = Klick auf einen Eintrag, um nach ihm zu fragen.
+
+# loss = Can entry { $index } of term { $term } be lost?
+loss = Kann Eintrag { $index } aus Term { $term } verloren gehen?
+
+# loss-answer = { $fate ->
+#     [certain] No, every future leader has it.
+#     [doomed] Yes, it can never be committed.
+#     [depends] Yes, depending on the next leaders.
+#    *[unknown] Undecided, since some logs are unknown.
+# }
+loss-answer = { $fate ->
+    [certain] Nein, jeder künftige Leader hat ihn.
+    [doomed] Ja, er kann nie committet werden.
+    [depends] Ja, je nachdem, wer Leader wird.
+   *[unknown] Das ist offen, da nicht alle Logs bekannt sind.
+}
+
+# entry-fate = { $fate ->
+#     [certain] *Entry { $index } of term { $term }* is certain to survive.
+#     [doomed] *Entry { $index } of term { $term }* can never be committed.
+#     [depends] *Entry { $index } of term { $term }* can survive or be lost, depending on the next leaders.
+#    *[unknown] The fate of *entry { $index } of term { $term }* is undecided, since some logs are unknown.
+# }
+entry-fate = { $fate ->
+    [certain] *Eintrag { $index } aus Term { $term }* bleibt sicher erhalten.
+    [doomed] *Eintrag { $index } aus Term { $term }* kann nie committet werden.
+    [depends] *Eintrag { $index } aus Term { $term }* kann erhalten bleiben oder verloren gehen, je nachdem, wer Leader wird.
+   *[unknown] Was aus *Eintrag { $index } aus Term { $term }* wird, ist offen, da nicht alle Logs bekannt sind.
+}
+
+# majority-loses = *Entry { $index } of term { $term }* is on { SPELL($holders) } of { SPELL($nodes) } nodes, and it can still be lost.
+majority-loses = *Eintrag { $index } aus Term { $term }* liegt auf { SPELL($holders) } von { SPELL($nodes) } Knoten und kann trotzdem verloren gehen.
+
+# show-how = Show how
+show-how = Ablauf zeigen
+
+# show-loss = Show the loss
+show-loss = Verlust zeigen
+
+# show-survival = Show it surviving
+show-survival = Erhalt zeigen
+
+# how-reached = How these logs can arise
+how-reached = Wie diese Logs entstehen können
+
+# how-elected = How { $node } can become leader
+how-elected = Wie { $node } Leader werden kann
+
+# how-lost = How entry { $index } of term { $term } can be lost
+how-lost = Wie Eintrag { $index } aus Term { $term } verloren gehen kann
+
+# how-kept = How entry { $index } of term { $term } survives
+how-kept = Wie Eintrag { $index } aus Term { $term } erhalten bleibt
+
+# play = Play it on the real nodes
+play = Auf echten Knoten abspielen
+
+# elected = { $count ->
+#     [0] { $leader } wins term { $term } with its own vote.
+#     [one] { $leader } wins term { $term } with the vote of { $voters }.
+#    *[other] { $leader } wins term { $term } with the votes of { $voters }.
+# }
+elected = { $count ->
+    [0] { $leader } gewinnt Term { $term } mit seiner eigenen Stimme.
+    [one] { $leader } gewinnt Term { $term } mit der Stimme von { $voters }.
+   *[other] { $leader } gewinnt Term { $term } mit den Stimmen von { $voters }.
+}
+
+# appends = { $count ->
+#     [one] { $leader } appends an entry.
+#    *[other] { $leader } appends { SPELL($count) } entries.
+# }
+appends = { $count ->
+    [one] { $leader } hängt einen Eintrag an.
+   *[other] { $leader } hängt { SPELL($count) } Einträge an.
+}
+
+# replicates = The leader's log reaches { $nodes }.
+replicates = Das Log des Leaders erreicht { $nodes }.
+
+# replicates-part = Only a part of the leader's log reaches { $nodes }.
+replicates-part = Vom Log des Leaders kommt nur ein Teil bei { $nodes } an.
+
+# lost = No log has the entry any more.
+lost = Kein Log enthält den Eintrag mehr.
+
+# kept = Every log now has the entry.
+kept = Jetzt enthält jedes Log den Eintrag.
+
+# restarts = This begins with a restart of { $nodes }.
+restarts = Am Anfang steht ein Neustart von { $nodes }.
+
+# round = Term { $term }
+round = Term { $term }
+
+# cover = Cover the answers
+cover = Antworten verdecken
+
+# reveal = Reveal
+reveal = Aufdecken
+
+# reveal-all = Reveal all answers
+reveal-all = Alle Antworten aufdecken
+
+# ask-class = Ask the class
+ask-class = Den Kurs fragen
+
+# vote-headline = Each row is the log of a node, and each number is the term of an entry.
+vote-headline = Jede Zeile ist das Log eines Knotens, und jede Zahl ist der Term eines Eintrags.
+
+# yes = Yes
+yes = Ja
+
+# no = No
+no = Nein
+
+# not-length = Voters compare the terms of the last entries first, and the lengths only if those are equal.
+not-length = Wähler vergleichen zuerst die Terms der letzten Einträge und nur bei Gleichstand die Längen.
+
+# not-best = A candidate's log must be at least as up-to-date as those of a majority, not of all nodes.
+not-best = Das Log eines Kandidaten muss mindestens so aktuell sein wie die Logs einer Mehrheit, nicht aller Knoten.
+
+# not-majority = An entry on a majority is not safe as long as a node without it can win an election.
+not-majority = Ein Eintrag auf einer Mehrheit ist nicht sicher, solange ein Knoten ohne ihn eine Wahl gewinnen kann.
+
+# not-everywhere = An entry can be safe although some nodes lack it.
+not-everywhere = Ein Eintrag kann sicher sein, obwohl er manchen Knoten fehlt.
+
+# why-safe = An entry is certain to survive if every future leader must have it.
+why-safe = Ein Eintrag bleibt sicher erhalten, wenn jeder künftige Leader ihn haben muss.

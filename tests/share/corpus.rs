@@ -14,7 +14,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use glassraft_core::base::{Behaviour, BrokenRule};
-use glassraft_core::share::{self, Scenario, Start, scenario, session};
+use glassraft_core::console::BlockingConsole;
+use glassraft_core::share::{self, Scenario, Start, TableStart, scenario, session};
 use glassraft_core::systems;
 use glassraft_core::trace::{BranchUpdate, Branches, Recording, Run, SavedBranches, TraceHash};
 use glassraft_core::world::{LatencyShape, Setup, SystemId};
@@ -122,6 +123,28 @@ fn recovery() -> Recording {
     lab.run.recording().clone()
 }
 
+/// The paper's Raft starts from a table, and gets every kind of order.
+fn paper_raft() -> Recording {
+    let table = "124 12 12 1 13; n1 leads term 4; n5 is down; commit 1";
+    let start = TableStart::new(table.parse().unwrap(), 7);
+    let mut console = BlockingConsole::with_run(start.run().unwrap());
+    for line in [
+        "set manual on no-op on fast-back-up on max-entries 1",
+        "replicate n2 through 2",
+        "replicate n3 once",
+        "hand n4 AppendEntries from n1 term 4 prevLogIndex 1 prevLogTerm 1 entries 24",
+        "hand n3 RequestVote from n2 term 5 lastLogIndex 1 lastLogTerm 1",
+        "stand n4 term 7 asks n2 n3",
+        "propose n4 2",
+        "set manual off",
+        "put city Oslo",
+    ] {
+        let output = console.run_line(line).unwrap();
+        assert!(output.ends_with("[exit 0]\n"), "{output}");
+    }
+    console.run().recording().clone()
+}
+
 const RESTORE: &str = "etcdctl snapshot restore backup.db --initial-cluster-token again --name";
 
 /// The number of events of a recording's run, and its hash.
@@ -155,6 +178,7 @@ fn files() -> Vec<(&'static str, String)> {
             "consul",
             samples::programs(SystemId::Consul, "consul lock city sleep 60", "nothing"),
         ),
+        ("raft", paper_raft()),
         ("maelstrom", samples::outputs()),
         ("lin-kv", samples::lin_kv()),
         ("exercises", samples::exercises()),

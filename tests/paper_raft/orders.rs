@@ -286,8 +286,8 @@ fn nonsense_is_refused_with_a_reason() {
     for (run, node, line, reason) in cases {
         let words = std::iter::once("raftctl").chain(line.split(' '));
         let (node, words) = (n(node), words.map(str::to_owned).collect());
-        let error = run.check(&Action::StartProgram { node, words });
-        let error = error.expect_err(line).to_string();
+        let checked = run.check(&Action::StartProgram { node, words });
+        let error = checked.expect_err(line).to_string();
         assert!(error.contains(reason), "{line}: {error}");
     }
     let join = Action::Join { node: n(4) };

@@ -112,8 +112,8 @@ fn append_entries(frame: &Frame, sender: &NodeFrame, to: NodeId) -> Vec<(&'stati
     let progress = frame.progress(sender.node, to);
     let next = progress.map_or(sender.last_index() + 1, |it| it.next_index());
     let entries = (next..).map_while(|index| sender.entry(index));
-    let terms = entries.map(|entry| entry.term().to_string());
-    let terms: Vec<String> = terms.take(MAX_PREFILLED).collect();
+    let all = entries.map(|entry| entry.term().to_string());
+    let terms: Vec<String> = all.take(MAX_PREFILLED).collect();
     let mut fields = place(["prevLogIndex", "prevLogTerm"], sender, next - 1);
     fields.push((ENTRIES, terms.join(" ")));
     fields.push(("leaderCommit", sender.commit.to_string()));
@@ -126,8 +126,8 @@ fn number(typed: &str) -> Option<u64> {
 
 /// Terms as the console takes them. No entry is later than its request, so `224` in a request of term 4 is three entries.
 fn terms(typed: &str, latest: u64) -> Option<String> {
-    let words = typed.split(|letter: char| letter.is_whitespace() || ",[]".contains(letter));
-    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    let parts = typed.split(|letter: char| letter.is_whitespace() || ",[]".contains(letter));
+    let words: Vec<&str> = parts.filter(|word| !word.is_empty()).collect();
     let is_digits = |word: &str| word.bytes().all(|digit| digit.is_ascii_digit());
     match words[..] {
         [] | ["-"] => Some("-".to_owned()),

@@ -3,6 +3,7 @@
 mod address_bar;
 mod class;
 mod commands;
+mod covered_run;
 mod frames;
 mod hooks;
 mod initial;
@@ -41,8 +42,8 @@ use super::command::SessionCommand;
 use super::state::Session;
 use super::view::{ThrottledView, View};
 use address_bar::AddressBar;
+use covered_run::CoveredRun;
 use initial::{InitialSession, initial_session};
-use tables::CoveredRun;
 
 /// How often the [`ThrottledView`] is renewed at most, in ms.
 const THROTTLE_MS: f64 = 100.0;

@@ -7,9 +7,7 @@ use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::{Position, Start, TableStart};
 
 use crate::browser;
-use crate::model::{
-    CommandError, FIRST_TABLE, Notice, PictureChoice, TableDraft, TableMode, TableTopic,
-};
+use crate::model::{CommandError, FIRST_TABLE, Notice, TableDraft, TableMode, TableTopic};
 use crate::session::command::TableCommand;
 use crate::session::state::Session;
 use crate::session::view::View;
@@ -18,21 +16,13 @@ use crate::texts::told;
 use crate::words::what_if::{example_lesson, vote_lesson, vote_topics};
 
 use super::Store;
+use super::covered_run::CoveredRun;
 
 /// The key in local storage for the text that was typed last.
 const TEXT_KEY: &str = "glassraft.table";
 
 /// The parameter of an address whose table opens with covered answers.
 const COVERED: &str = "&answers=covered";
-
-/// The run behind the editor, while a lesson about the table has its place.
-pub(super) struct CoveredRun {
-    session: Session,
-    /// The id under which it is saved.
-    id: Option<String>,
-    playing: bool,
-    picture_choice: PictureChoice,
-}
 
 impl Store {
     pub(super) fn table(&self, command: TableCommand, view: &mut View) -> Result<(), CommandError> {

@@ -108,11 +108,11 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
 /// The lists for the call, the sender and the receiver. A choice fills in the fields anew.
 fn route(store: &Store, request: &HandMade, change: &Callback<Option<HandMade>>) -> Html {
     let HandMade { call, from, to, .. } = *request;
-    let receivers: Vec<NodeId> = NodeId::first(store.view().nodes()).collect();
-    let senders = receivers.iter().copied().filter(|node| *node != to);
+    let nodes: Vec<NodeId> = NodeId::first(store.view().nodes()).collect();
+    let others = nodes.iter().copied().filter(|node| *node != to);
     let calls = Call::ALL.map(|other| (other.name().to_owned(), other == call, (other, None, to)));
-    let senders = senders.map(|node| (node.to_string(), node == from, (call, Some(node), to)));
-    let receivers = receivers
+    let senders = others.map(|node| (node.to_string(), node == from, (call, Some(node), to)));
+    let receivers = nodes
         .iter()
         .map(|&node| (node.to_string(), node == to, (call, Some(from), node)));
     let lists: [(_, _, Vec<_>); 3] = [

@@ -27,9 +27,9 @@ pub(crate) fn RulesPanel() -> Html {
         .and_then(|step| uncommitted(&step));
     // Every group keeps its place, so that one that the user has opened stays open from step to step.
     let groups = Group::ALL.iter().filter_map(|group| {
-        let mut rules = group.rules_of(view.setup.system).peekable();
-        rules.peek()?;
-        let rules = rules.map(|rule| row(rule, None));
+        let mut own = group.rules_of(view.setup.system).peekable();
+        own.peek()?;
+        let rules = own.map(|rule| row(rule, None));
         Some(html! {
             <details data-testid="rule-group">
                 <summary>{ group.heading() }</summary>

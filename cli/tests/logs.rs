@@ -31,7 +31,12 @@ fn a_table_is_read_however_it_is_given() {
     let utf16: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
     assert_eq!(answers(&["-"], marked.as_bytes()), expected);
     assert_eq!(answers(&["-"], &utf16), expected);
-    for words in [&["- 11 11"][..], &["-", "11", "11"], &["-", "1 1", "1 1"]] {
+    for words in [
+        &["- 11 11"][..],
+        &["-", "11", "11"],
+        &["", "11", "11"],
+        &["-", "1 1", "1 1"],
+    ] {
         assert_eq!(answers(words, b""), json!([true, [2, 3], 2]), "{words:?}");
     }
     assert_eq!(answers(&["-", "-", "-"], b""), json!([true, [1, 2, 3], 0]));

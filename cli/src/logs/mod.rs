@@ -94,9 +94,16 @@ fn read_file(path: &str) -> anyhow::Result<Reading> {
     Table::read(&text).context(name)
 }
 
-/// The words as one text. Several quoted rows, as in `"1 1 2" "1 1"`, get a line each.
+/// The words as one text. Several quoted rows, as in `"1 1 2" "1 1"`, get a line each, and `''` among them is an
+/// empty log.
 fn joined(words: &[String]) -> String {
-    let trimmed: Vec<&str> = words.iter().map(|word| word.trim_matches(' ')).collect();
+    let trimmed: Vec<&str> = words
+        .iter()
+        .map(|word| match word.trim_matches(' ') {
+            "" if words.len() > 1 => "-",
+            written => written,
+        })
+        .collect();
     let are_rows = trimmed.iter().any(|word| word.contains(' '))
         && trimmed.iter().all(|word| !word.contains(';'));
     trimmed.join(if are_rows { "\n" } else { " " })

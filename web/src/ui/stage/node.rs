@@ -11,6 +11,7 @@ use crate::model::{DisplayState, MenuTarget, PageView, Voice};
 use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::texts;
 use crate::ui::menu::OpenMenu;
+use crate::ui::rules;
 use crate::ui::widgets::px;
 use crate::words::{self, Piece};
 
@@ -151,13 +152,18 @@ impl NodeControls {
 
 /// Whether the presented sentence names the node.
 pub(super) fn is_named(view: &View, node: NodeId) -> bool {
-    let caption = view.throttled.caption.as_ref();
-    caption.is_some_and(|caption| {
-        view.page == PageView::Presenting && {
-            let sentence = words::sentence(view.voice, view.setup.system, &caption.sentence);
-            sentence.0.contains(&Piece::Node(node))
-        }
-    })
+    let narrated = || {
+        let caption = view.throttled.caption.as_ref()?;
+        Some(words::sentence(
+            view.voice,
+            view.setup.system,
+            &caption.sentence,
+        ))
+    };
+    view.page == PageView::Presenting && {
+        let sentence = rules::headline(view).or_else(narrated);
+        sentence.is_some_and(|told| told.0.contains(&Piece::Node(node)))
+    }
 }
 
 /// The button that opens the menu. Keyboard users open it from the node itself.

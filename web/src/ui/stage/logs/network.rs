@@ -1,6 +1,7 @@
 //! The network: the sides of a partition before the badges, and cut links and messages in the lane after them.
 
 use glassraft_core::base::NodeId;
+use glassraft_core::trace::LostMessage;
 use glassraft_core::world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 
@@ -118,8 +119,20 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         lane, shows_all, ..
     } = *props;
     // The cut itself is drawn, so what it loses needs no cross.
-    let messages =
-        use_view(move |view| moving(view, shows_all, |loss| loss.reason == LossReason::Cut));
+    let messages = use_view(move |view| {
+        // The crosses of one sender would lie on top of each other, so only its latest loss has one.
+        let is_superseded = |loss: &LostMessage| {
+            let mut others = view.frame.lost_messages.iter();
+            others.any(|other| {
+                other.packet.from == loss.packet.from
+                    && other.sent > loss.sent
+                    && !other.packet.kind.is_heartbeat()
+            })
+        };
+        moving(view, shows_all, |loss| {
+            loss.reason == LossReason::Cut || is_superseded(loss)
+        })
+    });
     let (paused, voice) = use_view(|view| (!view.playing, view.voice));
     let font = lane.heights.font;
     let marks = messages.into_iter().filter_map(|message| {

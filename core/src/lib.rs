@@ -18,6 +18,7 @@
 //! - [`bbolt`]: the format of etcd's database file;
 //! - [`etcd_api`]: etcd's requests, responses and errors, which events carry;
 //! - [`kubernetes`]: objects of Kubernetes, which are values in etcd;
+//! - [`logs`]: a table of logs, and what can happen from it;
 //! - [`raft_log`]: the log of a node, on a disk that syncs late;
 //! - [`world`]: virtual time, network, disks and faults;
 //! - [`promises`]: what systems promise, and the verdicts;
@@ -40,6 +41,7 @@ pub mod check;
 pub mod console;
 pub mod etcd_api;
 pub mod kubernetes;
+pub mod logs;
 pub mod narration;
 pub mod prelude;
 pub mod promises;

@@ -1,0 +1,298 @@
+//! Sorts the tokens of a line into clauses: who is meant, what is said about them, and the cells of a log.
+//!
+//! A row and a setting have the same form, so `S1 (leader, term 4): 1 2 4` and `S1 leads term 4` share their words.
+
+use glassraft_base::{shorten, wording};
+
+use super::tokens::{Kind, Token};
+use crate::error::{Place, TableError};
+
+/// Words that make a setting a sentence, and mean nothing.
+const FILLERS: &str = "is are was has have had the in of for and with at to up as just now new old \
+    stale current currently its log logs all every each everyone nodes servers followers candidate off \
+    possible already been hline";
+const LEADS: &str = "leads leader lead leading elected";
+const DOWN: &str =
+    "down crashed offline dead failed stopped cut partitioned isolated disconnected unreachable";
+const INDEX: &str = "index indexes indices idx logindex position pos slot entry";
+const NODE: &str = "server node peer replica follower";
+
+#[derive(Clone, Debug)]
+pub(super) enum Fact {
+    Leads,
+    Down,
+    Term(u64),
+    /// Without an index, the whole log is committed.
+    Commit(Option<u64>),
+    Vote(Option<Token>),
+    /// Without a peer, it holds for all.
+    NextIndex(Option<Token>, u64),
+    FirstIndex(u64),
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Clause {
+    pub place: Place,
+    pub names: Vec<Token>,
+    pub facts: Vec<Fact>,
+    pub body: Vec<Token>,
+    pub has_colon: bool,
+    /// Whether it calls its numbers indexes.
+    pub has_indexes: bool,
+}
+
+impl Clause {
+    /// Whether it shows a log, even an empty or unknown one.
+    pub(super) fn has_log(&self) -> bool {
+        (self.body.iter()).any(|token| token.is_number() || token.is_sign("-?["))
+    }
+}
+
+pub(super) fn not_understood(token: &Token) -> TableError {
+    let problem = wording!(
+        "“{text}” is not a term, a node or a setting. Write logs like 112 11 1, and settings like “n1 leads term 2”.",
+        text = shorten(&token.text.escape_debug().to_string(), 20)
+    );
+    TableError::at(token.place, problem)
+}
+
+struct Parser<'a> {
+    rest: &'a [Token],
+    done: Vec<Clause>,
+    clause: Clause,
+}
+
+pub(super) fn clauses(line: &[Token]) -> Result<Vec<Clause>, TableError> {
+    let mut parser = Parser {
+        rest: line,
+        done: Vec::new(),
+        clause: Clause::default(),
+    };
+    parser.begin(line[0].place);
+    parser.list_marker();
+    while let Some(token) = parser.take(|_| true) {
+        match token.kind {
+            Kind::Word => parser.word(token)?,
+            Kind::Number => parser.clause.body.push(token.clone()),
+            Kind::Sign(_) => parser.sign(token)?,
+        }
+    }
+    parser.begin(line[0].place);
+    Ok(parser.done)
+}
+
+impl<'a> Parser<'a> {
+    fn sees(&self, ahead: usize, test: impl Fn(&Token) -> bool) -> bool {
+        self.rest.get(ahead).is_some_and(test)
+    }
+
+    fn take(&mut self, test: impl Fn(&Token) -> bool) -> Option<&'a Token> {
+        let (first, rest) = self.rest.split_first().filter(|(first, _)| test(first))?;
+        self.rest = rest;
+        Some(first)
+    }
+
+    /// Skips what may stand between a setting and its value.
+    fn skip_links(&mut self) {
+        let is_link = |it: &Token| {
+            it.is_sign(":=[]") || it.is_word(FILLERS) || it.is_word("index entry through")
+        };
+        while self.take(is_link).is_some() {}
+    }
+
+    fn begin(&mut self, place: Place) {
+        let old = std::mem::take(&mut self.clause);
+        if old.has_log() || !old.names.is_empty() || !old.facts.is_empty() {
+            self.done.push(old);
+        }
+        self.clause.place = place;
+    }
+
+    /// Reads a number that labels a row, as in `1:`, `(1)` or `1.`, and skips a bullet before a label.
+    fn list_marker(&mut self) {
+        if self.sees(1, |it| it.kind == Kind::Word || it.is_sign("("))
+            && self.rest.iter().any(Token::is_number)
+        {
+            self.take(|it| it.is_sign("-+"));
+        }
+        let at = usize::from(self.sees(0, |it| it.is_sign("(")));
+        let is_label = self.sees(at, |it| it.is_number() && it.text.len() == 1)
+            && (self.sees(at + 1, |it| it.is_sign(":"))
+                || self.sees(at + 1, |it| it.is_sign(")."))
+                    && self.sees(at + 2, |it| it.is_apart && !it.is_sign("(")));
+        if is_label {
+            if !self.sees(at + 2, |it| {
+                it.kind == Kind::Word && !it.is_word("empty none unknown")
+            }) {
+                self.clause.names.push(self.rest[at].clone());
+                self.clause.has_colon = true;
+            }
+            self.rest = &self.rest[at + 2..];
+        }
+    }
+
+    fn sign(&mut self, token: &Token) -> Result<(), TableError> {
+        let has_log = self.clause.has_log();
+        let is_last_or_before_word = self.rest.first().is_none_or(|it| it.kind == Kind::Word);
+        if token.is_sign(";") && !has_log && !self.clause.facts.is_empty() && is_last_or_before_word
+            || token.is_sign(";")
+                && has_log
+                && self.sees(0, |it| it.kind == Kind::Word && !is_cell(it))
+        {
+            self.begin(self.rest.first().unwrap_or(token).place);
+        } else if token.is_sign(":=") && !has_log {
+            self.clause.has_colon = true;
+            self.clause.body.clear();
+        } else if token.is_sign("-<")
+            && self
+                .take(|it| it.is_sign(">-") && token.text != it.text)
+                .is_some()
+            || token.is_sign("→←>")
+        {
+            // An arrow leads from a label to its log, or from a remark to its row.
+        } else if token.is_separator() || token.is_sign("-?[]()_.") {
+            self.clause.body.push(token.clone());
+        } else if !token.is_sign("{}") {
+            return Err(not_understood(token));
+        }
+        Ok(())
+    }
+
+    fn word(&mut self, token: &'a Token) -> Result<(), TableError> {
+        let has_log = self.clause.has_log();
+        let is_labelled = !self.clause.names.is_empty();
+        if is_cell(token) && !self.sees(0, |it| it.is_sign(":")) {
+            self.clause.body.push(as_cell(token));
+        } else if token.is_word("term terms") && self.heads_a_row() {
+            // The row of terms below a row of indexes.
+        } else if let Some(fact) = self.fact(token)? {
+            if has_log && token.is_word(LEADS) && self.sees(0, |it| it.is_sign(":")) {
+                self.begin(token.place);
+            }
+            self.clause.facts.push(fact);
+        } else if token.is_word(INDEX) {
+            self.clause.has_indexes = true;
+        } else if token.is_word(FILLERS)
+            || token.is_word("follower")
+                && (is_labelled || has_log)
+                && !self.sees(0, |it| it.is_sign(":") && has_log)
+        {
+            // It says nothing that the table does not.
+        } else {
+            let name = self.name(token);
+            if has_log || is_labelled && (self.clause.has_colon || !self.clause.facts.is_empty()) {
+                self.begin(token.place);
+            }
+            self.clause.body.clear();
+            self.clause.names.push(name);
+        }
+        Ok(())
+    }
+
+    /// Whether several numbers follow, and no setting came before.
+    fn heads_a_row(&self) -> bool {
+        let cells = self.rest.iter().take_while(|it| it.kind != Kind::Word);
+        self.clause.facts.is_empty()
+            && !self.clause.has_log()
+            && !(self.sees(0, Token::is_number)
+                && !self.clause.names.is_empty()
+                && self.sees(1, |it| it.is_sign(":)")))
+            && cells.filter(|it| it.is_number()).count() > 1
+    }
+
+    /// Joins a name of two parts, such as `Server 1` or `node-a`.
+    fn name(&mut self, first: &Token) -> Token {
+        let mut name = first.clone();
+        let at = usize::from(self.sees(0, |it| it.is_sign("-") && !it.is_apart));
+        let is_short = |it: &Token| !matches!(it.kind, Kind::Sign(_)) && it.text.len() == 1;
+        // In `follower 1 1 2`, the first number is a term.
+        let is_term = first.is_word("follower")
+            && self.sees(at, Token::is_number)
+            && self.rest.get(at + 1).is_none_or(Token::is_number);
+        let is_closed = self.sees(at + 1, |it| it.is_sign(":")) && self.sees(at, Token::is_number);
+        if is_closed || first.is_word(NODE) && self.sees(at, is_short) && !is_term {
+            name.text = format!("{} {}", first.text, self.rest[at].text);
+            self.rest = &self.rest[at + 1..];
+        }
+        name
+    }
+
+    fn number(&mut self, setting: &Token) -> Result<u64, TableError> {
+        self.skip_links();
+        self.take(Token::is_number)
+            .map(Token::value)
+            .ok_or_else(|| {
+                let problem = wording!(
+                    "“{setting}” needs a number after it.",
+                    setting = setting.text.as_str()
+                );
+                TableError::at(setting.place, problem)
+            })
+    }
+
+    fn fact(&mut self, token: &'a Token) -> Result<Option<Fact>, TableError> {
+        Ok(Some(if token.is_word(LEADS) {
+            Fact::Leads
+        } else if token.is_word(DOWN) {
+            Fact::Down
+        } else if token.is_word("term currentterm") {
+            Fact::Term(self.number(token)?)
+        } else if token.is_word("commit commits commitindex") {
+            Fact::Commit(Some(self.number(token)?))
+        } else if token.is_word("committed") {
+            self.skip_links();
+            Fact::Commit(self.take(Token::is_number).map(Token::value))
+        } else if token.is_word("first firstindex from start starts starting begins beginning") {
+            Fact::FirstIndex(self.number(token)?)
+        } else if token.is_word("not no") && self.take(|it| it.is_word("voted vote")).is_some() {
+            Fact::Vote(None)
+        } else if token.is_word("vote votes voted votedfor") {
+            self.skip_links();
+            let named = self.take(|it| it.kind == Kind::Word || it.is_number() || it.is_sign("-"));
+            let candidate = named.ok_or_else(|| {
+                TableError::at(
+                    token.place,
+                    wording!("A vote needs a candidate, as in “n2 voted for n1”."),
+                )
+            })?;
+            let is_nobody = candidate.is_sign("-") || candidate.is_word("nobody none null nil");
+            Fact::Vote((!is_nobody).then(|| self.name(candidate)))
+        } else if token.is_word("next nextindex") {
+            self.skip_links();
+            self.take(|it| it.is_sign("("));
+            let peer = self
+                .take(|it| it.kind == Kind::Word)
+                .map(|it| self.name(it));
+            self.take(|it| it.is_sign(")"));
+            let index = self.number(token)?;
+            let is_peer_last = peer.is_none() && self.take(|it| it.is_word("for")).is_some();
+            let later =
+                self.take(|it| is_peer_last && it.kind == Kind::Word && !it.is_word(FILLERS));
+            Fact::NextIndex(peer.or_else(|| later.map(|it| self.name(it))), index)
+        } else {
+            return Ok(None);
+        }))
+    }
+}
+
+/// Whether a word stands for a cell: `empty`, `unknown`, or a term as in `T2`.
+fn is_cell(token: &Token) -> bool {
+    let digits = token.text.strip_prefix(['t', 'T']).unwrap_or_default();
+    token.is_word("empty none null nil unknown")
+        || !digits.is_empty() && digits.bytes().all(|it| it.is_ascii_digit())
+}
+
+fn as_cell(token: &Token) -> Token {
+    let (kind, text) = if token.is_word("unknown") {
+        (Kind::Sign('?'), "?")
+    } else if token.is_word("empty none null nil") {
+        (Kind::Sign('-'), "-")
+    } else {
+        (Kind::Number, &token.text[1..])
+    };
+    Token {
+        kind,
+        text: text.to_owned(),
+        ..token.clone()
+    }
+}

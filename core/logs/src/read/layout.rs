@@ -1,0 +1,231 @@
+//! Decides which cells form a log: the table may stand on one line, in rows, or in columns.
+
+use glassraft_base::{Wording, wording};
+
+use super::clauses::{Clause, not_understood};
+use super::tokens::{Kind, Token};
+use crate::error::TableError;
+
+/// The cells of one log, with the clause that labels it.
+#[derive(Clone, Debug)]
+pub(super) struct Strip {
+    pub clause: Clause,
+    /// Numbers, `?`, `-`, and the separator after each empty cell.
+    pub cells: Vec<Token>,
+    /// Whether brackets or separators show that each number is one term.
+    pub is_list: bool,
+}
+
+impl Strip {
+    fn new(clause: &Clause, body: &[Token]) -> Self {
+        let mut cells = Vec::new();
+        let mut is_open = false;
+        for (at, token) in body.iter().enumerate() {
+            let next = body.get(at + 1);
+            let is_before_number = next.is_some_and(Token::is_number);
+            // As in `1-1-2`, `1.1.2` and `S1 - 1 1 2`.
+            let is_joint = token.is_sign("-.")
+                && is_before_number
+                && if at == 0 {
+                    !clause.has_colon && next.is_some_and(|it| it.is_apart)
+                } else {
+                    body[at - 1].is_number() && !token.is_apart
+                };
+            if token.is_separator() {
+                if is_open {
+                    cells.push(token.clone());
+                }
+                is_open = true;
+            } else if !is_joint && !token.is_sign("[]()") {
+                cells.push(token.clone());
+                is_open = false;
+            }
+        }
+        let used = cells
+            .iter()
+            .rposition(|it| it.is_number() || it.is_sign("?"));
+        cells.truncate(used.map_or(0, |last| last + 1));
+        let is_list = cells.iter().filter(|it| it.is_number()).count() > 1
+            || body.iter().any(|it| it.is_sign("["));
+        Self {
+            clause: clause.clone(),
+            cells,
+            is_list,
+        }
+    }
+
+    pub(super) fn numbers(&self) -> impl Iterator<Item = &Token> {
+        self.cells.iter().filter(|it| it.is_number())
+    }
+
+    pub(super) fn is_labelled(&self) -> bool {
+        !self.clause.names.is_empty() || !self.clause.facts.is_empty()
+    }
+}
+
+/// The innermost lists in brackets, and each token outside of them, as the parts of a line.
+fn bracketed(body: &[Token]) -> Vec<&[Token]> {
+    let mut parts = Vec::new();
+    let mut rest = body;
+    while let Some(first) = rest.first() {
+        let next = rest[1..].iter().position(|it| it.is_sign("[]()"));
+        let closing = next.filter(|&at| first.is_sign("[(") && rest[at + 1].is_sign("])"));
+        let (part, later) = rest.split_at(closing.map_or(1, |at| at + 2));
+        if closing.is_some() || first.is_number() || first.is_sign("-?") {
+            parts.push(part);
+        }
+        rest = later;
+    }
+    parts
+}
+
+/// The logs of a table that is written on one line.
+pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip> {
+    let body = &clause.body[..];
+    let strips = |parts: Vec<&[Token]>| {
+        let shown = parts
+            .into_iter()
+            .filter(|part| part.iter().any(|it| it.is_number() || it.is_sign("-?[(")));
+        shown
+            .map(|part| Strip::new(clause, part))
+            .collect::<Vec<_>>()
+    };
+    let count = |part: &[Token]| part.iter().filter(|it| it.is_number()).count();
+    if body.iter().any(|it| it.is_sign("[(")) {
+        return strips(bracketed(body));
+    }
+    // `1 1 2 / 1 1 / 1`
+    let divided: Vec<_> = body.split(|it| it.is_sign(";|/")).collect();
+    if divided.iter().filter(|part| !part.is_empty()).count() > 1
+        && divided.iter().any(|part| count(part) > 1)
+    {
+        return strips(divided);
+    }
+    // `1,1,2 1,1 1`
+    let words: Vec<_> = body
+        .chunk_by(|_, next| !next.is_apart && !next.is_sign("\t"))
+        .collect();
+    if words.len() > 1 && words.iter().any(|word| count(word) > 1) {
+        return strips(words);
+    }
+    let numbers = || body.iter().filter(|it| it.is_number());
+    let are_digits = numbers().all(|it| it.text.len() == 1);
+    let is_plain = count(body) > 1
+        && !body
+            .iter()
+            .any(|it| it.is_sign("?") || it.is_sign("-") && it.is_apart);
+    let has_ten = numbers().any(|it| it.text.ends_with('0'))
+        && numbers().all(|it| it.text.len() <= 2 && it.value() > 0)
+        && numbers().map(Token::value).is_sorted();
+    if is_plain
+        && (has_ten || are_digits && body[1..body.len() - 1].iter().any(|it| it.is_sign(",|.-")))
+    {
+        remarks.push(wording!(
+            "The line was read as the log of a single node. For several nodes, write each log in brackets, as in [9,10] [9]."
+        ));
+        return vec![Strip::new(clause, body)];
+    }
+    if is_plain && are_digits {
+        remarks.push(wording!(
+            "Each number was read as the log of a node. For a single log, leave out the spaces."
+        ));
+    }
+    strips(bracketed(body))
+}
+
+/// The logs of a table with a row for each node.
+pub(super) fn of_rows(rows: &[Clause]) -> Result<Vec<Strip>, TableError> {
+    let mut strips = Vec::new();
+    for clause in rows {
+        let parts = bracketed(&clause.body);
+        let lists: Vec<_> = parts
+            .iter()
+            .filter(|part| part.iter().filter(|it| it.is_number()).count() > 1)
+            .collect();
+        match lists[..] {
+            [_, _, ..] if clause.names.is_empty() => {
+                strips.extend(parts.iter().map(|part| Strip::new(clause, part)));
+            }
+            [_, second, ..] => {
+                let problem = wording!("A row holds one log, with only the term of each entry.");
+                return Err(TableError::at(second[0].place, problem));
+            }
+            _ => strips.push(Strip::new(clause, &clause.body)),
+        }
+    }
+    // Empty columns may precede the table, and tabs after a label only align it.
+    let indent = |strip: &Strip| {
+        strip
+            .cells
+            .iter()
+            .take_while(|it| it.is_separator())
+            .count()
+    };
+    let filled = strips.iter().filter(|strip| {
+        !strip.cells.is_empty() && strip.is_labelled() == strips[strips.len() - 1].is_labelled()
+    });
+    let common = filled.map(indent).min().unwrap_or(0);
+    for (at, strip) in strips.iter_mut().enumerate() {
+        let is_spaced = strip.numbers().count() < 2
+            || strip
+                .clause
+                .body
+                .windows(2)
+                .any(|it| it[0].is_number() && it[1].is_number());
+        let is_aligned = strip.clause.has_colon
+            || is_spaced && strip.cells.first().is_some_and(|it| it.is_sign("\t"));
+        let own = indent(strip);
+        let is_head = at == 0 && !strip.is_labelled();
+        strip.cells.drain(
+            ..if is_aligned || is_head {
+                own
+            } else {
+                own.min(common)
+            },
+        );
+    }
+    Ok(strips)
+}
+
+/// Turns a table with a column for each node, whose head is `head`, into one with a row for each.
+pub(super) fn transposed(head: &Clause, lines: &[Clause]) -> Result<Vec<Clause>, TableError> {
+    let strips: Vec<Strip> = lines
+        .iter()
+        .map(|line| Strip::new(line, &line.body))
+        .collect();
+    let has_indexes = head.has_indexes
+        || strips
+            .iter()
+            .any(|strip| strip.cells.len() > head.names.len());
+    let labelled = |name: &Token| Clause {
+        place: name.place,
+        names: vec![name.clone()],
+        has_colon: true,
+        ..Clause::default()
+    };
+    let indexes = Clause {
+        place: head.place,
+        has_indexes: true,
+        ..Clause::default()
+    };
+    let mut rows: Vec<Clause> = has_indexes.then_some(indexes).into_iter().collect();
+    rows.extend(head.names.iter().map(labelled));
+    for mut strip in strips {
+        // A line that begins with a tab or a comma begins with an empty cell.
+        let first = strip.clause.body.first().filter(|it| it.is_sign("\t,;"));
+        strip.cells.splice(..0, first.cloned());
+        if let Some(extra) = strip.clause.names.first().or(strip.cells.get(rows.len())) {
+            return Err(not_understood(extra));
+        }
+        for (column, row) in rows.iter_mut().enumerate() {
+            let cell = strip.cells.get(column).filter(|it| !it.is_separator());
+            row.body.push(cell.cloned().unwrap_or(Token {
+                kind: Kind::Sign('_'),
+                text: String::new(),
+                place: strip.clause.place,
+                is_apart: true,
+            }));
+        }
+    }
+    Ok(rows)
+}

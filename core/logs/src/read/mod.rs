@@ -1,0 +1,259 @@
+//! Reads a table as people write it. `docs/tables.md` describes the forms.
+//!
+//! The text becomes [`tokens`], and these [`clauses`], each of which is a row or a setting. [`layout`] finds the cells
+//! of each log, [`terms`] their meaning, and [`settings`] applies the rest.
+
+mod clauses;
+mod layout;
+mod settings;
+mod terms;
+mod tokens;
+
+use std::str::FromStr;
+
+use glassraft_base::{Wording, shorten, wording};
+
+use self::clauses::{Clause, not_understood};
+use self::layout::Strip;
+use self::settings::{Draft, key, number_in};
+use self::tokens::{Kind, Token};
+use crate::error::TableError;
+use crate::row::Row;
+use crate::table::{MAX_ROWS, Table, node, too_many_rows};
+
+/// The longest text, in bytes. The largest table needs a tenth of it, even in Markdown.
+const MAX_TEXT: usize = 20_000;
+
+/// A table, and how its text was understood.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reading {
+    table: Table,
+    remarks: Vec<Wording>,
+    labels: Vec<Option<String>>,
+}
+
+impl Reading {
+    /// The table.
+    #[must_use]
+    pub fn table(&self) -> &Table {
+        &self.table
+    }
+
+    /// The table, without the rest.
+    #[must_use]
+    pub fn into_table(self) -> Table {
+        self.table
+    }
+
+    /// A sentence for each choice that was made because the text is ambiguous.
+    #[must_use]
+    pub fn remarks(&self) -> &[Wording] {
+        &self.remarks
+    }
+
+    /// What the text calls each node.
+    #[must_use]
+    pub fn labels(&self) -> &[Option<String>] {
+        &self.labels
+    }
+}
+
+impl FromStr for Table {
+    type Err = TableError;
+
+    fn from_str(text: &str) -> Result<Self, TableError> {
+        Self::read(text).map(Reading::into_table)
+    }
+}
+
+impl Table {
+    /// Reads a table that is typed on one line, or pasted from slides, Markdown or a spreadsheet.
+    pub fn read(text: &str) -> Result<Reading, TableError> {
+        if text.len() > MAX_TEXT {
+            return Err(TableError::new(wording!(
+                "The text is too long for a table, which can have at most {most} bytes.",
+                most = MAX_TEXT
+            )));
+        }
+        let mut remarks = Vec::new();
+        let (rows, mut settings) = rows_and_settings(text, &mut remarks)?;
+        let (mut strips, first_index) = match &rows[..] {
+            [line] if line.names.is_empty() && !(line.has_colon && !line.facts.is_empty()) => {
+                settings.push(line.clone());
+                let bare = Clause {
+                    facts: Vec::new(),
+                    has_colon: true,
+                    ..line.clone()
+                };
+                (layout::of_line(&bare, &mut remarks), None)
+            }
+            _ => {
+                let mut all = layout::of_rows(&rows)?;
+                let first = terms::take_indexes(&mut all, &mut remarks)?;
+                (all, first)
+            }
+        };
+        let labels = labels(&mut strips, &mut remarks)?;
+        let logs = terms::logs(&strips, &mut remarks)?;
+        let mut draft = Draft {
+            rows: logs.into_iter().map(Row::new).collect(),
+            labels,
+            first_index: first_index.unwrap_or(1),
+        };
+        if !strips.is_empty() {
+            let in_rows = strips
+                .iter()
+                .enumerate()
+                .map(|(row, strip)| (Some(row), &strip.clause));
+            let all: Vec<_> = in_rows
+                .chain(settings.iter().map(|clause| (None, clause)))
+                .collect();
+            draft.apply(&all)?;
+        }
+        remarks.dedup();
+        Ok(Reading {
+            table: Self::of_rows(draft.rows, draft.first_index)?,
+            remarks,
+            labels: draft.labels,
+        })
+    }
+}
+
+/// Whether a name can only be a node's, such as `S1`, `b` or `Server 2`.
+fn is_plain_name(name: &Token) -> bool {
+    name.text.chars().count() == 1
+        || name
+            .text
+            .contains(|it: char| it == ' ' || it.is_ascii_digit())
+}
+
+fn rows_and_settings(
+    text: &str,
+    remarks: &mut Vec<Wording>,
+) -> Result<(Vec<Clause>, Vec<Clause>), TableError> {
+    let mut rows: Vec<Clause> = Vec::new();
+    let mut settings = Vec::new();
+    let mut columns = None;
+    let lines = tokens::lines(text);
+    for (at, line) in lines.iter().enumerate() {
+        let is_caption = line[0].is_word("figure fig table question exercise example problem quiz");
+        let is_heading = rows.is_empty()
+            && line.iter().any(|it| it.kind == Kind::Word)
+            && !line.iter().any(|it| {
+                it.is_number()
+                    || it.is_sign("-[")
+                    || it.kind == Kind::Word && is_plain_name(it)
+                    || it.is_word("term commit commitindex currentterm committed leader")
+            });
+        if lines.len() > 1 && (is_caption || is_heading && at + 1 < lines.len()) {
+            remarks.push(wording!(
+                "Line {line} was skipped as a heading.",
+                line = line[0].place.0
+            ));
+            continue;
+        }
+        for mut clause in clauses::clauses(line)? {
+            let is_new = |name: &Token| {
+                !rows
+                    .iter()
+                    .flat_map(|row| &row.names)
+                    .any(|it| key(&it.text) == key(&name.text))
+            };
+            // `S3 (down):` among labelled rows has an empty log, but `n3: down` is a setting.
+            let is_empty_row = clause.has_colon
+                && matches!(&clause.names[..], [name] if is_new(name) && !name.text.starts_with('n'))
+                && line.last().is_some_and(|it| it.is_sign(":"));
+            if clause.has_log() || is_empty_row {
+                rows.push(clause);
+            } else if !clause.facts.is_empty() {
+                settings.push(clause);
+            } else if rows.is_empty()
+                && clause.names.len() > 1
+                && clause.names.iter().all(is_plain_name)
+            {
+                columns = Some(clause);
+            } else if clause.names.len() == 1
+                && (clause.has_colon
+                    || is_plain_name(&clause.names[0])
+                    || line.last().is_some_and(Token::is_separator))
+            {
+                clause.body.clear();
+                rows.push(clause);
+            } else {
+                let odd = clause.names.iter().find(|name| !is_plain_name(name));
+                return Err(not_understood(odd.unwrap_or(&clause.names[0])));
+            }
+        }
+    }
+    if let Some(head) = columns {
+        remarks.push(wording!("Each column was read as the log of a node."));
+        rows = layout::transposed(&head, &rows)?;
+    }
+    Ok((rows, settings))
+}
+
+/// The label of each row. Rows that are numbered from 1 are put in that order.
+fn labels(
+    strips: &mut [Strip],
+    remarks: &mut Vec<Wording>,
+) -> Result<Vec<Option<String>>, TableError> {
+    if let Some(extra) = strips.get(MAX_ROWS) {
+        let place = extra
+            .cells
+            .first()
+            .map_or(extra.clause.place, |cell| cell.place);
+        return Err(TableError::at(place, too_many_rows()));
+    }
+    let has_bare_rows = strips.iter().any(|strip| !strip.is_labelled());
+    let mut seen = Vec::new();
+    for Strip { clause, .. } in strips.iter() {
+        if clause.has_indexes && clause.names.is_empty() {
+            return Err(TableError::at(
+                clause.place,
+                wording!("The row of indexes must be the first one."),
+            ));
+        }
+        let Some(name) = clause.names.last().filter(|name| !name.is_word("follower")) else {
+            continue;
+        };
+        // A misspelt setting, such as `comit 2`, must not become a node.
+        if has_bare_rows
+            || clause.names.len() > 1
+                && !(clause.has_colon && is_plain_name(name)
+                    || clause.names[0].is_word("server node"))
+        {
+            return Err(not_understood(name));
+        }
+        if seen.contains(&key(&name.text)) {
+            let problem = wording!(
+                "Two rows have the label {label}.",
+                label = shorten(&name.text, 20)
+            );
+            return Err(TableError::at(name.place, problem));
+        }
+        seen.push(key(&name.text));
+    }
+    let label = |strip: &Strip| {
+        strip
+            .clause
+            .names
+            .last()
+            .map(|name| shorten(&name.text, 40))
+    };
+    let number = |strip: &Strip| number_in(&label(strip)?);
+    let is_numbered =
+        (1..=strips.len()).all(|wanted| strips.iter().any(|strip| number(strip) == Some(wanted)));
+    if is_numbered {
+        strips.sort_by_key(number);
+    } else if !seen.is_empty() {
+        let pairs = strips
+            .iter()
+            .enumerate()
+            .filter_map(|(row, strip)| Some(format!("{} = {}", label(strip)?, node(row))));
+        remarks.push(wording!(
+            "The nodes are numbered in the order of their rows: {names}.",
+            names = pairs.collect::<Vec<_>>().join(", ")
+        ));
+    }
+    Ok(strips.iter().map(label).collect())
+}

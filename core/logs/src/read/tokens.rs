@@ -1,0 +1,158 @@
+//! Splits a text into lines of numbers, words and signs, and removes what only decorates a table.
+
+use crate::error::Place;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// Digits, which may stand for one term or for one term each.
+    Number,
+    Word,
+    Sign(char),
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Token {
+    pub kind: Kind,
+    pub text: String,
+    pub place: Place,
+    /// Whether a space precedes it.
+    pub is_apart: bool,
+}
+
+impl Token {
+    pub(super) fn is_number(&self) -> bool {
+        self.kind == Kind::Number
+    }
+
+    pub(super) fn is_sign(&self, signs: &str) -> bool {
+        matches!(self.kind, Kind::Sign(sign) if signs.contains(sign))
+    }
+
+    /// Whether it is one of the words in a list that is separated by spaces, whatever its case.
+    pub(super) fn is_word(&self, words: &str) -> bool {
+        let mut listed = words.split(' ');
+        self.kind == Kind::Word && listed.any(|word| word.eq_ignore_ascii_case(&self.text))
+    }
+
+    /// Whether it ends a cell of a spreadsheet, of Markdown or of a list.
+    pub(super) fn is_separator(&self) -> bool {
+        self.is_sign("\t,;|/&")
+    }
+
+    /// A number too large for its type is too large for every limit, too.
+    pub(super) fn value(&self) -> u64 {
+        self.text.parse().unwrap_or(u64::MAX)
+    }
+}
+
+/// The plain character that a word processor or an Asian keyboard has replaced; `None` for one without meaning.
+fn plain(character: char) -> Option<char> {
+    let shifted = |from: char, to: char| {
+        char::from_u32(u32::from(character) - u32::from(from) + u32::from(to))
+    };
+    match character {
+        '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' => None,
+        '\t' => Some('\t'),
+        '"' | '\'' | '`' | '*' | '$' | '\\' | '‘'..='„' | '•' => Some(' '),
+        '！'..='～' => shifted('！', '!').and_then(plain),
+        '₀'..='₉' => shifted('₀', '0'),
+        '‐'..='―' | '−' | '∅' | 'Ø' | 'ø' | 'ε' | '─' | '━' | '═' => Some('-'),
+        '│' | '┃' | '║' => Some('|'),
+        '┌'..='╬' => Some('+'),
+        '、' => Some(','),
+        '·' | '。' | '…' => Some('.'),
+        '⟨' | '【' => Some('['),
+        '⟩' | '】' => Some(']'),
+        _ if character.is_whitespace() => Some(' '),
+        _ => Some(character),
+    }
+}
+
+fn split(line: &str, number: usize) -> Vec<Token> {
+    let mut tokens: Vec<Token> = Vec::new();
+    let mut is_apart = true;
+    for (column, written) in line.chars().enumerate() {
+        let Some(character) = plain(written) else {
+            continue;
+        };
+        let kind = match character {
+            ' ' => {
+                is_apart = true;
+                continue;
+            }
+            '0'..='9' => Kind::Number,
+            _ if character.is_alphabetic() => Kind::Word,
+            _ => Kind::Sign(character),
+        };
+        let open = tokens.last_mut().filter(|_| !is_apart);
+        match (open, kind) {
+            // As in `commit_index` and `S_1`.
+            (Some(last), Kind::Sign('_')) if last.kind == Kind::Word => {}
+            (Some(last), Kind::Word | Kind::Number) if last.kind == Kind::Word => {
+                last.text.push(character);
+            }
+            (Some(last), Kind::Number) if last.is_number() => last.text.push(character),
+            (_, kind) => tokens.push(Token {
+                kind,
+                text: character.to_string(),
+                place: (number, column + 1),
+                is_apart,
+            }),
+        }
+        is_apart = false;
+    }
+    tokens
+}
+
+/// Whether a line is a border, such as the one below the head of a table in Markdown.
+fn is_border(line: &[Token], lines_before: usize) -> bool {
+    let has = |signs| line.iter().any(|token| token.is_sign(signs));
+    let is_long =
+        (line.windows(2)).any(|it| it[0].is_sign("-=") && it[1].is_sign("-=") && !it[1].is_apart);
+    // `| - | - |` is an empty log, but `|-|-|` in the second line is Markdown.
+    let is_tight = lines_before == 1 && has("|") && line[1..].iter().all(|token| !token.is_apart);
+    line.iter().all(|token| token.is_sign("-=+|:\t")) && (is_long || is_tight || has("+:"))
+}
+
+/// Whether a line ends within a list of terms in brackets, as JSON that is printed with a number on each line.
+fn is_continued(line: &[Token], next: &[Token]) -> bool {
+    let bracket = line.iter().rfind(|token| token.is_sign("[]"));
+    bracket.is_some_and(|token| token.is_sign("["))
+        && (line.last().is_some_and(|token| token.is_sign("[,")) && next[0].is_number()
+            || next[0].is_sign("]"))
+}
+
+/// The lines that say something.
+pub(super) fn lines(text: &str) -> Vec<Vec<Token>> {
+    let mut lines: Vec<Vec<Token>> = Vec::new();
+    let unified = text.replace("\r\n", "\n");
+    for (number, written) in unified.split(['\n', '\r', '\u{2028}']).enumerate() {
+        let start = written.trim_start_matches(['\u{feff}', ' ', '\t']);
+        let is_fence = (start.starts_with("```") || start.starts_with("~~~"))
+            && !start.contains(|it: char| it.is_ascii_digit());
+        let mut line = split(written.split("//").next().unwrap_or_default(), number + 1);
+        let quotes = line.iter().take_while(|token| token.is_sign(">")).count();
+        line.drain(..quotes);
+        if let Some(hash) = line.iter().position(|token| token.is_sign("#")) {
+            // In the corner of a table, `#` heads the indexes. Elsewhere it begins a comment.
+            let is_corner = lines.is_empty()
+                && line.iter().any(Token::is_number)
+                && line[..hash].iter().all(Token::is_separator)
+                && line.iter().all(|token| token.kind != Kind::Word);
+            if is_corner {
+                line[hash].kind = Kind::Word;
+                "index".clone_into(&mut line[hash].text);
+            } else {
+                line.truncate(hash);
+            }
+        }
+        if is_fence || line.iter().all(Token::is_separator) || is_border(&line, lines.len()) {
+            continue;
+        }
+        match lines.last_mut() {
+            Some(last) if is_continued(last, &line) => last.append(&mut line),
+            _ => lines.push(line),
+        }
+    }
+    lines
+}

@@ -1,0 +1,114 @@
+//! What a table says about one node.
+
+use std::collections::BTreeMap;
+
+use glassraft_base::NodeId;
+
+/// One node of a table: its log, and as much of its state as the table names.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Row {
+    pub(crate) log: Option<Vec<u64>>,
+    pub(crate) term: Option<u64>,
+    pub(crate) vote: Option<Option<NodeId>>,
+    pub(crate) commit: Option<u64>,
+    pub(crate) leads: bool,
+    pub(crate) is_down: bool,
+    pub(crate) next_indexes: BTreeMap<NodeId, u64>,
+}
+
+impl Row {
+    /// A node with entries of these terms, or with an unknown log.
+    #[must_use]
+    pub fn new(log: Option<Vec<u64>>) -> Self {
+        Self::default().with_log(log)
+    }
+
+    /// The terms of its entries from the table's first index on; `None` if the log is unknown.
+    #[must_use]
+    pub fn log(&self) -> Option<&[u64]> {
+        self.log.as_deref()
+    }
+
+    /// Its current term, if the table names it.
+    #[must_use]
+    pub fn term(&self) -> Option<u64> {
+        self.term
+    }
+
+    /// Its vote, if the table names it. `Some(None)` says that it has not voted.
+    #[must_use]
+    pub fn vote(&self) -> Option<Option<NodeId>> {
+        self.vote
+    }
+
+    /// Its commit index, if the table names it.
+    #[must_use]
+    pub fn commit(&self) -> Option<u64> {
+        self.commit
+    }
+
+    /// Whether it is the leader of its term.
+    #[must_use]
+    pub fn leads(&self) -> bool {
+        self.leads
+    }
+
+    /// Whether it has crashed.
+    #[must_use]
+    pub fn is_down(&self) -> bool {
+        self.is_down
+    }
+
+    /// Its nextIndex for a peer, if the table names it.
+    #[must_use]
+    pub fn next_index(&self, peer: NodeId) -> Option<u64> {
+        self.next_indexes.get(&peer).copied()
+    }
+
+    /// The same node with another log.
+    #[must_use]
+    pub fn with_log(self, log: Option<Vec<u64>>) -> Self {
+        Self { log, ..self }
+    }
+
+    /// The same node with another current term.
+    #[must_use]
+    pub fn with_term(self, term: Option<u64>) -> Self {
+        Self { term, ..self }
+    }
+
+    /// The same node with another vote.
+    #[must_use]
+    pub fn with_vote(self, vote: Option<Option<NodeId>>) -> Self {
+        Self { vote, ..self }
+    }
+
+    /// The same node with another commit index.
+    #[must_use]
+    pub fn with_commit(self, commit: Option<u64>) -> Self {
+        Self { commit, ..self }
+    }
+
+    /// The same node as a leader, or as a follower, which has no nextIndex.
+    #[must_use]
+    pub fn with_leading(mut self, leads: bool) -> Self {
+        self.next_indexes.retain(|_, _| leads);
+        Self { leads, ..self }
+    }
+
+    /// The same node, down or up.
+    #[must_use]
+    pub fn with_down(self, is_down: bool) -> Self {
+        Self { is_down, ..self }
+    }
+
+    /// The same node with another nextIndex for a peer.
+    #[must_use]
+    pub fn with_next_index(mut self, peer: NodeId, index: Option<u64>) -> Self {
+        match index {
+            Some(index) => self.next_indexes.insert(peer, index),
+            None => self.next_indexes.remove(&peer),
+        };
+        self
+    }
+}

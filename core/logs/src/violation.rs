@@ -1,0 +1,175 @@
+//! Why Raft cannot reach a table.
+
+use std::fmt;
+
+use glassraft_base::{NodeId, Wording, wording};
+
+/// The place of an entry in a table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Cell {
+    pub node: NodeId,
+    /// The index in the log, which counts from 1 whatever the table's first index is.
+    pub index: u64,
+}
+
+/// Something that holds in every run of Raft.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Property {
+    RisingTerms,
+    LogMatching,
+    ElectionSafety,
+    ElectionRestriction,
+    LeaderAppendOnly,
+    LeaderCompleteness,
+    CurrentTerm,
+    Vote,
+    CommitIndex,
+    NextIndex,
+}
+
+impl Property {
+    /// Its name for programs, such as `log-matching`.
+    #[must_use]
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::RisingTerms => "rising-terms",
+            Self::LogMatching => "log-matching",
+            Self::ElectionSafety => "election-safety",
+            Self::ElectionRestriction => "election-restriction",
+            Self::LeaderAppendOnly => "leader-append-only",
+            Self::LeaderCompleteness => "leader-completeness",
+            Self::CurrentTerm => "current-term",
+            Self::Vote => "vote",
+            Self::CommitIndex => "commit-index",
+            Self::NextIndex => "next-index",
+        }
+    }
+
+    /// Its name for people.
+    #[must_use]
+    pub fn name(self) -> Wording {
+        match self {
+            Self::RisingTerms => wording!("Terms never decrease"),
+            Self::LogMatching => wording!("Log Matching"),
+            Self::ElectionSafety => wording!("Election Safety"),
+            Self::ElectionRestriction => wording!("Election restriction"),
+            Self::LeaderAppendOnly => wording!("Leader Append-Only"),
+            Self::LeaderCompleteness => wording!("Leader Completeness"),
+            Self::CurrentTerm => wording!("Current term"),
+            Self::Vote => wording!("One vote per term"),
+            Self::CommitIndex => wording!("Commit index"),
+            Self::NextIndex => wording!("Range of nextIndex"),
+        }
+    }
+
+    /// The section of the Raft paper that explains it, such as `5.3`.
+    #[must_use]
+    pub fn section(self) -> &'static str {
+        match self {
+            Self::CurrentTerm => "5.1",
+            Self::ElectionSafety | Self::Vote => "5.2",
+            Self::ElectionRestriction => "5.4.1",
+            Self::LeaderCompleteness => "5.4",
+            Self::RisingTerms
+            | Self::LogMatching
+            | Self::LeaderAppendOnly
+            | Self::CommitIndex
+            | Self::NextIndex => "5.3",
+        }
+    }
+
+    /// The rule that upholds it, in one sentence.
+    #[must_use]
+    pub fn rule(self) -> Wording {
+        match self {
+            Self::RisingTerms => wording!(
+                "A leader appends entries of its current term, and no entry in its log has a later term."
+            ),
+            Self::LogMatching => wording!(
+                "A follower accepts an entry only if the one before it matches the leader's."
+            ),
+            Self::ElectionSafety => wording!(
+                "A node votes only once in a term, so at most one candidate gets a majority."
+            ),
+            Self::ElectionRestriction => wording!(
+                "A node refuses its vote to a candidate whose log is less up-to-date than its own."
+            ),
+            Self::LeaderAppendOnly => wording!(
+                "A leader creates all entries of its term, and removes none while it leads."
+            ),
+            Self::LeaderCompleteness => {
+                wording!("An entry is committed only once no node can win an election without it.")
+            }
+            Self::CurrentTerm => {
+                wording!("A node adopts every later term that it sees, and never goes back.")
+            }
+            Self::Vote => wording!(
+                "A candidate votes for itself, and needs the votes of a majority in the same term."
+            ),
+            Self::CommitIndex => wording!("A node commits only entries that are in its own log."),
+            Self::NextIndex => wording!(
+                "A leader starts nextIndex just after its last entry, and lowers it when a follower refuses."
+            ),
+        }
+    }
+}
+
+/// A property that a table violates, with the cells that show it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Violation {
+    property: Property,
+    wording: Wording,
+    cells: Vec<Cell>,
+    context: Vec<Cell>,
+}
+
+impl Violation {
+    pub(crate) fn new(property: Property, wording: Wording) -> Self {
+        Self {
+            property,
+            wording,
+            cells: Vec::new(),
+            context: Vec::new(),
+        }
+    }
+
+    /// Marks cells. Those that the table does not show are left out by the caller.
+    pub(crate) fn at(self, cells: Vec<Cell>, context: Vec<Cell>) -> Self {
+        Self {
+            cells,
+            context,
+            ..self
+        }
+    }
+
+    /// The property.
+    #[must_use]
+    pub fn property(&self) -> Property {
+        self.property
+    }
+
+    /// What is wrong, in whole sentences.
+    #[must_use]
+    pub fn wording(&self) -> &Wording {
+        &self.wording
+    }
+
+    /// The entries that cannot be as they are. There are none if only a setting is at fault.
+    #[must_use]
+    pub fn cells(&self) -> &[Cell] {
+        &self.cells
+    }
+
+    /// The entries that they contradict.
+    #[must_use]
+    pub fn context(&self) -> &[Cell] {
+        &self.context
+    }
+}
+
+impl fmt::Display for Violation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.wording.fmt(f)
+    }
+}

@@ -1,0 +1,77 @@
+//! A table as one line of text.
+
+use std::fmt;
+
+use crate::row::Row;
+use crate::table::Table;
+
+/// `124 12 12 1 13; n1 leads term 4; n5 is down`.
+impl fmt::Display for Table {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut terms = self.rows.iter().filter_map(Row::log).flatten();
+        let needs_brackets = terms.any(|&term| term > 9);
+        let logs = self.rows.iter().map(|row| log(row, needs_brackets));
+        let mut parts = vec![logs.collect::<Vec<_>>().join(" ")];
+        if self.first_index > 1 {
+            parts.push(format!("first index {}", self.first_index));
+        }
+        let settings: [fn(&Row) -> Option<String>; 5] = [
+            |row| {
+                let term = row.term.map(|term| format!(" term {term}"));
+                (row.leads).then(|| format!("leads{}", term.unwrap_or_default()))
+            },
+            |row| Some(format!("term {}", row.term.filter(|_| !row.leads)?)),
+            |row| match row.vote? {
+                Some(candidate) => Some(format!("voted for {candidate}")),
+                None => Some("voted for nobody".to_owned()),
+            },
+            |row| Some(format!("commit {}", row.commit?)),
+            |row| row.is_down.then(|| "down".to_owned()),
+        ];
+        for setting in settings {
+            parts.extend(self.grouped(setting));
+        }
+        for (node, row) in self.nodes().zip(&self.rows) {
+            let indexes = row.next_indexes.iter();
+            parts.extend(indexes.map(|(peer, index)| format!("{node} nextIndex {peer} {index}")));
+        }
+        f.write_str(&parts.join("; "))
+    }
+}
+
+fn log(row: &Row, needs_brackets: bool) -> String {
+    let Some(log) = row.log() else {
+        return "?".to_owned();
+    };
+    let terms: Vec<String> = log.iter().map(u64::to_string).collect();
+    if terms.is_empty() {
+        "-".to_owned()
+    } else if needs_brackets {
+        format!("[{}]", terms.join(","))
+    } else {
+        terms.concat()
+    }
+}
+
+impl Table {
+    /// Each value of a setting once, after all nodes that have it.
+    fn grouped(&self, setting: fn(&Row) -> Option<String>) -> Vec<String> {
+        let mut groups: Vec<(String, Vec<String>)> = Vec::new();
+        for (node, row) in self.nodes().zip(&self.rows) {
+            let Some(value) = setting(row) else { continue };
+            match groups.iter_mut().find(|(known, _)| *known == value) {
+                Some((_, nodes)) => nodes.push(node.to_string()),
+                None => groups.push((value, vec![node.to_string()])),
+            }
+        }
+        let written = groups.into_iter().map(|(value, nodes)| {
+            let verb = match (value.as_str(), nodes.len()) {
+                ("down", 1) => " is",
+                ("down", _) => " are",
+                _ => "",
+            };
+            format!("{}{verb} {value}", nodes.join(" "))
+        });
+        written.collect()
+    }
+}

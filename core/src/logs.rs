@@ -3,6 +3,7 @@
 //! [`glassraft_logs`] explains the design.
 
 pub use glassraft_logs::{
-    Cell, MAX_ENTRIES, MAX_FIRST_INDEX, MAX_ROWS, MAX_TERM, NodeStart, Property, Reading, Row,
-    Table, TableError, Violation,
+    Answers, Candidate, Cell, Effort, Example, Fate, History, MAX_ENTRIES, MAX_FIRST_INDEX,
+    MAX_ROWS, MAX_TERM, NodeStart, Possibility, Property, Reading, Round, Row, Survival, Table,
+    TableError, Verdict, Violation,
 };

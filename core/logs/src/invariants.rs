@@ -9,13 +9,7 @@ use crate::table::node;
 use crate::violation::{Cell, Property, Violation};
 
 /// The known logs of a table from index 1, with their rows.
-pub(crate) type Known<'a> = [(usize, &'a [u64])];
-
-pub(crate) fn known(logs: &[Option<Vec<u64>>]) -> Vec<(usize, &[u64])> {
-    let rows = logs.iter().enumerate();
-    rows.filter_map(|(row, log)| Some((row, log.as_deref()?)))
-        .collect()
-}
+type Known<'a> = [(usize, &'a [u64])];
 
 /// The cell at a position that counts from 0.
 pub(crate) fn cell(row: usize, position: usize) -> Cell {
@@ -96,11 +90,11 @@ fn one_leader((a, one): (usize, &[u64]), (b, other): (usize, &[u64])) -> Result<
     Ok(())
 }
 
-/// Checks that a majority could have voted in `term` for a candidate with the log `base`.
+/// Older logs that were more up-to-date than `base` when `term` began, each with a node that shows it.
 ///
 /// Without the entries of that term and later ones, the logs form a tree. Each of its branches had been written by then
 /// and has lasted, so each had a node of its own.
-pub(crate) fn refusals<'a>(logs: &Known<'a>, term: u64, base: &[u64]) -> Vec<(usize, &'a [u64])> {
+fn refusals<'a>(logs: &Known<'a>, term: u64, base: &[u64]) -> Vec<(usize, &'a [u64])> {
     let mut older: Vec<_> = logs
         .iter()
         .map(|&(row, log)| (row, before(log, term)))

@@ -4,9 +4,13 @@ use std::collections::BTreeMap;
 
 use glassraft_base::NodeId;
 
+use crate::consistency;
 use crate::error::TableError;
-use crate::invariants;
-use crate::table::{HIDDEN_TERM, Table};
+use crate::example::Round;
+use crate::history::{self, Effort, Possibility};
+use crate::rank::{before, rank};
+use crate::state::State;
+use crate::table::{Table, node};
 
 /// The complete state of one node at the start of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,27 +72,49 @@ impl NodeStart {
 impl Table {
     /// The state of each node, with unknown logs and everything that the table leaves open filled in.
     ///
-    /// The raft crate checks almost nothing of what it is given, so an impossible table is refused here.
+    /// The raft crate checks almost nothing of what it is given, so an impossible table is refused here. One for which
+    /// no history is found may start.
     pub fn to_start(&self) -> Result<Vec<NodeStart>, TableError> {
-        let logs = self.whole_logs();
-        invariants::check(&invariants::known(&logs), logs.len())?;
-        let highest = self.highest_term();
-        let starts = self
-            .nodes()
-            .zip(&self.rows)
-            .zip(logs)
-            .map(|((node, row), known)| {
-                let log = known.unwrap_or_else(|| vec![HIDDEN_TERM; self.hidden()]);
-                NodeStart {
-                    term: row.term.unwrap_or(highest.max(u64::from(row.leads))),
-                    vote: row.vote.unwrap_or(row.leads.then_some(node)),
-                    commit: row.commit.unwrap_or(0).max(self.first_index - 1),
-                    leads: row.leads && !row.is_down,
-                    is_down: row.is_down,
-                    next_indexes: row.next_indexes.clone(),
-                    log,
-                }
-            });
+        let state = consistency::resolve(self)?;
+        // Without settings or unknown logs, a history would neither refuse nor fill in anything.
+        let is_plain = !self.has_settings() && state.complete().is_some();
+        let history = match (!is_plain).then(|| history::find(&state, Effort::Quick)) {
+            Some(Possibility::No(violation)) => return Err(violation.into()),
+            Some(Possibility::Yes(history)) => Some(history),
+            _ => None,
+        };
+        let logs = history::completion(&state, history.as_ref())?;
+        let rounds = history.as_ref().map_or(&[][..], |it| it.example().rounds());
+        let starts = state.rows().map(|(at, row)| NodeStart {
+            log: logs[at].clone(),
+            term: state.terms[at],
+            vote: (state.vote(at)).unwrap_or_else(|| likely_vote(&state, &logs, rounds, at)),
+            commit: row.commit.unwrap_or(0).max(self.first_index - 1),
+            leads: row.leads && !row.is_down,
+            is_down: row.is_down,
+            next_indexes: row.next_indexes.clone(),
+        });
         Ok(starts.collect())
     }
+}
+
+/// A vote that the table leaves open. It went to the leader of the node's term if it can have, because a node that
+/// lags behind could otherwise win that term a second time.
+fn likely_vote(
+    state: &State<'_>,
+    logs: &[Vec<u64>],
+    rounds: &[Round],
+    row: usize,
+) -> Option<NodeId> {
+    let term = state.terms[row];
+    if let Some(round) = rounds.iter().find(|round| round.term() == term) {
+        let earlier = round.logs_before();
+        return (rank(&earlier[row]) <= rank(&earlier[round.leader().index()]))
+            .then_some(round.leader());
+    }
+    let tip = state.tip(term)?;
+    let leader =
+        (state.leader_of(term)).or_else(|| logs.iter().position(|log| log.starts_with(tip)))?;
+    let lags = state.terms.iter().any(|&other| other < term);
+    (lags || rank(before(&logs[row], term)) <= rank(before(tip, term))).then_some(node(leader))
 }

@@ -19,7 +19,7 @@ pub const MAX_TERM: u64 = 999;
 pub const MAX_FIRST_INDEX: u64 = 200;
 
 /// The term of the entries before the first index. The lowest term rules out no table.
-pub(crate) const HIDDEN_TERM: u64 = 1;
+const HIDDEN_TERM: u64 = 1;
 
 /// The logs of a cluster, and optionally more of its state.
 ///
@@ -220,9 +220,14 @@ impl Table {
         length(self.first_index - 1)
     }
 
+    /// The entries that precede the first column.
+    pub(crate) fn hidden_entries(&self) -> Vec<u64> {
+        vec![HIDDEN_TERM; self.hidden()]
+    }
+
     /// The logs from index 1.
     pub(crate) fn whole_logs(&self) -> Vec<Option<Vec<u64>>> {
-        let hidden = vec![HIDDEN_TERM; self.hidden()];
+        let hidden = self.hidden_entries();
         let whole = |row: &Row| Some([&hidden, row.log()?].concat());
         self.rows.iter().map(whole).collect()
     }

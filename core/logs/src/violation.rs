@@ -134,7 +134,6 @@ impl Violation {
         }
     }
 
-    /// Marks cells. Those that the table does not show are left out by the caller.
     pub(crate) fn at(self, cells: Vec<Cell>, context: Vec<Cell>) -> Self {
         Self {
             cells,

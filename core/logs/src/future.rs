@@ -1,0 +1,139 @@
+//! Which nodes can become leader with the logs that they have now, at once or after other leaders, and how.
+//!
+//! Those who can win now need not be all. Suppose that their logs fork after a common prefix. Leaders from two
+//! branches can overwrite each other's followers, and so cut all of them back to the first entry of the oldest branch.
+//! Every node that is at least as up-to-date as this *floor* can then win, too, and may bring an earlier fork with it.
+//! Once no node is added, no leader can cut a log below the floor, so no other node ever gets a majority.
+
+use crate::example::{Move, Round};
+use crate::rank::{majority, rank, shared};
+
+/// The nodes that can win the next election.
+fn winners(logs: &[Vec<u64>]) -> Vec<usize> {
+    let votes = |own: &[u64]| logs.iter().filter(|log| rank(log) <= rank(own)).count();
+    (0..logs.len())
+        .filter(|&row| votes(&logs[row]) >= majority(logs.len()))
+        .collect()
+}
+
+/// The length of the prefix that some nodes share.
+pub(crate) fn common_length(logs: &[Vec<u64>], rows: &[usize]) -> usize {
+    let lengths = rows.iter().map(|&row| shared(&logs[row], &logs[rows[0]]));
+    lengths.min().unwrap_or(0)
+}
+
+/// The rank of the lowest log to which these leaders can cut each other; `None` if one of them has it already.
+fn floor(logs: &[Vec<u64>], leaders: &[usize]) -> Option<(u64, usize)> {
+    let fork = common_length(logs, leaders);
+    let oldest = leaders.iter().map(|&row| logs[row].get(fork)).min()??;
+    Some((*oldest, fork + 1))
+}
+
+/// The nodes that can become leader while they have their current logs. Those who can win at once come first.
+pub(crate) fn possible_leaders(logs: &[Vec<u64>]) -> Vec<usize> {
+    let mut leaders = winners(logs);
+    while let Some(lowest) = floor(logs, &leaders) {
+        let is_new = |row: &usize| !leaders.contains(row) && rank(&logs[*row]) >= lowest;
+        let added: Vec<usize> = (0..logs.len()).filter(is_new).collect();
+        if added.is_empty() {
+            break;
+        }
+        leaders.extend(added);
+    }
+    leaders
+}
+
+/// Plays moves in the terms after `highest`, and returns the rounds with the logs at their end.
+fn play(logs: &[Vec<u64>], highest: u64, moves: &[Move]) -> Option<(Vec<Round>, Vec<Vec<u64>>)> {
+    let mut rounds = Vec::new();
+    let mut current = logs.to_vec();
+    for (term, planned) in (highest + 1..).zip(moves) {
+        let round = Round::play(&current, term, planned, |_| true)?;
+        current = round.logs_after().to_vec();
+        rounds.push(round);
+    }
+    Some((rounds, current))
+}
+
+/// Moves that cut all who can win now, except one, back to their floor.
+fn cut_to_floor(logs: &[Vec<u64>]) -> Option<[Move; 4]> {
+    let leaders = winners(logs);
+    let (oldest, length) = floor(logs, &leaders)?;
+    let (old, new): (Vec<usize>, Vec<usize>) = leaders
+        .iter()
+        .partition(|&&row| logs[row][length - 1] == oldest);
+    let best = |rows: &[usize]| {
+        rows.iter()
+            .rev()
+            .copied()
+            .max_by_key(|&row| rank(&logs[row]))
+    };
+    let (keeper, rival) = (best(&old)?, best(&new)?);
+    // With an entry of a new term each, the two can win whatever they do to the others.
+    let mut pair = [keeper, rival];
+    pair.sort_by_key(|&row| rank(&logs[row]));
+    let [first, second] = pair.map(|leader| Move {
+        leader,
+        appends: 1,
+        copies: Vec::new(),
+    });
+    let cut = |leader, rows: &[usize]| Move {
+        leader,
+        appends: 0,
+        copies: rows
+            .iter()
+            .filter(|&&row| row != keeper)
+            .map(|&row| (row, length))
+            .collect(),
+    };
+    Some([first, second, cut(rival, &old), cut(keeper, &leaders)])
+}
+
+/// The moves with one thing left out: a move, its entries, or one of its copies.
+fn shorter(moves: &[Move]) -> Vec<Vec<Move>> {
+    let mut variants = Vec::new();
+    let mut vary = |change: &dyn Fn(&mut Vec<Move>)| {
+        let mut variant = moves.to_vec();
+        change(&mut variant);
+        variants.push(variant);
+    };
+    for at in 0..moves.len() {
+        vary(&|all| drop(all.remove(at)));
+    }
+    for (at, planned) in moves.iter().enumerate() {
+        if planned.appends > 0 {
+            vary(&|all| all[at].appends = 0);
+        }
+        for copy in 0..planned.copies.len() {
+            vary(&|all| _ = all[at].copies.remove(copy));
+        }
+    }
+    variants
+}
+
+/// Rounds at whose end `leader` has been elected with its current log, and has replicated it with a new entry to all.
+pub(crate) fn takeover(logs: &[Vec<u64>], highest: u64, leader: usize) -> Option<Vec<Round>> {
+    let mut moves = Vec::new();
+    let mut current = logs.to_vec();
+    // Each pass lets at least one more node win.
+    for _ in logs {
+        if !winners(&current).contains(&leader) {
+            moves.extend(cut_to_floor(&current)?);
+            current = play(logs, highest, &moves)?.1;
+        }
+    }
+    let suffices = |variant: &Vec<Move>| {
+        play(logs, highest, variant).is_some_and(|(_, end)| winners(&end).contains(&leader))
+    };
+    while let Some(variant) = shorter(&moves).into_iter().find(suffices) {
+        moves = variant;
+    }
+    moves.push(Move {
+        leader,
+        appends: 1,
+        copies: (0..logs.len())
+            .map(|row| (row, logs[leader].len() + 1))
+            .collect(),
+    });
+    Some(play(logs, highest, &moves)?.0)
+}

@@ -1,0 +1,343 @@
+//! Whether Raft can reach a table that violates no invariant.
+//!
+//! A node ignores a leader once it has seen a later term, so every run can be reordered into one round for each term.
+//! The [`search`] for such rounds widens in tiers: only the terms that the table shows; leaders in the gaps between
+//! them, which append nothing; such leaders after the highest term; and one entry that has vanished from all logs. If
+//! it fails, a longer history might still exist, unless the table leaves no term for one.
+
+mod search;
+mod tree;
+
+use std::collections::BTreeSet;
+
+use glassraft_base::wording;
+
+use self::search::{Election, Event, Search};
+use self::tree::{Set, Tree, members};
+use crate::consistency;
+use crate::example::{Example, Move, Round};
+use crate::rank::{before, rank, shared};
+use crate::row::Row;
+use crate::state::State;
+use crate::table::{MAX_ENTRIES, MAX_TERM, Table, length};
+use crate::violation::{Property, Violation};
+
+/// The most terms that are tried between two that the table shows, and after the highest.
+const MAX_GAP: usize = 4;
+
+/// How many leaders a history may have in such terms. Fewer are tried first, so that the story is short.
+const SPARE_LEADERS: [usize; 4] = [1, 2, 4, 8];
+
+/// How long the search for a history may take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Effort {
+    /// Short enough to run at each keystroke.
+    Quick,
+    /// Up to a few seconds.
+    Thorough,
+}
+
+impl Effort {
+    /// The steps for each tier.
+    fn budget(self) -> usize {
+        match self {
+            Self::Quick => 8_000,
+            Self::Thorough => 500_000,
+        }
+    }
+}
+
+/// Whether Raft can reach a table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Possibility {
+    Yes(History),
+    No(Violation),
+    /// The table violates no invariant, but no history was found.
+    Undecided {
+        /// Whether the search was cut short, so that more effort may find one.
+        is_out_of_budget: bool,
+    },
+}
+
+/// A way from empty logs to a table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct History {
+    example: Example,
+    unshown_terms: Vec<u64>,
+}
+
+impl History {
+    /// The story. If the table has unknown logs, its end shows what they may be.
+    #[must_use]
+    pub fn example(&self) -> &Example {
+        &self.example
+    }
+
+    /// The terms in which the story has a leader, although the table shows neither it nor an entry of it.
+    #[must_use]
+    pub fn unshown_terms(&self) -> &[u64] {
+        &self.unshown_terms
+    }
+}
+
+/// The logs of a table with the unknown ones filled in: from a history, or else with the most up-to-date log.
+pub(crate) fn completion(
+    state: &State<'_>,
+    history: Option<&History>,
+) -> Result<Vec<Vec<u64>>, Violation> {
+    if let Some(logs) = state.complete() {
+        return Ok(logs);
+    }
+    let hidden = state.table.hidden_entries();
+    let best = state
+        .logs
+        .iter()
+        .flatten()
+        .max_by_key(|log| rank(log))
+        .unwrap_or(&hidden);
+    let guess = |(log, &term): (&Option<Vec<u64>>, &u64)| {
+        log.clone()
+            .unwrap_or_else(|| before(best, term + 1).to_vec())
+    };
+    let logs: Vec<Vec<u64>> = match history.and_then(|it| it.example.rounds.last()) {
+        Some(round) => round.logs_after().to_vec(),
+        None => state.logs.iter().zip(&state.terms).map(guess).collect(),
+    };
+    consistency::check(&State {
+        logs: logs.iter().cloned().map(Some).collect(),
+        ..state.clone()
+    })?;
+    Ok(logs)
+}
+
+/// What one search may use.
+#[derive(Clone, Copy)]
+struct Tier<'a> {
+    gaps: &'a [u64],
+    spare_leaders: &'a [usize],
+    /// A log that ends with an entry which the table does not show.
+    vanished: Option<&'a [u64]>,
+}
+
+struct Finder<'a> {
+    state: &'a State<'a>,
+    shown: BTreeSet<u64>,
+    /// The logs that the table shows, has committed, or hides before its first index.
+    ends: Vec<&'a [u64]>,
+    budget: usize,
+}
+
+/// Searches a history for a state that [`consistency`] has accepted.
+pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
+    let hidden = state.table.hidden_entries();
+    let mut ends: Vec<&[u64]> = state.logs.iter().flatten().map(Vec::as_slice).collect();
+    ends.extend(state.committed().map(|(_, prefix)| prefix));
+    ends.push(&hidden);
+    let led = state
+        .rows()
+        .filter(|(_, row)| row.leads)
+        .map(|(at, _)| state.terms[at]);
+    let shown: BTreeSet<u64> = ends.iter().copied().flatten().copied().chain(led).collect();
+    let Some(tree) = Tree::new(&ends) else {
+        return Possibility::Undecided {
+            is_out_of_budget: false,
+        };
+    };
+    let last = if state.is_dated {
+        state.highest
+    } else {
+        u64::MAX
+    };
+    let gap_after = |&term: &u64| {
+        (term + 1..=last)
+            .take_while(|it| !shown.contains(it))
+            .take(MAX_GAP)
+    };
+    let gaps: Vec<u64> = [0].iter().chain(&shown).flat_map(gap_after).collect();
+    let inner = &gaps[..gaps.partition_point(|&term| term <= state.highest)];
+    let vanished: Vec<Vec<u64>> = (gaps.iter())
+        .flat_map(|&term| members(tree.older_than(term)).map(move |log| (log, term)))
+        .map(|(log, term)| [tree.logs[log], &[term]].concat())
+        .collect();
+
+    let plain = |gaps, spare_leaders| Tier {
+        gaps,
+        spare_leaders,
+        vanished: None,
+    };
+    let with_entry = |spare_leaders| {
+        vanished
+            .iter()
+            .map(|log| Tier {
+                vanished: Some(log),
+                ..plain(&gaps, spare_leaders)
+            })
+            .collect()
+    };
+    let tiers: [Vec<Tier<'_>>; 5] = [
+        vec![plain(&[], &[0])],
+        vec![plain(inner, &SPARE_LEADERS)],
+        vec![plain(&gaps, &SPARE_LEADERS)],
+        with_entry(&SPARE_LEADERS[..1]),
+        with_entry(&SPARE_LEADERS[2..3]),
+    ];
+    let mut finder = Finder {
+        state,
+        shown,
+        ends,
+        budget: 0,
+    };
+    let mut is_out_of_budget = false;
+    for tier in tiers {
+        finder.budget = effort.budget();
+        if let Some(history) = tier.into_iter().find_map(|it| finder.attempt(it)) {
+            // A commit index or a nextIndex may not fit the log that the history gives to an unknown row.
+            return match completion(state, Some(&history)) {
+                Ok(_) => Possibility::Yes(history),
+                Err(_) => Possibility::Undecided { is_out_of_budget },
+            };
+        }
+        is_out_of_budget |= finder.budget == 0;
+    }
+    if is_out_of_budget || !gaps.is_empty() || state.complete().is_none() {
+        return Possibility::Undecided { is_out_of_budget };
+    }
+    let reason = wording!(
+        "All orders of elections up to term {highest} were tried, and none ends with these logs and settings.",
+        highest = state.highest
+    );
+    Possibility::No(Violation::new(Property::ElectionRestriction, reason))
+}
+
+impl Finder<'_> {
+    fn attempt(&mut self, tier: Tier<'_>) -> Option<History> {
+        let state = self.state;
+        if self.budget == 0 {
+            return None;
+        }
+        let tree = Tree::new(&[&self.ends[..], tier.vanished.as_slice()].concat())?;
+        // Building the tree takes about as long as a step for each of its logs.
+        self.budget = self.budget.saturating_sub(tree.logs.len());
+        let sets: Vec<Set> = (0..state.size())
+            .map(|row| self.final_logs(&tree, row))
+            .collect();
+        let common = self.events(&tree, tier);
+        for commit in self.commits(&tree) {
+            let mut events = common.clone();
+            events.extend(commit);
+            events.sort_unstable();
+            let mut search = Search::new(state, &tree, &events, self.budget);
+            if tier
+                .spare_leaders
+                .iter()
+                .any(|&spare| search.reaches(events.len(), &sets, spare))
+            {
+                return self.tell(&tree, &search.elections);
+            }
+            self.budget = search.budget;
+        }
+        None
+    }
+
+    /// The logs with which a node may end.
+    fn final_logs(&self, tree: &Tree<'_>, row: usize) -> Set {
+        if let Some(log) = &self.state.logs[row] {
+            return 1 << tree.number(log);
+        }
+        let hidden = self.state.table.hidden();
+        let least = length(self.state.table.rows[row].commit.unwrap_or(0));
+        let fits = |log: &[u64]| {
+            (least..=hidden + MAX_ENTRIES).contains(&log.len()) && rank(log).0 <= MAX_TERM
+        };
+        let logs = members(tree.extensions[tree.number(&self.state.table.hidden_entries())]);
+        logs.filter(|&log| fits(tree.logs[log]))
+            .fold(0, |set, log| set | 1 << log)
+    }
+
+    fn events(&self, tree: &Tree<'_>, tier: Tier<'_>) -> Vec<(u64, Event)> {
+        let state = self.state;
+        let written = |term: u64| {
+            Some(tree.older_than(term + 1).ilog2() as usize)
+                .filter(|&log| rank(tree.logs[log]).0 == term)
+        };
+        let leaders = self
+            .shown
+            .iter()
+            .map(|&term| (term, Event::Leader { tip: written(term) }));
+        let gaps = tier.gaps.iter().map(|&term| match written(term) {
+            None => (term, Event::Gap),
+            tip => (term, Event::Leader { tip }),
+        });
+        let votes = state.rows().filter_map(|(voter, row)| {
+            let candidate = row.vote??.index();
+            Some((state.terms[voter], Event::Vote { voter, candidate }))
+        });
+        leaders.chain(gaps).chain(votes).collect()
+    }
+
+    /// The ways in which the highest commit index can have come about: a leader replicated to a majority either that
+    /// entry in the entry's own term, or a later entry of its term.
+    fn commits(&self, tree: &Tree<'_>) -> Vec<Option<(u64, Event)>> {
+        let Some((holder, prefix)) = self.state.committed() else {
+            return vec![None];
+        };
+        let logs = members(tree.extensions[tree.number(prefix)]);
+        let mut ways: Vec<_> = logs
+            .map(|log| (rank(tree.logs[log]).0, Event::Commit { log }))
+            .collect();
+        ways.dedup_by_key(|(term, _)| *term);
+        ways.retain(|&(term, _)| self.state.has_reached(holder, term));
+        ways.into_iter().map(Some).collect()
+    }
+
+    /// Plays the elections forwards. A follower gets entries only if it must, or if they complete its log.
+    fn tell(&self, tree: &Tree<'_>, elections: &[Election]) -> Option<History> {
+        let state = self.state;
+        let mut logs = vec![Vec::new(); state.size()];
+        let mut rounds = Vec::new();
+        for (at, election) in elections.iter().enumerate() {
+            let &Election {
+                term,
+                leader,
+                tip,
+                ref allowed,
+            } = election;
+            let copy = |row: usize| {
+                let own = tree.number(&logs[row]);
+                let offered = allowed[row] & tree.prefixes[tip] & !tree.prefixes[own];
+                let goal = state.logs[row].as_deref().unwrap_or_default();
+                let best = members(offered)
+                    .min_by_key(|&log| std::cmp::Reverse(shared(tree.logs[log], goal)))?;
+                let completes = tree.logs[best] == goal
+                    && elections[at..]
+                        .iter()
+                        .all(|it| it.allowed[row] >> best & 1 != 0);
+                let is_due =
+                    allowed[row] >> own & 1 == 0 || completes && state.has_reached(row, term);
+                (row != leader && is_due).then(|| (row, tree.logs[best].len()))
+            };
+            let planned = Move {
+                leader,
+                appends: tree.logs[tip].len() - logs[leader].len(),
+                copies: (0..state.size()).filter_map(copy).collect(),
+            };
+            let round = Round::play(&logs, term, &planned, |row| {
+                state.may_vote(row, term, leader)
+            })?;
+            logs = round.logs_after().to_vec();
+            rounds.push(round);
+        }
+        let start = Table {
+            rows: vec![Row::new(Some(Vec::new())); state.size()],
+            first_index: 1,
+        };
+        Some(History {
+            unshown_terms: rounds
+                .iter()
+                .map(Round::term)
+                .filter(|term| !self.shown.contains(term))
+                .collect(),
+            example: Example { start, rounds },
+        })
+    }
+}

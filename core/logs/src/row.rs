@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use glassraft_base::NodeId;
 
+use crate::rank::{rank, shared};
+
 /// One node of a table: its log, and as much of its state as the table names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
@@ -110,5 +112,21 @@ impl Row {
             None => self.next_indexes.remove(&peer),
         };
         self
+    }
+}
+
+/// Commits up to an index on each node, as far as it agrees with the most up-to-date log.
+pub(crate) fn commit_everywhere(rows: &mut [Row], first_index: u64, index: u64) {
+    let logs = rows.iter().filter_map(Row::log);
+    let best = logs
+        .max_by_key(|log| rank(log))
+        .unwrap_or_default()
+        .to_vec();
+    for row in rows {
+        row.commit = row.log().map(|log| {
+            let held = first_index - 1 + shared(log, &best) as u64;
+            // An index beyond every log stays, so that it is reported.
+            if log == best { index } else { index.min(held) }
+        });
     }
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::row::Row;
+use crate::row::{Row, commit_everywhere};
 use crate::table::Table;
 
 /// `124 12 12 1 13; n1 leads term 4; n5 is down`.
@@ -15,7 +15,7 @@ impl fmt::Display for Table {
         if self.first_index > 1 {
             parts.push(format!("first index {}", self.first_index));
         }
-        let settings: [fn(&Row) -> Option<String>; 5] = [
+        let settings: [fn(&Row) -> Option<String>; 4] = [
             |row| {
                 let term = row.term.map(|term| format!(" term {term}"));
                 (row.leads).then(|| format!("leads{}", term.unwrap_or_default()))
@@ -25,11 +25,14 @@ impl fmt::Display for Table {
                 Some(candidate) => Some(format!("voted for {candidate}")),
                 None => Some("voted for nobody".to_owned()),
             },
-            |row| Some(format!("commit {}", row.commit?)),
             |row| row.is_down.then(|| "down".to_owned()),
         ];
         for setting in settings {
             parts.extend(self.grouped(setting));
+        }
+        match self.common_commit() {
+            Some(index) => parts.push(format!("commit {index}")),
+            None => parts.extend(self.grouped(|row| Some(format!("commit {}", row.commit?)))),
         }
         for (node, row) in self.nodes().zip(&self.rows) {
             let indexes = row.next_indexes.iter();
@@ -54,6 +57,14 @@ fn log(row: &Row, needs_brackets: bool) -> String {
 }
 
 impl Table {
+    /// The index with which a setting for all nodes gives each its commit index.
+    fn common_commit(&self) -> Option<u64> {
+        let index = self.rows.iter().filter_map(Row::commit).max()?;
+        let mut rows = self.rows.clone();
+        commit_everywhere(&mut rows, self.first_index, index);
+        (rows == self.rows).then_some(index)
+    }
+
     /// Each value of a setting once, after all nodes that have it.
     fn grouped(&self, setting: fn(&Row) -> Option<String>) -> Vec<String> {
         let mut groups: Vec<(String, Vec<String>)> = Vec::new();
@@ -65,6 +76,9 @@ impl Table {
             }
         }
         let written = groups.into_iter().map(|(value, nodes)| {
+            if nodes.len() == self.rows.len() && value.starts_with("term") {
+                return value;
+            }
             let verb = match (value.as_str(), nodes.len()) {
                 ("down", 1) => " is",
                 ("down", _) => " are",

@@ -160,8 +160,8 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
         .map(|(log, term)| [tree.logs[log], &[term]].concat())
         .collect();
 
-    let plain = |gaps, spare_leaders| Tier {
-        gaps,
+    let plain = |terms, spare_leaders| Tier {
+        gaps: terms,
         spare_leaders,
         vanished: None,
     };

@@ -110,16 +110,14 @@ impl<'a> Parser<'a> {
 
     /// Reads a number that labels a row, as in `1:`, `(1)` or `1.`, and skips a bullet before a label.
     fn list_marker(&mut self) {
-        if self.sees(1, |it| it.kind == Kind::Word || it.is_sign("("))
-            && self.rest.iter().any(Token::is_number)
-        {
+        if self.sees(1, |it| it.kind == Kind::Word || it.is_sign("(")) {
             self.take(|it| it.is_sign("-+"));
         }
         let at = usize::from(self.sees(0, |it| it.is_sign("(")));
         let is_label = self.sees(at, |it| it.is_number() && it.text.len() == 1)
             && (self.sees(at + 1, |it| it.is_sign(":"))
                 || self.sees(at + 1, |it| it.is_sign(")."))
-                    && self.sees(at + 2, |it| it.is_apart && !it.is_sign("(")));
+                    && !self.sees(at + 2, |it| !it.is_apart || it.is_sign("(")));
         if is_label {
             if !self.sees(at + 2, |it| {
                 it.kind == Kind::Word && !it.is_word("empty none unknown")

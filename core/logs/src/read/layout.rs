@@ -3,7 +3,7 @@
 use glassraft_base::{Wording, wording};
 
 use super::clauses::{Clause, not_understood};
-use super::tokens::{Kind, Token};
+use super::tokens::{Kind, Token, counts_up};
 use crate::error::TableError;
 
 /// The cells of one log, with the clause that labels it.
@@ -29,7 +29,10 @@ impl Strip {
                 && if at == 0 {
                     !clause.has_colon && next.is_some_and(|it| it.is_apart)
                 } else {
-                    body[at - 1].is_number() && !token.is_apart
+                    let is_digit = |it: &Token| it.is_number() && it.text.len() == 1;
+                    let is_between_terms =
+                        token.is_sign(".") || is_digit(&body[at - 1]) && next.is_some_and(is_digit);
+                    body[at - 1].is_number() && !token.is_apart && is_between_terms
                 };
             if token.is_separator() {
                 if is_open {
@@ -52,6 +55,16 @@ impl Strip {
             cells,
             is_list,
         }
+    }
+
+    /// A whole row, in which a tab or a comma at the very beginning ends an empty cell.
+    fn of_row(clause: &Clause) -> Self {
+        let mut strip = Self::new(clause, &clause.body);
+        if !strip.is_labelled() && !strip.cells.is_empty() {
+            let first = clause.body.first().filter(|it| it.is_sign("\t,;"));
+            strip.cells.splice(..0, first.cloned());
+        }
+        strip
     }
 
     pub(super) fn numbers(&self) -> impl Iterator<Item = &Token> {
@@ -150,7 +163,7 @@ pub(super) fn of_rows(rows: &[Clause]) -> Result<Vec<Strip>, TableError> {
                 let problem = wording!("A row holds one log, with only the term of each entry.");
                 return Err(TableError::at(second[0].place, problem));
             }
-            _ => strips.push(Strip::new(clause, &clause.body)),
+            _ => strips.push(Strip::of_row(clause)),
         }
     }
     // Empty columns may precede the table, and tabs after a label only align it.
@@ -165,17 +178,16 @@ pub(super) fn of_rows(rows: &[Clause]) -> Result<Vec<Strip>, TableError> {
         !strip.cells.is_empty() && strip.is_labelled() == strips[strips.len() - 1].is_labelled()
     });
     let common = filled.map(indent).min().unwrap_or(0);
+    let is_in_cells = rows.iter().any(|row| {
+        row.body
+            .windows(3)
+            .any(|it| it[0].is_number() && it[1].is_separator() && it[2].is_number())
+    });
     for (at, strip) in strips.iter_mut().enumerate() {
-        let is_spaced = strip.numbers().count() < 2
-            || strip
-                .clause
-                .body
-                .windows(2)
-                .any(|it| it[0].is_number() && it[1].is_number());
-        let is_aligned = strip.clause.has_colon
-            || is_spaced && strip.cells.first().is_some_and(|it| it.is_sign("\t"));
+        let is_aligned = strip.clause.has_colon || !is_in_cells;
         let own = indent(strip);
-        let is_head = at == 0 && !strip.is_labelled();
+        let numbers: Vec<u64> = strip.numbers().map(Token::value).collect();
+        let is_head = at == 0 && !strip.is_labelled() && counts_up(&numbers);
         strip.cells.drain(
             ..if is_aligned || is_head {
                 own
@@ -189,10 +201,7 @@ pub(super) fn of_rows(rows: &[Clause]) -> Result<Vec<Strip>, TableError> {
 
 /// Turns a table with a column for each node, whose head is `head`, into one with a row for each.
 pub(super) fn transposed(head: &Clause, lines: &[Clause]) -> Result<Vec<Clause>, TableError> {
-    let strips: Vec<Strip> = lines
-        .iter()
-        .map(|line| Strip::new(line, &line.body))
-        .collect();
+    let strips: Vec<Strip> = lines.iter().map(Strip::of_row).collect();
     let has_indexes = head.has_indexes
         || strips
             .iter()
@@ -210,10 +219,7 @@ pub(super) fn transposed(head: &Clause, lines: &[Clause]) -> Result<Vec<Clause>,
     };
     let mut rows: Vec<Clause> = has_indexes.then_some(indexes).into_iter().collect();
     rows.extend(head.names.iter().map(labelled));
-    for mut strip in strips {
-        // A line that begins with a tab or a comma begins with an empty cell.
-        let first = strip.clause.body.first().filter(|it| it.is_sign("\t,;"));
-        strip.cells.splice(..0, first.cloned());
+    for strip in strips {
         if let Some(extra) = strip.clause.names.first().or(strip.cells.get(rows.len())) {
             return Err(not_understood(extra));
         }

@@ -78,7 +78,7 @@ impl Table {
         let mut remarks = Vec::new();
         let (rows, mut settings) = rows_and_settings(text, &mut remarks)?;
         let (mut strips, first_index) = match &rows[..] {
-            [line] if line.names.is_empty() && !(line.has_colon && !line.facts.is_empty()) => {
+            [line] if line.names.is_empty() && (line.facts.is_empty() || !line.has_colon) => {
                 settings.push(line.clone());
                 let bare = Clause {
                     facts: Vec::new(),

@@ -5,8 +5,7 @@ use glassraft_base::wording;
 use super::clauses::{Clause, Fact, not_understood};
 use super::tokens::Token;
 use crate::error::TableError;
-use crate::rank::{rank, shared};
-use crate::row::Row;
+use crate::row::{Row, commit_everywhere};
 use crate::table::{MAX_FIRST_INDEX, MAX_TERM, first_index_out_of_range, node, term_out_of_range};
 
 /// The number in a name such as `S2`, `n2` or `Server 2`.
@@ -129,7 +128,9 @@ impl Draft {
             Fact::Term(term) => rows
                 .iter()
                 .for_each(|&row| self.rows[row].term = Some(term)),
-            Fact::Commit(Some(index)) if named.is_empty() => self.commit_everywhere(index),
+            Fact::Commit(Some(index)) if named.is_empty() => {
+                commit_everywhere(&mut self.rows, self.first_index, index);
+            }
             Fact::Commit(index) => {
                 for &row in rows {
                     let last = self.rows[row]
@@ -172,21 +173,5 @@ impl Draft {
             }
         }
         Ok(())
-    }
-
-    /// Commits up to an index on each node, as far as it agrees with the most up-to-date log.
-    fn commit_everywhere(&mut self, index: u64) {
-        let logs = self.rows.iter().filter_map(Row::log);
-        let best = logs
-            .max_by_key(|log| rank(log))
-            .unwrap_or_default()
-            .to_vec();
-        for row in &mut self.rows {
-            row.commit = row.log().map(|log| {
-                let held = self.first_index - 1 + shared(log, &best) as u64;
-                // An index beyond every log stays, so that it is reported.
-                if log == best { index } else { index.min(held) }
-            });
-        }
     }
 }

@@ -3,7 +3,7 @@
 use glassraft_base::{Wording, wording};
 
 use super::layout::Strip;
-use super::tokens::Token;
+use super::tokens::{Token, counts_up};
 use crate::error::{Place, TableError};
 use crate::table::{
     MAX_ENTRIES, MAX_FIRST_INDEX, MAX_TERM, first_index_out_of_range, term_out_of_range,
@@ -26,13 +26,6 @@ fn values(strip: &Strip) -> Vec<u64> {
         }
         _ => strip.numbers().map(Token::value).collect(),
     }
-}
-
-fn counts_up(numbers: &[u64]) -> bool {
-    !numbers.is_empty()
-        && numbers
-            .windows(2)
-            .all(|pair| pair[0].checked_add(1) == Some(pair[1]))
 }
 
 /// Whether a first row that counts up, and that nothing else marks, is more likely indexes than a log.

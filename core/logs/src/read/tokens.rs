@@ -146,13 +146,66 @@ pub(super) fn lines(text: &str) -> Vec<Vec<Token>> {
                 line.truncate(hash);
             }
         }
-        if is_fence || line.iter().all(Token::is_separator) || is_border(&line, lines.len()) {
+        if is_fence || line.is_empty() {
+            continue;
+        }
+        if !line.iter().all(Token::is_separator) && is_border(&line, lines.len()) {
+            if let [head] = &mut lines[..] {
+                mark_indexes(head);
+            }
             continue;
         }
         match lines.last_mut() {
             Some(last) if is_continued(last, &line) => last.append(&mut line),
             _ => lines.push(line),
         }
+    }
+    lines.retain(|line| !matches!(&line[..], [only] if only.is_sign("[")));
+    with_empty_rows(lines)
+}
+
+/// Marks the head of a table in Markdown as its indexes, if it has only numbers that count up.
+fn mark_indexes(head: &mut Vec<Token>) {
+    let numbers: Vec<u64> = head
+        .iter()
+        .filter(|it| it.is_number())
+        .map(Token::value)
+        .collect();
+    if numbers.len() > 1
+        && counts_up(&numbers)
+        && head.iter().all(|it| it.is_number() || it.is_sign("|"))
+    {
+        head.push(Token {
+            kind: Kind::Word,
+            text: "index".to_owned(),
+            ..head[0].clone()
+        });
+    }
+}
+
+pub(super) fn counts_up(numbers: &[u64]) -> bool {
+    !numbers.is_empty()
+        && numbers
+            .windows(2)
+            .all(|pair| pair[0].checked_add(1) == Some(pair[1]))
+}
+
+/// Among cells without labels, a row of empty cells is an empty log. Elsewhere it is only a blank line.
+fn with_empty_rows(mut lines: Vec<Vec<Token>>) -> Vec<Vec<Token>> {
+    let width = |line: &[Token]| line.iter().filter(|it| it.is_separator()).count();
+    let has = |line: &[Token], kind| line.iter().any(|it| it.kind == kind);
+    let last = lines
+        .iter()
+        .rfind(|line| has(line, Kind::Number) && width(line) > 0);
+    let usual = last
+        .filter(|line| !has(line, Kind::Word))
+        .map(|line| width(line));
+    lines.retain(|line| width(line) < line.len() || Some(line.len()) == usual);
+    for line in lines.iter_mut().filter(|line| width(line) == line.len()) {
+        line.push(Token {
+            kind: Kind::Sign('-'),
+            ..line[0].clone()
+        });
     }
     lines
 }

@@ -41,7 +41,7 @@ impl Effort {
     /// The steps for each tier.
     fn budget(self) -> usize {
         match self {
-            Self::Quick => 8_000,
+            Self::Quick => 5_000,
             Self::Thorough => 500_000,
         }
     }

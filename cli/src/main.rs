@@ -15,6 +15,7 @@ mod interrupt;
 mod lecture;
 mod link;
 mod live;
+mod logs;
 mod manual;
 mod open;
 mod output;
@@ -46,11 +47,12 @@ const MAX_HELP_COLUMNS: usize = 110;
 /// A subcommand: the function that declares its arguments, and the one that runs it.
 type Subcommand = (fn() -> Command, fn(&ArgMatches) -> anyhow::Result<ExitCode>);
 
-const COMMANDS: [Subcommand; 14] = [
+const COMMANDS: [Subcommand; 15] = [
     (exec::command, exec::exec),
     (run::command, run::run),
     (scene::command, scene::scene),
     (task::command, task::task),
+    (logs::command, logs::logs),
     (check::command, check::check),
     (soak::command, soak::soak),
     (grade::command, grade::grade),

@@ -9,11 +9,12 @@ use crate::process::{glassraft, output, text};
 
 const HISTORY: &str = "0 :invoke :write 1\n0 :ok :write 1\n";
 
-const SUBCOMMANDS: [&str; 14] = [
+const SUBCOMMANDS: [&str; 15] = [
     "exec",
     "run",
     "lesson",
     "task",
+    "logs",
     "check",
     "soak",
     "grade",

@@ -25,6 +25,9 @@ pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Ve
             .collect();
     }
     let command = subcommand(0).unwrap_or(program);
+    if command.get_name() == "logs" {
+        words.iter_mut().for_each(protect_empty_log);
+    }
     let mut rest = words.iter().map(|word| word.to_string_lossy()).enumerate();
     while let Some((at, mut word)) = rest.next().filter(|(_, word)| word != "--") {
         if takes_next_word(command, &word)
@@ -44,6 +47,16 @@ pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Ve
         }
     }
     words
+}
+
+/// Puts a space before a table that begins with an empty log, such as `- 1 1`, so that clap does not take it for an
+/// option.
+fn protect_empty_log(word: &mut OsString) {
+    let rest = word.to_str().and_then(|text| text.strip_prefix('-'));
+    if rest.is_some_and(|rest| rest.starts_with(|next: char| next != '-' && !next.is_alphabetic()))
+    {
+        *word = format!(" {}", word.display()).into();
+    }
 }
 
 /// Whether a word is an option that takes the next word as its value, whatever that looks like.

@@ -1,0 +1,104 @@
+//! The answers as one line of JSON.
+
+use glassraft_core::base::NodeId;
+use glassraft_core::logs::{Answers, Cell, Example, Possibility, Reading, Survival, Verdict};
+use serde::Serialize;
+
+/// The last two answers are `null` for an impossible table, because they presuppose a real cluster.
+#[derive(Serialize)]
+struct Report {
+    /// `None` if no history was found, although no property is violated.
+    possible: Option<bool>,
+    can_win: Option<Vec<u8>>,
+    safe_prefix: Option<u64>,
+    /// The nodes that win or lose depending on the unknown logs.
+    may_win: Option<Vec<u8>>,
+    /// With unknown logs, the safe prefix is a lower bound.
+    safe_prefix_is_exact: Option<bool>,
+    table: String,
+    remarks: Vec<String>,
+    assumptions: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    violation: Option<Violation>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unshown_terms: Option<Vec<u64>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    history: Option<Vec<Round>>,
+}
+
+#[derive(Serialize)]
+struct Violation {
+    property: &'static str,
+    reason: String,
+    cells: Vec<Place>,
+}
+
+#[derive(Serialize)]
+struct Place {
+    node: u8,
+    index: u64,
+}
+
+#[derive(Serialize)]
+struct Round {
+    term: u64,
+    leader: u8,
+    voters: Vec<u8>,
+    appends: u64,
+    /// The logs at the end of the round, from index 1.
+    logs: Vec<Vec<u64>>,
+}
+
+pub(super) fn json(reading: &Reading, answers: &Answers) -> String {
+    let (possible, history, violation) = match answers.possible() {
+        Possibility::Yes(history) => (Some(true), Some(history), None),
+        Possibility::No(violation) => (Some(false), None, Some(violation)),
+        Possibility::Undecided { .. } => (None, None, None),
+    };
+    let with_verdict = |verdict: Verdict| {
+        let all = answers.candidates().iter();
+        let found = all.filter(|candidate| candidate.can_win() == verdict);
+        let numbers = found.map(|candidate| candidate.node().number());
+        violation.is_none().then(|| numbers.collect())
+    };
+    let report = Report {
+        possible,
+        can_win: with_verdict(Verdict::Yes),
+        safe_prefix: answers.survival().map(Survival::safe_prefix),
+        may_win: with_verdict(Verdict::Unknown),
+        safe_prefix_is_exact: answers.survival().map(Survival::is_exact),
+        table: reading.table().to_string(),
+        remarks: texts(reading.remarks()),
+        assumptions: texts(answers.assumptions()),
+        violation: violation.map(|found| Violation {
+            property: found.property().key(),
+            reason: found.to_string(),
+            cells: found.cells().iter().map(place).collect(),
+        }),
+        unshown_terms: history.map(|found| found.unshown_terms().to_vec()),
+        history: history.map(|found| rounds(found.example())),
+    };
+    serde_json::to_string(&report).expect("numbers and texts can be written") + "\n"
+}
+
+fn texts(all: &[impl ToString]) -> Vec<String> {
+    all.iter().map(ToString::to_string).collect()
+}
+
+fn place(cell: &Cell) -> Place {
+    Place {
+        node: cell.node.number(),
+        index: cell.index,
+    }
+}
+
+fn rounds(example: &Example) -> Vec<Round> {
+    let rounds = example.rounds().iter().map(|round| Round {
+        term: round.term(),
+        leader: round.leader().number(),
+        voters: round.voters().iter().copied().map(NodeId::number).collect(),
+        appends: round.appends(),
+        logs: round.logs_after().to_vec(),
+    });
+    rounds.collect()
+}

@@ -1,0 +1,292 @@
+//! The answers in English.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use glassraft_core::base::{NodeId, Wording};
+use glassraft_core::logs::{
+    Answers, Candidate, Cell, Example, Fate, Possibility, Reading, Row, Survival, Table, Verdict,
+    Violation,
+};
+
+use super::storyboard::{self, WIDTH, listed, with_votes};
+
+const INDENT: &str = "  ";
+
+const NOT_FOUND: &str =
+    "No history was found, although the logs violate none of the properties that were checked.";
+
+/// How the table was read, and the three answers.
+pub(super) fn report(reading: &Reading, answers: &Answers) -> String {
+    let table = reading.table();
+    let mut report = Report {
+        table,
+        text: format!("The table was read as `{table}'.\n\n"),
+    };
+    report.grid(reading, answers.possible());
+    report.paragraphs(reading.remarks());
+    report.heading("Can Raft reach these logs?");
+    report.possibility(answers);
+    if let Some(survival) = answers.survival() {
+        report.heading("Who can become leader?");
+        for candidate in answers.candidates() {
+            report.wrapped(INDENT, &chances(table, candidate));
+        }
+        report.heading("Which entries survive?");
+        report.survival(survival);
+    }
+    report.text
+}
+
+struct Report<'a> {
+    table: &'a Table,
+    text: String,
+}
+
+impl Report<'_> {
+    fn heading(&mut self, heading: &str) {
+        self.text += &format!("\n{heading}\n");
+    }
+
+    fn line(&mut self, line: &str) {
+        self.text += format!("{INDENT}{line}").trim_end();
+        self.text.push('\n');
+    }
+
+    /// Writes a text whose first line begins with `start`, and aligns the other lines with it.
+    fn wrapped(&mut self, start: &str, text: &str) {
+        let mut line = start.to_owned();
+        for word in text.split_whitespace() {
+            if line.len() > start.len() && line.chars().count() + word.chars().count() > WIDTH {
+                self.text += &format!("{}\n", line.trim_end());
+                line = " ".repeat(start.len());
+            }
+            line += &format!("{word} ");
+        }
+        self.text += &format!("{}\n", line.trim_end());
+    }
+
+    fn paragraphs(&mut self, paragraphs: &[impl ToString]) {
+        for paragraph in paragraphs {
+            self.line("");
+            self.wrapped(INDENT, &paragraph.to_string());
+        }
+    }
+
+    /// The table with its indexes, where the cells of a violation are in brackets.
+    fn grid(&mut self, reading: &Reading, possibility: &Possibility) {
+        let table = self.table;
+        let marked = match possibility {
+            Possibility::No(violation) => violation.cells(),
+            _ => &[],
+        };
+        let longest = table.rows().iter().filter_map(Row::log).map(<[_]>::len);
+        let columns = longest.max().unwrap_or(0).max(1) as u64;
+        let indexes = table.first_index()..table.first_index() + columns;
+        let digits = table.highest_term().max(indexes.end - 1).to_string().len();
+        let plain = |text: String| format!(" {text:>digits$} ");
+        let header = indexes.clone().map(|index| plain(index.to_string()));
+        let mut rows = vec![("index".to_owned(), header.collect::<String>())];
+        for (node, row) in table.nodes().zip(table.rows()) {
+            let cells = indexes.clone().filter_map(|index| {
+                let cell = Cell { node, index };
+                let term = table.term_at(cell)?;
+                Some(match marked.contains(&cell) {
+                    true => format!("[{term:>digits$}]"),
+                    false => plain(term.to_string()),
+                })
+            });
+            let log = match row.log() {
+                None => plain("?".to_owned()),
+                Some([]) => plain("-".to_owned()),
+                Some(_) => cells.collect(),
+            };
+            let label = match reading.labels().get(node.index()) {
+                Some(Some(own)) if *own != node.to_string() => {
+                    format!("{node} ({own})")
+                }
+                _ => node.to_string(),
+            };
+            rows.push((label, log));
+        }
+        let lengths = rows.iter().map(|(label, _)| label.chars().count());
+        let width = lengths.max().unwrap_or(0);
+        for (label, log) in rows {
+            self.line(&format!("{label:width$} {log}"));
+        }
+    }
+
+    fn possibility(&mut self, answers: &Answers) {
+        let answer = match answers.possible() {
+            Possibility::Yes(history) => match history.unshown_terms() {
+                [] => "Yes.".to_owned(),
+                [term] => format!(
+                    "Yes, but the history needs a leader in term {term}, which the table does not show."
+                ),
+                terms => format!(
+                    "Yes, but the history needs leaders in terms {}, which the table does not show.",
+                    listed(&terms.iter().map(u64::to_string).collect::<Vec<_>>())
+                ),
+            },
+            Possibility::No(violation) => refutation(violation),
+            Possibility::Undecided { is_out_of_budget } => {
+                let limit = match is_out_of_budget {
+                    true => "The search reached its limit before it had tried everything",
+                    false => "The search does not cover every conceivable history",
+                };
+                format!(
+                    "{NOT_FOUND} {limit}, so the question remains open. The other answers assume that the logs can arise."
+                )
+            }
+        };
+        self.wrapped(INDENT, &answer);
+        self.paragraphs(answers.assumptions());
+        if let Possibility::Yes(history) = answers.possible() {
+            self.example("This history leads to them", history.example());
+        }
+    }
+
+    fn example(&mut self, title: &str, example: &Example) {
+        if example.rounds().is_empty() {
+            return;
+        }
+        let first_index = self.table.first_index();
+        let from = match first_index {
+            1 => String::new(),
+            _ => format!(" (the logs are shown from index {first_index})"),
+        };
+        self.paragraphs(&[format!("{title}{from}:")]);
+        for (number, round) in (1..).zip(example.rounds()) {
+            self.wrapped(&format!("{INDENT}({number}) "), &storyboard::caption(round));
+        }
+        self.line("");
+        for line in storyboard::panels(example, first_index) {
+            self.line(&line);
+        }
+    }
+
+    fn survival(&mut self, survival: &Survival) {
+        let assumption = "This answer assumes that all nodes restart with these logs, because a leader that is \
+                          still running could change it.";
+        self.wrapped(INDENT, assumption);
+        let whatever = match survival.is_exact() {
+            true => "",
+            false => ", whatever the unknown logs hold",
+        };
+        self.paragraphs(&[match survival.safe_prefix() {
+            0 if survival.is_exact() => "No entry is certain to survive.".to_owned(),
+            0 => "The known logs do not show that any entry is certain to survive.".to_owned(),
+            1 => format!("Entry 1 is certain to survive{whatever}."),
+            2 => format!("Entries 1 and 2 are certain to survive{whatever}."),
+            last => format!("Entries 1 to {last} are certain to survive{whatever}."),
+        }]);
+        let entries = entries(self.table);
+        let with_fate = |fate: Fate| {
+            let all = entries.iter();
+            all.filter(move |(_, cells)| survival.fate(cells[0]) == Some(fate))
+        };
+        for (fate, sentence) in [
+            (Fate::Depends, "The next leaders decide the fate of"),
+            (Fate::Unknown, "The unknown logs affect the fate of"),
+            (Fate::Doomed, "No future leader can keep"),
+        ] {
+            let found: Vec<(u64, u64)> = with_fate(fate).map(|(entry, _)| *entry).collect();
+            if !found.is_empty() {
+                self.wrapped(INDENT, &format!("{sentence} {}.", ranges(&found)));
+            }
+        }
+        // The entry with the most replicas is the one whose loss surprises most.
+        let widest = |fate| with_fate(fate).min_by_key(|(_, cells)| Reverse(cells.len()));
+        let Some((&entry, cells)) = widest(Fate::Depends).or_else(|| widest(Fate::Doomed)) else {
+            return;
+        };
+        let name = ranges(&[entry]);
+        if let Some(loss) = survival.example_of_loss(cells[0]) {
+            self.example(&format!("This is how {name} can be lost"), &loss);
+        }
+        if let Some(rescue) = survival.example_of_survival(cells[0]) {
+            self.example(&format!("This is how {name} can be committed"), &rescue);
+        }
+    }
+}
+
+fn refutation(violation: &Violation) -> String {
+    let property = violation.property();
+    let cells = match violation.cells().len() {
+        0 => "",
+        1 => " The entry in brackets above shows the violation.",
+        _ => " The entries in brackets above show the violation.",
+    };
+    format!(
+        "No. {violation}{cells} The violated property is {} (§{} of the paper). {}",
+        property.name(),
+        property.section(),
+        property.rule()
+    )
+}
+
+/// Whether a node can win, and why.
+fn chances(table: &Table, candidate: &Candidate) -> String {
+    let (node, voters) = (candidate.node(), candidate.voters());
+    let row = table.row(node);
+    let known = Wording::from(voters);
+    let once_up = match row.is_some_and(Row::is_down) {
+        true => " once it has restarted",
+        false => "",
+    };
+    match (candidate.can_win(), voters) {
+        (Verdict::Yes, _) if voters.len() >= table.rows().len() / 2 => {
+            format!("{node} can win{once_up}, {}.", with_votes(voters))
+        }
+        (Verdict::Yes, _) => format!(
+            "{node} can win, but it needs more than {}.",
+            own_and(voters)
+        ),
+        (Verdict::No, _) if row.is_some_and(Row::is_down) => {
+            format!("{node} is down and cannot win.")
+        }
+        (Verdict::No, []) => {
+            format!("{node} cannot win, because it cannot count on any other node's vote.")
+        }
+        (Verdict::No, _) => format!(
+            "{node} cannot win, because it can count only on {}.",
+            own_and(voters)
+        ),
+        (Verdict::Unknown, []) => format!("Whether {node} can win depends on the unknown logs."),
+        (Verdict::Unknown, _) => {
+            format!(
+                "Whether {node} can win depends on the unknown logs, although {known} would vote for it."
+            )
+        }
+    }
+}
+
+fn own_and(voters: &[NodeId]) -> String {
+    match voters {
+        [] => "its own vote".to_owned(),
+        [voter] => format!("its own vote and that of {voter}"),
+        _ => format!("its own vote and those of {}", Wording::from(voters)),
+    }
+}
+
+/// The cells of each entry, by its term and index.
+fn entries(table: &Table) -> BTreeMap<(u64, u64), Vec<Cell>> {
+    let mut entries: BTreeMap<_, Vec<Cell>> = BTreeMap::new();
+    for (node, row) in table.nodes().zip(table.rows()) {
+        for (index, term) in (table.first_index()..).zip(row.log().unwrap_or_default()) {
+            let cells = entries.entry((*term, index)).or_default();
+            cells.push(Cell { node, index });
+        }
+    }
+    entries
+}
+
+/// Names entries that are sorted by term and index: `entry 3 of term 1 and entries 3 to 6 of term 2`.
+fn ranges(entries: &[(u64, u64)]) -> String {
+    let runs = entries.chunk_by(|one, next| (one.0, one.1 + 1) == *next);
+    let names = runs.map(|run| match (run[0], run[run.len() - 1].1) {
+        ((term, first), last) if first == last => format!("entry {first} of term {term}"),
+        ((term, first), last) => format!("entries {first} to {last} of term {term}"),
+    });
+    listed(&names.collect::<Vec<_>>())
+}

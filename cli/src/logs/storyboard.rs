@@ -1,0 +1,101 @@
+//! An example as text: a caption for each round, and below them the logs after each round, side by side.
+
+use std::collections::BTreeMap;
+
+use glassraft_core::base::{NodeId, Wording};
+use glassraft_core::logs::{Example, Round};
+
+/// The width of the text, in characters.
+pub(super) const WIDTH: usize = 100;
+
+/// The number of spaces between two panels.
+const GAP: usize = 4;
+
+/// `a, b and c`.
+pub(super) fn listed(parts: &[String]) -> String {
+    match parts {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => parts.concat(),
+    }
+}
+
+/// `with the votes of n2 and n3`.
+pub(super) fn with_votes(voters: &[NodeId]) -> String {
+    match voters {
+        [] => "with its own vote".to_owned(),
+        [voter] => format!("with the vote of {voter}"),
+        _ => format!("with the votes of {}", Wording::from(voters)),
+    }
+}
+
+/// What happens in a round.
+pub(super) fn caption(round: &Round) -> String {
+    let (leader, term) = (round.leader(), round.term());
+    let mut text = format!("{leader} wins term {term} {}", with_votes(round.voters()));
+    text += &match round.appends() {
+        0 => ", and appends nothing.".to_owned(),
+        1 => ", and appends one entry.".to_owned(),
+        count => format!(", and appends {count} entries."),
+    };
+    let mut receivers: BTreeMap<u64, Vec<NodeId>> = BTreeMap::new();
+    for (node, through) in round.copies() {
+        receivers.entry(*through).or_default().push(*node);
+    }
+    let copies = receivers
+        .iter()
+        .rev()
+        .map(|(through, nodes)| format!("up to index {through} to {}", Wording::from(&nodes[..])));
+    if !receivers.is_empty() {
+        let all: Vec<String> = copies.collect();
+        text += &format!(" It replicates its log {}.", all.join(", and "));
+    }
+    text
+}
+
+/// The lines of the panels, which show the logs from `first_index` on.
+pub(super) fn panels(example: &Example, first_index: u64) -> Vec<String> {
+    let rounds = example.rounds();
+    let Some(first) = rounds.first() else {
+        return Vec::new();
+    };
+    let digits = rounds
+        .last()
+        .map_or(1, |last| last.term().to_string().len());
+    let panel = |title: String, logs: &[Vec<u64>]| -> Vec<String> {
+        let rows = logs.iter().map(|log| {
+            let shown = (1..).zip(log).filter(|(index, _)| *index >= first_index);
+            let terms: Vec<String> = shown.map(|(_, term)| format!("{term:>digits$}")).collect();
+            match terms.is_empty() {
+                true => "-".to_owned(),
+                false => terms.join(" "),
+            }
+        });
+        [title].into_iter().chain(rows).collect()
+    };
+    let after = (1..)
+        .zip(rounds)
+        .map(|(number, round)| panel(format!("({number})"), round.logs_after()));
+    let all = [panel("start".to_owned(), first.logs_before())].into_iter();
+    let nodes = example.start().nodes().map(|node| node.to_string());
+    let labels: Vec<String> = ["  ".to_owned()].into_iter().chain(nodes).collect();
+    side_by_side(&labels, all.chain(after))
+}
+
+/// Puts as many panels beside the labels as fit, and continues below.
+fn side_by_side(labels: &[String], panels: impl Iterator<Item = Vec<String>>) -> Vec<String> {
+    let mut lines = Vec::new();
+    let mut strip = labels.to_vec();
+    for panel in panels {
+        let width = GAP + panel.iter().map(String::len).max().unwrap_or(0);
+        if strip != labels && strip[0].len() + width + GAP > WIDTH {
+            lines.append(&mut strip);
+            lines.push(String::new());
+            strip = labels.to_vec();
+        }
+        for (line, row) in strip.iter_mut().zip(panel) {
+            *line += &format!("{:width$}", " ".repeat(GAP) + &row);
+        }
+    }
+    lines.extend(strip);
+    lines
+}

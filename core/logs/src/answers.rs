@@ -13,7 +13,9 @@ use crate::table::{Table, node};
 /// An answer that unknown logs may leave open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
+    /// It holds whatever the unknown logs are.
     Yes,
+    /// It fails whatever the unknown logs are.
     No,
     /// The known logs do not decide it.
     Unknown,

@@ -16,15 +16,25 @@ pub struct Cell {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Property {
+    /// The terms within a log never decrease.
     RisingTerms,
+    /// Logs that share an entry agree on everything before it.
     LogMatching,
+    /// A term has at most one leader.
     ElectionSafety,
+    /// A leader was at least as up-to-date as a majority.
     ElectionRestriction,
+    /// A leader has all entries of its term.
     LeaderAppendOnly,
+    /// Every later leader has the committed entries.
     LeaderCompleteness,
+    /// A node's term is at least that of its entries, and a leader's at least 1.
     CurrentTerm,
+    /// The votes fit the candidates and the leader of their term.
     Vote,
+    /// A commit index lies within the node's log.
     CommitIndex,
+    /// Only a leader has a nextIndex, between 1 and just after its last entry.
     NextIndex,
 }
 

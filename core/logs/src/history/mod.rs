@@ -50,7 +50,9 @@ impl Effort {
 /// Whether Raft can reach a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Possibility {
+    /// It can, for example in this way.
     Yes(History),
+    /// It certainly cannot.
     No(Violation),
     /// The table violates no invariant, but no history was found.
     Undecided {

@@ -152,7 +152,13 @@ fn rows_and_settings(
             ));
             continue;
         }
+        if let Some(bracket) = tokens::unclosed_bracket(line) {
+            return Err(not_understood(bracket));
+        }
+        // A name without a log labels an empty one only among other labels. Elsewhere it is a slip, as in `11x`.
+        let mut may_be_label = lines.len() > 1;
         for mut clause in clauses::clauses(line)? {
+            let is_among_labels = std::mem::replace(&mut may_be_label, !clause.names.is_empty());
             let is_new = |name: &Token| {
                 !rows
                     .iter()
@@ -174,8 +180,9 @@ fn rows_and_settings(
                 columns = Some(clause);
             } else if clause.names.len() == 1
                 && (clause.has_colon
-                    || is_plain_name(&clause.names[0])
-                    || line.last().is_some_and(Token::is_separator))
+                    || is_among_labels
+                        && (is_plain_name(&clause.names[0])
+                            || line.last().is_some_and(Token::is_separator)))
             {
                 clause.body.clear();
                 rows.push(clause);

@@ -122,6 +122,13 @@ fn is_continued(line: &[Token], next: &[Token]) -> bool {
             || next[0].is_sign("]"))
 }
 
+/// The bracket before a list of terms that does not end. Without it, each term would be read as a log.
+pub(super) fn unclosed_bracket(line: &[Token]) -> Option<&Token> {
+    let last = line.iter().rposition(|token| token.is_sign("[]"))?;
+    let has_terms = line[last..].iter().any(Token::is_number);
+    Some(&line[last]).filter(|bracket| bracket.is_sign("[") && has_terms)
+}
+
 /// The lines that say something.
 pub(super) fn lines(text: &str) -> Vec<Vec<Token>> {
     let mut lines: Vec<Vec<Token>> = Vec::new();

@@ -11,6 +11,20 @@ const SPELLINGS: &[&str] = &[
     "112; 11; -",
     "1,1,2 1,1 -",
     "1-1-2 1-1 -",
+    "112 11 _",
+    "1 1 2, 1 1, -",
+    "1 1 2\t1 1\t-",
+    "{1, 1, 2}, {1, 1}, {}",
+    "1 1 2\n1 1\n_",
+    "(1,1,2)\n(1,1)\n()",
+    "- [1,1,2]\n- [1,1]\n- []",
+    "1)\t1\t1\t2\n2)\t1\t1\n3)",
+    "Server #1: 1 1 2\nServer #2: 1 1\nServer #3:",
+    "Follower 1 1 1 2\nFollower 2 1 1\nFollower 3",
+    "node,log\n1,112\n2,11\n3,",
+    "| Server | Log |\n|---|---|\n| 1 | 1 1 2 |\n| 2 | 1 1 |\n| 3 | |",
+    "| | | |\n|---|---|---|\n| 1 | 1 | 2 |\n| 1 | 1 | |\n| | | |",
+    "| 1 | 2 | 3 |\n| - | - | - |\n| 1 | 1 | 2 |\n| 1 | 1 | |\n| - | - | - |",
     "1 1 2 / 1 1 / -",
     "[1,1,2] [1,1] []",
     "[\n [1, 1, 2],\n [1, 1],\n []\n]",
@@ -38,6 +52,17 @@ const SPELLINGS: &[&str] = &[
 fn many_spellings_give_the_same_table() {
     for text in SPELLINGS {
         assert_eq!(table(text).to_string(), "112 11 -", "{text:?}");
+    }
+}
+
+#[test]
+fn an_empty_log_counts_in_any_place() {
+    for (text, canonical) in [
+        ("112,,1", "112 - 1"),
+        ("1 1 2 | | 1", "112 - 1"),
+        ("empty\n112\n1", "- 112 1"),
+    ] {
+        assert_eq!(table(text).to_string(), canonical, "{text:?}");
     }
 }
 
@@ -83,6 +108,11 @@ fn ambiguous_input_comes_with_a_remark() {
         ("S1: 1 2\nS2: 12", "12 12", "two entries"),
         ("1 2 3\n1 2\n1", "123 12 1", "as a log"),
         ("1 2 3\n1 1 2\n1 1\n1", "112 11 1", "as the indexes"),
+        ("1 2 3\n1\n1\n1", "123 1 1 1", "as a log"),
+        ("1 2\n1 1\n1", "12 11 1", "as a log"),
+        ("1234\n1122\n11", "1234 1122 11", "as a log"),
+        ("10,11\n3,4\n3", "34 3; first index 10", "as the indexes"),
+        ("9,11,12", "9 11 12", "two entries"),
         ("index 0 1\nS1 1 1", "11", "counts from 1"),
     ] {
         let reading = Table::read(text).unwrap();
@@ -113,6 +143,8 @@ fn a_mistake_is_reported_with_its_place() {
         ("11 1; comit 2", (1, 7), "comit"),
         ("x", (1, 1), "“x” is not"),
         ("1x", (1, 2), "“x” is not"),
+        ("112 x 1", (1, 5), "“x” is not"),
+        ("11[12] 11", (1, 3), "“[” is not"),
         ("1,2,a,", (1, 5), "“a” is not"),
         ("[1,1] [1,2", (1, 7), "“[” is not"),
         ("11 1\nn7 is down", (2, 1), "no node n7"),

@@ -117,7 +117,9 @@ impl<'a> Parser<'a> {
         let is_label = self.sees(at, |it| it.is_number() && it.text.len() == 1)
             && (self.sees(at + 1, |it| it.is_sign(":"))
                 || self.sees(at + 1, |it| it.is_sign(")."))
-                    && !self.sees(at + 2, |it| !it.is_apart || it.is_sign("(")));
+                    && !self.sees(at + 2, |it| {
+                        !it.is_apart && !it.is_sign("\t") || it.is_sign("(")
+                    }));
         if is_label {
             if !self.sees(at + 2, |it| {
                 it.kind == Kind::Word && !it.is_word("empty none unknown")
@@ -131,6 +133,10 @@ impl<'a> Parser<'a> {
 
     fn sign(&mut self, token: &Token) -> Result<(), TableError> {
         let has_log = self.clause.has_log();
+        // Brackets enclose a whole log, so `11[12]` would become two nodes.
+        let is_in_digits = token.is_sign("[")
+            && !token.is_apart
+            && self.clause.body.last().is_some_and(Token::is_number);
         let is_last_or_before_word = self.rest.first().is_none_or(|it| it.kind == Kind::Word);
         if token.is_sign(";") && !has_log && !self.clause.facts.is_empty() && is_last_or_before_word
             || token.is_sign(";")
@@ -148,9 +154,9 @@ impl<'a> Parser<'a> {
             || token.is_sign("→←>")
         {
             // An arrow leads from a label to its log, or from a remark to its row.
-        } else if token.is_separator() || token.is_sign("-?[]()_.") {
+        } else if (token.is_separator() || token.is_sign("-?[]()_.")) && !is_in_digits {
             self.clause.body.push(token.clone());
-        } else if !token.is_sign("{}") {
+        } else {
             return Err(not_understood(token));
         }
         Ok(())
@@ -274,7 +280,7 @@ impl<'a> Parser<'a> {
 }
 
 /// Whether a word stands for a cell: `empty`, `unknown`, or a term as in `T2`.
-fn is_cell(token: &Token) -> bool {
+pub(super) fn is_cell(token: &Token) -> bool {
     let digits = token.text.strip_prefix(['t', 'T']).unwrap_or_default();
     token.is_word("empty none null nil unknown")
         || !digits.is_empty() && digits.bytes().all(|it| it.is_ascii_digit())

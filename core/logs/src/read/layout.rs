@@ -1,5 +1,7 @@
 //! Decides which cells form a log: the table may stand on one line, in rows, or in columns.
 
+use std::iter::once;
+
 use glassraft_base::{Wording, wording};
 
 use super::clauses::{Clause, not_understood};
@@ -22,8 +24,9 @@ impl Strip {
         let mut is_open = false;
         for (at, token) in body.iter().enumerate() {
             let next = body.get(at + 1);
-            let is_before_number = next.is_some_and(Token::is_number);
-            // As in `1-1-2`, `1.1.2` and `S1 - 1 1 2`.
+            let is_before_number =
+                next.is_some_and(|it| it.is_number() || at == 0 && it.is_sign("["));
+            // As in `1-1-2`, `1.1.2`, `S1 - 1 1 2` and `- [1,1,2]`.
             let is_joint = token.is_sign("-.")
                 && is_before_number
                 && if at == 0 {
@@ -84,7 +87,7 @@ fn bracketed(body: &[Token]) -> Vec<&[Token]> {
         let next = rest[1..].iter().position(|it| it.is_sign("[]()"));
         let closing = next.filter(|&at| first.is_sign("[(") && rest[at + 1].is_sign("])"));
         let (part, later) = rest.split_at(closing.map_or(1, |at| at + 2));
-        if closing.is_some() || first.is_number() || first.is_sign("-?") {
+        if closing.is_some() || first.is_number() || first.is_sign("-?_") {
             parts.push(part);
         }
         rest = later;
@@ -92,13 +95,50 @@ fn bracketed(body: &[Token]) -> Vec<&[Token]> {
     parts
 }
 
+/// A line with `-` in each empty cell between two others, as in `112,,1`. Repeated tabs and `||` are one separator.
+fn with_empty_cells(body: &[Token]) -> Vec<Token> {
+    let is_filled = |it: &Token| !it.is_separator();
+    let mut cells = Vec::new();
+    for (at, token) in body.iter().enumerate() {
+        let is_repeated = cells
+            .last()
+            .is_some_and(|last: &Token| last.kind == token.kind)
+            && (token.is_sign(",;") || token.is_sign("|/") && token.is_apart);
+        if is_repeated && cells.iter().any(is_filled) && body[at..].iter().any(is_filled) {
+            cells.push(Token {
+                kind: Kind::Sign('-'),
+                ..token.clone()
+            });
+        }
+        cells.push(token.clone());
+    }
+    cells
+}
+
+/// Whether single spaces separate the terms on a line, and commas or tabs the logs, as in `1 1 2, 1 1, 1`.
+fn has_spaced_lists(body: &[Token]) -> bool {
+    let numbers = || body.iter().filter(|it| it.is_number());
+    let are_terms =
+        numbers().all(|it| it.text.len() == 1) || numbers().any(|it| it.text.ends_with('0'));
+    let mut spaced = body
+        .windows(2)
+        .filter(|it| it[0].is_number() && it[1].is_number())
+        .peekable();
+    are_terms
+        && spaced.peek().is_some()
+        && spaced.all(|it| it[1].place.1 == it[0].place.1 + it[0].text.len() + 1)
+        && body
+            .windows(2)
+            .all(|it| !it[0].is_sign(",") || it[1].is_apart)
+}
+
 /// The logs of a table that is written on one line.
 pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip> {
-    let body = &clause.body[..];
+    let body = &with_empty_cells(&clause.body)[..];
     let strips = |parts: Vec<&[Token]>| {
         let shown = parts
             .into_iter()
-            .filter(|part| part.iter().any(|it| it.is_number() || it.is_sign("-?[(")));
+            .filter(|part| part.iter().any(|it| it.is_number() || it.is_sign("-?_[(")));
         shown
             .map(|part| Strip::new(clause, part))
             .collect::<Vec<_>>()
@@ -108,11 +148,13 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         return strips(bracketed(body));
     }
     // `1 1 2 / 1 1 / 1`
-    let divided: Vec<_> = body.split(|it| it.is_sign(";|/")).collect();
-    if divided.iter().filter(|part| !part.is_empty()).count() > 1
-        && divided.iter().any(|part| count(part) > 1)
-    {
-        return strips(divided);
+    for signs in once(";|/").chain(has_spaced_lists(body).then_some(",\t")) {
+        let divided: Vec<_> = body.split(|it| it.is_sign(signs)).collect();
+        if divided.iter().filter(|part| !part.is_empty()).count() > 1
+            && divided.iter().any(|part| count(part) > 1)
+        {
+            return strips(divided);
+        }
     }
     // `1,1,2 1,1 1`
     let words: Vec<_> = body
@@ -127,9 +169,9 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         && !body
             .iter()
             .any(|it| it.is_sign("?") || it.is_sign("-") && it.is_apart);
-    let has_ten = numbers().any(|it| it.text.ends_with('0'))
-        && numbers().all(|it| it.text.len() <= 2 && it.value() > 0)
+    let may_be_terms = numbers().all(|it| it.text.len() <= 2 && it.value() > 0)
         && numbers().map(Token::value).is_sorted();
+    let has_ten = may_be_terms && numbers().any(|it| it.text.ends_with('0'));
     if is_plain
         && (has_ten || are_digits && body[1..body.len() - 1].iter().any(|it| it.is_sign(",|.-")))
     {
@@ -143,7 +185,38 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
             "Each number was read as the log of a node. For a single log, leave out the spaces."
         ));
     }
+    if is_plain && may_be_terms && body.iter().any(|it| it.is_sign(",")) {
+        remarks.extend(
+            numbers()
+                .rfind(|it| it.text.len() == 2)
+                .map(read_as_two_entries),
+        );
+    }
     strips(bracketed(body))
+}
+
+pub(super) fn read_as_two_entries(number: &Token) -> Wording {
+    wording!(
+        "{number} was read as two entries. For a single entry, write [{number}].",
+        number = number.text.as_str()
+    )
+}
+
+/// Makes the first number of each row its label, if these numbers count up from 1.
+pub(super) fn number_rows<'a>(rows: impl Iterator<Item = &'a mut Clause>) {
+    let first = |row: &Clause| row.body.iter().position(|it| !it.is_separator());
+    let rows: Vec<_> = rows.filter_map(|row| Some((first(row)?, row))).collect();
+    let mut numbered = (1..).zip(&rows);
+    if rows.len() > 1 && numbered.all(|(number, (at, row))| row.body[*at].value() == number) {
+        for (at, row) in rows {
+            let number = row.body.remove(at);
+            row.body.drain(..at);
+            match row.names.last_mut() {
+                Some(name) => name.text = format!("{} {}", name.text, number.text),
+                None => row.names.push(number),
+            }
+        }
+    }
 }
 
 /// The logs of a table with a row for each node.

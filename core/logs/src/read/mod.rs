@@ -13,7 +13,7 @@ use std::str::FromStr;
 
 use glassraft_base::{Wording, shorten, wording};
 
-use self::clauses::{Clause, not_understood};
+use self::clauses::{Clause, is_cell, not_understood};
 use self::layout::Strip;
 use self::settings::{Draft, key, number_in};
 use self::tokens::{Kind, Token};
@@ -134,6 +134,7 @@ fn rows_and_settings(
     let mut rows: Vec<Clause> = Vec::new();
     let mut settings = Vec::new();
     let mut columns = None;
+    let mut has_node_column = false;
     let lines = tokens::lines(text);
     for (at, line) in lines.iter().enumerate() {
         let is_caption = line[0].is_word("figure fig table question exercise example problem quiz");
@@ -142,10 +143,14 @@ fn rows_and_settings(
             && !line.iter().any(|it| {
                 it.is_number()
                     || it.is_sign("-[")
+                    || line.len() == 1 && is_cell(it)
                     || it.kind == Kind::Word && is_plain_name(it)
                     || it.is_word("term commit commitindex currentterm committed leader")
             });
         if lines.len() > 1 && (is_caption || is_heading && at + 1 < lines.len()) {
+            has_node_column = line
+                .windows(2)
+                .any(|it| it[0].is_word("server node peer replica id") && it[1].is_separator());
             remarks.push(wording!(
                 "Line {line} was skipped as a heading.",
                 line = line[0].place.0
@@ -192,6 +197,17 @@ fn rows_and_settings(
             }
         }
     }
+    if has_node_column {
+        layout::number_rows(
+            rows.iter_mut()
+                .filter(|row| row.names.is_empty() && !row.has_indexes),
+        );
+    }
+    // Only the other rows show whether `follower 1 1 2` begins with a term or with the number of the follower.
+    let is_follower = |row: &&mut Clause| {
+        !row.has_colon && matches!(&row.names[..], [name] if name.is_word("follower"))
+    };
+    layout::number_rows(rows.iter_mut().filter(is_follower));
     if let Some(head) = columns {
         remarks.push(wording!("Each column was read as the log of a node."));
         rows = layout::transposed(&head, &rows)?;

@@ -2,7 +2,7 @@
 
 use glassraft_base::{Wording, wording};
 
-use super::layout::Strip;
+use super::layout::{Strip, read_as_two_entries};
 use super::tokens::{Token, counts_up};
 use crate::error::{Place, TableError};
 use crate::table::{
@@ -40,9 +40,13 @@ fn resembles_indexes(head: &[u64], rows: &[Strip]) -> bool {
         starts.any(|start| start != at)
     });
     let leaves_usual_size = rows.len() >= 3 && rows.len() % 2 == 1;
-    logs.iter().all(|log| log.len() <= head.len())
-        && if leaves_usual_size {
-            conflicts || !is_shared
+    let longest = logs.iter().map(Vec::len).max().unwrap_or(0);
+    let is_far_above = head[0] > 9 && logs.iter().flatten().all(|&term| term < head[0] - 1);
+    longest <= head.len()
+        && if is_far_above || head.len() == 2 {
+            is_far_above
+        } else if leaves_usual_size {
+            conflicts || !is_shared && longest > 1
         } else {
             head.len() > 3 && conflicts && !is_shared
         }
@@ -66,20 +70,17 @@ pub(super) fn take_indexes(
         || has_corner && counts_up(&indexes)
         || !head.is_labelled()
             && counts_up(&indexes)
-            && !rows.is_empty()
+            && rows
+                .first()
+                .is_some_and(|row| indexes.len() > 1 || row.clause.place.0 > head.clause.place.0)
             && (rows.iter().all(Strip::is_labelled)
                 || rows[0].clause.facts.len() == 1
                 || has_empty_corner(head, rows));
     if !is_marked {
-        if head.is_labelled()
-            || !head.is_list
-            || indexes.len() < 3
-            || !counts_up(&indexes)
-            || rows.is_empty()
-        {
+        if head.is_labelled() || indexes.len() < 2 || !counts_up(&indexes) || rows.is_empty() {
             return Ok(None);
         }
-        if !resembles_indexes(&indexes, rows) {
+        if !head.is_list || !resembles_indexes(&indexes, rows) {
             remarks.push(wording!(
                 "The first row was read as a log. If it holds the indexes, begin it with “index”."
             ));
@@ -218,10 +219,7 @@ pub(super) fn logs(
                         number = cell.text.as_str()
                     )
                 } else {
-                    wording!(
-                        "{number} was read as two entries. For a single entry, write [{number}].",
-                        number = cell.text.as_str()
-                    )
+                    read_as_two_entries(cell)
                 });
             }
             terms.extend(if is_one_term {

@@ -61,6 +61,8 @@ fn plain(character: char) -> Option<char> {
         '┌'..='╬' => Some('+'),
         '、' => Some(','),
         '·' | '。' | '…' => Some('.'),
+        '{' => Some('('),
+        '}' => Some(')'),
         '⟨' | '【' => Some('['),
         '⟩' | '】' => Some(']'),
         _ if character.is_whitespace() => Some(' '),
@@ -105,13 +107,15 @@ fn split(line: &str, number: usize) -> Vec<Token> {
 }
 
 /// Whether a line is a border, such as the one below the head of a table in Markdown.
-fn is_border(line: &[Token], lines_before: usize) -> bool {
+fn is_border(line: &[Token], before: &[Vec<Token>]) -> bool {
     let has = |signs| line.iter().any(|token| token.is_sign(signs));
     let is_long =
         (line.windows(2)).any(|it| it[0].is_sign("-=") && it[1].is_sign("-=") && !it[1].is_apart);
-    // `| - | - |` is an empty log, but `|-|-|` in the second line is Markdown.
-    let is_tight = lines_before == 1 && has("|") && line[1..].iter().all(|token| !token.is_apart);
-    line.iter().all(|token| token.is_sign("-=+|:\t")) && (is_long || is_tight || has("+:"))
+    // `| - | - |` is an empty log, but in the second line it is Markdown if it has no spaces or follows indexes.
+    let is_tight = || line[1..].iter().all(|token| !token.is_apart);
+    let ends_head =
+        has("|") && matches!(before, [head] if is_tight() || has("-") && has_indexes(head));
+    line.iter().all(|token| token.is_sign("-=+|:\t")) && (is_long || ends_head || has("+:"))
 }
 
 /// Whether a line ends within a list of terms in brackets, as JSON that is printed with a number on each line.
@@ -140,6 +144,12 @@ pub(super) fn lines(text: &str) -> Vec<Vec<Token>> {
         let mut line = split(written.split("//").next().unwrap_or_default(), number + 1);
         let quotes = line.iter().take_while(|token| token.is_sign(">")).count();
         line.drain(..quotes);
+        if matches!(&line[..], [word, hash, next, ..]
+            if word.kind == Kind::Word && hash.is_sign("#") && next.is_number() && !next.is_apart)
+        {
+            // As in `Server #1`.
+            line.remove(1);
+        }
         if let Some(hash) = line.iter().position(|token| token.is_sign("#")) {
             // In the corner of a table, `#` heads the indexes. Elsewhere it begins a comment.
             let is_corner = lines.is_empty()
@@ -156,11 +166,19 @@ pub(super) fn lines(text: &str) -> Vec<Vec<Token>> {
         if is_fence || line.is_empty() {
             continue;
         }
-        if !line.iter().all(Token::is_separator) && is_border(&line, lines.len()) {
-            if let [head] = &mut lines[..] {
-                mark_indexes(head);
+        if !line.iter().all(Token::is_separator) && is_border(&line, &lines) {
+            match &mut lines[..] {
+                // Markdown requires a head, so a table without one has an empty head.
+                [head] if head.iter().all(Token::is_separator) => lines.clear(),
+                [head] => mark_indexes(head),
+                _ => {}
             }
             continue;
+        }
+        if matches!(&line[..], [only] if only.is_sign("_"))
+            || matches!(&line[..], [open, close] if open.is_sign("(") && close.is_sign(")"))
+        {
+            line[0].kind = Kind::Sign('-');
         }
         match lines.last_mut() {
             Some(last) if is_continued(last, &line) => last.append(&mut line),
@@ -171,17 +189,19 @@ pub(super) fn lines(text: &str) -> Vec<Vec<Token>> {
     with_empty_rows(lines)
 }
 
-/// Marks the head of a table in Markdown as its indexes, if it has only numbers that count up.
-fn mark_indexes(head: &mut Vec<Token>) {
+/// Whether the numbers in the head of a table in Markdown count up.
+fn has_indexes(head: &[Token]) -> bool {
     let numbers: Vec<u64> = head
         .iter()
         .filter(|it| it.is_number())
         .map(Token::value)
         .collect();
-    if numbers.len() > 1
-        && counts_up(&numbers)
-        && head.iter().all(|it| it.is_number() || it.is_sign("|"))
-    {
+    numbers == [1] || numbers.len() > 1 && counts_up(&numbers)
+}
+
+/// Marks the head of a table in Markdown as its indexes, if it has nothing else.
+fn mark_indexes(head: &mut Vec<Token>) {
+    if has_indexes(head) && head.iter().all(|it| it.is_number() || it.is_sign("|")) {
         head.push(Token {
             kind: Kind::Word,
             text: "index".to_owned(),

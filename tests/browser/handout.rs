@@ -61,8 +61,8 @@ fn print(page: &Page, name: &str, width: f64, height: f64) -> Result<PathBuf> {
 fn is_grey(file: &Path) -> Result<bool> {
     let pictures = output(Command::new("pdftoppm").args(["-r", "40"]).arg(file))?;
     // Each page is three lines of header, followed by its pixels. The pages are equally large.
-    let header = pictures.split_inclusive(|byte| *byte == b'\n').take(3);
-    let header = header.collect::<Vec<_>>().concat();
+    let lines = pictures.split_inclusive(|byte| *byte == b'\n').take(3);
+    let header = lines.collect::<Vec<_>>().concat();
     let starts = pictures.windows(header.len()).filter(|it| *it == header);
     let pages = pictures.chunks(pictures.len() / starts.count());
     let mut pixels = pages.flat_map(|page| page[header.len()..].chunks_exact(3));

@@ -72,8 +72,8 @@ pub(crate) fn RuleLine() -> Html {
         (has_room, step, view.language)
     });
     let has_room = inputs.0;
-    let deciding = use_memo(inputs, |_| DecidingRule::of(&store.view()));
-    let deciding = deciding.as_ref().as_ref();
+    let remembered = use_memo(inputs, |_| DecidingRule::of(&store.view()));
+    let deciding = remembered.as_ref().as_ref();
     let chars = deciding.map_or(1, |it| width(it.text()) + width(&it.values));
     // The style sheet makes the letters as large as this length allows.
     use_effect_with((line.clone(), chars), |(line, chars)| {

@@ -134,6 +134,7 @@ fn a_mistake_is_reported_with_its_place() {
         ("102 1 1", (1, 2), "term 0"),
         ("S1: 1 _ 3\nS2: 1", (1, 7), "no gaps"),
         ("11-3 1 1", (1, 3), "no gaps"),
+        ("11-3", (1, 3), "no gaps"),
         ("1\t1\t2\n\t1\t", (2, 1), "no gaps"),
         ("    1 2 3\nS1: 1   3\nS2: 1", (2, 7), "no gaps"),
         ("S1: 1 ? 2", (1, 7), "whole log"),

@@ -1,10 +1,10 @@
 //! Tables of Raft logs, as lectures and exams draw them, and what can happen from them.
 //!
-//! A [`Table`] is read from text or edited cell by cell, and [`Table::to_start`] turns it into the states from which
-//! real nodes start. [`Answers`] says whether Raft can reach it, who can become leader, and which entries survive.
+//! A [`Table`] is read from text or edited cell by cell, and [`Table::to_start`] turns it into the complete state of
+//! each node. [`Answers`] says whether Raft can reach it, who can become leader, and which entries survive.
 //!
 //! The answers rest on a model of Figure 2 with one [`Round`] for each term, and not on the raft crate. A "no" names
-//! the [`Property`] that the table violates. A "yes" comes with an [`Example`], which real nodes can play. An answer
+//! the [`Property`] that the table violates. A "yes" comes with an [`Example`] of elections and copies. An answer
 //! that is neither says so.
 
 mod answers;

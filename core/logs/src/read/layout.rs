@@ -180,6 +180,10 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         ));
         return vec![Strip::new(clause, body)];
     }
+    // `11-3` has a gap, and is not three logs.
+    if words.len() == 1 && count(body) > 1 && body.iter().any(|it| it.is_sign("-")) {
+        return strips(words);
+    }
     if is_plain && are_digits {
         remarks.push(wording!(
             "Each number was read as the log of a node. For a single log, leave out the spaces."

@@ -7,6 +7,7 @@ mod class;
 mod exec;
 mod grade;
 mod live;
+mod logs;
 mod own_program;
 mod pasted;
 mod process;

@@ -68,30 +68,39 @@ pub(crate) fn logs(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     })
 }
 
-/// Reads a table from the words of a command line. A single word that is no table may name a file.
-///
-/// # Errors
-/// The table is missing or cannot be read.
-pub(crate) fn read(words: &[String]) -> anyhow::Result<Reading> {
-    let read_file = |path: &str| {
-        let (name, text) = input::read_text(OsStr::new(path), MAX_TABLE_BYTES)?;
-        Table::read(&text).context(name)
-    };
+fn read(words: &[String]) -> anyhow::Result<Reading> {
     match words {
         [] => {
             bail!("TABLE is missing; give one such as `124 12 13', or `-' to read standard input")
         }
         [word] if word == "-" => read_file(word),
-        _ => match (Table::read(&joined(words)), words) {
-            (Err(_), [word]) if Path::new(word).is_file() => read_file(word),
-            (read, _) => read.context("the table cannot be read"),
-        },
+        _ => read_text_or_file(&joined(words)),
     }
 }
 
-/// The words as one text. Several quoted rows, as in `"1 1 2" "1 1"`, get a line each.
+/// Reads a table, or the file with this name. Text without letters is always a table.
+fn read_text_or_file(text: &str) -> anyhow::Result<Reading> {
+    if text.contains(char::is_alphabetic) && Path::new(text).is_file() {
+        return read_file(text);
+    }
+    Table::read(text).context("the table cannot be read")
+}
+
+fn read_file(path: &str) -> anyhow::Result<Reading> {
+    let (name, text) = input::read_text(OsStr::new(path), MAX_TABLE_BYTES)?;
+    Table::read(&text).context(name)
+}
+
+/// The words as one text. Several quoted rows, as in `"1 1 2" "1 1"`, get a line each, and `''` among them is an
+/// empty log.
 fn joined(words: &[String]) -> String {
-    let trimmed: Vec<&str> = words.iter().map(|word| word.trim_matches(' ')).collect();
+    let trimmed: Vec<&str> = words
+        .iter()
+        .map(|word| match word.trim_matches(' ') {
+            "" if words.len() > 1 => "-",
+            written => written,
+        })
+        .collect();
     let are_rows = trimmed.iter().any(|word| word.contains(' '))
         && trimmed.iter().all(|word| !word.contains(';'));
     trimmed.join(if are_rows { "\n" } else { " " })

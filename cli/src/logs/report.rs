@@ -91,9 +91,10 @@ impl Report<'_> {
             let cells = indexes.clone().filter_map(|index| {
                 let cell = Cell { node, index };
                 let term = table.term_at(cell)?;
-                Some(match marked.contains(&cell) {
-                    true => format!("[{term:>digits$}]"),
-                    false => plain(term.to_string()),
+                Some(if marked.contains(&cell) {
+                    format!("[{term:>digits$}]")
+                } else {
+                    plain(term.to_string())
                 })
             });
             let log = match row.log() {
@@ -130,9 +131,10 @@ impl Report<'_> {
             },
             Possibility::No(violation) => refutation(violation),
             Possibility::Undecided { is_out_of_budget } => {
-                let limit = match is_out_of_budget {
-                    true => "The search reached its limit before it had tried everything",
-                    false => "The search does not cover every conceivable history",
+                let limit = if *is_out_of_budget {
+                    "The search reached its limit before it had tried everything"
+                } else {
+                    "The search does not cover every conceivable history"
                 };
                 format!(
                     "{NOT_FOUND} {limit}, so the question remains open. The other answers assume that the logs can arise."
@@ -169,9 +171,10 @@ impl Report<'_> {
         let assumption = "This answer assumes that all nodes restart with these logs, because a leader that is \
                           still running could change it.";
         self.wrapped(INDENT, assumption);
-        let whatever = match survival.is_exact() {
-            true => "",
-            false => ", whatever the unknown logs hold",
+        let whatever = if survival.is_exact() {
+            ""
+        } else {
+            ", whatever the unknown logs hold"
         };
         self.paragraphs(&[match survival.safe_prefix() {
             0 if survival.is_exact() => "No entry is certain to survive.".to_owned(),
@@ -230,9 +233,10 @@ fn chances(table: &Table, candidate: &Candidate) -> String {
     let (node, voters) = (candidate.node(), candidate.voters());
     let row = table.row(node);
     let known = Wording::from(voters);
-    let once_up = match row.is_some_and(Row::is_down) {
-        true => " once it has restarted",
-        false => "",
+    let once_up = if row.is_some_and(Row::is_down) {
+        " once it has restarted"
+    } else {
+        ""
     };
     match (candidate.can_win(), voters) {
         (Verdict::Yes, _) if voters.len() >= table.rows().len() / 2 => {

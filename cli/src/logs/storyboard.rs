@@ -65,9 +65,10 @@ pub(super) fn panels(example: &Example, first_index: u64) -> Vec<String> {
         let rows = logs.iter().map(|log| {
             let shown = (1..).zip(log).filter(|(index, _)| *index >= first_index);
             let terms: Vec<String> = shown.map(|(_, term)| format!("{term:>digits$}")).collect();
-            match terms.is_empty() {
-                true => "-".to_owned(),
-                false => terms.join(" "),
+            if terms.is_empty() {
+                "-".to_owned()
+            } else {
+                terms.join(" ")
             }
         });
         [title].into_iter().chain(rows).collect()

@@ -1,0 +1,92 @@
+//! `glassraft logs`.
+
+use serde_json::{Value, json};
+
+use crate::process::{output, text};
+
+fn printed(arguments: &[&str], input: &[u8]) -> String {
+    let result = output(arguments, input);
+    assert_eq!(result.status.code(), Some(0), "{}", text(&result.stderr));
+    text(&result.stdout)
+}
+
+/// The three answers for a table.
+fn answers(words: &[&str], input: &[u8]) -> Value {
+    let arguments = [&["logs"], words, &["--format", "json"]].concat();
+    let all: Value = serde_json::from_str(&printed(&arguments, input)).unwrap();
+    json!([all["possible"], all["can_win"], all["safe_prefix"]])
+}
+
+/// The table can come in one argument, in several, or on standard input.
+#[test]
+fn a_table_is_read_however_it_is_given() {
+    let table = "1122224 1113 11222 1 112222";
+    let expected = json!([true, [1, 2, 5], 2]);
+    assert_eq!(answers(&[table], b""), expected);
+    assert_eq!(
+        answers(&table.split(' ').collect::<Vec<_>>(), b""),
+        expected
+    );
+    let marked = format!("\u{feff}{}\r\n", table.replace(' ', "\r\n"));
+    let utf16: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    assert_eq!(answers(&["-"], marked.as_bytes()), expected);
+    assert_eq!(answers(&["-"], &utf16), expected);
+    for words in [
+        &["- 11 11"][..],
+        &["-", "11", "11"],
+        &["", "11", "11"],
+        &["-", "1 1", "1 1"],
+    ] {
+        assert_eq!(answers(words, b""), json!([true, [2, 3], 2]), "{words:?}");
+    }
+    assert_eq!(answers(&["-", "-", "-"], b""), json!([true, [1, 2, 3], 0]));
+}
+
+/// An impossible table is an answer, which names the property and marks the cells.
+#[test]
+fn an_impossible_table_is_an_answer() {
+    assert_eq!(answers(&["113 123 1"], b""), json!([false, null, null]));
+    let report = printed(&["logs", "113 123 1"], b"");
+    assert!(
+        report.contains("1 [2] 3") && report.contains("Matching"),
+        "{report}"
+    );
+    assert!(!report.contains("Who can become leader?"), "{report}");
+}
+
+/// The text has the three answers, their assumption and examples.
+#[test]
+fn the_text_explains_the_answers() {
+    let report = printed(&["logs", "12", "12", "13"], b"");
+    for part in [
+        "read as `12 12 13'",
+        "needs a leader in term 4",
+        "n1 can win, with the vote of n2.",
+        "assumes that all nodes restart",
+        "Entry 1 is certain to survive.",
+        "how entry 2 of term 2 can be lost",
+    ] {
+        assert!(report.contains(part), "{part}: {report}");
+    }
+}
+
+/// Input that cannot be used gives a reason and the status 2.
+#[test]
+fn bad_input_is_explained() {
+    for (arguments, reason) in [
+        (&["logs"][..], "TABLE is missing"),
+        (&["logs", "-"], "standard input"),
+        (&["logs", "12 1~ 1"], "cannot be read"),
+        (&["logs", "1 1 1 1 1 1 1 1 1 1"], "9"),
+        (&["logs", "1", "--formt", "json"], "did you mean `--format'"),
+    ] {
+        let result = output(arguments, b"");
+        let error = text(&result.stderr);
+        assert!(error.contains(reason), "{arguments:?}: {error}");
+        assert_eq!(
+            (result.status.code(), result.stdout.len()),
+            (Some(2), 0),
+            "{arguments:?}"
+        );
+    }
+}

@@ -181,7 +181,8 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         return vec![Strip::new(clause, body)];
     }
     // `11-3` has a gap, and is not three logs.
-    if words.len() == 1 && count(body) > 1 && body.iter().any(|it| it.is_sign("-")) {
+    let is_gap = |it: &[Token]| it[0].is_number() && it[1].is_sign("-") && it[2].is_number();
+    if words.len() == 1 && body.windows(3).any(is_gap) {
         return strips(words);
     }
     if is_plain && are_digits {

@@ -180,6 +180,11 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         ));
         return vec![Strip::new(clause, body)];
     }
+    // `11-3` has a gap, and is not three logs.
+    let is_gap = |it: &[Token]| it[0].is_number() && it[1].is_sign("-") && it[2].is_number();
+    if words.len() == 1 && body.windows(3).any(is_gap) {
+        return strips(words);
+    }
     if is_plain && are_digits {
         remarks.push(wording!(
             "Each number was read as the log of a node. For a single log, leave out the spaces."

@@ -2,7 +2,7 @@
 
 use glassraft_core::scene::{Picture, Scene, ScenePlayer};
 use glassraft_core::task::Task;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 const STEPS: &str = "
 ## One
@@ -94,10 +94,10 @@ fn a_view_has_to_exist_and_to_suit_the_system() {
     let for_consul = format!("{}### Consul\n```console\npicture logs\n```\n", step(""));
     let source = lesson("system: Redis, Consul", &for_consul);
     for (system, picture) in [
-        (SystemId::Redis, None),
-        (SystemId::Consul, Some(Picture::Logs)),
+        (SystemKind::Redis, None),
+        (SystemKind::Consul, Some(Picture::Logs)),
     ] {
-        let scene = Scene::parse_for(&source, Some(system)).expect("it is valid");
+        let scene = Scene::parse_on(&source, Some(system)).expect("it is valid");
         assert_eq!(scene.pictures(), [picture]);
     }
 }

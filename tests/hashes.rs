@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 
 use glassraft_core::etcd_api::Error;
 use glassraft_core::trace::{Run, TraceHash};
-use glassraft_core::world::{Action, EventId, EventKind, Setup, StreamEvent, SystemId};
+use glassraft_core::world::{Action, EventId, EventKind, Setup, StreamEvent, SystemKind};
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
 use glassraft_tests::random_clients::RandomClients;
 use glassraft_tests::{n, trace_hash};
@@ -166,7 +166,8 @@ fn runs_of_the_papers_raft_have_the_recorded_hashes() {
     ];
     let mut lines = String::new();
     for seed in 0..PAPER_RAFT_RUNS {
-        let mut run = Run::new(Setup::of(SystemId::Raft), seed).expect("the setup is valid");
+        let mut run =
+            Run::new(Setup::of_system(SystemKind::Raft), seed).expect("the setup is valid");
         for (node, order) in ORDERS {
             let words = std::iter::once("raftctl").chain(order.split(' '));
             let (node, words) = (n(node), words.map(str::to_owned).collect());

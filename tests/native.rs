@@ -32,6 +32,7 @@ mod snapshots;
 mod soak;
 mod streams;
 mod structure;
+mod system_ids;
 mod systems;
 mod table_starts;
 mod tasks;

@@ -15,7 +15,7 @@ use crate::scenes::play_on;
 fn pauses() -> String {
     let mut lines = String::from("# lesson, system, pause, step, run, events, time in µs\n");
     for lesson in built_in_scenes() {
-        for system in Scene::parse(lesson.source).unwrap().systems() {
+        for system in Scene::parse(lesson.source).unwrap().system_kinds() {
             let played = play_on(Some(*system), lesson.source, None).unwrap();
             for (number, pause) in (1..).zip(played.pauses()) {
                 let (name, system, step, run) =

@@ -10,7 +10,7 @@ use glassraft_core::scene::{
     built_in_scenes,
 };
 use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 pub(crate) fn play(source: &str, seed: Option<u64>) -> Result<PlayedScene, SceneError> {
     play_on(None, source, seed)
@@ -20,17 +20,17 @@ pub(crate) fn play(source: &str, seed: Option<u64>) -> Result<PlayedScene, Scene
 pub(crate) fn scenes_of_one_system() -> impl Iterator<Item = &'static BuiltInScene> {
     built_in_scenes().filter(|scene| {
         let parsed = Scene::parse(scene.source).expect("the scene is valid");
-        parsed.systems().len() == 1
+        parsed.system_kinds().len() == 1
     })
 }
 
 /// Plays a scene on one of its systems; `None` for the first.
 pub(crate) fn play_on(
-    system: Option<SystemId>,
+    system: Option<SystemKind>,
     source: &str,
     seed: Option<u64>,
 ) -> Result<PlayedScene, SceneError> {
-    let mut scene = Scene::parse_for(source, system)?;
+    let mut scene = Scene::parse_on(source, system)?;
     if let Some(seed) = seed {
         scene = scene.with_seed(seed);
     }
@@ -46,7 +46,7 @@ fn every_step_of_every_scene_holds_for_any_seed() {
             threads.spawn(|| {
                 let parsed = Scene::parse(scene.source).expect("the scene is valid");
                 let seeds = || [None].into_iter().chain(CHECKED_SEEDS.map(Some));
-                let systems = parsed.systems().iter();
+                let systems = parsed.system_kinds().iter();
                 for (system, seed) in systems.flat_map(|system| seeds().map(|seed| (*system, seed)))
                 {
                     if let Err(error) = play_on(Some(system), scene.source, seed) {
@@ -204,25 +204,25 @@ fn scenes_that_break_a_rule_end_with_the_same_run_with_the_rule() {
 /// Else a difference between the systems could come from the network.
 #[test]
 fn systems_beside_each_other_have_the_same_network_and_disks() {
-    let setup = |system: SystemId, systems: &str| {
+    let setup = |system: SystemKind, systems: &str| {
         let source = format!(
             "---\ntitle: T\nsystem: {systems}\nnodes: 3\n---\n\n## Head\n\n```console\nexpect time >= 0s\n```\n"
         );
-        let scene = Scene::parse_for(&source, Some(system)).unwrap();
+        let scene = Scene::parse_on(&source, Some(system)).unwrap();
         let player = ScenePlayer::new(scene).unwrap();
         player.run().setup().clone()
     };
     let shared = Setup::default();
-    for system in [SystemId::Etcd, SystemId::Redis] {
+    for system in [SystemKind::Etcd, SystemKind::Redis] {
         let found = setup(system, "etcd, Redis");
-        assert_eq!((found.system, found.nodes), (system, 3));
+        assert_eq!((found.system_kind(), found.nodes), (system, 3));
         assert_eq!(
             (found.network, found.disk),
             (shared.network.clone(), shared.disk.clone())
         );
     }
-    let alone = setup(SystemId::Redis, "Redis");
-    assert_eq!(alone.network, Setup::of(SystemId::Redis).network);
+    let alone = setup(SystemKind::Redis, "Redis");
+    assert_eq!(alone.network, Setup::of_system(SystemKind::Redis).network);
 }
 
 /// These lengths fit at full size beside the picture of a laptop. `tests/browser/viewports.rs` measures other windows.
@@ -266,8 +266,8 @@ fn a_part_of_a_scene_can_belong_to_some_systems() {
         let texts = scene.steps[0].part.text.iter();
         texts.map(ToString::to_string).collect::<Vec<_>>()
     };
-    assert_eq!(texts(SystemId::Etcd), ["Both."]);
-    assert_eq!(texts(SystemId::Redis), ["Both.", "One."]);
+    assert_eq!(texts(SystemKind::Etcd), ["Both."]);
+    assert_eq!(texts(SystemKind::Redis), ["Both.", "One."]);
     let error = Scene::parse(&source.replace("### Redis", "### Consul")).unwrap_err();
     assert!(
         error.line == 11 && error.reason.contains("`Consul' is not a known system"),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::{BrokenRules, Role};
+use glassraft_core::base::Role;
 use glassraft_core::check::RunObserver;
 use glassraft_core::promises::{Promise, Verdict};
 use glassraft_core::scene::Scene;
@@ -11,7 +11,7 @@ use glassraft_core::systems;
 use glassraft_core::trace::{Recording, Replay, ReplayTarget, Run};
 use glassraft_core::world::{
     Action, DiskChange, EventId, EventKind, Exercise, LinkChange, MessageFault, NodeEvent, Setup,
-    SystemId,
+    SystemKind,
 };
 use glassraft_tests::chaos::XorShift;
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, chaos, get, n, put};
@@ -50,20 +50,15 @@ fn every_system_keeps_its_promises() {
             anomalies += u64::from(report.has_anomaly);
         }
         assert!(leaders > 10, "{name}: {leaders} leaders");
-        if system != SystemId::Consul {
-            let is_promised = Promise::Linearizability.is_made_by(system);
+        if system != SystemKind::Consul {
+            let is_promised = Promise::Linearizability.is_promised_by(system);
             assert_eq!(anomalies == 0, is_promised, "{name}");
         }
     }
 }
 
-fn options(system: SystemId) -> SoakOptions {
-    SoakOptions {
-        system,
-        nodes: None,
-        events: 20_000,
-        broken_rules: BrokenRules::default(),
-    }
+fn options(system: SystemKind) -> SoakOptions {
+    SoakOptions::of_system(system, 20_000)
 }
 
 /// Random runs have one to four voters beside learners, go through joint consensus, and crash nodes within 5 ms of an
@@ -84,7 +79,7 @@ fn random_runs_reach_small_clusters_and_crashes_after_changes() {
         if missing.is_empty() {
             return;
         }
-        let recording = soak_system(seed, options(SystemId::Etcd)).recording;
+        let recording = soak_system(seed, options(SystemKind::Etcd)).recording;
         for reached in situations(recording) {
             missing.remove(&reached);
         }
@@ -293,7 +288,7 @@ fn faults_for_programs_are_a_scene() {
                 ..PlanOptions::default()
             },
         );
-        let scene = Scene::parse_for(&plan.to_string(), Some(SystemId::Maelstrom));
+        let scene = Scene::parse_on(&plan.to_string(), Some(SystemKind::Maelstrom));
         assert!(scene.is_ok(), "seed {seed}: {scene:?}\n{plan}");
     }
 }

@@ -9,7 +9,7 @@ use glassraft_core::check::RunObserver;
 use glassraft_core::console::BlockingConsole;
 use glassraft_core::promises::Promise;
 use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, DurationRange, Setup, SystemId, Workload};
+use glassraft_core::world::{Action, DurationRange, Setup, SystemKind, Workload};
 
 const SEEDS: u64 = 5;
 
@@ -17,8 +17,8 @@ const SEEDS: u64 = 5;
 const PATIENCE_US: Micros = 60_000_000;
 
 /// A cluster on one machine, as it was recorded, with clients that write.
-fn start(system: SystemId, seed: u64) -> (Run, RunObserver) {
-    let mut setup = Setup::of(system);
+fn start(system: SystemKind, seed: u64) -> (Run, RunObserver) {
+    let mut setup = Setup::of_system(system);
     setup.nodes = 3;
     setup.network.latency.min_us = 50;
     setup.network.latency.max_us = 200;
@@ -47,7 +47,7 @@ fn start(system: SystemId, seed: u64) -> (Run, RunObserver) {
 }
 
 /// How long it takes after a fault until another node leads and a client has written, in ms.
-fn outage_ms(system: SystemId, seed: u64, fault: fn(NodeId) -> Action) -> u64 {
+fn outage_ms(system: SystemKind, seed: u64, fault: fn(NodeId) -> Action) -> u64 {
     let (mut run, mut observer) = start(system, seed);
     let leader = run.frame().leader().expect("it has a leader").node;
     let fault_at = run.now();
@@ -72,7 +72,7 @@ fn outage_ms(system: SystemId, seed: u64, fault: fn(NodeId) -> Action) -> u64 {
     panic!("{system:?}, seed {seed}: no client can write");
 }
 
-fn assert_outage(fault: fn(NodeId) -> Action, expected: [(SystemId, RangeInclusive<u64>); 5]) {
+fn assert_outage(fault: fn(NodeId) -> Action, expected: [(SystemKind, RangeInclusive<u64>); 5]) {
     for (system, range) in expected {
         let name = system.name();
         for seed in 1..=SEEDS {
@@ -87,11 +87,11 @@ fn clients_write_again_after_the_leader_dies() {
     assert_outage(
         |node| Action::Crash { node },
         [
-            (SystemId::Etcd, 900..=2_500),
-            (SystemId::Raft, 900..=2_500),
-            (SystemId::Redis, 30_300..=33_000),
-            (SystemId::ZooKeeper, 300..=1_000),
-            (SystemId::Consul, 5_000..=25_000),
+            (SystemKind::Etcd, 900..=2_500),
+            (SystemKind::Raft, 900..=2_500),
+            (SystemKind::Redis, 30_300..=33_000),
+            (SystemKind::ZooKeeper, 300..=1_000),
+            (SystemKind::Consul, 5_000..=25_000),
         ],
     );
 }
@@ -103,11 +103,11 @@ fn clients_write_again_after_the_leader_is_cut_off() {
             groups: vec![NodeId::first(3).filter(|other| *other != node).collect()],
         },
         [
-            (SystemId::Etcd, 900..=2_500),
-            (SystemId::Raft, 900..=2_500),
-            (SystemId::Redis, 30_300..=33_000),
-            (SystemId::ZooKeeper, 9_800..=10_800),
-            (SystemId::Consul, 5_000..=25_000),
+            (SystemKind::Etcd, 900..=2_500),
+            (SystemKind::Raft, 900..=2_500),
+            (SystemKind::Redis, 30_300..=33_000),
+            (SystemKind::ZooKeeper, 9_800..=10_800),
+            (SystemKind::Consul, 5_000..=25_000),
         ],
     );
 }
@@ -116,22 +116,27 @@ fn clients_write_again_after_the_leader_is_cut_off() {
 fn a_write_that_the_checks_do_not_follow_breaks_no_promise() {
     let put = "curl -s -X PUT -d 2 http://127.0.0.1:8500/v1/kv/k";
     let cases = [
-        (SystemId::Raft, ["put k 1", "append k 2", "get k"], "\"12\""),
-        (SystemId::Redis, ["SET k 1", "INCR k", "GET k"], "\"2\""),
-        (SystemId::Redis, ["SET k 1", "MULTI", "GET k"], "QUEUED"),
         (
-            SystemId::ZooKeeper,
+            SystemKind::Raft,
+            ["put k 1", "append k 2", "get k"],
+            "\"12\"",
+        ),
+        (SystemKind::Redis, ["SET k 1", "INCR k", "GET k"], "\"2\""),
+        (SystemKind::Redis, ["SET k 1", "MULTI", "GET k"], "QUEUED"),
+        (
+            SystemKind::ZooKeeper,
             ["create /k 1", "deleteall /k", "get /k"],
             "Node does not exist",
         ),
         (
-            SystemId::Consul,
+            SystemKind::Consul,
             ["consul kv put k 1", put, "consul kv get k"],
             "2",
         ),
     ];
     for (system, lines, expected) in cases {
-        let mut console = BlockingConsole::new(Setup::of(system), 1).expect("the setup is valid");
+        let mut console =
+            BlockingConsole::new(Setup::of_system(system), 1).expect("the setup is valid");
         let printed = lines.map(|line| console.run_line(line).expect("a line is a command"));
         assert!(printed[2].contains(expected), "{system:?}: {printed:?}");
         let verdict = console.observer().verdict(Promise::Linearizability);

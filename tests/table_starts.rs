@@ -8,7 +8,7 @@ use glassraft_core::share::{self, TableStart, link};
 use glassraft_core::systems::raft::{Setting, Settings};
 use glassraft_core::task::Task;
 use glassraft_core::trace::Run;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 /// Tables from which no run can start, each with a part of the reason.
 const REFUSED: [(&str, &str); 4] = [
@@ -60,7 +60,7 @@ fn an_address_holds_a_table() {
         assert_eq!(TableStart::from_address(&address), Some(Ok(start.clone())));
         let run = Run::replay(&share::read(&address).unwrap()).unwrap();
         assert_eq!(
-            current_table(SystemId::Raft, run.frame()).as_ref(),
+            current_table(SystemKind::Raft, run.frame()).as_ref(),
             Ok(start.table())
         );
         assert_eq!(run.frame().raft_settings(), variants);
@@ -151,8 +151,8 @@ fn a_lesson_starts_from_a_table() {
     );
     let scene = Scene::parse(&source).unwrap();
     assert_eq!(
-        (scene.systems(), scene.picture(), scene.seed()),
-        (&[SystemId::Raft][..], Some(Picture::Logs), 4)
+        (scene.system_kinds(), scene.picture(), scene.seed()),
+        (&[SystemKind::Raft][..], Some(Picture::Logs), 4)
     );
     play(&source).unwrap();
     for (settings, line, reason) in [

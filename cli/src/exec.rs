@@ -8,7 +8,7 @@ use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
 use glassraft_core::console::BlockingConsole;
 use glassraft_core::share::TableStart;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 use crate::arguments::{self, option, path_operand, subcommand, value};
 use crate::input::{BadLine, Lines};
@@ -70,12 +70,12 @@ fn start(matches: &ArgMatches) -> anyhow::Result<BlockingConsole> {
     let (system, nodes) = (value(matches, "system"), value::<u8>(matches, "nodes"));
     let seed = value(matches, "seed").unwrap_or(DEFAULT_SEED);
     let Some(text) = value::<String>(matches, "logs") else {
-        let mut setup = system.map_or_else(Setup::default, Setup::of);
+        let mut setup = system.map_or_else(Setup::default, Setup::of_system);
         setup.nodes = nodes.unwrap_or(setup.nodes);
         return BlockingConsole::new(setup, seed).context("cannot start the cluster");
     };
     ensure!(
-        system.is_none_or(|named| named == SystemId::Raft),
+        system.is_none_or(|named| named == SystemKind::Raft),
         "--logs can only be used with --system raft"
     );
     let table = logs::read_text_or_file(&text)

@@ -14,7 +14,7 @@ pub(crate) fn report(observer: &RunObserver) -> ExitCode {
     let mut status = ExitCode::SUCCESS;
     let promised = observer
         .verdicts()
-        .filter(|(promise, _)| promise.is_made_by(observer.system()));
+        .filter(|(promise, _)| promise.is_promised_by(observer.system_kind()));
     for (promise, verdict) in promised {
         let Verdict::Violated { at, evidence, .. } = verdict else {
             continue;

@@ -9,7 +9,7 @@ use glassraft_core::scene::{
     PlayedPart, PlayedStep, Scene, SceneError, ScenePlayer, built_in_scenes, exercises,
 };
 use glassraft_core::systems::maelstrom::figures::Figure;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::arguments::{self, option, repeatable, subcommand, switch, value, values};
 use crate::input;
@@ -93,11 +93,11 @@ pub(crate) fn scene(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
 /// Prints the names and titles of the built-in scenes.
 fn list() -> anyhow::Result<ExitCode> {
     let mut output = Output::new();
-    let for_program = Some(SystemId::Maelstrom);
+    let for_program = Some(SystemKind::Maelstrom);
     let exercises = exercises().map(|exercise| (exercise, for_program));
     let built_in = built_in_scenes().map(|scene| (scene, None));
     for (scene, system) in built_in.chain(exercises) {
-        let parsed = Scene::parse_for(scene.source, system).context(scene.name)?;
+        let parsed = Scene::parse_on(scene.source, system).context(scene.name)?;
         let (name, minutes, title) = (scene.name, parsed.minutes(), parsed.title());
         writeln!(output, "{name:32} {minutes:2} min  {title}");
     }
@@ -116,12 +116,12 @@ fn play(
     let scene = Scene::parse(&source).with_context(|| file.to_owned())?;
     writeln!(output, "{file}: {}", scene.title());
     let mut all_hold = true;
-    for system in scene.systems() {
-        if scene.systems().len() > 1 {
+    for system in scene.system_kinds() {
+        if scene.system_kinds().len() > 1 {
             writeln!(output, "  {}", system.name());
         }
         let mut variant =
-            Scene::parse_for(&source, Some(*system)).with_context(|| file.to_owned())?;
+            Scene::parse_on(&source, Some(*system)).with_context(|| file.to_owned())?;
         if let Some(seed) = seed {
             variant = variant.with_seed(seed);
         }
@@ -165,7 +165,7 @@ fn play_programs(
     let interrupted = interrupt::flag()?;
     let mut all_hold = true;
     for file in files {
-        let mut scene = Scene::parse_for(&read_scene(file)?, Some(SystemId::Maelstrom))
+        let mut scene = Scene::parse_on(&read_scene(file)?, Some(SystemKind::Maelstrom))
             .with_context(|| no_scene(typed, file))?;
         if let Some(seed) = seed {
             scene = scene.with_seed(seed);

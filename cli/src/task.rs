@@ -103,7 +103,7 @@ pub(crate) fn task(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
 fn list(output: &mut Output) -> anyhow::Result<()> {
     for task in built_in_tasks() {
         let parsed = Task::parse(task.source).context(task.name)?;
-        let (name, system, title) = (task.name, parsed.system().name(), parsed.title());
+        let (name, system, title) = (task.name, parsed.system_kind().name(), parsed.title());
         writeln!(output, "{name:29} {system:10} {title}");
     }
     Ok(())

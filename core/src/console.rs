@@ -20,10 +20,31 @@
 //! # }
 //! ```
 
+use glassraft_world::SystemId;
+
 pub use glassraft_console::{
     BlockingConsole, ConditionWait, Console, ConsoleEntry, EntryId, EventOrTime, MAX_WAITING,
     NOT_CERTAIN, OutputLimits, PlaybackError, PlaybackResult, Player, TextCommand, WaitResult,
-    command_name, complete, current_table, is_client_line, is_misunderstood, is_valid_line,
-    notation, parse_actions, parse_duration_us, presets, program_name, prompt_node, text_commands,
+    command_name, complete, current_table, is_client_line as is_client_line_of, is_misunderstood,
+    is_valid_line, notation, parse_actions, parse_duration_us, presets,
+    program_name as program_name_of, prompt_node, text_commands as text_commands_of,
     words_and_input,
 };
+
+/// The same as [`is_client_line_of`], for a [`SystemId`].
+#[must_use]
+pub fn is_client_line(system: SystemId, line: &str) -> bool {
+    is_client_line_of(system.into(), line)
+}
+
+/// The same as [`program_name_of`], for a [`SystemId`].
+#[must_use]
+pub fn program_name(system: SystemId, word: &str) -> &str {
+    program_name_of(system.into(), word)
+}
+
+/// The same as [`text_commands_of`], for a [`SystemId`].
+#[must_use]
+pub fn text_commands(system: SystemId, text: &str) -> Vec<TextCommand> {
+    text_commands_of(system.into(), text)
+}

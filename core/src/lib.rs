@@ -7,7 +7,7 @@
 //! Begin with the [`prelude`], which has the names that most programs need. `docs/library.md` in the repository
 //! explains how to depend on this crate, and `examples/` has two small programs.
 //!
-//! This crate is the API of the simulation. Apart from a few deprecated forwarders, it only re-exports items of the
+//! This crate is the API of the simulation. Apart from a few forwarders for older programs, it only re-exports items of the
 //! crates below `core/`, and it does so by name, because whatever else is public in those crates is meant for their
 //! siblings and may change at any time.
 //!

@@ -12,4 +12,4 @@ pub use crate::etcd_api::{Request, Response};
 pub use crate::promises::{Promise, Verdict};
 pub use crate::share::{Start, link};
 pub use crate::trace::{Frame, NodeFrame, Recording, Run};
-pub use crate::world::{Action, Event, EventId, EventKind, NodeEvent, Setup, SystemId};
+pub use crate::world::{Action, Event, EventId, EventKind, NodeEvent, Setup, SystemId, SystemKind};

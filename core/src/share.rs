@@ -3,9 +3,9 @@
 //! [`glassraft_share`] explains the design.
 
 pub use glassraft_share::{
-    AddressError, DecodeError, LinkError, PackedLog, Piece, Position, ReadError, Scenario,
-    ScenarioError, Session, SessionError, Start, StartError, TableStart, backup, export, limits,
-    link, may_differ, read, read_session, read_session_of_size, run_log, scenario, session,
+    AddressError, DecodeError, LinkError, PackedLog, Piece, Position, ReadError, RunStart,
+    Scenario, ScenarioError, Session, SessionError, Start, StartError, TableStart, backup, export,
+    limits, link, may_differ, read, read_session, read_session_of_size, run_log, scenario, session,
     wrapped_json,
 };
 

@@ -1,6 +1,30 @@
 //! The systems that a world can run. Each is a crate of its own.
 
-pub use glassraft_run::systems::{ALL, all, by_name, info, is_of_program, message_name};
+use glassraft_world::{SystemId, SystemInfo};
+
+pub use glassraft_run::systems::{
+    all, by_name as named, info as info_of, is_of_program, message_name,
+};
+
+/// etcd and its alternatives. [`all`] also has the paper's Raft.
+pub const ALL: [SystemId; 4] = [
+    SystemId::Etcd,
+    SystemId::Redis,
+    SystemId::ZooKeeper,
+    SystemId::Consul,
+];
+
+/// The one of [`ALL`] with this name. [`named`] also knows the paper's Raft.
+#[must_use]
+pub fn by_name(name: &str) -> Option<SystemId> {
+    ALL.into_iter().find(|system| system.id() == name)
+}
+
+/// The same as [`info_of`], for a [`SystemId`].
+#[must_use]
+pub fn info(system: SystemId) -> &'static SystemInfo {
+    info_of(system.into())
+}
 
 /// An etcd cluster ([`glassraft_etcd`]).
 pub mod etcd {

@@ -9,7 +9,7 @@ pub use glassraft_world::{
     Measurements, MessageFault, MessageKind, NetworkSetup, NodeEvent, Outcome, Output, Packet,
     PeerProgress, ProgramAction, ProgramEvent, ProgressState, RaftMessage, RestoredState, Service,
     ServiceMessage, Setup, SetupError, Slot, Staleness, StreamEvent, SystemId, SystemInfo,
-    Topology, Workload, share_group,
+    SystemKind, Topology, Workload, share_group,
 };
 
 /// Another name for [`ProgramAction`], which older programs use.

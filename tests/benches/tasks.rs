@@ -10,7 +10,7 @@ use glassraft_core::share::link;
 use glassraft_core::task::homework::{Marking, Verdict};
 use glassraft_core::task::{Judge, Task, TaskSource, built_in_tasks};
 use glassraft_core::trace::Run;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::n;
 
@@ -56,8 +56,8 @@ fn play(task: &Task, seed: u64) -> (Run, bool) {
     let mut judge = Judge::new(Rc::new(prepared));
     let (mut console, mut dice) = (Console::new(), Dice::new(seed));
     // The other systems need ten times as long to notice a fault.
-    let longest_pause_us: Micros = match task.system() {
-        SystemId::Etcd => 3_000_000,
+    let longest_pause_us: Micros = match task.system_kind() {
+        SystemKind::Etcd => 3_000_000,
         _ => 30_000_000,
     };
     let mut books = BOOKS.into_iter().cycle();
@@ -87,10 +87,10 @@ fn random_move<'a>(
     let frame = run.frame();
     let node = dice.choose(&frame.nodes.iter().collect::<Vec<_>>());
     let id = node.node;
-    let (put, get) = match run.setup().system {
-        SystemId::Redis => ("SET shelf:4", "GET shelf:4"),
-        SystemId::ZooKeeper => ("set /shelf-4", "get /shelf-4"),
-        SystemId::Consul => ("consul kv put shelf/4", "consul kv get shelf/4"),
+    let (put, get) = match run.setup().system_kind() {
+        SystemKind::Redis => ("SET shelf:4", "GET shelf:4"),
+        SystemKind::ZooKeeper => ("set /shelf-4", "get /shelf-4"),
+        SystemKind::Consul => ("consul kv put shelf/4", "consul kv get shelf/4"),
         _ => ("etcdctl put /shelf/4", "etcdctl get /shelf/4"),
     };
     let line = match dice.roll(12) {

@@ -158,7 +158,7 @@ fn check_scenes(first: usize) -> Result<()> {
         let mut found = Vec::new();
         for built_in in built_in_scenes().skip(first).step_by(2) {
             let parsed = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
-            if parsed.systems().len() == 1 {
+            if parsed.system_kinds().len() == 1 {
                 open_at_first_pause(page, built_in.name, parsed.title())?;
                 found.extend(faults_of_scene(page, built_in.name)?);
             }
@@ -225,7 +225,7 @@ fn systems_side_by_side_fit_a_low_window_and_a_phone() -> Result<()> {
         let mut names = Vec::new();
         for built_in in built_in_scenes() {
             let parsed = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
-            if parsed.systems().len() > 1 {
+            if parsed.system_kinds().len() > 1 {
                 names.push(built_in.name);
             }
         }

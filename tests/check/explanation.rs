@@ -6,7 +6,7 @@ use glassraft_core::check::{Explanation, Heard, RunObserver, What, explain};
 use glassraft_core::promises::Promise;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{
-    Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemId,
+    Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemKind,
 };
 use glassraft_tests::n;
 use serde_json::{Value, json};
@@ -19,7 +19,7 @@ impl Stage {
     fn new() -> Self {
         let setup = Setup {
             nodes: 3,
-            ..Setup::of(SystemId::Maelstrom)
+            ..Setup::of_system(SystemKind::Maelstrom)
         };
         Self {
             run: Run::new(setup, 7).expect("the setup is valid"),

@@ -7,7 +7,7 @@ use glassraft_core::raft_log::LogEntry;
 use glassraft_core::share::TableStart;
 use glassraft_core::systems::raft::Setting;
 use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 /// A console on a table, where nothing happens unless a line asks for it.
 fn manual(table: &str) -> BlockingConsole {
@@ -115,7 +115,7 @@ fn the_variants_can_be_switched_on() {
 /// The commands that the other systems have work on the paper's Raft, too.
 #[test]
 fn the_usual_commands_work() {
-    let console = &mut BlockingConsole::new(Setup::of(SystemId::Raft), 3).unwrap();
+    let console = &mut BlockingConsole::new(Setup::of_system(SystemKind::Raft), 3).unwrap();
     assert!(play(console, "put a b").ends_with("OK\n"));
     play(
         console,
@@ -182,13 +182,13 @@ fn mistakes_are_explained() {
 /// The other systems say whose commands these are.
 #[test]
 fn other_systems_refuse_the_commands() {
-    for system in [SystemId::Etcd, SystemId::Redis] {
-        let console = &mut BlockingConsole::new(Setup::of(system), 1).unwrap();
+    for system in [SystemKind::Etcd, SystemKind::Redis] {
+        let console = &mut BlockingConsole::new(Setup::of_system(system), 1).unwrap();
         for line in ["stand n1", "propose", "replicate n2", "hand n1 RequestVote"] {
             assert_fails(console, line, "only with the system Raft");
         }
         match system {
-            SystemId::Etcd => assert_fails(console, "set no-op on", "only with the system Raft"),
+            SystemKind::Etcd => assert_fails(console, "set no-op on", "only with the system Raft"),
             _ => assert_fails(console, "show --logs", "Only Raft, etcd and Consul"),
         }
     }
@@ -199,11 +199,11 @@ fn other_systems_refuse_the_commands() {
 fn the_current_logs_are_a_new_start() {
     let story = "stand n1 asks n2 n3\npropose\nreplicate n2 n3\nstand n5 asks n4\nkill n3";
     let writes = "etcdctl put a b\nkill followers\netcdctl put a c &\nrun 100ms";
-    let of = |system| BlockingConsole::new(Setup::of(system), 2).unwrap();
+    let of = |system| BlockingConsole::new(Setup::of_system(system), 2).unwrap();
     for (mut console, lines) in [
         (manual("12 12 1 1 1"), story),
-        (of(SystemId::Etcd), writes),
-        (of(SystemId::Consul), "consul kv put a b"),
+        (of(SystemKind::Etcd), writes),
+        (of(SystemKind::Consul), "consul kv put a b"),
     ] {
         let table: Table = play(&mut console, &format!("{lines}\nshow --logs"))
             .parse()

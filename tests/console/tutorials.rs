@@ -1,13 +1,13 @@
 //! What beginners type: the commands of the first pages that each system has for them, in their order.
 
 use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 /// Runs lines on three nodes. Each comes with a part of what the real program prints.
-fn follow(system: SystemId, steps: &[(&str, &str)]) {
+fn follow(system: SystemKind, steps: &[(&str, &str)]) {
     let setup = Setup {
         nodes: 3,
-        ..Setup::of(system)
+        ..Setup::of_system(system)
     };
     let mut console = BlockingConsole::new(setup, 7).expect("the setup is valid");
     for (typed, expected) in steps {
@@ -30,7 +30,7 @@ ENDPOINTS=$HOST_1:2379,$HOST_2:2379,$HOST_3:2379";
 #[test]
 fn the_demo_of_etcd_can_be_followed() {
     follow(
-        SystemId::Etcd,
+        SystemKind::Etcd,
         &[
             (MACHINES, "[exit 0]"),
             (
@@ -99,7 +99,7 @@ fn the_demo_of_etcd_can_be_followed() {
 #[test]
 fn the_demo_of_auth_can_be_followed() {
     follow(
-        SystemId::Etcd,
+        SystemKind::Etcd,
         &[
             ("export ETCDCTL_API=3\nENDPOINTS=localhost:2379", "[exit 0]"),
             (
@@ -149,7 +149,7 @@ fn the_demo_of_auth_can_be_followed() {
 #[test]
 fn the_page_about_keys_can_be_followed() {
     follow(
-        SystemId::Etcd,
+        SystemKind::Etcd,
         &[
             ("etcdctl version", "API version: 3.7"),
             ("etcdctl put foo bar", "OK"),
@@ -189,7 +189,7 @@ fn the_page_about_keys_can_be_followed() {
 #[test]
 fn getting_started_with_zookeeper_can_be_followed() {
     follow(
-        SystemId::ZooKeeper,
+        SystemKind::ZooKeeper,
         &[
             ("[zkshell: 8] ls /", "[zookeeper]"),
             ("[zkshell: 9] create /zk_test my_data", "Created /zk_test"),
@@ -206,7 +206,7 @@ fn getting_started_with_zookeeper_can_be_followed() {
 #[test]
 fn the_data_types_of_redis_can_be_followed() {
     follow(
-        SystemId::Redis,
+        SystemKind::Redis,
         &[
             ("> SET bike:1 Deimos", "OK"),
             ("> GET bike:1", "\"Deimos\""),
@@ -259,7 +259,7 @@ fn the_data_types_of_redis_can_be_followed() {
 #[test]
 fn the_key_value_store_of_consul_can_be_followed() {
     follow(
-        SystemId::Consul,
+        SystemKind::Consul,
         &[
             ("$ consul members", "alive"),
             (

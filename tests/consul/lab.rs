@@ -4,7 +4,7 @@ use glassraft_core::base::{Contents, Micros, NodeId, RequestId, Role};
 use glassraft_core::systems::consul::ConsulContents;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{
-    Action, Event, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemId,
+    Action, Event, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemKind,
 };
 use glassraft_tests::{Lab, printed};
 
@@ -13,7 +13,7 @@ pub(crate) const SECOND: Micros = 1_000_000;
 
 /// A cluster whose leader has registered all nodes.
 pub(crate) fn cluster(nodes: u8, seed: u64) -> Lab {
-    let mut setup = Setup::of(SystemId::Consul);
+    let mut setup = Setup::of_system(SystemKind::Consul);
     setup.nodes = nodes;
     let mut lab = Lab::with_setup(setup, seed);
     lab.until("every node is registered", |frame| {

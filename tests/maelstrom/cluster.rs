@@ -9,7 +9,7 @@ use glassraft_core::promises::{Promise, Verdict};
 use glassraft_core::systems::maelstrom::ProgramChecker;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{
-    Action, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent, Setup, SystemId,
+    Action, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent, Setup, SystemKind,
 };
 use glassraft_tests::n;
 use serde_json::{Value, json};
@@ -46,7 +46,7 @@ pub(crate) struct Cluster {
 
 impl Cluster {
     pub(crate) fn new(program: Program) -> Self {
-        Self::with(program, Setup::of(SystemId::Maelstrom))
+        Self::with(program, Setup::of_system(SystemKind::Maelstrom))
     }
 
     pub(crate) fn of(program: Program, nodes: u8) -> Self {
@@ -54,7 +54,7 @@ impl Cluster {
             program,
             Setup {
                 nodes,
-                ..Setup::of(SystemId::Maelstrom)
+                ..Setup::of_system(SystemKind::Maelstrom)
             },
         )
     }

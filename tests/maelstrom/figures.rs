@@ -8,7 +8,7 @@ use glassraft_core::scene::{Scene, ScenePlayer, recorded_faults};
 use glassraft_core::share::{Start, link};
 use glassraft_core::systems::maelstrom::figures::{Figure, Rating};
 use glassraft_core::trace::Run;
-use glassraft_core::world::{EventId, Setup, SystemId};
+use glassraft_core::world::{EventId, Setup, SystemKind};
 use glassraft_tests::{n, trace_hash};
 use serde_json::{Value, json};
 
@@ -195,7 +195,7 @@ fn a_saved_test_has_the_latency_and_the_clients_of_its_run() {
     let mut cluster = Cluster::with(
         flood,
         Setup {
-            system: SystemId::Maelstrom,
+            system: SystemKind::Maelstrom.to_system_id(),
             ..Setup::default()
         },
     );
@@ -210,7 +210,7 @@ fn a_saved_test_has_the_latency_and_the_clients_of_its_run() {
     ] {
         assert!(test.contains(part), "{test}");
     }
-    let scene = Scene::parse_for(&test, Some(SystemId::Maelstrom)).expect("it is a scene");
+    let scene = Scene::parse_on(&test, Some(SystemKind::Maelstrom)).expect("it is a scene");
     let player = ScenePlayer::new(scene).expect("it can start");
     assert_eq!(player.run().setup().network, cluster.run.setup().network);
 }

@@ -16,7 +16,7 @@ use glassraft_core::base::Role;
 use glassraft_core::console::parse_actions;
 use glassraft_core::promises::Promise;
 use glassraft_core::scene::{Scene, recorded_faults};
-use glassraft_core::world::{Action, EventId, EventKind, NodeEvent, ProgramAction, SystemId};
+use glassraft_core::world::{Action, EventId, EventKind, NodeEvent, ProgramAction, SystemKind};
 use glassraft_tests::n;
 use serde_json::{Value, json};
 
@@ -286,7 +286,7 @@ fn a_run_without_faults_can_be_repeated() {
     let end = cluster.run.now();
     let scene = recorded_faults(&cluster.run, "A run".to_owned(), end).to_string();
     assert!(scene.contains("n2$ retry 5 write 1 3"), "{scene}");
-    let parsed = Scene::parse_for(&scene, Some(SystemId::Maelstrom));
+    let parsed = Scene::parse_on(&scene, Some(SystemKind::Maelstrom));
     assert!(parsed.is_ok(), "{parsed:?}");
 }
 
@@ -310,7 +310,7 @@ fn the_faults_of_a_run_can_be_repeated() {
     act(&mut cluster, Action::Partition { groups });
     let end = cluster.run.now();
     let scene = recorded_faults(&cluster.run, "A run".to_owned(), end).to_string();
-    let parsed = Scene::parse_for(&scene, Some(SystemId::Maelstrom));
+    let parsed = Scene::parse_on(&scene, Some(SystemKind::Maelstrom));
     assert!(parsed.is_ok(), "{parsed:?}");
     let lines = "\
 until leader within 15s
@@ -486,7 +486,7 @@ fn many_faults_are_a_scene() {
     let end = cluster.run.now();
     let plan = recorded_faults(&cluster.run, "A run".to_owned(), end);
     let scene = plan.to_string();
-    let parsed = Scene::parse_for(&scene, Some(SystemId::Maelstrom));
+    let parsed = Scene::parse_on(&scene, Some(SystemKind::Maelstrom));
     assert!(parsed.is_ok(), "{parsed:?}");
     for lines in [
         "link all latency 1ms..40ms even\nlink all reorder 20%\n",

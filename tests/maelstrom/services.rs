@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_core::base::Behaviour;
-use glassraft_core::world::{EventId, EventKind, NodeEvent, Setup, Staleness, SystemId};
+use glassraft_core::world::{EventId, EventKind, NodeEvent, Setup, Staleness, SystemKind};
 use glassraft_tests::n;
 use serde_json::{Value, json};
 
@@ -143,7 +143,7 @@ fn an_earlier_run_has_no_services() {
         listener,
         Setup {
             behaviour: Behaviour(5),
-            ..Setup::of(SystemId::Maelstrom)
+            ..Setup::of_system(SystemKind::Maelstrom)
         },
     );
     cluster.print(

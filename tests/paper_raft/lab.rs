@@ -7,7 +7,7 @@ use glassraft_core::promises::Promise;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::raft::{Order, Request, Setting};
 use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 use glassraft_tests::Lab;
 use glassraft_tests::chaos::Dice;
 
@@ -19,7 +19,7 @@ pub(crate) const BY_HAND: [Setting; 2] = [Setting::Timers(false), Setting::Sendi
 pub(crate) fn setup(nodes: usize) -> Setup {
     Setup {
         nodes: u8::try_from(nodes).expect("a cluster is small"),
-        ..Setup::of(SystemId::Raft)
+        ..Setup::of_system(SystemKind::Raft)
     }
 }
 

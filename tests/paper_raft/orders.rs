@@ -6,7 +6,7 @@ use glassraft_core::promises::Promise;
 use glassraft_core::share::{Start, link};
 use glassraft_core::systems::raft::{Order, Request, Setting, Settings};
 use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Action, ActionError, EventId, EventKind, MessageKind, SystemId};
+use glassraft_core::world::{Action, ActionError, EventId, EventKind, MessageKind, SystemKind};
 use glassraft_tests::{Lab, n, role, trace};
 
 use super::lab::{
@@ -333,7 +333,7 @@ fn an_idle_cluster_sends_only_heartbeats_and_takes_no_raft_step() {
     for (id, event) in lab.run.trace().since(first) {
         assert_eq!(lab.run.trace().raft_step_ending(id), None);
         if let EventKind::Sent { packet, .. } = &event.kind {
-            assert!(SystemId::Raft.is_heartbeat(packet), "{packet:?}");
+            assert!(SystemKind::Raft.is_heartbeat(packet), "{packet:?}");
             heartbeats += u32::from(packet.kind == MessageKind::Append);
         }
     }

@@ -6,7 +6,7 @@ use glassraft_core::base::{Micros, NodeId, RequestId};
 use glassraft_core::systems::redis::Process;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{
-    Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemId,
+    Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemKind,
 };
 
 use super::recording::Logged;
@@ -26,7 +26,7 @@ pub(crate) struct Lab {
 impl Lab {
     /// A cluster on one machine, as it was recorded: the network takes less than a millisecond.
     pub(crate) fn new(seed: u64) -> Self {
-        let mut setup = Setup::of(SystemId::Redis);
+        let mut setup = Setup::of_system(SystemKind::Redis);
         setup.network.latency.min_us = 50;
         setup.network.latency.max_us = 200;
         let mut lab = Self {

@@ -18,7 +18,7 @@ use glassraft_core::console::BlockingConsole;
 use glassraft_core::share::{self, Scenario, Start, TableStart, scenario, session};
 use glassraft_core::systems;
 use glassraft_core::trace::{BranchUpdate, Branches, Recording, Run, SavedBranches, TraceHash};
-use glassraft_core::world::{LatencyShape, Setup, SystemId};
+use glassraft_core::world::{LatencyShape, Setup, SystemKind};
 use glassraft_tests::{Lab, n, printed, trace_hash};
 use glassraft_tests::{forge, recordings};
 use serde_json::Value;
@@ -168,15 +168,15 @@ fn files() -> Vec<(&'static str, String)> {
         ("options", options_of_etcd()),
         (
             "redis",
-            samples::programs(SystemId::Redis, "redis-cli -p 6380", "SET city Oslo"),
+            samples::programs(SystemKind::Redis, "redis-cli -p 6380", "SET city Oslo"),
         ),
         (
             "zookeeper",
-            samples::programs(SystemId::ZooKeeper, "zkCli.sh", "create /city Oslo"),
+            samples::programs(SystemKind::ZooKeeper, "zkCli.sh", "create /city Oslo"),
         ),
         (
             "consul",
-            samples::programs(SystemId::Consul, "consul lock city sleep 60", "nothing"),
+            samples::programs(SystemKind::Consul, "consul lock city sleep 60", "nothing"),
         ),
         ("raft", paper_raft()),
         ("maelstrom", samples::outputs()),

@@ -11,7 +11,7 @@ use glassraft_core::trace::{Branches, Recording, ReplayTarget, Run};
 use glassraft_core::world::{
     Action, ClockChange, ConsistencyModel, DiskChange, DurationRange, EventId, Exercise, Latency,
     LatencyShape, LinkChange, MaelstromOptions, MessageFault, ProgramAction, Service, Setup,
-    SystemId, Topology, Workload,
+    SystemKind, Topology, Workload,
 };
 use glassraft_tests::calls::any_call;
 use glassraft_tests::recordings::Random;
@@ -399,9 +399,9 @@ fn finish(branches: &mut Branches) {
 }
 
 /// Another system than etcd, with everything that can be done to its client programs.
-pub(crate) fn programs(system: SystemId, program: &str, line: &str) -> Recording {
+pub(crate) fn programs(system: SystemKind, program: &str, line: &str) -> Recording {
     let words = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
-    let mut run = Run::new(Setup::of(system), 3).expect("the setup is valid");
+    let mut run = Run::new(Setup::of_system(system), 3).expect("the setup is valid");
     let node = n(2);
     run.advance(20_000_000);
     for last in [ProgramAction::Interrupt, ProgramAction::Kill] {
@@ -426,7 +426,7 @@ pub(crate) fn programs(system: SystemId, program: &str, line: &str) -> Recording
 
 /// Programs of students, which have printed lines.
 pub(crate) fn outputs() -> Recording {
-    let mut run = Run::new(Setup::of(SystemId::Maelstrom), 3).expect("the setup is valid");
+    let mut run = Run::new(Setup::of_system(SystemKind::Maelstrom), 3).expect("the setup is valid");
     let message = r#"{"src":"n1","dest":"n2","body":{"type":"gossip","text":"hello"}}"#;
     for (line, is_error) in [(message, false), (r#"{"role":"leader","term":1}"#, true)] {
         run.advance(run.now() + 500_000);
@@ -442,7 +442,7 @@ pub(crate) fn outputs() -> Recording {
 
 /// Clients read and write numbers.
 pub(crate) fn lin_kv() -> Recording {
-    let mut run = Run::new(Setup::of(SystemId::Maelstrom), 3).expect("the setup is valid");
+    let mut run = Run::new(Setup::of_system(SystemKind::Maelstrom), 3).expect("the setup is valid");
     let workload = Workload {
         clients: 2,
         lin_kv: true,
@@ -454,7 +454,7 @@ pub(crate) fn lin_kv() -> Recording {
 
 /// Clients of each exercise for students.
 pub(crate) fn exercises() -> Recording {
-    let mut run = Run::new(Setup::of(SystemId::Maelstrom), 3).expect("the setup is valid");
+    let mut run = Run::new(Setup::of_system(SystemKind::Maelstrom), 3).expect("the setup is valid");
     for exercise in Exercise::ALL {
         let workload = Workload {
             clients: 2,

@@ -3,7 +3,7 @@
 use glassraft_core::base::Behaviour;
 use glassraft_core::scene::SceneError;
 use glassraft_core::task::{Task, TaskSource, is_task};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use super::{attempt, source, task, text_with_goal};
 
@@ -91,7 +91,10 @@ fn the_system_can_follow_the_other_settings() {
     let text = text_with_goal("no leader").replace("nodes: 3", "nodes: 4\nsystem: Consul");
     let read = Task::parse(&text).expect("the task is valid");
     let (run, _) = read.prepare().expect("the task is valid");
-    assert_eq!((read.system(), run.setup().nodes), (SystemId::Consul, 4));
+    assert_eq!(
+        (read.system_kind(), run.setup().nodes),
+        (SystemKind::Consul, 4)
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use glassraft_core::base::{BrokenRules, NodeId, Role};
+use glassraft_core::base::{NodeId, Role};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{
@@ -11,7 +11,7 @@ use glassraft_core::trace::{
 };
 use glassraft_core::world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, ProgressState,
-    RaftMessage, SystemId,
+    RaftMessage, SystemKind,
 };
 use glassraft_tests::chaos::{self, Dice, disturb};
 use glassraft_tests::{Lab, n, put};
@@ -23,17 +23,12 @@ const EVENTS: u64 = 10_000;
 
 /// Plays random runs of the systems with a Raft log. `visit` sees each after every step and action, and `judge` at its end.
 fn for_random_runs(mut visit: impl FnMut(&Run), mut judge: impl FnMut(&Run)) {
-    let systems = [SystemId::Etcd, SystemId::Consul, SystemId::Raft];
+    let systems = [SystemKind::Etcd, SystemKind::Consul, SystemKind::Raft];
     for (system, seed) in systems
         .into_iter()
         .flat_map(|system| (0..6).map(move |seed| (system, seed)))
     {
-        let options = SoakOptions {
-            system,
-            nodes: None,
-            events: EVENTS,
-            broken_rules: BrokenRules::default(),
-        };
+        let options = SoakOptions::of_system(system, EVENTS);
         let recording = soak(seed, options).recording;
         let mut run = Run::new(recording.setup, seed).expect("the setup is valid");
         for recorded in recording.actions {
@@ -62,7 +57,7 @@ fn for_random_runs(mut visit: impl FnMut(&Run), mut judge: impl FnMut(&Run)) {
 }
 
 fn name(run: &Run) -> String {
-    let (system, seed) = (run.setup().system.name(), run.recording().seed);
+    let (system, seed) = (run.setup().system_kind().name(), run.recording().seed);
     format!("{system}, seed {seed}")
 }
 
@@ -161,7 +156,7 @@ fn a_message_keeps_its_hint_on_its_way() {
             let packet = message.packet;
             let is_rejection = packet.kind == MessageKind::AppendResponse && packet.reject;
             let has_hint = message.reject_hint.is_some();
-            if run.setup().system == SystemId::Raft {
+            if run.setup().system_kind() == SystemKind::Raft {
                 // Only the fast back-up has hints, and the rejection of an old term has none.
                 let may_have_hint = is_rejection && after.raft_settings().fast_back_up();
                 assert!(may_have_hint || !has_hint, "{what}");
@@ -252,24 +247,29 @@ fn the_reply_to_an_append_fits_the_log() {
             if let Some(hint) = reply.reject_hint.map(u64::from) {
                 assert!(hint <= index.min(node.last_index()), "{what}");
                 // The fast back-up names no term if the log is too short.
-                let is_length = run.setup().system == SystemId::Raft && index > node.last_index();
+                let is_length =
+                    run.setup().system_kind() == SystemKind::Raft && index > node.last_index();
                 let hinted = term_at(hint).map(|own| if is_length { 0 } else { own });
                 assert!(
                     hinted.is_none_or(|own| own == u64::from(reply.packet.log_term)),
                     "{what}"
                 );
             }
-            seen.insert((run.setup().system, matches, step.waiting.contains(reply)));
+            seen.insert((
+                run.setup().system_kind(),
+                matches,
+                step.waiting.contains(reply),
+            ));
         }
     };
     for_random_runs(|_| {}, judge);
-    for system in [SystemId::Etcd, SystemId::Consul] {
+    for system in [SystemKind::Etcd, SystemKind::Consul] {
         assert!(
             seen.contains(&(system, true, true)) && seen.contains(&(system, false, false)),
             "{seen:?}"
         );
     }
-    assert!(seen.contains(&(SystemId::Etcd, false, true)), "{seen:?}");
+    assert!(seen.contains(&(SystemKind::Etcd, false, true)), "{seen:?}");
 }
 
 /// The messages that a step leaves waiting are sent later, exactly as they were noted, unless the node crashes first.

@@ -10,7 +10,7 @@ use glassraft_core::systems::zookeeper::ZooKeeperContents;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{
     Action, ClockChange, DiskChange, DurationRange, EventId, EventKind, Latency, LatencyShape,
-    LinkChange, MessageFault, NodeEvent, Outcome, ProgramEvent, Setup, SystemId, Workload,
+    LinkChange, MessageFault, NodeEvent, Outcome, ProgramEvent, Setup, SystemKind, Workload,
 };
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{n, trace_hash};
@@ -184,7 +184,7 @@ fn random_faults_break_no_promise() {
     let mut acknowledged = 0;
     for seed in 0..RUNS {
         let mut dice = Dice::new(seed);
-        let mut setup = Setup::of(SystemId::ZooKeeper);
+        let mut setup = Setup::of_system(SystemKind::ZooKeeper);
         setup.nodes = dice.choose(&[3, 3, 5]);
         let nodes = setup.nodes;
         let mut ensemble = Ensemble::with_setup(setup, seed);
@@ -217,9 +217,9 @@ fn random_faults_break_no_promise() {
         if seed < REPEATED {
             check_link(&ensemble.run, seed);
         }
-        for promise in Promise::of(SystemId::ZooKeeper) {
+        for promise in Promise::of_system(SystemKind::ZooKeeper) {
             let verdict = ensemble.observer.verdict(*promise);
-            let is_made = promise.is_made_by(SystemId::ZooKeeper);
+            let is_made = promise.is_promised_by(SystemKind::ZooKeeper);
             assert!(!is_made || verdict.is_held(), "seed {seed}: {verdict:?}");
         }
         for write in &writes.acknowledged {

@@ -1,7 +1,7 @@
 //! The commands of `zkCli.sh` with their options, older forms and mistakes, as the real program answers them.
 
 use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 use super::ensemble::Ensemble;
 
@@ -62,7 +62,7 @@ fn commands_print_what_the_real_ones_print() {
 
 /// What a console prints for some lines, and the last exit status.
 fn run(lines: &[&str]) -> (String, String) {
-    let setup = Setup::of(SystemId::ZooKeeper);
+    let setup = Setup::of_system(SystemKind::ZooKeeper);
     let mut console = BlockingConsole::new(setup, 1).expect("the setup is valid");
     let printed: String = lines
         .iter()

@@ -6,7 +6,7 @@ use glassraft_core::base::{NodeId, RequestId};
 use glassraft_core::check::RunObserver;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{
-    Action, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent, Setup, SystemId,
+    Action, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent, Setup, SystemKind,
 };
 use glassraft_tests::n;
 
@@ -32,7 +32,7 @@ pub(crate) struct Ensemble {
 impl Ensemble {
     /// Three servers on one machine, as in the recordings.
     pub(crate) fn new(seed: u64) -> Self {
-        let mut setup = Setup::of(SystemId::ZooKeeper);
+        let mut setup = Setup::of_system(SystemKind::ZooKeeper);
         setup.network.latency.min_us = 100;
         setup.network.latency.max_us = 300;
         setup.disk.sync.min_us = 2_000;

@@ -3,7 +3,7 @@
 use glassraft_core::base::RequestId;
 use glassraft_core::console::BlockingConsole;
 use glassraft_core::promises::Promise;
-use glassraft_core::world::{Action, ProgramAction, Setup, SystemId};
+use glassraft_core::world::{Action, ProgramAction, Setup, SystemKind};
 use glassraft_tests::n;
 
 use super::ensemble::Ensemble;
@@ -80,7 +80,7 @@ fn what_the_simulation_lacks_is_said() {
 
 #[test]
 fn the_console_runs_all_programs() {
-    let setup = Setup::of(SystemId::ZooKeeper);
+    let setup = Setup::of_system(SystemKind::ZooKeeper);
     let mut console = BlockingConsole::new(setup, 1).expect("the setup is valid");
     let mut run = |lines: &[&str]| {
         let printed = lines.iter().filter_map(|line| console.run_line(line));

@@ -2,13 +2,13 @@
 //! the settings of `zoo_sample.cfg`, and each step had the result that is expected here.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 use glassraft_tests::{Lab, n, printed};
 
 const SECOND: u64 = 1_000_000;
 
 fn ensemble(seed: u64) -> Lab {
-    let mut lab = Lab::with_setup(Setup::of(SystemId::ZooKeeper), seed);
+    let mut lab = Lab::with_setup(Setup::of_system(SystemKind::ZooKeeper), seed);
     lab.until("a leader", |frame| frame.leader().is_some());
     lab.run_for(SECOND);
     lab

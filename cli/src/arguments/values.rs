@@ -10,7 +10,7 @@ use std::str::FromStr;
 use clap::builder::{PossibleValue, TypedValueParser, ValueParser};
 use clap::{Arg, ArgMatches, Command};
 use glassraft_core::systems;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use super::declare::option;
 
@@ -89,10 +89,10 @@ pub(crate) fn one_of<T: Copy + Send + Sync + 'static>(
 
 /// The option `--system`.
 pub(crate) fn system() -> Arg {
-    let names: Vec<_> = systems::all().map(SystemId::id).collect();
+    let names: Vec<_> = systems::all().map(SystemKind::id).collect();
     let list = names.join(", ");
     let parse = move |text: &str| {
-        systems::by_name(text).ok_or_else(|| format!("`{text}' is not one of {list}"))
+        systems::named(text).ok_or_else(|| format!("`{text}' is not one of {list}"))
     };
     option("system", "NAME")
         .value_parser(suggesting(names, parse))

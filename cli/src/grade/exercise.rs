@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail, ensure};
 use glassraft_core::scene::{Scene, SceneError, exercises};
 use glassraft_core::systems::maelstrom::figures::{Figure, Rating};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::input;
 use crate::programs::{Processes, ProgramPlayer};
@@ -35,7 +35,7 @@ pub(super) struct Exercise {
 
 impl Exercise {
     fn new(name: &str, source: &str) -> Result<Self, SceneError> {
-        let scene = Scene::parse_for(source, Some(SystemId::Maelstrom))?;
+        let scene = Scene::parse_on(source, Some(SystemKind::Maelstrom))?;
         Ok(Self {
             name: name.to_owned(),
             source: source.to_owned(),
@@ -209,7 +209,7 @@ impl Examiner {
         command: &str,
         processes: &Processes,
     ) -> anyhow::Result<ProgramPlayer> {
-        let scene = Scene::parse_for(&exercise.source, Some(SystemId::Maelstrom))?;
+        let scene = Scene::parse_on(&exercise.source, Some(SystemKind::Maelstrom))?;
         ProgramPlayer::new(scene.with_seed(self.seed), command, processes.clone())
     }
 

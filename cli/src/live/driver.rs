@@ -5,7 +5,7 @@ use std::sync::mpsc::{self as thread_mpsc, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
 use glassraft_core::base::{Micros, NodeId, RequestId};
-use glassraft_core::console::{Console, EntryId, MAX_WAITING, prompt_node, text_commands};
+use glassraft_core::console::{Console, EntryId, MAX_WAITING, prompt_node, text_commands_of};
 use glassraft_core::etcd_api::{Code, Error, Request, Response, StreamRequest, StreamResponse};
 use glassraft_core::share::limits::MAX_AT_US;
 use glassraft_core::share::{PackedLog, run_log};
@@ -442,7 +442,7 @@ impl Driver {
         text: &str,
         reply: oneshot::Sender<LineResult>,
     ) {
-        let commands = text_commands(self.run.setup().system, text);
+        let commands = text_commands_of(self.run.setup().system_kind(), text);
         if commands.len() > MAX_WAITING {
             let _caller_left = reply.send(LineResult {
                 output: format!("bash: at most {MAX_WAITING} commands can be sent at once\n"),

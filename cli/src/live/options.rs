@@ -8,7 +8,7 @@ use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
 use glassraft_core::share::run_log::Reader;
 use glassraft_core::trace::Recording;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 use super::attached::AccessOptions;
 use super::settings::Setting;
@@ -177,7 +177,7 @@ impl Options {
             }
         }
         if options.program.is_some() {
-            options.setup.system = SystemId::Maelstrom;
+            options.setup = options.setup.with_system(SystemKind::Maelstrom);
         }
         options
             .setup
@@ -218,9 +218,9 @@ impl Options {
                 "a saved run has its own nodes and settings, so it cannot be combined with options such as --nodes, \
                  --program or --attach"
             );
-            let system = start.setup.system;
+            let system = start.setup.system_kind();
             ensure!(
-                system == SystemId::Etcd,
+                system == SystemKind::Etcd,
                 "the saved run simulates {}, but a live cluster can only continue a run of etcd",
                 system.name()
             );
@@ -265,9 +265,9 @@ impl Options {
         let file = self.record.as_deref().unwrap_or(Path::new("")).display();
         let run = Reader::new(log.lines().next().unwrap_or_default())?;
         ensure!(
-            self.program.is_some() || run.setup().system == SystemId::Etcd,
+            self.program.is_some() || run.setup().system_kind() == SystemKind::Etcd,
             "{file} contains a run of {}, which cannot be continued; to view it, run `glassraft open {file}'",
-            run.setup().system.name()
+            run.setup().system_kind().name()
         );
         let start = self.start.as_ref();
         ensure!(

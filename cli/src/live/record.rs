@@ -12,7 +12,7 @@ use glassraft_core::console::{Console, OutputLimits};
 use glassraft_core::share::PackedLog;
 use glassraft_core::share::run_log::{self, Checker, Line, Mark, Reader};
 use glassraft_core::trace::{Follower, Recording, Replay, ReplayTarget, Run};
-use glassraft_core::world::{Action, SystemId};
+use glassraft_core::world::{Action, SystemKind};
 
 use super::options::Options;
 
@@ -167,7 +167,7 @@ fn update(log: &str) -> anyhow::Result<Option<String>> {
 /// Continues, faster than in real time, until there is a leader, and all requests have ended: the former
 /// process may have answered them.
 fn run_until_ready(run: &mut Run) {
-    if run.setup().system == SystemId::Maelstrom {
+    if run.setup().system_kind() == SystemKind::Maelstrom {
         // The programs have not started yet.
         return;
     }

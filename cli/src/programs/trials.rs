@@ -13,7 +13,7 @@ use glassraft_core::base::Micros;
 use glassraft_core::promises::Verdict;
 use glassraft_core::scene::Scene;
 use glassraft_core::soak::FaultPlan;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use super::command_line::from_anywhere;
 use super::{Processes, ProgramPlayer};
@@ -189,7 +189,7 @@ impl Trials {
     /// # Errors
     /// The test is no scene, or the program cannot start.
     pub(crate) fn start(&self, seed: u64, source: &str) -> anyhow::Result<ProgramPlayer> {
-        let scene = Scene::parse_for(source, Some(SystemId::Maelstrom))?.with_seed(seed);
+        let scene = Scene::parse_on(source, Some(SystemKind::Maelstrom))?.with_seed(seed);
         ProgramPlayer::new(scene, &self.command, self.processes.clone())
     }
 

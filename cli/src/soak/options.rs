@@ -10,7 +10,7 @@ use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
 use glassraft_core::base::{BrokenRule, BrokenRules};
 use glassraft_core::soak::SoakOptions;
-use glassraft_core::world::{MAX_NODES, SystemId};
+use glassraft_core::world::{MAX_NODES, SystemKind};
 
 use crate::arguments::{
     self, number, option, path_operand, repeatable, subcommand, suggesting, switch, value, values,
@@ -135,7 +135,7 @@ impl Request {
         };
         let (seeds, jobs) = (value(matches, "seeds"), value(matches, "jobs"));
         let nodes: Option<u8> = value(matches, "nodes");
-        let system = value(matches, "system").unwrap_or(SystemId::Etcd);
+        let system = value(matches, "system").unwrap_or(SystemKind::Etcd);
         let events = value(matches, "events");
         let file: Option<OsString> = value(matches, "file");
         let plays_all = matches.get_flag("all");
@@ -145,7 +145,7 @@ impl Request {
         ensure!(jobs != Some(0), "--jobs must be at least 1");
         if let Some(program) = value(matches, "program") {
             ensure!(
-                system == SystemId::Etcd && rules.is_empty() && events.is_none(),
+                system == SystemKind::Etcd && rules.is_empty() && events.is_none(),
                 "--program cannot be combined with --system, --events or --break, which apply only to simulated \
                  systems"
             );
@@ -183,18 +183,19 @@ impl Request {
         );
         let broken_rules: BrokenRules = rules.into();
         ensure!(
-            system == SystemId::Etcd || broken_rules == BrokenRules::default(),
+            system == SystemKind::Etcd || broken_rules == BrokenRules::default(),
             "--break can only be used with --system etcd"
         );
         Ok(Self::Simulation {
             seeds: seeds.context("--seeds is missing; give a range, as in `--seeds 0..1000'")?,
             jobs: jobs.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get)),
             options: SoakOptions {
-                system,
+                system: system.to_system_id(),
                 nodes,
                 events: events.unwrap_or(DEFAULT_EVENTS),
                 broken_rules,
-            },
+            }
+            .with_system(system),
         })
     }
 }

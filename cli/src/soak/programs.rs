@@ -14,7 +14,7 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use glassraft_core::scene::Scene;
 use glassraft_core::soak::{FaultPlan, PlanOptions};
-use glassraft_core::world::{Exercise, SystemId};
+use glassraft_core::world::{Exercise, SystemKind};
 
 use crate::input;
 use crate::interrupt::{self, INTERRUPTED};
@@ -52,7 +52,7 @@ pub(super) fn with_nodes(mut plan: PlanOptions, nodes: Option<u8>) -> anyhow::Re
     if !plan.counts_from_zero {
         plan.nodes = nodes.unwrap_or(DEFAULT_NODES);
     }
-    let most = SystemId::Maelstrom.max_nodes();
+    let most = SystemKind::Maelstrom.max_nodes();
     ensure!(
         (1..=most).contains(&plan.nodes),
         "--nodes must be between 1 and {most}"
@@ -71,7 +71,7 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
     let is_broken = match options.file {
         Some(file) => {
             let (name, source) = input::read_file(&file)?;
-            Scene::parse_for(&source, Some(SystemId::Maelstrom))
+            Scene::parse_on(&source, Some(SystemKind::Maelstrom))
                 .with_context(|| no_scene(&options.program, &name))?;
             search.repeat(
                 &name,

@@ -71,6 +71,9 @@ impl BrokenRule {
     }
 }
 
+/// The bit that says whose rules these are. It is no rule, and is neither saved nor shown.
+const OF_PAPER: u16 = 1 << 15;
+
 /// A set of broken rules.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "Vec<BrokenRule>", into = "Vec<BrokenRule>")]
@@ -80,7 +83,7 @@ impl BrokenRules {
     /// Whether no rule is broken.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.0 == 0
+        self.bits() == 0
     }
 
     /// The rules, in the order of [`BrokenRule::ALL`].
@@ -92,7 +95,7 @@ impl BrokenRules {
     /// The rules of both sets.
     #[must_use]
     pub fn union(self, other: Self) -> Self {
-        Self(self.0 | other.0)
+        Self(self.0 | other.bits())
     }
 
     /// Adds or removes a rule.
@@ -111,7 +114,22 @@ impl BrokenRules {
     /// The set as a number. Bit 0 stands for the first of [`BrokenRule::ALL`].
     #[must_use]
     pub fn bits(self) -> u16 {
-        self.0
+        self.0 & !OF_PAPER
+    }
+
+    /// Whether the set belongs to the paper's Raft. `Setup` and `SoakOptions` are released with public fields only,
+    /// and with a list of systems that cannot grow, so this is the one place where they can tell that system from etcd.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_of_paper(self) -> bool {
+        self.0 & OF_PAPER != 0
+    }
+
+    /// The same rules, for the paper's Raft or for another system.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_paper(self, is_of_paper: bool) -> Self {
+        Self(self.bits() | if is_of_paper { OF_PAPER } else { 0 })
     }
 
     /// The set with these [`Self::bits`]; `None` if one of them stands for no rule.

@@ -44,7 +44,7 @@ impl BlockingConsole {
     #[must_use]
     pub fn with_run(run: Run) -> Self {
         Self {
-            reader: CommandReader::new(run.setup().system),
+            reader: CommandReader::new(run.setup().system_kind()),
             run,
             console: Console::with_limits(OutputLimits::PROGRAM),
             jobs: BTreeMap::new(),

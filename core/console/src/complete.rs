@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_run::Frame;
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 
 use super::etcdctl::{Tool, candidates};
 use super::lab;
@@ -27,13 +27,13 @@ pub fn complete(frame: &Frame, line: &str) -> Vec<String> {
     let nodes = || frame.nodes.iter().map(|node| node.node.to_string());
     // A frame does not name its system, and only these two differ in what is worth offering.
     let system = if frame.nodes.iter().any(|node| node.has_paper_raft()) {
-        SystemId::Raft
+        SystemKind::Raft
     } else {
-        SystemId::Etcd
+        SystemKind::Etcd
     };
     let commands = || lab::names(system).map(str::to_owned);
     let mut words: Vec<String> = match typed.split_first() {
-        None if system == SystemId::Raft => {
+        None if system == SystemKind::Raft => {
             let requests = ["put", "get", "del", "append"].map(str::to_owned);
             requests.into_iter().chain(commands()).collect()
         }

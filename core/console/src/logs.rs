@@ -3,7 +3,7 @@
 use glassraft_base::{NodeId, Role, Wording, wording};
 use glassraft_logs::{MAX_ENTRIES, MAX_FIRST_INDEX, MAX_ROWS, NodeStart, Row, Table};
 use glassraft_run::{Frame, NodeFrame, NodeState};
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 use glassraft_world::raft_log::LogEntry;
 
 use crate::notation;
@@ -38,7 +38,7 @@ pub(crate) fn described_log(node: &NodeFrame) -> String {
 ///
 /// # Errors
 /// The system has no Raft log, or the cluster does not fit the limits of a table.
-pub fn current_table(system: SystemId, frame: &Frame) -> Result<Table, Wording> {
+pub fn current_table(system: SystemKind, frame: &Frame) -> Result<Table, Wording> {
     if !system.has_raft_log() {
         return Err(wording!(
             "Only Raft, etcd and Consul have logs that fit a table."

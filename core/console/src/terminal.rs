@@ -134,7 +134,7 @@ impl Console {
     /// Runs the lines of a text one after the other, as a terminal does with a pasted text. A command that reads
     /// input gets the lines after its own.
     pub fn submit_text(&mut self, run: &mut Run, node: NodeId, text: &str) {
-        let commands = text_commands(run.setup().system, text);
+        let commands = text_commands(run.setup().system_kind(), text);
         if let [command] = &commands[..] {
             self.submit(run, command.node_or(node), &command.text);
             return;
@@ -223,7 +223,7 @@ impl Console {
                 format!("bash: too many commands are running; the limit is {MAX_RUNNING}");
             return refuse(message, 1);
         }
-        if is_session_line(run.setup().system, line) {
+        if is_session_line(run.setup().system_kind(), line) {
             let job = line
                 .trim_end()
                 .strip_suffix('&')

@@ -1,29 +1,26 @@
 //! The console with the client programs of each system.
 
-use glassraft_world::{Setup, SystemId};
+use glassraft_world::{Setup, SystemKind};
 
 use super::blocking::BlockingConsole;
 use super::client_program::is_misunderstood;
 
-fn console(system: SystemId) -> BlockingConsole {
-    let setup = Setup {
-        system,
-        ..Setup::default()
-    };
+fn console(system: SystemKind) -> BlockingConsole {
+    let setup = Setup::default().with_system(system);
     BlockingConsole::new(setup, 1).expect("the setup is valid")
 }
 
 #[test]
 fn each_program_says_that_it_does_not_know_a_command() {
     for (system, line) in [
-        (SystemId::Etcd, "etcdctl putt a b"),
-        (SystemId::Etcd, "etcdctl get a --nonsense"),
-        (SystemId::Etcd, "etcdctl get a -Z"),
-        (SystemId::Redis, "nosuch a"),
-        (SystemId::Redis, "redis-cli --raw nosuch a"),
-        (SystemId::ZooKeeper, "nosuch a"),
-        (SystemId::Consul, "consul nosuch"),
-        (SystemId::Maelstrom, "nosuch a"),
+        (SystemKind::Etcd, "etcdctl putt a b"),
+        (SystemKind::Etcd, "etcdctl get a --nonsense"),
+        (SystemKind::Etcd, "etcdctl get a -Z"),
+        (SystemKind::Redis, "nosuch a"),
+        (SystemKind::Redis, "redis-cli --raw nosuch a"),
+        (SystemKind::ZooKeeper, "nosuch a"),
+        (SystemKind::Consul, "consul nosuch"),
+        (SystemKind::Maelstrom, "nosuch a"),
     ] {
         let output = console(system).run_line(line).expect("it is complete");
         assert!(output.lines().any(is_misunderstood), "{output}");
@@ -33,7 +30,7 @@ fn each_program_says_that_it_does_not_know_a_command() {
 #[test]
 fn an_unknown_command_is_not_tried_again() {
     for line in ["retry 30 nosuch", "retry 30 redis-cli -e --raw nosuch"] {
-        let mut console = console(SystemId::Redis);
+        let mut console = console(SystemKind::Redis);
         let start = console.run().now();
         let output = console.run_line(line).expect("it is complete");
         assert!(console.run().now() < start + 1_000_000, "{output}");
@@ -42,7 +39,7 @@ fn an_unknown_command_is_not_tried_again() {
 
 #[test]
 fn a_failure_that_quotes_such_an_error_is_tried_again() {
-    let mut console = console(SystemId::Etcd);
+    let mut console = console(SystemKind::Etcd);
     console.run_line("etcdctl get a");
     let start = console.run().now();
     console.run_line("retry 3 expect output 'unknown command'");

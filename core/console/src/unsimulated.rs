@@ -3,19 +3,19 @@
 
 use glassraft_base::stdio::CommandOutput;
 
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 
 /// Checks the words of a program that starts, or those of a line for its session.
-pub(super) fn check(system: SystemId, words: &[String]) -> Result<(), CommandOutput> {
+pub(super) fn check(system: SystemKind, words: &[String]) -> Result<(), CommandOutput> {
     let texts: Vec<&str> = words.iter().map(String::as_str).collect();
     let has = |word| texts.contains(&word);
     let refusal = match (system, &texts[..]) {
-        (SystemId::Consul, ["consul", ..]) => glassraft_consul::refusal(&words[1..]),
-        (SystemId::Redis, ["redis-server", _, ..]) => {
+        (SystemKind::Consul, ["consul", ..]) => glassraft_consul::refusal(&words[1..]),
+        (SystemKind::Redis, ["redis-server", _, ..]) => {
             Some("the simulated redis-server takes no arguments and only restarts this node's server; use \
                 CONFIG SET to change its settings".to_owned())
         }
-        (SystemId::ZooKeeper, _) if has("ls") && has("-R") && has("-w") => {
+        (SystemKind::ZooKeeper, _) if has("ls") && has("-R") && has("-w") => {
             Some("the simulated ls -R cannot set watches; use `addWatch PATH'".to_owned())
         }
         _ => None,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use raft::eraftpb::Message as RaftMessage;
 
 use glassraft_base::NodeId;
-use glassraft_world::{MessageKind, Packet, SystemId};
+use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use super::call::Call;
 use super::http::Response;
@@ -84,7 +84,7 @@ pub(super) const NAMES: &[&str] = &[
 
 /// The label of the message with this name.
 const fn label(name: &str) -> u8 {
-    SystemId::Consul.label_of(name, NAMES)
+    SystemKind::Consul.label_of(name, NAMES)
 }
 
 impl glassraft_world::Message for Message {

@@ -4,6 +4,7 @@
 //! - [`scene`] plays lessons in Markdown on a run, and proves what they say;
 //! - [`task`] judges whether a student has reached a goal, and checks the homework of a class.
 
+mod by_system_id;
 pub mod narration;
 pub mod scene;
 pub mod task;

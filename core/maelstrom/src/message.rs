@@ -8,7 +8,7 @@ use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{MessageKind, Packet, SystemId, Topology};
+use glassraft_world::{MessageKind, Packet, SystemKind, Topology};
 
 /// The types of messages that have a name on the stage. Others are called "message".
 pub(super) const TYPES: &[&str] = &[
@@ -139,7 +139,7 @@ impl glassraft_world::Message for Message {
             log_term: 0,
             commit: 0,
             entries: 0,
-            label: SystemId::Maelstrom.message_label(self.kind),
+            label: SystemKind::Maelstrom.message_label(self.kind),
         }
     }
 

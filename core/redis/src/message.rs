@@ -5,7 +5,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 
 use glassraft_base::NodeId;
-use glassraft_world::{MessageKind, Packet, SystemId};
+use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use super::address::Process;
 use super::data::Keyspace;
@@ -134,7 +134,7 @@ pub(super) const NAMES: &[&str] = &[
 
 /// The label of the message with this name.
 const fn label(name: &str) -> u8 {
-    SystemId::Redis.label_of(name, NAMES)
+    SystemKind::Redis.label_of(name, NAMES)
 }
 
 impl Message {

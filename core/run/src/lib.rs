@@ -30,6 +30,7 @@
 //! random runs for broken promises.
 
 mod branches;
+mod by_system_id;
 pub mod check;
 mod events;
 mod follow;

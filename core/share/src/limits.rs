@@ -175,7 +175,7 @@ impl LimitChecker {
     /// A checker for the actions of a run. In a file, its setup may follow later.
     pub(super) fn new(setup: Option<&Setup>) -> Self {
         Self {
-            max_nodes: setup.map_or(MAX_PROGRAM_NODES, |known| known.system.max_nodes()),
+            max_nodes: setup.map_or(MAX_PROGRAM_NODES, |known| known.system_kind().max_nodes()),
             max_steps: MAX_STEPS,
             max_payload_bytes: MAX_PAYLOAD_BYTES,
             tick_us: setup.map_or(Micros::MAX, |known| known.options.tick_us.max(1)),

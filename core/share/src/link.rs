@@ -30,9 +30,10 @@ use glassraft_base::Behaviour;
 use glassraft_run::Recording;
 
 use super::address::parameters;
+use super::by_system_id::Start;
 use super::limits::{self, LimitError};
 use super::position::Position;
-use super::start::{Start, StartError, quoted};
+use super::start::{RunStart, StartError, quoted};
 use super::table_start::TableStart;
 use super::wire::{self, DecodeError};
 
@@ -142,7 +143,7 @@ impl From<LimitError> for LinkError {
 /// # Errors
 /// The recording is beyond the limits, so the link could not be read.
 pub fn encode(recording: &Recording) -> Result<String, LinkError> {
-    if let Some(start) = Start::of(recording) {
+    if let Some(start) = RunStart::of(recording) {
         return Ok(start.to_fragment());
     }
     limits::check(recording)?;
@@ -243,6 +244,14 @@ pub fn decode_text(packed: &str) -> Result<String, LinkError> {
 /// # Errors
 /// The link is invalid.
 pub fn decode(fragment: &str, default: Start) -> Result<Recording, LinkError> {
+    decode_with(fragment, default.into())
+}
+
+/// The same as [`decode`], with defaults that can name any system.
+///
+/// # Errors
+/// The link is invalid.
+pub fn decode_with(fragment: &str, default: RunStart) -> Result<Recording, LinkError> {
     check_length(fragment.len())?;
     let (fragment, _) = split_moment(fragment.strip_prefix('#').unwrap_or(fragment));
     if let Some(start) = TableStart::from_address(fragment) {
@@ -250,7 +259,7 @@ pub fn decode(fragment: &str, default: Start) -> Result<Recording, LinkError> {
     }
     let named = fragment.split_once('=');
     let Some((_, run)) = named.filter(|(name, _)| [NAME, MODIFIED_NAME].contains(name)) else {
-        let start = Start::parse(fragment, default).map_err(LinkError::Start)?;
+        let start = RunStart::parse(fragment, default).map_err(LinkError::Start)?;
         let setup = start.setup().map_err(LimitError::Setup)?;
         return Ok(Recording {
             setup,

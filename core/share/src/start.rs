@@ -5,22 +5,22 @@ use std::fmt;
 use glassraft_base::text::shorten;
 use glassraft_run::Recording;
 use glassraft_run::systems;
-use glassraft_world::{Setup, SetupError, SystemId};
+use glassraft_world::{Setup, SetupError, SystemKind};
 
 /// The start of a run with the default setup of a system, except for the number of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Start {
+pub struct RunStart {
     /// The system that runs. Links without one mean etcd.
-    pub system: SystemId,
+    pub system: SystemKind,
     /// The number of nodes.
     pub nodes: u8,
     /// The seed of the run's random numbers.
     pub seed: u64,
 }
 
-impl Default for Start {
+impl Default for RunStart {
     fn default() -> Self {
-        Self::of_system(SystemId::Etcd)
+        Self::of_system(SystemKind::Etcd)
     }
 }
 
@@ -59,7 +59,8 @@ impl fmt::Display for StartError {
             }
             Self::Twice { name } => write!(f, "`{name}' occurs twice"),
             Self::System { found } => {
-                let known: Vec<_> = systems::all().map(SystemId::id).collect();
+                let names = systems::all().map(SystemKind::id);
+                let known: Vec<_> = names.filter(|name| name != found).collect();
                 write!(
                     f,
                     "system is `{found}', but must be one of {}",
@@ -82,18 +83,18 @@ impl std::error::Error for StartError {}
 /// The maximum length of an invalid text in an error.
 const MAX_QUOTED_CHARS: usize = 40;
 
-impl Start {
+impl RunStart {
     /// The first run of a system.
     #[must_use]
-    pub fn of_system(system: SystemId) -> Self {
-        Self::new(&Setup::of(system), 1)
+    pub fn of_system(system: SystemKind) -> Self {
+        Self::new(&Setup::of_system(system), 1)
     }
 
     /// What a short link says of a run.
     #[must_use]
     pub fn new(setup: &Setup, seed: u64) -> Self {
         Self {
-            system: setup.system,
+            system: setup.system_kind(),
             nodes: setup.nodes,
             seed,
         }
@@ -116,7 +117,7 @@ impl Start {
     pub fn setup(self) -> Result<Setup, SetupError> {
         let setup = Setup {
             nodes: self.nodes,
-            ..Setup::of(self.system)
+            ..Setup::of_system(self.system)
         };
         setup.validate()?;
         Ok(setup)
@@ -126,7 +127,7 @@ impl Start {
     #[must_use]
     pub fn to_fragment(self) -> String {
         let system = match self.system {
-            SystemId::Etcd => String::new(),
+            SystemKind::Etcd => String::new(),
             other => format!("system={}&", other.id()),
         };
         format!("{system}nodes={}&seed={}", self.nodes, self.seed)
@@ -214,8 +215,8 @@ pub(super) fn quoted(text: &str) -> String {
 mod tests {
     use super::*;
 
-    const DEFAULT: Start = Start {
-        system: SystemId::Etcd,
+    const DEFAULT: RunStart = RunStart {
+        system: SystemKind::Etcd,
         nodes: 5,
         seed: 1,
     };
@@ -224,21 +225,21 @@ mod tests {
     fn a_short_link_is_read_back() {
         for system in systems::all() {
             for (nodes, seed) in [(3, 0), (9, u64::MAX)] {
-                let start = Start {
+                let start = RunStart {
                     system,
                     nodes,
                     seed,
                 };
-                assert_eq!(Start::parse(&start.to_fragment(), DEFAULT), Ok(start));
+                assert_eq!(RunStart::parse(&start.to_fragment(), DEFAULT), Ok(start));
             }
         }
     }
 
     #[test]
     fn omitted_parts_have_defaults() {
-        assert_eq!(Start::parse("", DEFAULT), Ok(DEFAULT));
-        let start = Start { seed: 7, ..DEFAULT };
-        assert_eq!(Start::parse("seed=7", DEFAULT), Ok(start));
+        assert_eq!(RunStart::parse("", DEFAULT), Ok(DEFAULT));
+        let start = RunStart { seed: 7, ..DEFAULT };
+        assert_eq!(RunStart::parse("seed=7", DEFAULT), Ok(start));
     }
 
     #[test]
@@ -257,7 +258,7 @@ mod tests {
             "x=1",
             "%E0%A4%A&&==",
         ] {
-            assert!(Start::parse(fragment, DEFAULT).is_err(), "{fragment}");
+            assert!(RunStart::parse(fragment, DEFAULT).is_err(), "{fragment}");
         }
     }
 }

@@ -8,10 +8,10 @@ use glassraft_base::NodeId;
 use glassraft_logs::{Table, TableError};
 use glassraft_raft::{Order, Setting, Settings};
 use glassraft_run::{Recording, Run};
-use glassraft_world::{Setup, SystemId};
+use glassraft_world::{Setup, SystemKind};
 
 use super::address::{LOGS, parameters};
-use super::start::{Start, quoted};
+use super::start::{RunStart, quoted};
 
 /// The signs of a table that would end or break a link in Markdown.
 const ESCAPED: &AsciiSet = &CONTROLS.add(b'[').add(b']');
@@ -103,7 +103,7 @@ impl TableStart {
         let load = Order::load(&self.table)?;
         let setup = Setup {
             nodes: self.table.nodes().last().map_or(1, NodeId::number),
-            ..Setup::of(SystemId::Raft)
+            ..Setup::of_system(SystemKind::Raft)
         };
         let mut run = Run::new(setup, self.seed).expect("a table has no more nodes than a cluster");
         let settings = self.settings.changes().into_iter().map(Order::Set);
@@ -180,11 +180,11 @@ impl TableStart {
                 _ if OF_VIEW.contains(&name) => continue,
                 _ if seen.contains(&name) => return Err(format!("`{name}' occurs twice")),
                 "seed" => {
-                    self.seed = Start::parse_seed(value).map_err(|error| error.to_string())?;
+                    self.seed = RunStart::parse_seed(value).map_err(|error| error.to_string())?;
                 }
                 "no-op" => self.settings = self.settings.with(Setting::NoOp(is_on()?)),
                 "fast-back-up" => self.settings = self.settings.with(Setting::FastBackUp(is_on()?)),
-                "system" if value != SystemId::Raft.id() => {
+                "system" if value != SystemKind::Raft.id() => {
                     return Err(must_be("raft for a table"));
                 }
                 "nodes" if value != rows => return Err(must_be(&format!("{rows} for this table"))),

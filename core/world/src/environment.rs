@@ -76,7 +76,7 @@ pub struct Environment<S: Parts> {
 
 impl<S: Parts> Environment<S> {
     pub(crate) fn new(setup: &Setup, seed: u64, clients: S::Clients) -> Self {
-        let nodes = NodeId::first(setup.system.max_nodes()).map(|node| NodeEnv {
+        let nodes = NodeId::first(setup.system_kind().max_nodes()).map(|node| NodeEnv {
             incarnation: 0,
             cluster_id: 0,
             disk: Disk::new(setup.disk.sync, seed, node),

@@ -42,6 +42,7 @@
 mod action;
 mod action_error;
 mod annotation;
+mod by_system_id;
 mod clients;
 mod deprecated;
 mod environment;
@@ -64,6 +65,8 @@ mod service;
 mod setup;
 mod simulation;
 mod system;
+mod system_id;
+mod system_kind;
 
 pub use action::{
     Action, ClockChange, DiskChange, LinkChange, MAX_GROUPS_PER_PARTITION, MAX_WORDS, MessageFault,
@@ -86,10 +89,12 @@ pub use run::Simulation;
 pub use service::{Service, ServiceMessage, Staleness};
 pub use setup::{
     DiskSetup, DurationRange, Latency, LatencyShape, MAX_NODES, NetworkSetup, Setup, SetupError,
-    SystemId, validate_options,
+    validate_options,
 };
 pub use simulation::{ProgramHandler, System, World};
 pub use system::{KeyAccess, Message, Parts, SystemInfo};
+pub use system_id::SystemId;
+pub use system_kind::SystemKind;
 
 pub use environment::Environment;
 pub(crate) use ids::Connection;

@@ -6,9 +6,10 @@ use serde::{Deserialize, Serialize};
 
 pub use glassraft_base::MAX_NODES;
 use glassraft_base::json::{name_or_object, object};
-use glassraft_base::{Behaviour, BrokenRule, MAX_PROGRAM_NODES, MAX_TIME_US, Micros, NodeOptions};
+use glassraft_base::{Behaviour, BrokenRule, MAX_TIME_US, Micros, NodeOptions};
 
-use super::{MessageKind, Packet};
+use super::system_id::SystemId;
+use super::system_kind::SystemKind;
 
 /// The longest duration in a setup: one hour.
 pub(crate) const MAX_DURATION_US: Micros = 3_600_000_000;
@@ -126,142 +127,23 @@ impl Default for DiskSetup {
     }
 }
 
-/// The bits of a message's label that number the messages of one system.
-const LABEL_BITS: u32 = 5;
-
-/// A system that can live in a world. The numbers are part of [`Packet::label`].
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum SystemId {
-    /// etcd.
-    #[default]
-    Etcd = 0,
-    /// Redis with Sentinel.
-    Redis = 1,
-    /// ZooKeeper.
-    ZooKeeper = 2,
-    /// Consul.
-    Consul = 3,
-    /// Programs of students, which speak Maelstrom's protocol.
-    Maelstrom = 4,
-    /// Raft as in the paper.
-    Raft = 5,
-}
-
-impl SystemId {
-    /// Its name, as users write it in links and options.
-    #[must_use]
-    pub fn id(self) -> &'static str {
-        match self {
-            Self::Etcd => "etcd",
-            Self::Redis => "redis",
-            Self::ZooKeeper => "zookeeper",
-            Self::Consul => "consul",
-            Self::Maelstrom => "maelstrom",
-            Self::Raft => "raft",
-        }
-    }
-
-    /// Its name in texts.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Etcd => "etcd",
-            Self::Redis => "Redis",
-            Self::ZooKeeper => "ZooKeeper",
-            Self::Consul => "Consul",
-            Self::Maelstrom => "your program",
-            Self::Raft => "Raft",
-        }
-    }
-
-    /// The maximum number of its nodes.
-    #[must_use]
-    pub fn max_nodes(self) -> u8 {
-        match self {
-            Self::Maelstrom => MAX_PROGRAM_NODES,
-            _ => MAX_NODES,
-        }
-    }
-
-    /// Whether its nodes run the raft crate, so that a run records their Raft steps and the progress of their leaders.
-    #[must_use]
-    pub fn has_raft_log(self) -> bool {
-        matches!(self, Self::Etcd | Self::Consul | Self::Raft)
-    }
-
-    /// Whether a message of the system is a heartbeat or the response to one. The paper's Raft has no kind of its own
-    /// for them: they are an AppendEntries without entries, and the success that answers it.
-    #[must_use]
-    pub fn is_heartbeat(self, packet: &Packet) -> bool {
-        let is_append = matches!(
-            packet.kind,
-            MessageKind::Append | MessageKind::AppendResponse
-        );
-        let is_empty = is_append && packet.entries == 0 && !packet.reject;
-        packet.kind.is_heartbeat() || self == Self::Raft && is_empty
-    }
-
-    fn is_etcd(&self) -> bool {
-        *self == Self::Etcd
-    }
-
-    /// The label of the system's message with this index, below 31 ([`Packet::label`]).
-    #[doc(hidden)]
-    pub const fn message_label(self, index: u8) -> u8 {
-        (self as u8) << LABEL_BITS | (index + 1)
-    }
-
-    /// The label of the message with this name. In a constant, a name that is missing in `names` does not compile.
-    #[doc(hidden)]
-    pub const fn label_of(self, name: &str, names: &[&str]) -> u8 {
-        let mut index = 0;
-        while !is_same(name.as_bytes(), names[index as usize].as_bytes()) {
-            index += 1;
-        }
-        self.message_label(index)
-    }
-
-    /// The number of the system and the index of its message, from a label.
-    #[doc(hidden)]
-    pub fn of_message_label(label: u8) -> Option<(u8, usize)> {
-        let index = (label & ((1 << LABEL_BITS) - 1)).checked_sub(1)?;
-        Some((label >> LABEL_BITS, index.into()))
-    }
-}
-
-/// Compares texts in constants, where `==` does not.
-const fn is_same(one: &[u8], other: &[u8]) -> bool {
-    match (one, other) {
-        ([], []) => true,
-        ([first, one @ ..], [same, other @ ..]) => *first == *same && is_same(one, other),
-        _ => false,
-    }
-}
-
 /// The initial setup of a run, without its seed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
+#[serde(from = "SavedSetup", into = "SavedSetup")]
 pub struct Setup {
-    /// The system that runs on the nodes.
-    #[serde(
-        skip_serializing_if = "SystemId::is_etcd",
-        deserialize_with = "name_or_object"
-    )]
+    /// The system that runs on the nodes, as far as a [`SystemId`] can say. Prefer [`Self::system_kind`], which also
+    /// tells the paper's Raft from etcd.
     pub system: SystemId,
     /// The number of nodes in the initial cluster, all of them voters: 1 to 15, or 25 for programs of students.
     pub nodes: u8,
     /// The network between the nodes.
-    #[serde(deserialize_with = "object")]
     pub network: NetworkSetup,
     /// The disk of each node.
-    #[serde(deserialize_with = "object")]
     pub disk: DiskSetup,
-    /// The options of each node.
-    #[serde(deserialize_with = "object")]
+    /// The options of each node. If you replace them in a setup of the paper's Raft, call [`Self::with_system`]
+    /// afterwards.
     pub options: NodeOptions,
     /// How the simulation behaves. Files and links say it beside the setup.
-    #[serde(skip)]
     pub behaviour: Behaviour,
 }
 
@@ -275,6 +157,60 @@ impl Default for Setup {
             options: NodeOptions::default(),
             behaviour: Behaviour::PRESENT,
         }
+    }
+}
+
+/// A setup as files hold it.
+#[derive(Serialize, Deserialize)]
+#[serde(
+    default,
+    deny_unknown_fields,
+    rename = "Setup",
+    expecting = "struct Setup"
+)]
+struct SavedSetup {
+    #[serde(
+        skip_serializing_if = "SystemKind::is_etcd",
+        deserialize_with = "name_or_object"
+    )]
+    system: SystemKind,
+    nodes: u8,
+    #[serde(deserialize_with = "object")]
+    network: NetworkSetup,
+    #[serde(deserialize_with = "object")]
+    disk: DiskSetup,
+    #[serde(deserialize_with = "object")]
+    options: NodeOptions,
+}
+
+impl Default for SavedSetup {
+    fn default() -> Self {
+        Setup::default().into()
+    }
+}
+
+impl From<Setup> for SavedSetup {
+    fn from(setup: Setup) -> Self {
+        Self {
+            system: setup.system_kind(),
+            nodes: setup.nodes,
+            network: setup.network,
+            disk: setup.disk,
+            options: setup.options,
+        }
+    }
+}
+
+impl From<SavedSetup> for Setup {
+    fn from(saved: SavedSetup) -> Self {
+        let setup = Self {
+            nodes: saved.nodes,
+            network: saved.network,
+            disk: saved.disk,
+            options: saved.options,
+            ..Self::default()
+        };
+        setup.with_system(saved.system)
     }
 }
 
@@ -306,17 +242,34 @@ impl Setup {
     /// The default setup of a system. The alternatives of etcd have three nodes in a data centre: their
     /// time limits are many seconds long, and some of their elections fail on a slow network.
     #[must_use]
-    pub fn of(system: SystemId) -> Self {
-        let mut setup = Self {
-            system,
-            ..Self::default()
-        };
-        if !matches!(system, SystemId::Etcd | SystemId::Raft) {
+    pub fn of_system(system: SystemKind) -> Self {
+        let mut setup = Self::default().with_system(system);
+        if !matches!(system, SystemKind::Etcd | SystemKind::Raft) {
             setup.nodes = 3;
             setup.network.latency.min_us = 1_000;
             setup.network.latency.max_us = 3_000;
         }
         setup
+    }
+
+    /// The same as [`Self::of_system`], for a [`SystemId`].
+    #[must_use]
+    pub fn of(system: SystemId) -> Self {
+        Self::of_system(system.into())
+    }
+
+    /// The system that runs on the nodes.
+    #[must_use]
+    #[inline]
+    pub fn system_kind(&self) -> SystemKind {
+        self.system.kind_with(self.options.broken_rules)
+    }
+
+    /// The same setup for another system.
+    #[must_use]
+    pub fn with_system(mut self, system: SystemKind) -> Self {
+        (self.system, self.options.broken_rules) = system.id_with(self.options.broken_rules);
+        self
     }
 
     /// Checks every field.
@@ -329,7 +282,7 @@ impl Setup {
         let is_fraction = |ppm: u32| ppm <= 1_000_000;
         check_fields([
             (
-                (1..=self.system.max_nodes()).contains(&self.nodes),
+                (1..=self.system_kind().max_nodes()).contains(&self.nodes),
                 "nodes",
                 self.nodes.into(),
                 if self.system == SystemId::Maelstrom {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_world::{MessageKind, Packet, SystemId};
+use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use super::ids::{SessionId, Zxid};
 use super::request::Write;
@@ -162,7 +162,7 @@ pub(super) const NAMES: &[&str] = &[
 
 /// The label of the message with this name.
 const fn label(name: &str) -> u8 {
-    SystemId::ZooKeeper.label_of(name, NAMES)
+    SystemKind::ZooKeeper.label_of(name, NAMES)
 }
 
 impl Message {

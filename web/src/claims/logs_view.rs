@@ -7,7 +7,7 @@ use glassraft_core::etcd_api::{PutRequest, Request};
 use glassraft_core::scene::Picture;
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{Frame, RaftStepTracker, Run};
-use glassraft_core::world::{Action, EventId, Setup, SystemId};
+use glassraft_core::world::{Action, EventId, Setup, SystemKind};
 
 use crate::session::Store;
 use crate::ui::stage::still::{self, SCREENS, SMALL_SCREENS, Screen};
@@ -79,26 +79,24 @@ fn every_cell_mark_and_number_is_true_in_random_runs() {
     let mut unseen = BTreeSet::from(MARKS);
     let soaked = super::seeds(16).map(|seed| {
         let system = if seed % 4 == 3 {
-            SystemId::Consul
+            SystemKind::Consul
         } else {
-            SystemId::Etcd
+            SystemKind::Etcd
         };
         let options = SoakOptions {
-            system,
             nodes: [Some(1), Some(15), Some(9)]
                 .into_iter()
                 .zip(0..)
                 .find(|(_, at)| *at == seed)
                 .and_then(|(nodes, _)| nodes),
-            events: EVENTS,
-            broken_rules: Default::default(),
+            ..SoakOptions::of_system(system, EVENTS)
         };
         let run = Run::replay(&soak(seed, options).recording);
         (seed, run.expect("a recorded run can be played"))
     });
     let from_tables = super::seeds(4).map(|seed| (seed, super::tables::run(seed)));
     for (seed, run) in soaked.chain(from_tables) {
-        let system = run.setup().system;
+        let system = run.setup().system_kind();
         let moments = moments(&run);
         let store = Store::still(run);
         for (events, screen) in moments.into_iter().zip(&mut screens) {

@@ -43,12 +43,12 @@ mod what_if;
 use std::ops::Range;
 
 use glassraft_core::task::{Task, built_in_tasks};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use played::{Findings, Scope, check_run, check_runs, check_scenes};
 
 /// Checks the sentences of 40 random runs of a system, and the pictures of the first `drawn` of them.
-fn check(system: SystemId, drawn: u64) {
+fn check(system: SystemKind, drawn: u64) {
     let findings = check_runs(system, seeds(40), &seeds(drawn));
     conclude(&format!("{system:?}"), findings);
 }
@@ -86,27 +86,27 @@ fn conclude(runs: &str, findings: Findings) {
 
 #[test]
 fn sentences_and_pictures_of_etcd_are_true() {
-    check(SystemId::Etcd, 40);
+    check(SystemKind::Etcd, 40);
 }
 
 #[test]
 fn sentences_and_pictures_of_redis_are_true() {
-    check(SystemId::Redis, 12);
+    check(SystemKind::Redis, 12);
 }
 
 #[test]
 fn sentences_and_pictures_of_zookeeper_are_true() {
-    check(SystemId::ZooKeeper, 12);
+    check(SystemKind::ZooKeeper, 12);
 }
 
 #[test]
 fn sentences_and_pictures_of_consul_are_true() {
-    check(SystemId::Consul, 12);
+    check(SystemKind::Consul, 12);
 }
 
 #[test]
 fn sentences_and_pictures_of_the_papers_raft_are_true() {
-    let mut findings = check_runs(SystemId::Raft, seeds(8), &seeds(3));
+    let mut findings = check_runs(SystemKind::Raft, seeds(8), &seeds(3));
     for seed in seeds(8) {
         let (run, name) = (tables::run(seed), format!("table {seed}"));
         let scope = [Scope::HeadlineAndPicture, Scope::Headline][usize::from(seed % 3 > 0)];

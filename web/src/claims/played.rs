@@ -10,7 +10,7 @@ use glassraft_core::scene::{Scene, ScenePlayer, built_in_scenes};
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::systems::raft::Order;
 use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, EventId, SystemId, Workload};
+use glassraft_core::world::{Action, EventId, SystemKind, Workload};
 
 use crate::model::Voice;
 use crate::session::Store;
@@ -53,7 +53,7 @@ pub(super) struct Findings {
 }
 
 /// Plays a random run for each seed, with all faults. Only the runs of the seeds in `drawn` have their pictures checked.
-pub(super) fn check_runs(system: SystemId, seeds: Range<u64>, drawn: &Range<u64>) -> Findings {
+pub(super) fn check_runs(system: SystemKind, seeds: Range<u64>, drawn: &Range<u64>) -> Findings {
     let mut findings = Findings::default();
     for seed in seeds {
         let scope = if drawn.contains(&seed) {
@@ -61,12 +61,7 @@ pub(super) fn check_runs(system: SystemId, seeds: Range<u64>, drawn: &Range<u64>
         } else {
             Scope::Headline
         };
-        let options = SoakOptions {
-            system,
-            nodes: None,
-            events: EVENTS,
-            broken_rules: Default::default(),
-        };
+        let options = SoakOptions::of_system(system, EVENTS);
         let recording = soak(seed, options).recording;
         let mut run = Run::replay(&recording).expect("a recorded run can be played");
         let workload = Workload {
@@ -78,7 +73,7 @@ pub(super) fn check_runs(system: SystemId, seeds: Range<u64>, drawn: &Range<u64>
         run.advance(run.now() + SILENCE_US);
         let end = run.now();
         check_run(run, &[end], scope, &format!("seed {seed}"), &mut findings);
-        if system == SystemId::Etcd {
+        if system == SystemKind::Etcd {
             let (lesson, looks) = lecture(seed);
             let name = format!("lecture {seed}");
             check_run(lesson, &looks, scope, &name, &mut findings);
@@ -92,8 +87,8 @@ pub(super) fn check_scenes() -> Findings {
     let mut findings = Findings::default();
     for scene in built_in_scenes() {
         let parsed = Scene::parse(scene.source).expect("the scene is valid");
-        for system in parsed.systems() {
-            let scene_of_system = Scene::parse_for(scene.source, Some(*system));
+        for system in parsed.system_kinds() {
+            let scene_of_system = Scene::parse_on(scene.source, Some(*system));
             let mut player = ScenePlayer::new(scene_of_system.expect("the scene is valid"))
                 .expect("the scene has a valid setup");
             while !player.advance(|| true).expect("the scene holds") {}
@@ -151,16 +146,16 @@ pub(super) fn check_run(
 }
 
 /// The library is a story about etcd.
-fn voices(system: SystemId) -> &'static [Voice] {
+fn voices(system: SystemKind) -> &'static [Voice] {
     match system {
-        SystemId::Etcd => &Voice::ALL,
+        SystemKind::Etcd => &Voice::ALL,
         _ => &[Voice::Technical],
     }
 }
 
 /// Checks the shown moment in each voice: its headline, and its picture on each of these screens.
 fn check_shown(store: &Store, screens: &[Screen], moment: &str, findings: &mut Findings) {
-    for voice in voices(store.view().setup.system) {
+    for voice in voices(store.view().setup.system_kind()) {
         store.show_in(*voice);
         let at = format!("{moment}, {}", voice.name());
         check_headline(store, &at, findings);

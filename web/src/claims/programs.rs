@@ -3,7 +3,7 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Exercise, Setup, SystemId, Workload};
+use glassraft_core::world::{Action, Exercise, Setup, SystemKind, Workload};
 use serde_json::json;
 
 /// The number of things that happen in a run.
@@ -41,7 +41,7 @@ impl Numbers {
 
 /// Three programs that replicate a log in some way, fail, and disagree.
 pub(super) fn run(seed: u64) -> Run {
-    let setup = Setup::of(SystemId::Maelstrom);
+    let setup = Setup::of_system(SystemKind::Maelstrom);
     let mut programs = vec![Program::default(); setup.nodes.into()];
     let mut run = Run::new(setup, seed).expect("the setup is valid");
     let mut numbers = Numbers(seed);

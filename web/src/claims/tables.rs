@@ -5,7 +5,7 @@ use glassraft_core::logs::Table;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::raft::{Order, Request, Setting};
 use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Action, Setup, SystemId, Workload};
+use glassraft_core::world::{Action, Setup, SystemKind, Workload};
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 
@@ -17,7 +17,7 @@ const ACTIONS: usize = 40;
 const MAX_GAP_US: Micros = 600_000;
 
 pub(super) fn start(table: &Table, settings: &[Setting], seed: u64) -> Run {
-    let mut setup = Setup::of(SystemId::Raft);
+    let mut setup = Setup::of_system(SystemKind::Raft);
     setup.nodes = table.nodes().last().expect("a table has rows").number();
     let mut run = Run::new(setup, seed).expect("the setup is valid");
     let load = Order::load(table).expect("Raft can reach the table");

@@ -143,7 +143,7 @@ mod tests {
     use glassraft_core::logs::Table;
     use glassraft_core::systems::raft::{Order, Request};
     use glassraft_core::trace::Run;
-    use glassraft_core::world::{Setup, SystemId};
+    use glassraft_core::world::{Setup, SystemKind};
 
     use super::*;
 
@@ -151,7 +151,7 @@ mod tests {
     fn the_form_begins_with_the_leaders_request_and_reads_entries_as_people_type_them() {
         let table = Table::read("12 1246 124; n2 leads term 12; n2 nextIndex n1 3; n2 commit 1");
         let load = Order::load(table.expect("it is valid").table()).expect("it is possible");
-        let mut setup = Setup::of(SystemId::Raft);
+        let mut setup = Setup::of_system(SystemKind::Raft);
         setup.nodes = 3;
         let mut run = Run::new(setup, 1).expect("the setup is valid");
         run.act(load.action()).expect("nothing has happened yet");

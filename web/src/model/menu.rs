@@ -1,7 +1,7 @@
 //! The menus of nodes, links and messages, and the buttons for members.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::world::{EventId, SystemId};
+use glassraft_core::world::{EventId, SystemKind};
 
 use super::form::FormSubject;
 
@@ -99,12 +99,12 @@ pub(crate) enum MenuAction {
 
 impl MenuAction {
     /// Whether a system can do this.
-    pub(crate) fn works_in(self, system: SystemId) -> bool {
+    pub(crate) fn works_in(self, system: SystemKind) -> bool {
         match self {
             Self::TakeLeadership | Self::TransferLeadership | Self::NodeSettings => {
-                system == SystemId::Etcd
+                system == SystemKind::Etcd
             }
-            Self::HandMessage => system == SystemId::Raft,
+            Self::HandMessage => system == SystemKind::Raft,
             // The messages of the other systems are parts of TCP connections, which keep their order.
             Self::Campaign
             | Self::ElectionTimeout
@@ -112,7 +112,7 @@ impl MenuAction {
             | Self::Deliver
             | Self::Duplicate
             | Self::Delay
-            | Self::Hold => matches!(system, SystemId::Etcd | SystemId::Raft),
+            | Self::Hold => matches!(system, SystemKind::Etcd | SystemKind::Raft),
             _ => true,
         }
     }

@@ -2,7 +2,7 @@
 
 use glassraft_core::scene::Picture;
 use glassraft_core::share::link;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 /// What the user and the lesson want to see.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,13 +40,13 @@ impl PictureChoice {
     }
 
     /// The view to show for a system.
-    pub(crate) fn shown(self, system: SystemId) -> Picture {
+    pub(crate) fn shown(self, system: SystemKind) -> Picture {
         let wanted = self.chosen.or(self.scripted);
-        wanted.filter(|it| it.suits(system)).unwrap_or_default()
+        wanted.filter(|it| it.can_show(system)).unwrap_or_default()
     }
 
     /// Adds the view to a fragment, unless the fragment opens in it anyway.
-    pub(crate) fn add_to(self, fragment: &str, system: SystemId) -> String {
+    pub(crate) fn add_to(self, fragment: &str, system: SystemKind) -> String {
         let shown = self.shown(system);
         if shown == self.scripted.unwrap_or_default() {
             fragment.to_owned()
@@ -57,15 +57,15 @@ impl PictureChoice {
 }
 
 /// The views that a system has.
-pub(crate) fn pictures_of(system: SystemId) -> impl Iterator<Item = Picture> + Clone {
+pub(crate) fn pictures_of(system: SystemKind) -> impl Iterator<Item = Picture> + Clone {
     Picture::ALL
         .iter()
         .copied()
-        .filter(move |it| it.suits(system))
+        .filter(move |it| it.can_show(system))
 }
 
 /// The view that follows this one, in a circle.
-pub(crate) fn next_picture(picture: Picture, system: SystemId) -> Picture {
+pub(crate) fn next_picture(picture: Picture, system: SystemKind) -> Picture {
     let mut later = pictures_of(system).skip_while(|it| *it != picture);
     later.nth(1).unwrap_or_default()
 }
@@ -74,7 +74,7 @@ pub(crate) fn next_picture(picture: Picture, system: SystemId) -> Picture {
 mod tests {
     use super::*;
 
-    const ETCD: SystemId = SystemId::Etcd;
+    const ETCD: SystemKind = SystemKind::Etcd;
 
     #[test]
     fn a_choice_holds_until_the_lesson_changes_the_view() {
@@ -95,9 +95,9 @@ mod tests {
     fn a_system_without_a_raft_log_has_no_logs_view() {
         let mut choice = PictureChoice::default();
         choice.choose(Some(Picture::Logs));
-        assert_eq!(choice.shown(SystemId::Redis), Picture::Cluster);
+        assert_eq!(choice.shown(SystemKind::Redis), Picture::Cluster);
         assert_eq!(
-            next_picture(Picture::Cluster, SystemId::Redis),
+            next_picture(Picture::Cluster, SystemKind::Redis),
             Picture::Sequence
         );
         assert_eq!(next_picture(Picture::Sequence, ETCD), Picture::Cluster);

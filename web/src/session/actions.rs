@@ -3,7 +3,7 @@
 use glassraft_core::base::NodeId;
 use glassraft_core::console::{self, EntryId};
 use glassraft_core::systems::maelstrom::is_request;
-use glassraft_core::world::{Action, SystemId};
+use glassraft_core::world::{Action, SystemKind};
 
 use crate::model::CommandError;
 
@@ -43,7 +43,7 @@ impl Session {
 
     /// Fails for nodes that are students' programs, unless the user may act on the live cluster. Only that runs them.
     fn check_programs(&self) -> Result<(), CommandError> {
-        if self.run().setup().system != SystemId::Maelstrom {
+        if self.run().setup().system_kind() != SystemKind::Maelstrom {
             return Ok(());
         }
         Err(

@@ -7,7 +7,7 @@ use glassraft_core::console::EntryId;
 use glassraft_core::logs::{Table, TableError};
 use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::backup::Backup;
-use glassraft_core::share::{Position, Start};
+use glassraft_core::share::{Position, RunStart};
 use glassraft_core::systems::raft::Setting;
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{BranchId, Recording, StepKind};
@@ -54,7 +54,7 @@ pub(crate) enum SessionCommand {
     /// Start the same run again, without its actions.
     RestartRun,
     /// Start a run with the default settings.
-    StartRun(Start),
+    StartRun(RunStart),
     StartRunWith(Rc<Setup>),
     /// Start a run with the default settings and a new seed. The present one is kept.
     StartFresh,

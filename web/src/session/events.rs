@@ -6,7 +6,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::narration::{Sentence, describe};
 use glassraft_core::promises::Verdict;
 use glassraft_core::trace::{EventClass, EventFilter, KeyHistory, event_fields, text};
-use glassraft_core::world::{Event, EventId, EventKind, SystemId};
+use glassraft_core::world::{Event, EventId, EventKind, SystemKind};
 
 use crate::model::Voice;
 use crate::words::{self, Phrase};
@@ -23,7 +23,7 @@ const MAX_EFFECTS: usize = 24;
 const MAX_NARRATED: usize = 32;
 
 impl EventRow {
-    pub(crate) fn phrase(&self, voice: Voice, system: SystemId) -> Phrase {
+    pub(crate) fn phrase(&self, voice: Voice, system: SystemKind) -> Phrase {
         let own = self.own_type.as_ref();
         own.and_then(|kind| words::message_event(voice, &self.sentence, kind))
             .unwrap_or_else(|| words::sentence(voice, system, &self.sentence))

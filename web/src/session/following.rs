@@ -4,7 +4,7 @@
 //! user's actions go to the process, if the user may act. Otherwise they start a branch of the page's own.
 
 use glassraft_core::base::Micros;
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 use glassraft_core::share::run_log::Reader;
 use glassraft_core::trace::BranchId;
 use glassraft_core::world::Action;
@@ -31,7 +31,7 @@ impl Session {
         let invalid = |error: &dyn std::fmt::Display| CommandError::Line(error.to_string());
         let (first_line, rest) = text.split_once('\n').unwrap_or((text, ""));
         let reader = Reader::new(first_line).map_err(|error| invalid(&error))?;
-        let start = Start::new(reader.setup(), reader.seed());
+        let start = RunStart::new(reader.setup(), reader.seed());
         let mut session = Self::new(start, reader.setup().clone())?;
         let mut remote = Remote::new(reader, session.branch(), may_act);
         remote.receive(rest).map_err(|error| invalid(&error))?;
@@ -157,7 +157,7 @@ impl Session {
             let violation = self.console.observer().first_violation();
             self.playback
                 .check_condition(self.playback.now(), violation);
-            let system = self.setup().system;
+            let system = self.setup().system_kind();
             self.playback.update_caption(system);
         } else {
             self.playback.stay_behind(self.branches.run());

@@ -2,7 +2,7 @@
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::Console;
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 use glassraft_core::world::{Setup, SetupError};
 
 use crate::words;
@@ -14,9 +14,9 @@ const LIMIT_US: Micros = 30_000_000;
 
 impl Session {
     /// A run at the moment at which its first commands have ended.
-    pub(super) fn fresh(start: Start, setup: Setup) -> Result<Self, SetupError> {
+    pub(super) fn fresh(start: RunStart, setup: Setup) -> Result<Self, SetupError> {
         let mut session = Self::new(start, setup)?;
-        let system = session.setup().system;
+        let system = session.setup().system_kind();
         // The user's own console stays empty.
         let mut console = Console::new();
         let run = session.branches.run_mut();

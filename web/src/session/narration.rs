@@ -3,7 +3,7 @@
 use glassraft_core::base::Micros;
 use glassraft_core::narration::{Narrator, Sentence, Situation, has_terms};
 use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{EventId, SystemId};
+use glassraft_core::world::{EventId, SystemKind};
 
 use super::captions::Caption;
 
@@ -47,14 +47,14 @@ const QUIET_AFTER_US: Micros = 300_000;
 /// has happened since.
 pub(super) fn caption_at(run: &Run, frame: &Frame, now: Micros) -> Option<Caption> {
     let last = last_caption(run, frame.events);
-    quiet_caption(frame, now, run.setup().system, last.as_ref()).or(last)
+    quiet_caption(frame, now, run.setup().system_kind(), last.as_ref()).or(last)
 }
 
 /// A sentence about the whole cluster, if nothing is under way and the last sentence is old.
 pub(super) fn quiet_caption(
     frame: &Frame,
     now: Micros,
-    system: SystemId,
+    system: SystemKind,
     last: Option<&Caption>,
 ) -> Option<Caption> {
     // Long ago, something happened that is worth a sentence.
@@ -66,11 +66,11 @@ pub(super) fn quiet_caption(
     if now < at + QUIET_AFTER_US || !is_calm() {
         return None;
     }
-    if system == SystemId::Maelstrom && !has_terms(frame) {
+    if system == SystemKind::Maelstrom && !has_terms(frame) {
         // A program without terms elects no leader.
         return None;
     }
-    let sentence = Sentence::Quiet(Situation::of(frame, system));
+    let sentence = Sentence::Quiet(Situation::of_system(frame, system));
     let is_new = last.is_none_or(|last| sentence != last.sentence);
     is_new.then_some(Caption {
         sentence,

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use glassraft_core::bbolt::is_database;
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 use glassraft_core::share::backup::Backup;
 use glassraft_core::trace::Recording;
 
 /// What a run had before the user took over, and which data it has got from outside.
 pub(super) struct Origin {
-    start: Start,
+    start: RunStart,
     /// How many of the first actions are the page's own.
     prepared: usize,
     /// False while a saved session is being restored, and if that failed.
@@ -22,7 +22,7 @@ pub(super) struct Origin {
 
 impl Origin {
     /// The origin of a run that begins empty.
-    pub(super) fn new(start: Start) -> Self {
+    pub(super) fn new(start: RunStart) -> Self {
         Self {
             start,
             prepared: 0,
@@ -33,7 +33,7 @@ impl Origin {
     }
 
     /// The system, the number of nodes and the seed.
-    pub(super) fn start(&self) -> Start {
+    pub(super) fn start(&self) -> RunStart {
         self.start
     }
 

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::{Micros, Role, TimerKind};
 use glassraft_core::trace::{Frame, InFlightMessage, NodeFrame, Trace};
-use glassraft_core::world::{EventId, EventKind, NodeEvent, Setup, SystemId};
+use glassraft_core::world::{EventId, EventKind, NodeEvent, Setup, SystemKind};
 
 /// The longest wait for a timer, in ms of real time.
 const LONGEST_WAIT_MS: f64 = 2_000.0;
@@ -106,7 +106,7 @@ impl Pace {
     pub(super) fn of(trace: &Trace, setup: &Setup) -> Self {
         let mut busy: Vec<(Micros, Micros)> = Vec::new();
         let events = trace.since(EventId(0)).map(|(_, event)| event);
-        for event in events.filter(|event| is_notable(setup.system, &event.kind)) {
+        for event in events.filter(|event| is_notable(setup.system_kind(), &event.kind)) {
             match busy.last_mut() {
                 Some((_, end)) if event.at <= *end + GAP_US => *end = event.at,
                 _ => busy.push((event.at, event.at)),
@@ -162,7 +162,7 @@ impl Pace {
 }
 
 /// Whether an event is more than a heartbeat or its timer.
-pub(super) fn is_notable(system: SystemId, event: &EventKind) -> bool {
+pub(super) fn is_notable(system: SystemKind, event: &EventKind) -> bool {
     match event {
         EventKind::Sent { packet, .. }
         | EventKind::Delivered { packet, .. }

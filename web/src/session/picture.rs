@@ -7,7 +7,7 @@ use glassraft_core::base::Micros;
 use glassraft_core::etcd_api::{Error, Response};
 use glassraft_core::narration::Narrator;
 use glassraft_core::trace::{Frame, RaftStepTracker};
-use glassraft_core::world::{Event, EventKind, SystemId};
+use glassraft_core::world::{Event, EventKind, SystemKind};
 
 use crate::browser;
 
@@ -96,7 +96,7 @@ impl Picture {
 
     /// Shows the newest caption once the current one was shown long enough. If nothing happens any more, that is a
     /// sentence about the whole cluster.
-    pub(super) fn update_caption(&mut self, system: SystemId) {
+    pub(super) fn update_caption(&mut self, system: SystemKind) {
         let newest = self.captions.newest().cloned();
         if let Some(quiet) = quiet_caption(&self.frame, self.now, system, newest.as_deref()) {
             self.captions.push(quiet, browser::now_ms(), false);

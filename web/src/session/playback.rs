@@ -7,7 +7,7 @@ use glassraft_core::narration::{Sentence, describe, describe_message_step};
 use glassraft_core::promises::Promise;
 use glassraft_core::share::Position;
 use glassraft_core::trace::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
-use glassraft_core::world::{Event, EventId, SystemId};
+use glassraft_core::world::{Event, EventId, SystemKind};
 
 use crate::browser;
 use crate::model::CommandError;
@@ -83,7 +83,7 @@ impl Playback {
     }
 
     /// Shows the next caption, if the present one was shown long enough.
-    pub(super) fn update_caption(&mut self, system: SystemId) {
+    pub(super) fn update_caption(&mut self, system: SystemKind) {
         self.picture.update_caption(system);
     }
 
@@ -167,7 +167,7 @@ impl Playback {
             }
         }
         self.picture.set_time(now);
-        self.picture.update_caption(run.setup().system);
+        self.picture.update_caption(run.setup().system_kind());
         self.live = self.is_at_end(run);
         self.check_condition(now, violation);
     }

@@ -80,7 +80,7 @@ impl Session {
                 }
             }
         }
-        let system = self.setup().system;
+        let system = self.setup().system_kind();
         self.playback.update_caption(system);
         self.console.poll(self.branches.run_mut());
         Ok(())

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use glassraft_core::base::{Micros, RequestId};
 use glassraft_core::systems::maelstrom::is_worker;
 use glassraft_core::trace::Run;
-use glassraft_core::world::{EventId, EventKind, Output, ProgramEvent, SystemId};
+use glassraft_core::world::{EventId, EventKind, Output, ProgramEvent, SystemKind};
 
 /// The maximum number of rows. Clients without one are left out.
 const MAX_ROWS: usize = 3;
@@ -37,7 +37,7 @@ pub(crate) struct ClientRequest {
 impl ClientRow {
     /// The requests between two times. Those of users come first.
     pub(super) fn between(from: Micros, to: Micros, run: &Run) -> Vec<Self> {
-        if run.setup().system != SystemId::Maelstrom {
+        if run.setup().system_kind() != SystemKind::Maelstrom {
             return Vec::new();
         }
         let programs = &run.frame().programs;

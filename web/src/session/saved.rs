@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::share::scenario::{self, Scenario};
-use glassraft_core::share::{self, Position, Start, session};
+use glassraft_core::share::{self, Position, RunStart, session};
 use glassraft_core::trace::{BranchUpdate, Branches, Recording, Replay, ReplayTarget};
 
 use crate::model::{CommandError, Notice, SessionToOpen};
@@ -29,7 +29,7 @@ impl Session {
         shown: Option<Position>,
         is_older: bool,
     ) -> Result<Self, CommandError> {
-        let start = Start::new(&recording.setup, recording.seed);
+        let start = RunStart::new(&recording.setup, recording.seed);
         let mut session = Self::new(start, recording.setup.clone())?;
         let last_action_at = recording.actions.last().map_or(0, |action| action.at);
         let target = match shown {
@@ -125,7 +125,7 @@ impl Session {
             let is_older = saved.may_differ();
             return Self::open_recorded(saved.branches.recording(), saved.shown, is_older);
         }
-        let start = Start::new(&saved.branches.setup, saved.branches.seed);
+        let start = RunStart::new(&saved.branches.setup, saved.branches.seed);
         let replay = if saved.may_differ() {
             BranchUpdate::new(saved.branches.clone())
                 .map(|update| RestoreStep::Update(Box::new(update)))

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
-use glassraft_core::share::{Position, Start, link};
+use glassraft_core::share::{Position, RunStart, link};
 use glassraft_core::trace::{BranchId, Branches, RunPosition};
 
 use crate::model::{CommandError, Item, Question, parsed, shuffle_answers};
@@ -56,7 +56,7 @@ impl Session {
         let pictures = scene.pictures();
         let player = ScenePlayer::new(scene).map_err(CommandError::Scene)?;
         let recording = player.run().recording();
-        let start = Start::new(&recording.setup, recording.seed);
+        let start = RunStart::new(&recording.setup, recording.seed);
         let mut session = Self::new(start, recording.setup.clone())?;
         session.start_work(Work::Scene(Box::new(SceneWork {
             source,

@@ -4,13 +4,13 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::{ConsoleEntry, is_client_line};
+use glassraft_core::console::{ConsoleEntry, is_client_line_of};
 use glassraft_core::scene::{
     PlayedPart, PlayedScene, Scene, SceneError, ScenePlayer, SceneSource, Text,
 };
 use glassraft_core::share::Position;
 use glassraft_core::trace::{NodeFrame, Recording, Run};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::model::{DisplayState, Item};
 use crate::texts::lessons;
@@ -21,7 +21,7 @@ const VERDICTS: [char; 2] = ['✓', '✕'];
 /// The scene on one system.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Lane {
-    pub(crate) system: SystemId,
+    pub(crate) system: SystemKind,
     pub(crate) recording: Rc<Recording>,
     /// The question, and what follows it.
     pub(crate) intro: Vec<Text>,
@@ -78,7 +78,7 @@ impl LaneStep {
 }
 
 impl Lane {
-    fn new(system: SystemId, run: &Run, scene: &PlayedScene) -> Self {
+    fn new(system: SystemKind, run: &Run, scene: &PlayedScene) -> Self {
         let mut before = 0;
         // The first leader stays at the same place.
         let first = scene.steps.first().and_then(|step| {
@@ -105,7 +105,7 @@ impl Lane {
                 has_key: key.is_some(),
                 entries: entries
                     .iter()
-                    .filter(|entry| is_client_line(system, &entry.line))
+                    .filter(|entry| is_client_line_of(system, &entry.line))
                     .cloned()
                     .collect(),
                 shown: Position {
@@ -163,8 +163,8 @@ fn nodes(run: &Run, events: u64, key: Option<&str>, first: Option<NodeId>) -> Ve
 /// Plays a scene on one system after the other.
 pub(crate) struct LanePlayer {
     source: Rc<SceneSource>,
-    waiting: VecDeque<SystemId>,
-    playing: Option<(SystemId, ScenePlayer)>,
+    waiting: VecDeque<SystemKind>,
+    playing: Option<(SystemKind, ScenePlayer)>,
 }
 
 impl LanePlayer {
@@ -172,7 +172,7 @@ impl LanePlayer {
         let scene = Scene::parse(source.text())?;
         Ok(Self {
             source,
-            waiting: scene.systems().iter().copied().collect(),
+            waiting: scene.system_kinds().iter().copied().collect(),
             playing: None,
         })
     }
@@ -190,7 +190,7 @@ impl LanePlayer {
         if self.playing.is_none()
             && let Some(system) = self.waiting.pop_front()
         {
-            let scene = Scene::parse_for(self.source.text(), Some(system))?;
+            let scene = Scene::parse_on(self.source.text(), Some(system))?;
             self.playing = Some((system, ScenePlayer::new(scene)?));
         }
         let Some((system, mut player)) = self.playing.take() else {

@@ -7,7 +7,7 @@ use glassraft_core::check::{Completion, Linearizability, OperationOutcome};
 use glassraft_core::console::{self, Console, ConsoleEntry, EntryId};
 use glassraft_core::narration::Situation;
 use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 use glassraft_core::share::backup::Backup;
 use glassraft_core::stdio::Files;
 use glassraft_core::trace::{BranchId, Branches, Recording, Run};
@@ -51,7 +51,7 @@ pub(crate) struct Session {
 
 impl Session {
     /// A session at the start of a new run.
-    pub(super) fn new(start: Start, setup: Setup) -> Result<Self, SetupError> {
+    pub(super) fn new(start: RunStart, setup: Setup) -> Result<Self, SetupError> {
         let run = Run::new(setup, start.seed)?;
         let mut session = Self {
             origin: Origin::new(start),
@@ -177,7 +177,7 @@ impl Session {
         ThrottledView {
             frame: frame.clone(),
             now: *now,
-            situation: Rc::new(Situation::of(frame, self.setup().system)),
+            situation: Rc::new(Situation::of_system(frame, self.setup().system_kind())),
             step: self.playback.picture().steps.latest().cloned(),
             caption: captions.shown().cloned(),
             announcement: captions.announced().cloned(),

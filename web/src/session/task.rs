@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
-use glassraft_core::share::{Position, Start, link};
+use glassraft_core::share::{Position, RunStart, link};
 use glassraft_core::task::{PreparedTask, Task, TaskSource, deeds_of};
 use glassraft_core::trace::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
 
@@ -25,7 +25,7 @@ impl Session {
     pub(super) fn open_task(source: TaskSource) -> Result<Self, CommandError> {
         let task = Task::parse(source.text()).map_err(CommandError::Task)?;
         let (run, prepared) = task.prepare().map_err(CommandError::Task)?;
-        let start = Start::new(run.setup(), run.recording().seed);
+        let start = RunStart::new(run.setup(), run.recording().seed);
         let mut session = Self::new(start, run.setup().clone())?;
         session
             .origin

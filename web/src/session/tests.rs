@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_core::base::NodeId;
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 use glassraft_core::trace::{EventFilter, StepKind};
 use glassraft_core::world::{EventId, Setup};
 
@@ -13,7 +13,7 @@ use super::glide::GlideTarget;
 use super::state::Session;
 
 fn fresh() -> Session {
-    Session::fresh(Start::default(), Setup::default()).expect("the setup is valid")
+    Session::fresh(RunStart::default(), Setup::default()).expect("the setup is valid")
 }
 
 /// Crashes a node at the beginning of the run, which starts a branch.

@@ -10,7 +10,7 @@ use glassraft_core::console::{ConsoleEntry, EntryId};
 use glassraft_core::narration::{Sentence, Situation};
 use glassraft_core::promises::Promise;
 use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene, SceneSource};
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 use glassraft_core::trace::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeComparison,
     NodeState, RaftStep, Run, StepBy, StepKind, TimelineSpan,
@@ -65,7 +65,7 @@ pub(crate) struct View {
     /// The number of the run that the last clean start began.
     pub(crate) fresh_run: Option<u64>,
     /// The number of nodes and the seed of the run.
-    pub(crate) start: Start,
+    pub(crate) start: RunStart,
     pub(crate) setup: Rc<Setup>,
     /// The number of runs that this page showed before.
     pub(crate) runs: u64,
@@ -191,7 +191,11 @@ impl View {
 
     /// Adds the view of the run and that of the page to a fragment without them.
     pub(crate) fn address_of(&self, fragment: &str, page: PageView) -> String {
-        page.add_to(&self.picture_choice.add_to(fragment, self.setup.system))
+        page.add_to(
+            &self
+                .picture_choice
+                .add_to(fragment, self.setup.system_kind()),
+        )
     }
 
     /// Shows the whole page again, but not in a frame of another page.

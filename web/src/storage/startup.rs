@@ -13,7 +13,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{Start, TableStart, link};
+use glassraft_core::share::{RunStart, TableStart, link};
 use glassraft_core::task::TaskSource;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -108,7 +108,7 @@ async fn find_session(
             Some(_) => return Ok(None),
             None => fragment,
         };
-        let Ok(mut linked) = link::decode(run, Start::default()) else {
+        let Ok(mut linked) = link::decode_with(run, RunStart::default()) else {
             return Ok(None);
         };
         // Runs of different behaviours cannot be compared step by step. The session is then at least as new.

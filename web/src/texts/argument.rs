@@ -2,7 +2,7 @@
 
 use fluent_bundle::FluentValue;
 use glassraft_core::base::NodeId;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use super::markup;
 use super::phrase::{Phrase, Piece};
@@ -33,8 +33,8 @@ impl From<bool> for Argument {
     }
 }
 
-impl From<SystemId> for Argument {
-    fn from(system: SystemId) -> Self {
+impl From<SystemKind> for Argument {
+    fn from(system: SystemKind) -> Self {
         Self::Choice(system.id())
     }
 }

@@ -48,9 +48,9 @@ fn texts_of(item: Item) -> Vec<Text> {
     match item {
         Item::Task(task) => Task::parse(task.source).unwrap().texts(),
         Item::Lesson(lesson) => {
-            let on = |system: &_| Scene::parse_for(lesson.source, Some(*system)).unwrap();
+            let on = |system: &_| Scene::parse_on(lesson.source, Some(*system)).unwrap();
             let first = Scene::parse(lesson.source).unwrap();
-            let all = first.systems().iter().map(on);
+            let all = first.system_kinds().iter().map(on);
             all.flat_map(|scene| scene.texts()).collect()
         }
     }

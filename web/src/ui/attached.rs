@@ -2,7 +2,7 @@
 
 use glassraft_core::etcd_api::StatusResponse;
 use glassraft_core::trace::{ClusterReport, MemberReport};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
@@ -42,7 +42,7 @@ fn Members() -> Html {
     let roles = report.nodes().map(|(node, member)| {
         let state = frame.node(node).map(|known| DisplayState::of(known));
         let role = match state.filter(|known| !known.is_down()) {
-            Some(known) => words::stage::role(voice, SystemId::Etcd, known),
+            Some(known) => words::stage::role(voice, SystemKind::Etcd, known),
             None if member.is_asked() => real_cluster::silent(),
             None => real_cluster::not_asked(),
         };

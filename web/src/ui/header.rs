@@ -1,8 +1,8 @@
 //! The header: the run, and how it is shown.
 
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 use glassraft_core::systems;
-use glassraft_core::world::{MAX_NODES, SystemId};
+use glassraft_core::world::{MAX_NODES, SystemKind};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -241,7 +241,7 @@ fn RunMenu(props: &RunMenuProps) -> Html {
             if !props.is_followed {
                 if !browser::is_served_live() { <div class="systems">{ system_choices(&store, start.system) }</div> }
                 // Without its programs, a run cannot begin anew.
-                if start.system != SystemId::Maelstrom {
+                if start.system != SystemKind::Maelstrom {
                     { nodes(&store, start) }
                     { seed(&store, start.seed) }
                 }
@@ -251,7 +251,7 @@ fn RunMenu(props: &RunMenuProps) -> Html {
                 }
                 <Button test_id="sessions" title={texts::sessions::open_dialog_hint()} label={texts::sessions::open_dialog()} onclick={open_sessions} />
             }
-            if start.system == SystemId::Etcd { { voices(&store, voice) } }
+            if start.system == SystemKind::Etcd { { voices(&store, voice) } }
             { themes(&store, theme) }
             <LanguageField test_id="language" focused="run-menu" />
         </>
@@ -259,9 +259,9 @@ fn RunMenu(props: &RunMenuProps) -> Html {
 }
 
 /// The systems. A choice starts its first run.
-fn system_choices(store: &Store, chosen: SystemId) -> Html {
-    let choice = |system: SystemId| {
-        let onclick = store.on_click(SessionCommand::StartRun(Start::of_system(system)));
+fn system_choices(store: &Store, chosen: SystemKind) -> Html {
+    let choice = |system: SystemKind| {
+        let onclick = store.on_click(SessionCommand::StartRun(RunStart::of_system(system)));
         html! {
             <button type="button" class="choice" data-testid={format!("system-{}", system.id())} aria-pressed={(system == chosen).to_string()}
                 {onclick}><strong>{ words::systems::name(system) }</strong><span>{ words::systems::about(system) }</span></button>
@@ -271,19 +271,19 @@ fn system_choices(store: &Store, chosen: SystemId) -> Html {
 }
 
 /// The start of a run like this one. Nodes can have joined or left it.
-fn next_start(view: &View) -> Start {
-    Start {
+fn next_start(view: &View) -> RunStart {
+    RunStart {
         nodes: view.nodes(),
         ..view.start
     }
 }
 
-fn nodes(store: &Store, start: Start) -> Html {
+fn nodes(store: &Store, start: RunStart) -> Html {
     let store = store.clone();
     let all = (1..=MAX_NODES).map(|nodes| (nodes.to_string(), nodes.to_string()));
     let on_choose = Callback::from(move |index: usize| {
         if let Some(nodes) = (1..=MAX_NODES).nth(index) {
-            store.send(SessionCommand::StartRun(Start {
+            store.send(SessionCommand::StartRun(RunStart {
                 nodes,
                 ..store.view().start
             }));
@@ -327,8 +327,8 @@ fn seed(store: &Store, seed: u64) -> Html {
 /// Starts the run of the typed seed. For an invalid seed shows a notice, and restores the input.
 fn begin_typed(store: &Store, input: &HtmlInputElement) {
     let start = next_start(&store.view());
-    match Start::parse_seed(&input.value()) {
-        Ok(seed) => store.send(SessionCommand::StartRun(Start { seed, ..start })),
+    match RunStart::parse_seed(&input.value()) {
+        Ok(seed) => store.send(SessionCommand::StartRun(RunStart { seed, ..start })),
         Err(error) => {
             input.set_value(&start.seed.to_string());
             store.send(SessionCommand::ShowNotice(Notice::BadSeed(error)));

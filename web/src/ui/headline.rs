@@ -24,7 +24,7 @@ pub(crate) fn headline(view: &View) -> Option<Phrase> {
         return Some(step);
     }
     let caption = view.throttled.caption.as_ref()?;
-    let system = view.setup.system;
+    let system = view.setup.system_kind();
     let sentence = words::sentence(view.voice, system, &caption.sentence);
     let mut nodes = view.throttled.frame.nodes.iter();
     let has_pre_vote = view.setup.options.pre_vote

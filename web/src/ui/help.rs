@@ -1,7 +1,7 @@
 //! The help dialog: keys and legend.
 
 use glassraft_core::base::{NodeId, Role};
-use glassraft_core::world::{MessageKind, Packet, SystemId};
+use glassraft_core::world::{MessageKind, Packet, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{DisplayState, MessageFlag, Voice};
@@ -50,7 +50,7 @@ pub(crate) struct HelpProps {
 
 #[component]
 pub(crate) fn Help(props: &HelpProps) -> Html {
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     html! {
         <Dialog open={props.open} on_close={props.on_close.clone()} title={texts::help::title()} test_id="help-dialog">
             if props.open {
@@ -105,16 +105,16 @@ fn keys() -> Html {
 }
 
 /// The shapes of nodes, messages and log entries. The language has room below them.
-fn shapes(voice: Voice, system: SystemId) -> Html {
+fn shapes(voice: Voice, system: SystemKind) -> Html {
     let extensions = [DisplayState::Up(Role::PreCandidate), DisplayState::Learner];
-    let has = |state: &DisplayState| system != SystemId::Raft || !extensions.contains(state);
+    let has = |state: &DisplayState| system != SystemKind::Raft || !extensions.contains(state);
     let states = STATES.into_iter().filter(has).map(|state| {
         let name = words::stage::role(voice, system, state);
         item(name, node_shape(state, 11.0))
     });
     let count = match system {
-        SystemId::Etcd => MESSAGES.len(),
-        SystemId::Raft => MESSAGES_OF_PAPER,
+        SystemKind::Etcd => MESSAGES.len(),
+        SystemKind::Raft => MESSAGES_OF_PAPER,
         // The messages of other systems have their names beside them.
         _ => 0,
     };

@@ -1,6 +1,6 @@
 //! What replaces the stage: what the user has opened, or else the picture of an anomaly.
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::Inspection;
@@ -13,7 +13,7 @@ use super::workloads::{Cycle, Logs, Request};
 
 /// The number of shown events, if the nodes run programs.
 fn shown_events(view: &View) -> Option<u64> {
-    (view.setup.system == SystemId::Maelstrom).then_some(view.throttled.frame.events)
+    (view.setup.system_kind() == SystemKind::Maelstrom).then_some(view.throttled.frame.events)
 }
 
 #[hook]

@@ -4,7 +4,7 @@
 //! there letters act. In a step with a question, they are answers.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
@@ -254,14 +254,14 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         " " | "." => SessionCommand::TogglePlay,
         "ArrowRight" | "PageDown" => SessionCommand::Step,
         "ArrowLeft" | "PageUp" => SessionCommand::StepBack,
-        "," => SessionCommand::ShowPicture(next_picture(view.picture, view.setup.system)),
+        "," => SessionCommand::ShowPicture(next_picture(view.picture, view.setup.system_kind())),
         "Home" => SessionCommand::GoTo(0),
         "End" => SessionCommand::ToLive,
         "+" | "=" => SessionCommand::SetSpeed(view.speed.shifted(1)),
         "-" | "−" | "_" => SessionCommand::SetSpeed(view.speed.shifted(-1)),
         "/" | "`" if has_console => return Some(KeyAction::FocusConsole),
         "Escape"
-            if view.setup.system == SystemId::Maelstrom
+            if view.setup.system_kind() == SystemKind::Maelstrom
                 && view.inspection != Some(Inspection::Stage)
                 && !is_waiting(&view) =>
         {

@@ -1,7 +1,7 @@
 //! The buttons below the stage: write a value, cut the network, ask what if. The presenter mode has keys for the same.
 
 use glassraft_core::scene::Picture;
-use glassraft_core::world::{Exercise, SystemId};
+use glassraft_core::world::{Exercise, SystemKind};
 use yew::prelude::*;
 
 use crate::model::Prompt;
@@ -73,7 +73,9 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
         test.is_some_and(|last| last.exercise == Some(Exercise::Broadcast))
     });
     let takes_messages = use_view(|view| {
-        view.setup.system == SystemId::Raft && view.picture == Picture::Logs && view.nodes() > 1
+        view.setup.system_kind() == SystemKind::Raft
+            && view.picture == Picture::Logs
+            && view.nodes() > 1
     });
     // Then `kubectl` writes.
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());

@@ -1,6 +1,6 @@
 //! The panel on the right, with its tabs.
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser;
@@ -60,7 +60,7 @@ fn Tabs() -> Html {
     let store = use_store();
     let (system, selected) = use_view(|view| {
         (
-            view.setup.system,
+            view.setup.system_kind(),
             view.edited_table().map_or(view.tab, |_| Tab::WhatIf),
         )
     });
@@ -73,7 +73,7 @@ fn Tabs() -> Html {
     });
     let written = use_written_entry();
     let has_story = written.is_some();
-    let is_etcd = system == SystemId::Etcd;
+    let is_etcd = system == SystemKind::Etcd;
     let has_tab = |tab: Tab| match tab {
         Tab::Streams => is_etcd,
         Tab::Write => has_story,
@@ -115,7 +115,7 @@ fn Tabs() -> Html {
         .filter(|tab| has_tab(*tab))
         .map(button);
     let content = match shown {
-        Tab::Tables if system == SystemId::Maelstrom => {
+        Tab::Tables if system == SystemKind::Maelstrom => {
             html! { <><TestFigures /><ContentsTable />if has_logs { <LogTable /> }<ProgramOutput /><Promises /></> }
         }
         Tab::Tables if !is_etcd => {

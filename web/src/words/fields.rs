@@ -2,7 +2,7 @@
 //!
 //! The raft crate has one struct for all messages, so `index`, `log_term` and `commit` mean something else in each kind.
 
-use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemId};
+use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemKind};
 
 use crate::texts::raft_rules;
 
@@ -25,7 +25,7 @@ pub(crate) struct Field {
 
 /// `None` for a message that is not Raft's, such as Consul's gossip or a call about a lease. Only for systems with a
 /// Raft log, since the others use the kinds of messages for their own.
-pub(crate) fn of(system: SystemId, message: &RaftMessage) -> Option<Fields> {
+pub(crate) fn of(system: SystemKind, message: &RaftMessage) -> Option<Fields> {
     let packet = &message.packet;
     Some(Fields {
         name: name(packet.kind).filter(|_| packet.label == 0)?,
@@ -60,7 +60,7 @@ fn field(name: &'static str, value: impl std::fmt::Display) -> Field {
     Field { name, value }
 }
 
-fn fields(system: SystemId, message: &RaftMessage) -> Vec<Field> {
+fn fields(system: SystemKind, message: &RaftMessage) -> Vec<Field> {
     let packet = &message.packet;
     let Packet {
         index,
@@ -78,7 +78,7 @@ fn fields(system: SystemId, message: &RaftMessage) -> Vec<Field> {
             field("entries", entries(packet)),
             field("leaderCommit", commit),
         ],
-        MessageKind::AppendResponse if system == SystemId::Raft => {
+        MessageKind::AppendResponse if system == SystemKind::Raft => {
             // The fast back-up has the names of MIT's course.
             let conflict = match (message.reject_hint, log_term) {
                 (None, _) => Vec::new(),

@@ -2,7 +2,7 @@
 
 use glassraft_core::narration::Subject;
 use glassraft_core::scene::{Pause, PlayedScene, SpanStyle, Text};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::model::{FilmFormat, FilmSubject, StepName};
 use crate::texts::{self, Phrase, Piece, film, numbers::seconds, phrase};
@@ -38,7 +38,7 @@ pub(crate) fn title(subject: FilmSubject, written: Option<&Subject>, lesson: &st
 }
 
 /// The few words below the picture of a step.
-pub(crate) fn step(system: SystemId, name: StepName) -> Phrase {
+pub(crate) fn step(system: SystemKind, name: StepName) -> Phrase {
     match name {
         StepName::Logged => film::logged(system),
         StepName::Copies(count) => phrase!(film::Copies, count, system),

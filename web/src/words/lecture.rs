@@ -1,6 +1,6 @@
 //! What a lecturer types or chooses, as texts and as lines of the console.
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::model::{Draft, DraftError, WhatIf};
 use crate::texts::{Phrase, Piece, lecture};
@@ -8,7 +8,7 @@ use crate::texts::{Phrase, Piece, lecture};
 use super::systems::write_line;
 
 /// The end of a question that begins with "What if".
-pub(crate) fn what_if(question: WhatIf, system: SystemId) -> Phrase {
+pub(crate) fn what_if(question: WhatIf, system: SystemKind) -> Phrase {
     match question {
         WhatIf::SlowLeader => lecture::slow_leader(system),
         WhatIf::AllRestart => lecture::all_restart().into(),
@@ -28,17 +28,17 @@ pub(crate) fn error(error: DraftError) -> Phrase {
 }
 
 /// The console line that writes a typed value. `is_new` says that the key does not exist.
-pub(crate) fn line(system: SystemId, draft: &Draft, is_new: bool) -> Result<String, DraftError> {
+pub(crate) fn line(system: SystemKind, draft: &Draft, is_new: bool) -> Result<String, DraftError> {
     let (key, value) = (draft.key.trim(), draft.value.trim());
     let first = |word: &str, marks: &str| word.chars().next().filter(|c| marks.contains(*c));
     let option = first(key, "-").or(first(value, "-@"));
     let end_of_options = match (system, option) {
         _ if key.is_empty() => return Err(DraftError::NoKey),
-        (SystemId::ZooKeeper, _) if !key.starts_with('/') => return Err(DraftError::NeedsSlash),
-        (SystemId::Consul, _) if key.starts_with('/') => return Err(DraftError::HasSlash),
+        (SystemKind::ZooKeeper, _) if !key.starts_with('/') => return Err(DraftError::NeedsSlash),
+        (SystemKind::Consul, _) if key.starts_with('/') => return Err(DraftError::HasSlash),
         _ if value.is_empty() => return Err(DraftError::NoValue),
-        (SystemId::Etcd, Some('-')) => "-- ",
-        (SystemId::ZooKeeper, Some(mark @ '-')) | (SystemId::Consul, Some(mark)) => {
+        (SystemKind::Etcd, Some('-')) => "-- ",
+        (SystemKind::ZooKeeper, Some(mark @ '-')) | (SystemKind::Consul, Some(mark)) => {
             return Err(DraftError::Character(mark));
         }
         _ => "",
@@ -93,7 +93,8 @@ mod tests {
             "it's $5",
         ];
         for system in systems::all() {
-            let mut console = BlockingConsole::new(Setup::of(system), 7).expect("it is valid");
+            let mut console =
+                BlockingConsole::new(Setup::of_system(system), 7).expect("it is valid");
             console.run_line("until leader");
             let key = first_keys(system)[0];
             let mut refused = Vec::new();

@@ -38,7 +38,7 @@ pub(crate) mod workloads;
 mod write_story;
 
 use glassraft_core::narration::Sentence;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::model::Voice;
 
@@ -50,11 +50,11 @@ pub(crate) use situation::after;
 pub(crate) use text::{beginning, clipped, ending, readable, shortened, size};
 pub(crate) use write_story::write_step;
 
-pub(crate) fn sentence(voice: Voice, system: SystemId, sentence: &Sentence) -> Phrase {
+pub(crate) fn sentence(voice: Voice, system: SystemKind, sentence: &Sentence) -> Phrase {
     let own = match system {
-        SystemId::Etcd => None,
-        SystemId::Raft => paper::sentence(sentence),
-        SystemId::Maelstrom => {
+        SystemKind::Etcd => None,
+        SystemKind::Raft => paper::sentence(sentence),
+        SystemKind::Maelstrom => {
             program::sentence(sentence).or_else(|| systems::sentence(system, sentence))
         }
         _ => systems::sentence(system, sentence),

@@ -4,7 +4,7 @@ use glassraft_core::etcd_api::lock_name;
 use glassraft_core::kubernetes::name_of;
 use glassraft_core::narration::Subject;
 use glassraft_core::promises::Promise;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::model::Tab;
 use crate::texts;
@@ -14,7 +14,7 @@ use crate::words::{kubernetes, systems};
 /// The maximum length of a key in a table.
 const MAX_KEY_CHARS: usize = 32;
 
-pub(crate) fn tab(system: SystemId, tab: Tab) -> &'static str {
+pub(crate) fn tab(system: SystemKind, tab: Tab) -> &'static str {
     match tab {
         Tab::Learn => texts::panel::learn(),
         Tab::Write => texts::panel::write(),

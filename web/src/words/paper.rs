@@ -3,7 +3,7 @@
 use glassraft_core::base::{HaltReason, NodeId, Role};
 use glassraft_core::narration::Sentence;
 use glassraft_core::systems::raft::{Order, Request, Setting, Settings};
-use glassraft_core::world::{Action, EventKind, MessageKind, NodeEvent, Packet, SystemId};
+use glassraft_core::world::{Action, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use crate::model::{Call, Voice, as_shown};
 use crate::texts::{Phrase, actions, events, list, messages, paper, phrase, servers};
@@ -42,13 +42,13 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
         Sentence::ClusterStarted { .. }
         | Sentence::Quiet(_)
         | Sentence::Crashed { .. }
-        | Sentence::Restarted { .. } => systems::sentence(SystemId::Raft, sentence),
+        | Sentence::Restarted { .. } => systems::sentence(SystemKind::Raft, sentence),
         _ => None,
     }
 }
 
 fn message(packet: &Packet) -> Option<Phrase> {
-    Some(match as_shown(SystemId::Raft, packet).kind {
+    Some(match as_shown(SystemKind::Raft, packet).kind {
         MessageKind::Heartbeat => messages::with_heartbeat(VOICE).into(),
         MessageKind::HeartbeatResponse => messages::with_heartbeat_response(VOICE).into(),
         // The reason can also be the term of the request.

@@ -85,14 +85,14 @@ pub(crate) fn rule(rule: BrokenRule) -> &'static str {
 #[cfg(test)]
 mod tests {
     use glassraft_core::systems;
-    use glassraft_core::world::SystemId;
+    use glassraft_core::world::SystemKind;
 
     use super::*;
 
     #[test]
     fn the_page_and_the_command_line_name_a_promise_alike() {
-        let all = systems::all().chain([SystemId::Maelstrom]);
-        for promise in all.flat_map(Promise::of) {
+        let all = systems::all().chain([SystemKind::Maelstrom]);
+        for promise in all.flat_map(Promise::of_system) {
             assert_eq!(name(*promise), promise.name());
         }
     }

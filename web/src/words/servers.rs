@@ -2,16 +2,16 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::narration::Situation;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::model::Voice;
 use crate::texts::{Phrase, phrase, servers, situations};
 use crate::words::shared::value;
 
 /// The sentence of a moment at which nothing happens.
-pub(super) fn quiet(system: SystemId, situation: &Situation) -> Phrase {
+pub(super) fn quiet(system: SystemKind, situation: &Situation) -> Phrase {
     match *situation {
-        Situation::NoLeader if system == SystemId::Redis => servers::no_primary().into(),
+        Situation::NoLeader if system == SystemKind::Redis => servers::no_primary().into(),
         Situation::NoLeader => servers::no_leader().into(),
         Situation::Same {
             leader,
@@ -20,10 +20,10 @@ pub(super) fn quiet(system: SystemId, situation: &Situation) -> Phrase {
             is_empty,
         } => {
             let leads = leads(system, leader);
-            let has_znodes = system == SystemId::ZooKeeper;
+            let has_znodes = system == SystemKind::ZooKeeper;
             let others: Phrase = match up {
                 // It is not known what a program keeps.
-                _ if system == SystemId::Maelstrom => return leads,
+                _ if system == SystemKind::Maelstrom => return leads,
                 1 if of == 1 => return leads,
                 1 => servers::no_other().into(),
                 _ if is_empty && has_znodes => servers::no_znodes().into(),
@@ -39,18 +39,18 @@ pub(super) fn quiet(system: SystemId, situation: &Situation) -> Phrase {
     }
 }
 
-fn leads(system: SystemId, leader: NodeId) -> Phrase {
+fn leads(system: SystemKind, leader: NodeId) -> Phrase {
     match system {
-        SystemId::Redis => servers::is_primary(leader),
+        SystemKind::Redis => servers::is_primary(leader),
         _ => servers::leads(leader),
     }
 }
 
 /// A sentence about what is wrong.
-pub(super) fn addition(system: SystemId, situation: &Situation) -> Option<Phrase> {
+pub(super) fn addition(system: SystemKind, situation: &Situation) -> Option<Phrase> {
     let voice = Voice::Technical;
     // It is not known what a program needs the others for.
-    let commits = system != SystemId::Maelstrom;
+    let commits = system != SystemKind::Maelstrom;
     Some(match situation {
         Situation::NoMajority { up, .. } => {
             let running = phrase!(situations::NodesRun, voice, all = up.of, count = up.count);
@@ -65,8 +65,8 @@ pub(super) fn addition(system: SystemId, situation: &Situation) -> Option<Phrase
         Situation::Unheard { leader } if commits => situations::unheard_leader(voice, *leader),
         Situation::Unheard { leader } => servers::unheard(*leader),
         Situation::OldLeader { old, new } => match system {
-            SystemId::Redis => servers::old_primary(*old),
-            SystemId::Maelstrom => servers::old_program(*old),
+            SystemKind::Redis => servers::old_primary(*old),
+            SystemKind::Maelstrom => servers::old_program(*old),
             _ => phrase!(servers::OldLeader, old = *old, new = *new),
         },
         Situation::Behind { nodes, value: old } => match (&nodes[..], old) {

@@ -2,7 +2,7 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::narration::{Sentence, Situation};
-use glassraft_core::world::{Action, SystemId};
+use glassraft_core::world::{Action, SystemKind};
 
 use crate::model::Voice;
 use crate::texts::{Phrase, elections, phrase, situations};
@@ -41,7 +41,7 @@ pub(super) fn quiet(voice: Voice, situation: &Situation) -> Phrase {
 
 /// What a sentence leaves open about the rest of the cluster. `has_pre_vote` is whether nodes ask before an election.
 pub(crate) fn after(
-    system: SystemId,
+    system: SystemKind,
     sentence: &Sentence,
     situation: &Situation,
     has_pre_vote: bool,
@@ -51,7 +51,7 @@ pub(crate) fn after(
     let about = match sentence {
         Sentence::SteppedDown {
             was_followed: true, ..
-        } if system == SystemId::Etcd && !has_pre_vote => {
+        } if system == SystemKind::Etcd && !has_pre_vote => {
             return Some(elections::pre_vote_prevents(voice));
         }
         Sentence::Crashed { node, .. } | Sentence::Halted { node, .. } => Some(*node),
@@ -68,7 +68,7 @@ pub(crate) fn after(
         _ => return None,
     };
     match system {
-        SystemId::Etcd => addition(voice, situation, about),
+        SystemKind::Etcd => addition(voice, situation, about),
         _ => servers::addition(system, situation),
     }
 }

@@ -4,7 +4,7 @@ use glassraft_core::base::{NodeId, Role};
 use glassraft_core::narration::Tally;
 use glassraft_core::systems;
 use glassraft_core::trace::{ChainEnd, StreamUse};
-use glassraft_core::world::{LossReason, MessageKind, Packet, SystemId};
+use glassraft_core::world::{LossReason, MessageKind, Packet, SystemKind};
 
 use crate::model::{DisplayState, MessageFlag, Voice};
 use crate::texts::{self, Phrase, flights, list, messages, nodes, phrase, stage};
@@ -25,9 +25,9 @@ const MAX_TYPE_CHARS: usize = 24;
 const MAX_RECEIVER_CHARS: usize = 12;
 
 /// In place of the log of a node without data.
-pub(crate) fn empty_disk(system: SystemId) -> &'static str {
+pub(crate) fn empty_disk(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Redis => stage::nothing_on_disk(),
+        SystemKind::Redis => stage::nothing_on_disk(),
         _ => stage::disk_erased(),
     }
 }
@@ -96,7 +96,7 @@ pub(crate) fn shown_keys(keys: &[String]) -> String {
 }
 
 /// After the name of an entry, if others in sight are of another term.
-pub(crate) fn of_term(voice: Voice, system: SystemId, of: u64) -> String {
+pub(crate) fn of_term(voice: Voice, system: SystemKind, of: u64) -> String {
     let phrase = phrase!(
         nodes::OfTerm,
         voice = told(voice, system),
@@ -107,7 +107,7 @@ pub(crate) fn of_term(voice: Voice, system: SystemId, of: u64) -> String {
 }
 
 /// How many voters are in the term of one of two leaders.
-pub(crate) fn in_term(voice: Voice, system: SystemId, voters: Tally, of: u64) -> String {
+pub(crate) fn in_term(voice: Voice, system: SystemKind, voters: Tally, of: u64) -> String {
     phrase!(
         nodes::InTerm,
         voice = told(voice, system),
@@ -131,14 +131,14 @@ pub(crate) fn and_more(value: &str, more: u16) -> String {
     format!("{value} +{more}")
 }
 
-pub(crate) fn term(voice: Voice, system: SystemId, term: u64) -> String {
+pub(crate) fn term(voice: Voice, system: SystemKind, term: u64) -> String {
     phrase!(nodes::Term, voice = told(voice, system), term, system).text()
 }
 
 /// Only etcd is told as the story of a library.
-fn told(voice: Voice, system: SystemId) -> Voice {
+fn told(voice: Voice, system: SystemKind) -> Voice {
     match system {
-        SystemId::Etcd => voice,
+        SystemKind::Etcd => voice,
         _ => Voice::Technical,
     }
 }
@@ -245,11 +245,11 @@ pub(crate) fn root(root: ChainEnd) -> &'static str {
     }
 }
 
-pub(crate) fn role(voice: Voice, system: SystemId, state: DisplayState) -> &'static str {
+pub(crate) fn role(voice: Voice, system: SystemKind, state: DisplayState) -> &'static str {
     let voice = told(voice, system);
     match state {
-        DisplayState::Up(Role::Leader) if system == SystemId::Redis => nodes::primary(voice),
-        DisplayState::Up(Role::Follower) if system == SystemId::Redis => nodes::replica(voice),
+        DisplayState::Up(Role::Leader) if system == SystemKind::Redis => nodes::primary(voice),
+        DisplayState::Up(Role::Follower) if system == SystemKind::Redis => nodes::replica(voice),
         DisplayState::Up(Role::Leader) => nodes::leader(voice),
         DisplayState::Up(Role::Follower) => nodes::follower(voice),
         DisplayState::Up(Role::PreCandidate) => nodes::pre_candidate(voice),
@@ -263,7 +263,7 @@ pub(crate) fn role(voice: Voice, system: SystemId, state: DisplayState) -> &'sta
 }
 
 /// A leader that has not heard yet that another one has a newer term.
-pub(crate) fn outdated(voice: Voice, system: SystemId) -> String {
+pub(crate) fn outdated(voice: Voice, system: SystemKind) -> String {
     nodes::outdated(told(voice, system), system).text()
 }
 
@@ -277,12 +277,12 @@ pub(crate) fn click_action(state: DisplayState) -> Option<&'static str> {
 }
 
 /// What a screen reader says of the log of a node.
-pub(crate) fn spoken_log(system: SystemId, facts: NodeFacts) -> String {
+pub(crate) fn spoken_log(system: SystemKind, facts: NodeFacts) -> String {
     let NodeFacts { entries, committed } = facts;
     let text = match (entries, committed.min(entries)) {
         (0, _) => stage::no_entries().into(),
         // A primary of Redis waits for no majority.
-        _ if system == SystemId::Redis => stage::entries(entries),
+        _ if system == SystemKind::Redis => stage::entries(entries),
         (_, 0) => stage::none_committed(entries),
         (_, committed) if committed == entries => stage::all_committed(entries),
         (_, committed) => phrase!(stage::SomeCommitted, entries, committed),
@@ -494,7 +494,7 @@ pub(crate) fn message_name(voice: Voice, packet: &Packet) -> Phrase {
 }
 
 /// The short name of a message on its way.
-pub(crate) fn message_label(system: SystemId, packet: &Packet) -> Option<String> {
+pub(crate) fn message_label(system: SystemKind, packet: &Packet) -> Option<String> {
     let Packet {
         kind,
         term,
@@ -517,7 +517,7 @@ pub(crate) fn message_label(system: SystemId, packet: &Packet) -> Option<String>
         MessageKind::PreVoteRequest => flights::pre_vote_request(term),
         MessageKind::VoteResponse | MessageKind::PreVoteResponse => yes_or_no(reject).into(),
         // In the paper, a rejection does not say whether the term or the log was the reason.
-        MessageKind::AppendResponse if reject && system == SystemId::Raft => flights::no().into(),
+        MessageKind::AppendResponse if reject && system == SystemKind::Raft => flights::no().into(),
         MessageKind::AppendResponse if reject => flights::no_match().into(),
         MessageKind::Proposal => flights::proposal().into(),
         MessageKind::ReadIndex => flights::read_index_request().into(),

@@ -3,7 +3,7 @@
 use glassraft_core::base::{NodeId, Role, TimerKind};
 use glassraft_core::narration::Sentence;
 use glassraft_core::world::{
-    Action, DiskChange, EventKind, NodeEvent, Outcome, ProgramEvent, SystemId,
+    Action, DiskChange, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind,
 };
 
 use crate::texts::{Phrase, Piece, paper, phrase, systems};
@@ -18,138 +18,138 @@ const MAX_CHARS: usize = 160;
 const MAX_OUTPUT_CHARS: usize = 64;
 
 /// The line beside the name of the page.
-pub(crate) fn subtitle(system: SystemId, nodes: u8) -> Phrase {
+pub(crate) fn subtitle(system: SystemKind, nodes: u8) -> Phrase {
     match system {
-        SystemId::Etcd => systems::subtitle_etcd(nodes),
-        SystemId::Redis | SystemId::ZooKeeper | SystemId::Consul | SystemId::Raft => {
+        SystemKind::Etcd => systems::subtitle_etcd(nodes),
+        SystemKind::Redis | SystemKind::ZooKeeper | SystemKind::Consul | SystemKind::Raft => {
             phrase!(systems::Subtitle, system = system.name(), nodes)
         }
-        SystemId::Maelstrom => systems::subtitle_program(nodes),
+        SystemKind::Maelstrom => systems::subtitle_program(nodes),
     }
 }
 
 /// The name of a system in its menu. “Raft” alone would not tell it from etcd, which runs Raft too.
-pub(crate) fn name(system: SystemId) -> &'static str {
+pub(crate) fn name(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Raft => paper::name(),
+        SystemKind::Raft => paper::name(),
         _ => system.name(),
     }
 }
 
 /// How a system keeps copies, in its menu.
-pub(crate) fn about(system: SystemId) -> &'static str {
+pub(crate) fn about(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Etcd | SystemId::Consul => systems::about_raft(),
-        SystemId::Raft => paper::about(),
-        SystemId::Redis => systems::about_sentinel(),
-        SystemId::ZooKeeper => systems::about_zab(),
-        SystemId::Maelstrom => systems::about_program(),
+        SystemKind::Etcd | SystemKind::Consul => systems::about_raft(),
+        SystemKind::Raft => paper::about(),
+        SystemKind::Redis => systems::about_sentinel(),
+        SystemKind::ZooKeeper => systems::about_zab(),
+        SystemKind::Maelstrom => systems::about_program(),
     }
 }
 
 /// How a system replicates, in a word.
-pub(crate) fn kind(system: SystemId) -> &'static str {
+pub(crate) fn kind(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Etcd | SystemId::Consul | SystemId::Raft => systems::raft(),
-        SystemId::Redis => systems::sentinel(),
-        SystemId::ZooKeeper => systems::zab(),
-        SystemId::Maelstrom => systems::its_own(),
+        SystemKind::Etcd | SystemKind::Consul | SystemKind::Raft => systems::raft(),
+        SystemKind::Redis => systems::sentinel(),
+        SystemKind::ZooKeeper => systems::zab(),
+        SystemKind::Maelstrom => systems::its_own(),
     }
 }
 
 /// The tab with the logs and what the nodes hold.
-pub(super) fn tables(system: SystemId) -> &'static str {
+pub(super) fn tables(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Etcd | SystemId::Raft => systems::logs_and_catalog(),
-        SystemId::Redis => systems::keys_and_roles(),
-        SystemId::ZooKeeper => systems::znodes(),
-        SystemId::Consul => systems::keys_and_services(),
-        SystemId::Maelstrom => systems::what_it_reports(),
+        SystemKind::Etcd | SystemKind::Raft => systems::logs_and_catalog(),
+        SystemKind::Redis => systems::keys_and_roles(),
+        SystemKind::ZooKeeper => systems::znodes(),
+        SystemKind::Consul => systems::keys_and_services(),
+        SystemKind::Maelstrom => systems::what_it_reports(),
     }
 }
 
 /// What the signs in the table of logs mean.
-pub(crate) fn log_note(system: SystemId) -> &'static str {
+pub(crate) fn log_note(system: SystemKind) -> &'static str {
     match system {
-        SystemId::ZooKeeper => systems::log_signs_zookeeper(),
-        SystemId::Redis => systems::log_signs_redis(),
-        SystemId::Etcd | SystemId::Consul | SystemId::Maelstrom | SystemId::Raft => "",
+        SystemKind::ZooKeeper => systems::log_signs_zookeeper(),
+        SystemKind::Redis => systems::log_signs_redis(),
+        SystemKind::Etcd | SystemKind::Consul | SystemKind::Maelstrom | SystemKind::Raft => "",
     }
 }
 
 /// What the user is invited to click on a first visit.
-pub(crate) fn first_click(system: SystemId) -> &'static str {
+pub(crate) fn first_click(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Redis => systems::click_primary(),
+        SystemKind::Redis => systems::click_primary(),
         _ => systems::click_leader(),
     }
 }
 
 /// A first command for the console.
-pub(crate) fn example(system: SystemId) -> &'static str {
+pub(crate) fn example(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Etcd => "etcdctl put /shelf/7 solaris",
-        SystemId::Redis => "SET shelf solaris",
-        SystemId::ZooKeeper => "create /shelf solaris",
-        SystemId::Consul => "consul kv put shelf solaris",
-        SystemId::Raft => "put shelf solaris",
-        SystemId::Maelstrom => "write 1 3",
+        SystemKind::Etcd => "etcdctl put /shelf/7 solaris",
+        SystemKind::Redis => "SET shelf solaris",
+        SystemKind::ZooKeeper => "create /shelf solaris",
+        SystemKind::Consul => "consul kv put shelf solaris",
+        SystemKind::Raft => "put shelf solaris",
+        SystemKind::Maelstrom => "write 1 3",
     }
 }
 
 /// Two keys for a new run, in the system's style.
-pub(crate) fn first_keys(system: SystemId) -> [&'static str; 2] {
+pub(crate) fn first_keys(system: SystemKind) -> [&'static str; 2] {
     match system {
-        SystemId::Etcd => ["/shelf/4", "/shelf/5"],
-        SystemId::Redis => ["shelf:4", "shelf:5"],
-        SystemId::ZooKeeper => ["/shelf-4", "/shelf-5"],
-        SystemId::Consul | SystemId::Raft => ["shelf/4", "shelf/5"],
-        SystemId::Maelstrom => ["1", "2"],
+        SystemKind::Etcd => ["/shelf/4", "/shelf/5"],
+        SystemKind::Redis => ["shelf:4", "shelf:5"],
+        SystemKind::ZooKeeper => ["/shelf-4", "/shelf-5"],
+        SystemKind::Consul | SystemKind::Raft => ["shelf/4", "shelf/5"],
+        SystemKind::Maelstrom => ["1", "2"],
     }
 }
 
 /// The console line that writes a value. ZooKeeper has a command of its own for a new key.
-pub(crate) fn write_line(system: SystemId, key: &str, value: &str, is_new: bool) -> String {
+pub(crate) fn write_line(system: SystemKind, key: &str, value: &str, is_new: bool) -> String {
     let command = match system {
-        SystemId::Etcd => "etcdctl put",
-        SystemId::Redis => "SET",
-        SystemId::ZooKeeper if is_new => "create",
-        SystemId::ZooKeeper => "set",
-        SystemId::Consul => "consul kv put",
-        SystemId::Raft => "put",
-        SystemId::Maelstrom => "write",
+        SystemKind::Etcd => "etcdctl put",
+        SystemKind::Redis => "SET",
+        SystemKind::ZooKeeper if is_new => "create",
+        SystemKind::ZooKeeper => "set",
+        SystemKind::Consul => "consul kv put",
+        SystemKind::Raft => "put",
+        SystemKind::Maelstrom => "write",
     };
     format!("{command} {key} {value}")
 }
 
 /// Some commands for an empty console.
-pub(crate) fn examples(system: SystemId) -> &'static str {
+pub(crate) fn examples(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Etcd => {
+        SystemKind::Etcd => {
             "etcdctl put /shelf/4 dune  ·  etcdctl watch --prefix / &  ·  etcdctl lease grant 30  ·  kill leader  ·  help  ·  etcdctl help"
         }
-        SystemId::Redis => {
+        SystemKind::Redis => {
             "SET shelf dune  ·  WAIT 1 1000  ·  SUBSCRIBE news &  ·  INFO replication  ·  kill leader  ·  help"
         }
-        SystemId::ZooKeeper => {
+        SystemKind::ZooKeeper => {
             "create /shelf dune  ·  get -w /shelf  ·  create -e -s /lock- me  ·  kill leader  ·  help"
         }
-        SystemId::Consul => {
+        SystemKind::Consul => {
             "consul kv put shelf dune  ·  consul lock door sleep 60 &  ·  consul members  ·  kill leader  ·  help"
         }
-        SystemId::Raft => {
+        SystemKind::Raft => {
             "put shelf dune  ·  get shelf  ·  stand n2  ·  set no-op on  ·  show --logs  ·  kill leader  ·  help"
         }
-        SystemId::Maelstrom => "echo hello  ·  write 1 3  ·  read 1  ·  kill n1  ·  help",
+        SystemKind::Maelstrom => "echo hello  ·  write 1 3  ·  read 1  ·  kill n1  ·  help",
     }
 }
 
 /// What differs from etcd in the sentences about nodes. Redis elects by its sentinels, and the others count
 /// in other numbers.
-pub(super) fn sentence(system: SystemId, sentence: &Sentence) -> Option<Phrase> {
+pub(super) fn sentence(system: SystemKind, sentence: &Sentence) -> Option<Phrase> {
     Some(match sentence {
         Sentence::ClusterStarted { nodes } => match (system, nodes) {
-            (SystemId::Maelstrom, _) => systems::program_started(*nodes),
+            (SystemKind::Maelstrom, _) => systems::program_started(*nodes),
             (_, 1) => systems::one_started().into(),
             _ => phrase!(systems::Started, nodes = *nodes, system),
         },
@@ -161,8 +161,8 @@ pub(super) fn sentence(system: SystemId, sentence: &Sentence) -> Option<Phrase> 
             node, candidate, ..
         } => phrase!(systems::Voted, node = *node, candidate = *candidate, system),
         Sentence::Elected { node, term } => match (system, term) {
-            (SystemId::Redis, 0) => systems::first_primary(*node),
-            (SystemId::Redis, _) => phrase!(systems::Promoted, node = *node, term = *term),
+            (SystemKind::Redis, 0) => systems::first_primary(*node),
+            (SystemKind::Redis, _) => phrase!(systems::Promoted, node = *node, term = *term),
             _ => phrase!(systems::Elected, node = *node, term = *term, system),
         },
         Sentence::SteppedDown { node, .. } => phrase!(systems::SteppedDown, node = *node, system),
@@ -182,13 +182,13 @@ pub(super) fn sentence(system: SystemId, sentence: &Sentence) -> Option<Phrase> 
         Sentence::Routine(EventKind::Node { node, event }) => {
             return routine(system, *node, event);
         }
-        _ if system == SystemId::Redis => return redis(sentence),
+        _ if system == SystemKind::Redis => return redis(sentence),
         _ => return None,
     })
 }
 
 /// An event that happens all the time.
-fn routine(system: SystemId, node: NodeId, event: &NodeEvent) -> Option<Phrase> {
+fn routine(system: SystemKind, node: NodeId, event: &NodeEvent) -> Option<Phrase> {
     Some(match event {
         NodeEvent::Started { .. } => systems::starts(node),
         NodeEvent::TimedOut(TimerKind::Election) => phrase!(systems::TimedOut, node, system),
@@ -213,10 +213,10 @@ fn routine(system: SystemId, node: NodeId, event: &NodeEvent) -> Option<Phrase> 
             term = *term,
             system
         ),
-        NodeEvent::Synced { through } if system == SystemId::Redis => {
+        NodeEvent::Synced { through } if system == SystemKind::Redis => {
             phrase!(systems::HasCommand, node, index = *through)
         }
-        NodeEvent::Committed { index } if system == SystemId::Redis => {
+        NodeEvent::Committed { index } if system == SystemKind::Redis => {
             phrase!(systems::HasExecuted, node, index = *index)
         }
         _ => return None,

@@ -5,9 +5,9 @@ use std::process::Stdio;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use glassraft_core::base::NodeId;
-use glassraft_core::console::{ConsoleEntry, EntryId, program_name, words_and_input};
+use glassraft_core::console::{ConsoleEntry, EntryId, program_name_of, words_and_input};
 use glassraft_core::stdio::{OutputLine, StdStream};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWriteExt as _, BufReader};
 use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, oneshot};
@@ -147,7 +147,7 @@ impl Etcdctl {
         let Some((program, arguments)) = without_version.split_first() else {
             return Err("the line is empty".to_owned());
         };
-        if program_name(SystemId::Etcd, program) != "etcdctl" {
+        if program_name_of(SystemKind::Etcd, program) != "etcdctl" {
             return Err(format!(
                 "{program}: only etcdctl can be used on a real cluster"
             ));

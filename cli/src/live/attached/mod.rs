@@ -19,9 +19,9 @@ use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::post;
 use glassraft_core::base::NodeId;
-use glassraft_core::console::text_commands;
+use glassraft_core::console::text_commands_of;
 use glassraft_core::share::run_log;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
@@ -161,7 +161,7 @@ async fn run_line(
 fn start(etcdctl: &Arc<Etcdctl>, node: Option<NodeId>, text: String) -> JoinHandle<LineResult> {
     let etcdctl = Arc::clone(etcdctl);
     tokio::spawn(async move {
-        let commands = text_commands(SystemId::Etcd, &text);
+        let commands = text_commands_of(SystemKind::Etcd, &text);
         let is_blank = |line: &str| line.trim().is_empty();
         if commands.iter().all(|command| is_blank(&command.text)) {
             return etcdctl.run(node, text).await;

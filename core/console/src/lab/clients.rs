@@ -5,7 +5,7 @@ use glassraft_base::Micros;
 use glassraft_maelstrom::RECOVERY_US;
 use glassraft_run::Run;
 use glassraft_world::{
-    Action, ConsistencyModel, DurationRange, Exercise, SystemId, Topology, Workload,
+    Action, ConsistencyModel, DurationRange, Exercise, SystemKind, Topology, Workload,
 };
 
 use super::arguments::{Arguments, LabError};
@@ -13,7 +13,7 @@ use super::command::{LabCommand, LabResult};
 
 /// `clients COUNT [PROPERTY …]`, such as `clients 3 keys 10 reads 50%`, or `clients off`.
 pub(crate) fn clients(run: &Run, args: &mut Arguments<'_>) -> LabResult {
-    let is_program = run.setup().system == SystemId::Maelstrom;
+    let is_program = run.setup().system_kind() == SystemKind::Maelstrom;
     let mut workload = Workload {
         lin_kv: is_program,
         ..Workload::default()

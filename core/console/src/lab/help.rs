@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use glassraft_base::BrokenRule;
 use glassraft_run::systems;
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 
 /// The help for a command.
 #[derive(Debug)]
@@ -307,38 +307,38 @@ pub(crate) const RUN_ANOTHER: [&str; 2] = ["timeout", "retry"];
 const WIDTH: usize = 26;
 
 /// The help for the client programs of a system.
-fn programs(system: SystemId) -> &'static str {
+fn programs(system: SystemKind) -> &'static str {
     match system {
-        SystemId::Etcd => ETCDCTL,
+        SystemKind::Etcd => ETCDCTL,
         _ => systems::info(system).help,
     }
 }
 
-fn has(system: SystemId, topic: &Topic) -> bool {
+fn has(system: SystemKind, topic: &Topic) -> bool {
     match (topic.command, topic.group) {
         (CommandName::Campaign | CommandName::ElectionTimeout, _) => {
-            matches!(system, SystemId::Etcd | SystemId::Raft)
+            matches!(system, SystemKind::Etcd | SystemKind::Raft)
         }
-        (CommandName::Restore, _) | (_, "raft") => system == SystemId::Etcd,
-        (_, "paper") => system == SystemId::Raft,
+        (CommandName::Restore, _) | (_, "raft") => system == SystemKind::Etcd,
+        (_, "paper") => system == SystemKind::Raft,
         _ => true,
     }
 }
 
 /// The commands that a system has.
-pub(super) fn topics(system: SystemId) -> impl Iterator<Item = &'static Topic> {
+pub(super) fn topics(system: SystemKind) -> impl Iterator<Item = &'static Topic> {
     let topics = TOPICS.iter();
     topics.filter(move |topic| has(system, topic))
 }
 
 /// The command that a system's console takes a name for, if only to explain that it belongs to another system.
-pub(super) fn recognised(system: SystemId, name: &str) -> Option<&'static Topic> {
+pub(super) fn recognised(system: SystemKind, name: &str) -> Option<&'static Topic> {
     let mut named = TOPICS.iter().filter(|topic| topic.name == name);
     named.find(|topic| has(system, topic) || topic.command.is_only_for_raft())
 }
 
 /// `help`.
-pub(crate) fn list(system: SystemId) -> String {
+pub(crate) fn list(system: SystemKind) -> String {
     let mut text = programs(system).to_owned();
     let mut group = "";
     for topic in topics(system) {
@@ -359,9 +359,9 @@ pub(crate) fn list(system: SystemId) -> String {
 }
 
 /// `help COMMAND`.
-pub(crate) fn about(system: SystemId, name: &str) -> Option<String> {
+pub(crate) fn about(system: SystemKind, name: &str) -> Option<String> {
     let is_client = match system {
-        SystemId::Etcd => name == "etcdctl",
+        SystemKind::Etcd => name == "etcdctl",
         _ => systems::info(system).programs.contains(&name),
     };
     if is_client {
@@ -395,7 +395,7 @@ pub(crate) fn about(system: SystemId, name: &str) -> Option<String> {
 
 /// Whether a line starts a client program of a system: its first word is no command of the lab or the shell.
 #[must_use]
-pub fn is_client_line(system: SystemId, line: &str) -> bool {
+pub fn is_client_line(system: SystemKind, line: &str) -> bool {
     let name = command_name(line);
     !name.is_empty() && recognised(system, name).is_none()
 }

@@ -11,7 +11,7 @@ use glassraft_run::check::RunObserver;
 use glassraft_run::{ChainEnd, Frame, NodeFrame, Run, text};
 use glassraft_world::promises::Verdict;
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Event, EventId, EventKind, SystemId};
+use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
 use crate::logs::current_table;
 
@@ -26,11 +26,11 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
     let frame = args.frame();
     if args.take("--progress") {
         args.end()?;
-        return progress(run.setup().system, frame).map(LabCommand::Print);
+        return progress(run.setup().system_kind(), frame).map(LabCommand::Print);
     }
     if args.take("--logs") {
         args.end()?;
-        let table = current_table(run.setup().system, frame);
+        let table = current_table(run.setup().system_kind(), frame);
         let text = table.map_err(|reason| LabError::failed(reason.to_string()))?;
         return Ok(LabCommand::Print(text.to_string()));
     }
@@ -49,9 +49,9 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
         frame.events.saturating_sub(1),
         frame.in_flight.by_age().len(),
         frame.requests.len(),
-        match run.setup().system {
-            SystemId::Etcd => members(frame) + &configurations(frame),
-            SystemId::Raft => paper_nodes(frame),
+        match run.setup().system_kind() {
+            SystemKind::Etcd => members(frame) + &configurations(frame),
+            SystemKind::Raft => paper_nodes(frame),
             _ => contents(frame),
         },
         promises(run, observer),
@@ -60,7 +60,7 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
 }
 
 /// What each leader believes about the logs of its peers.
-fn progress(system: SystemId, frame: &Frame) -> Result<String, LabError> {
+fn progress(system: SystemKind, frame: &Frame) -> Result<String, LabError> {
     if !system.has_raft_log() {
         let message = "only the leaders of Raft, etcd and Consul report nextIndex and matchIndex";
         return Err(LabError::failed(message));
@@ -239,7 +239,7 @@ fn promises(run: &Run, observer: &RunObserver) -> String {
     };
     let (mut all, mut violated, mut not_promised) = (0, Vec::new(), String::new());
     for (promise, verdict) in observer.verdicts() {
-        let is_promised = promise.is_made_by(observer.system());
+        let is_promised = promise.is_promised_by(observer.system_kind());
         all += usize::from(is_promised);
         let Verdict::Violated { at, .. } = verdict else {
             continue;

@@ -34,7 +34,7 @@ use glassraft_base::{BrokenRule, NodeOptions};
 use glassraft_raft::Settings;
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Frame, Run};
-use glassraft_world::{Action, SystemId};
+use glassraft_world::{Action, SystemKind};
 
 use super::context::{CommandContext, Started};
 use super::shell::{lexer, words};
@@ -43,7 +43,7 @@ use arguments::{Arguments, LabError};
 use command::{LabCommand, LabResult};
 
 /// The names of a system's commands, with those of the shell.
-pub(crate) fn names(system: SystemId) -> impl Iterator<Item = &'static str> {
+pub(crate) fn names(system: SystemKind) -> impl Iterator<Item = &'static str> {
     help::topics(system).map(|topic| topic.name)
 }
 
@@ -53,12 +53,12 @@ pub(crate) fn is_name(name: &str) -> bool {
 }
 
 /// The command of the lab or the shell that has this name in the console of a system.
-pub(crate) fn find_command(system: SystemId, name: &str) -> Option<CommandName> {
+pub(crate) fn find_command(system: SystemKind, name: &str) -> Option<CommandName> {
     Some(help::recognised(system, name)?.command)
 }
 
 /// The words that completion offers as arguments of a command.
-pub(crate) fn completions(system: SystemId, name: &str) -> Vec<&'static str> {
+pub(crate) fn completions(system: SystemKind, name: &str) -> Vec<&'static str> {
     let topic = help::topics(system).find(|topic| topic.name == name);
     let mut words = topic.map_or(Vec::new(), |found| found.words.to_vec());
     if find_command(system, name) == Some(CommandName::Set) {
@@ -108,7 +108,7 @@ pub fn parse_settings(text: &str, options: &mut NodeOptions) -> Result<(), Strin
 
 /// Does the same for a cluster of one of these systems, whose settings may include those of the paper's Raft.
 pub fn parse_settings_of(
-    systems: &[SystemId],
+    systems: &[SystemKind],
     text: &str,
     options: &mut NodeOptions,
     settings: &mut Settings,
@@ -119,9 +119,9 @@ pub fn parse_settings_of(
     loop {
         let name = args.peek().unwrap_or_default();
         let is_timing = ["tick", "election-ticks", "heartbeat-ticks"].contains(&name);
-        let read = if paper::is_setting(name) && !systems.contains(&SystemId::Raft) {
+        let read = if paper::is_setting(name) && !systems.contains(&SystemKind::Raft) {
             return Err(only_for_raft(name).message);
-        } else if paper::is_setting(name) || systems == [SystemId::Raft] && !is_timing {
+        } else if paper::is_setting(name) || systems == [SystemKind::Raft] && !is_timing {
             let changes = paper::read_setting(args);
             changes.map(|all| *settings = all.into_iter().fold(*settings, Settings::with))
         } else {
@@ -149,9 +149,9 @@ fn parse_line(run: &Run, line: &str) -> Option<LabCommand> {
 
 fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Option<LabResult> {
     let args = &mut Arguments::new(words, run.frame());
-    let system = run.setup().system;
+    let system = run.setup().system_kind();
     Some(match find_command(system, name)? {
-        command if command.is_only_for_raft() && system != SystemId::Raft => {
+        command if command.is_only_for_raft() && system != SystemKind::Raft => {
             Err(only_for_raft(name))
         }
         CommandName::Set if let Some(word) = words.iter().find(|word| paper::is_setting(word)) => {
@@ -208,7 +208,7 @@ fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Opt
 
 /// `help [COMMAND]`.
 fn help(run: &Run, args: &mut Arguments<'_>) -> LabResult {
-    let system = run.setup().system;
+    let system = run.setup().system_kind();
     let Some(name) = args.next() else {
         return Ok(LabCommand::Print(help::list(system)));
     };

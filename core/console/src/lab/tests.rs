@@ -6,7 +6,7 @@ use glassraft_run::check::RunObserver;
 use glassraft_run::{Run, StepKind, TraceLimits};
 use glassraft_world::{
     Action, ClockChange, DiskChange, DurationRange, EventId, Latency, LatencyShape, LinkChange,
-    MessageFault, Setup, SystemId, Workload,
+    MessageFault, Setup, SystemKind, Workload,
 };
 
 use super::command::LabCommand;
@@ -48,7 +48,7 @@ fn ns<const N: usize>(numbers: [u8; N]) -> Vec<NodeId> {
 #[test]
 fn every_example_of_the_help_is_understood() {
     let mut run = cluster();
-    for topic in help::topics(SystemId::Etcd) {
+    for topic in help::topics(SystemKind::Etcd) {
         for example in topic.examples {
             assert!(example.starts_with(topic.name), "{example}");
             let refused = line(&run, example).err();
@@ -66,12 +66,12 @@ fn every_example_of_the_help_is_understood() {
 
 #[test]
 fn every_example_for_the_papers_raft_is_understood() {
-    let mut run = Run::new(Setup::of(SystemId::Raft), 7).unwrap();
+    let mut run = Run::new(Setup::of_system(SystemKind::Raft), 7).unwrap();
     run.act(Action::Campaign { node: n(1) }).unwrap();
     while run.frame().leader().is_none() {
         run.step();
     }
-    let is_shared = |command| help::topics(SystemId::Etcd).any(|topic| topic.command == command);
+    let is_shared = |command| help::topics(SystemKind::Etcd).any(|topic| topic.command == command);
     for topic in help::TOPICS
         .iter()
         .filter(|topic| !is_shared(topic.command))

@@ -11,7 +11,7 @@ use std::borrow::Cow;
 
 use glassraft_base::stdio::{MAX_LINE_BYTES, clean_text};
 use glassraft_base::{MAX_NODES, NodeId};
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 
 use super::lexer::HereDocument;
 use super::start::{is_command, is_session_line};
@@ -52,7 +52,7 @@ impl TextCommand {
 /// Reads commands from the lines of a text.
 #[derive(Debug)]
 pub(crate) struct CommandReader {
-    system: SystemId,
+    system: SystemKind,
     lines: usize,
     open: Option<OpenCommand>,
     /// Whether a command was pasted with the prompt of a terminal.
@@ -89,7 +89,7 @@ struct Prompt {
 
 /// The commands of a text.
 #[must_use]
-pub fn text_commands(system: SystemId, text: &str) -> Vec<TextCommand> {
+pub fn text_commands(system: SystemKind, text: &str) -> Vec<TextCommand> {
     let mut reader = CommandReader::new(system);
     let mut commands: Vec<_> = clean_text(text)
         .lines()
@@ -100,7 +100,7 @@ pub fn text_commands(system: SystemId, text: &str) -> Vec<TextCommand> {
 }
 
 impl CommandReader {
-    pub(crate) fn new(system: SystemId) -> Self {
+    pub(crate) fn new(system: SystemKind) -> Self {
         Self {
             system,
             lines: 0,
@@ -267,7 +267,7 @@ fn awaited_after(mut quote: Option<char>, line: &str) -> Option<Awaited> {
 }
 
 /// Splits the prompt from a line.
-fn split_prompt(system: SystemId, line: &str) -> (Prompt, Cow<'_, str>) {
+fn split_prompt(system: SystemKind, line: &str) -> (Prompt, Cow<'_, str>) {
     let start = line.trim_start();
     let is_word = |text: &str| !text.contains(char::is_whitespace);
     let pasted = |node| Prompt {
@@ -293,7 +293,7 @@ fn split_prompt(system: SystemId, line: &str) -> (Prompt, Cow<'_, str>) {
         }
     }
     match system {
-        SystemId::Redis => {
+        SystemKind::Redis => {
             let split = start.split_once("> ");
             if let Some((prompt, text)) = split.filter(|(prompt, _)| is_redis_prompt(prompt)) {
                 return match port_of(prompt) {
@@ -305,7 +305,7 @@ fn split_prompt(system: SystemId, line: &str) -> (Prompt, Cow<'_, str>) {
                 };
             }
         }
-        SystemId::ZooKeeper if start.starts_with("[zk") => {
+        SystemKind::ZooKeeper if start.starts_with("[zk") => {
             if let Some((prompt, text)) = start.split_once("] ") {
                 return (pasted(node_at(port_of(prompt), 2181)), text.into());
             }
@@ -347,15 +347,15 @@ fn node_at(port: Option<u16>, first: u16) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::{TextCommand, text_commands};
-    use glassraft_world::SystemId;
+    use glassraft_world::SystemKind;
 
-    fn commands(system: SystemId, text: &str) -> Vec<String> {
+    fn commands(system: SystemKind, text: &str) -> Vec<String> {
         let commands = text_commands(system, text).into_iter();
         commands.map(|command| command.text).collect()
     }
 
     fn etcd(text: &str) -> Vec<String> {
-        commands(SystemId::Etcd, text)
+        commands(SystemKind::Etcd, text)
     }
 
     #[test]
@@ -372,7 +372,7 @@ mod tests {
 
     #[test]
     fn a_quote_that_nothing_closes_belongs_to_its_line() {
-        let commands = text_commands(SystemId::Etcd, "a\nb 'c\nd \"e\nf");
+        let commands = text_commands(SystemKind::Etcd, "a\nb 'c\nd \"e\nf");
         let found: Vec<_> = commands
             .iter()
             .map(|one| (one.offset, &*one.text))
@@ -387,10 +387,13 @@ mod tests {
             ["etcdctl put foo \\\nbar", "etcdctl get foo", "kill n1"]
         );
         let redis = "127.0.0.1:6379> SET a 1\nOK\n> GET a\n\"1\"";
-        assert_eq!(commands(SystemId::Redis, redis), ["SET a 1", "GET a"]);
+        assert_eq!(commands(SystemKind::Redis, redis), ["SET a 1", "GET a"]);
         let zookeeper =
             "[zk: localhost:2181(CONNECTED) 0] ls /\n[zookeeper]\n[zkshell: 9] get /a\n";
-        assert_eq!(commands(SystemId::ZooKeeper, zookeeper), ["ls /", "get /a"]);
+        assert_eq!(
+            commands(SystemKind::ZooKeeper, zookeeper),
+            ["ls /", "get /a"]
+        );
     }
 
     #[test]
@@ -400,7 +403,7 @@ mod tests {
             (command.prompt, command.text)
         };
         let n2 = Some("n2".to_owned());
-        let redis = |line| found(SystemId::Redis, line);
+        let redis = |line| found(SystemKind::Redis, line);
         assert_eq!(
             redis("127.0.0.1:6380> GET a"),
             (n2.clone(), "GET a".to_owned())
@@ -409,14 +412,14 @@ mod tests {
         let sentinel = "redis-cli -p 26379 SENTINEL masters".to_owned();
         assert_eq!(redis("127.0.0.1:26379> SENTINEL masters"), (None, sentinel));
         let ls = "[zk: localhost:2182(CONNECTED) 0] ls /";
-        assert_eq!(found(SystemId::ZooKeeper, ls), (n2, "ls /".to_owned()));
+        assert_eq!(found(SystemKind::ZooKeeper, ls), (n2, "ls /".to_owned()));
         for line in [
             "[root@n1 ~]# etcdctl get a",
             "root@abc:/# etcdctl get a",
             "[me@n1 ~]$ etcdctl get a",
             "me@n1:~$ etcdctl get a",
         ] {
-            assert_eq!(found(SystemId::Etcd, line).1, "etcdctl get a");
+            assert_eq!(found(SystemKind::Etcd, line).1, "etcdctl get a");
         }
         // The output of a command is no prompt.
         assert_eq!(redis("\"a> b\"").1, "\"a> b\"");
@@ -430,16 +433,16 @@ mod tests {
 
     #[test]
     fn a_node_before_a_command_is_kept() {
-        let found = text_commands(SystemId::Etcd, "n2$ etcdctl get a\n{leader}$ show\nshow");
+        let found = text_commands(SystemKind::Etcd, "n2$ etcdctl get a\n{leader}$ show\nshow");
         let prompts: Vec<_> = found.iter().map(|one| one.prompt.as_deref()).collect();
         assert_eq!(prompts, [Some("n2"), Some("{leader}"), None]);
     }
 
     #[test]
     fn a_session_has_quotes_of_its_own() {
-        let found = commands(SystemId::ZooKeeper, "create /a it's\nget /a");
+        let found = commands(SystemKind::ZooKeeper, "create /a it's\nget /a");
         assert_eq!(found, ["create /a it's", "get /a"]);
-        let [TextCommand { offset: 0, .. }] = &text_commands(SystemId::Redis, "SET a \"b")[..]
+        let [TextCommand { offset: 0, .. }] = &text_commands(SystemKind::Redis, "SET a \"b")[..]
         else {
             panic!("one command");
         };

@@ -6,7 +6,7 @@ use crate::etcdctl::{self, Tool};
 use crate::lab::{self, CommandName};
 use glassraft_base::stdio::{CommandOutput, displayed, nearest};
 use glassraft_run::systems;
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 
 use super::jobs;
 use super::lexer::Token;
@@ -28,10 +28,10 @@ const SHELL_ONLY: [&str; 3] = ["echo", "export", "unset"];
 /// The name of a client program without its folder, as first pages write it: `./etcdctl`, `bin/zkCli.sh`. Any other
 /// word stays as it is.
 #[must_use]
-pub fn program_name(system: SystemId, word: &str) -> &str {
+pub fn program_name(system: SystemKind, word: &str) -> &str {
     let file = word.rsplit(['/', '\\']).next().unwrap_or(word);
     let name = file.strip_suffix(".exe").unwrap_or(file);
-    let is_tool = system == SystemId::Etcd && Tool::parse(name).is_some();
+    let is_tool = system == SystemKind::Etcd && Tool::parse(name).is_some();
     if is_tool || systems::info(system).programs.contains(&name) {
         name
     } else {
@@ -40,7 +40,7 @@ pub fn program_name(system: SystemId, word: &str) -> &str {
 }
 
 /// Whether a line is for the session that a client program has at each node.
-pub(crate) fn is_session_line(system: SystemId, line: &str) -> bool {
+pub(crate) fn is_session_line(system: SystemKind, line: &str) -> bool {
     let info = systems::info(system);
     let name = program_name(system, line.split_whitespace().next().unwrap_or("#"));
     let is_shell = name.starts_with('#')
@@ -50,7 +50,7 @@ pub(crate) fn is_session_line(system: SystemId, line: &str) -> bool {
 }
 
 /// Whether a line begins with a command that the console of a system knows, so that it is not the output of one.
-pub(crate) fn is_command(system: SystemId, line: &str) -> bool {
+pub(crate) fn is_command(system: SystemKind, line: &str) -> bool {
     let is_assignment = |word: &&str| name_len(word) > 0 && word[name_len(word)..].starts_with('=');
     let mut words = line.split_whitespace().peekable();
     let has_shell = systems::info(system).split_line.is_none();
@@ -60,7 +60,7 @@ pub(crate) fn is_command(system: SystemId, line: &str) -> bool {
     let name = program_name(system, words.next().unwrap_or_default());
     lab::find_command(system, name).is_some()
         || systems::info(system).programs.contains(&name)
-        || system == SystemId::Etcd && Tool::parse(name).is_some()
+        || system == SystemKind::Etcd && Tool::parse(name).is_some()
         || has_shell && SHELL_ONLY.contains(&name)
 }
 
@@ -85,7 +85,7 @@ pub(crate) fn start(context: &mut CommandContext<'_>, tokens: &[Token]) -> Start
 
 /// Starts a line for the session that a client program has at a node. A final `&` makes it a job.
 pub(crate) fn start_session_line(context: &mut CommandContext<'_>, line: &str) -> Started {
-    let split = systems::info(context.run.setup().system).split_line;
+    let split = systems::info(context.run.setup().system_kind()).split_line;
     let words = split.map_or_else(|| Ok(Vec::new()), |split| split(line));
     let started = words
         .map_err(|error| CommandOutput::failure(error, 1))
@@ -112,14 +112,14 @@ fn start_at_depth(
         return Ok(Started::Ended(CommandOutput::default()));
     };
     words::words(std::slice::from_ref(first))?;
-    let system = context.run.setup().system;
+    let system = context.run.setup().system_kind();
     let name = program_name(system, &first.text);
     if let Some(command) = lab::find_command(system, name) {
         return start_command(context, command, name, arguments, depth);
     }
     let words = words::words(arguments)?;
     let has_shell = systems::info(system).split_line.is_none();
-    if system == SystemId::Etcd
+    if system == SystemKind::Etcd
         && let Some(tool) = Tool::parse(name)
     {
         return etcdctl::start(context, tool, &words);
@@ -135,7 +135,7 @@ fn start_at_depth(
         }
         "export" if has_shell => Started::Ended(variables::export(context.variables, &words)),
         "unset" if has_shell => Started::Ended(variables::unset(context.variables, &words)),
-        "etcd" if system == SystemId::Etcd => {
+        "etcd" if system == SystemKind::Etcd => {
             let message =
                 "etcd: the nodes are already running; use `restart n1' to restart a crashed node";
             return Err(CommandOutput::failure(message, 1));
@@ -195,7 +195,7 @@ fn start_timeout(
     let options = TimeoutOptions::parse(&words)?;
     let command = &arguments[options.words..];
     let word = command.first().map_or("", |token| token.text.as_str());
-    let name = program_name(context.run.setup().system, word);
+    let name = program_name(context.run.setup().system_kind(), word);
     let is_program = Tool::parse(name).is_some() || client_program::is_known(context.run, name);
     if !is_program && !lab::is_name(name) {
         let name = displayed(name);
@@ -244,7 +244,7 @@ fn not_found(name: &str) -> CommandOutput {
         );
         return CommandOutput::failure(message, 127);
     }
-    let known = lab::names(SystemId::Etcd)
+    let known = lab::names(SystemKind::Etcd)
         .chain(Tool::ALL.map(Tool::name))
         .chain(SHELL_ONLY);
     let help = match nearest(name, known) {

@@ -66,7 +66,9 @@ pub fn describe_message_step(trace: &Trace, last: EventId) -> Option<Sentence> {
     let trigger = trace.get(trigger_id)?;
     let step = trace.since(trigger_id).take_while(|(id, _)| *id <= last);
     let mut sent = step.filter_map(|(_, event)| match &event.kind {
-        EventKind::Sent { packet, .. } if !trace.system().is_heartbeat(packet) => Some(*packet),
+        EventKind::Sent { packet, .. } if !trace.system_kind().is_heartbeat(packet) => {
+            Some(*packet)
+        }
         _ => None,
     });
     let first = match &trigger.kind {

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use glassraft_base::kubernetes::{self, Head};
 use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_run::{Frame, NodeFrame, NodeState};
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 
 use super::{Tally, recent_keys};
 
@@ -57,13 +57,13 @@ pub enum Situation {
 impl Situation {
     /// The state of the cluster in a frame.
     #[must_use]
-    pub fn of(frame: &Frame, system: SystemId) -> Self {
+    pub fn of_system(frame: &Frame, system: SystemKind) -> Self {
         let leader = frame.leader();
         let needs_majority = match system {
             // A Redis primary accepts writes without its replicas.
-            SystemId::Redis => false,
+            SystemKind::Redis => false,
             // A program without terms does not need the others.
-            SystemId::Maelstrom => has_terms(frame),
+            SystemKind::Maelstrom => has_terms(frame),
             _ => true,
         };
         let newest = frame.nodes.iter().max_by_key(|node| node.applied_index());
@@ -100,7 +100,7 @@ impl Situation {
         let keys = recent_keys(frame, 1);
         let most_recent = match system {
             // Replicas will have the primary's data, even if they have more of their own.
-            SystemId::Redis => Some(leader),
+            SystemKind::Redis => Some(leader),
             _ => running(frame).max_by_key(|node| node.applied_index()),
         };
         let behind = most_recent.and_then(|node| Self::behind(frame, node, keys.first()));

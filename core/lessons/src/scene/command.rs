@@ -1,6 +1,6 @@
 //! The console lines of a scene.
 
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 
 use super::{Picture, SceneError};
 
@@ -38,7 +38,7 @@ impl Command {
 }
 
 /// The commands of a console block whose first line is `line`.
-pub(crate) fn commands(system: SystemId, line: usize, lines: &str) -> Vec<Command> {
+pub(crate) fn commands(system: SystemKind, line: usize, lines: &str) -> Vec<Command> {
     let commands = glassraft_console::text_commands(system, lines)
         .into_iter()
         .filter(|found| !found.text.is_empty() && !found.text.starts_with('#'));
@@ -54,7 +54,7 @@ pub(crate) fn commands(system: SystemId, line: usize, lines: &str) -> Vec<Comman
 /// The commands without those that choose a view. The last of these sets `picture`.
 pub(super) fn take_picture(
     commands: Vec<Command>,
-    system: SystemId,
+    system: SystemKind,
     picture: &mut Option<Picture>,
 ) -> Result<Vec<Command>, SceneError> {
     let mut others = Vec::new();

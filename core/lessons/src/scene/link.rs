@@ -31,7 +31,7 @@ impl SceneSource {
     /// Whether the scene plays on several systems.
     #[must_use]
     pub fn is_for_several(&self) -> bool {
-        Scene::parse(self.text()).is_ok_and(|scene| scene.systems().len() > 1)
+        Scene::parse(self.text()).is_ok_and(|scene| scene.system_kinds().len() > 1)
     }
 
     /// The Markdown text.

@@ -3,7 +3,7 @@
 use glassraft_logs::{Table, TableError};
 use glassraft_raft::{Order, Settings};
 use glassraft_run::Run;
-use glassraft_world::{Setup, SystemId};
+use glassraft_world::{Setup, SystemKind};
 
 use super::SceneError;
 
@@ -50,8 +50,8 @@ impl Opening {
     }
 
     /// Refuses systems that cannot start from the table.
-    pub(crate) fn check_systems(&self, systems: &[SystemId]) -> Result<(), String> {
-        if self.table.is_some() && systems != [SystemId::Raft] {
+    pub(crate) fn check_systems(&self, systems: &[SystemKind]) -> Result<(), String> {
+        if self.table.is_some() && systems != [SystemKind::Raft] {
             return Err("only the system Raft can start from a table of logs".to_owned());
         }
         Ok(())
@@ -61,7 +61,7 @@ impl Opening {
     pub(crate) fn start(&self, setup: Setup, seed: u64) -> Result<Run, SceneError> {
         let mut run =
             Run::new(setup, seed).map_err(|error| SceneError::new(1, error.to_string()))?;
-        if run.setup().system == SystemId::Raft {
+        if run.setup().system_kind() == SystemKind::Raft {
             let settings = self.settings.changes().into_iter().map(Order::Set);
             for order in settings.chain(self.table.iter().map(|(load, _)| load.clone())) {
                 run.act(order.action())

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use pulldown_cmark::HeadingLevel;
 
 use glassraft_base::stdio::clean_text;
-use glassraft_world::{DurationRange, Setup, SystemId};
+use glassraft_world::{DurationRange, Setup, SystemId, SystemKind};
 
 use super::command::{Command, commands, take_picture};
 use super::markdown::{self, Answer, Block, BlockKind, LocatedText};
@@ -30,9 +30,11 @@ pub struct Scene {
     /// The sections of the Raft paper that it covers.
     paper: Vec<String>,
     /// The systems that it can play on.
-    systems: Vec<SystemId>,
+    systems: Vec<SystemKind>,
+    /// The same, for [`Self::systems`].
+    system_ids: Vec<SystemId>,
     /// The systems that the part being read is about; `None` for all.
-    only: Option<Vec<SystemId>>,
+    only: Option<Vec<SystemKind>>,
     pub(super) setup: Setup,
     pub(super) opening: Opening,
     pub(super) seed: u64,
@@ -89,14 +91,14 @@ impl Scene {
     /// # Errors
     /// The first line that a scene cannot have, or what is missing.
     pub fn parse(source: &str) -> Result<Self, SceneError> {
-        Self::parse_for(source, None)
+        Self::parse_on(source, None)
     }
 
     /// Reads a scene, to play it on one of its systems.
     ///
     /// # Errors
     /// The first line that a scene cannot have, or what is missing.
-    pub fn parse_for(source: &str, system: Option<SystemId>) -> Result<Self, SceneError> {
+    pub fn parse_on(source: &str, system: Option<SystemKind>) -> Result<Self, SceneError> {
         if source.len() > MAX_SCENE_BYTES {
             let reason = format!("a lesson can be at most {MAX_SCENE_BYTES} bytes long");
             return Err(SceneError::new(1, reason));
@@ -133,11 +135,11 @@ impl Scene {
         }
         scene.steps.iter().try_for_each(Step::check)?;
         scene.read_restarts()?;
-        match (system, scene.setup.system) {
-            (Some(SystemId::Maelstrom), _) if !scene.systems.contains(&SystemId::Maelstrom) => {
+        match (system, scene.setup.system_kind()) {
+            (Some(SystemKind::Maelstrom), _) if !scene.systems.contains(&SystemKind::Maelstrom) => {
                 Err(SceneError::new(1, NOT_FOR_PROGRAMS))
             }
-            (None, SystemId::Maelstrom) => Err(SceneError::new(1, NEEDS_PROGRAM)),
+            (None, SystemKind::Maelstrom) => Err(SceneError::new(1, NEEDS_PROGRAM)),
             _ => Ok(scene),
         }
     }
@@ -148,7 +150,8 @@ impl Scene {
             title: String::new(),
             minutes: 0,
             paper: Vec::new(),
-            systems: vec![SystemId::Etcd],
+            systems: vec![SystemKind::Etcd],
+            system_ids: vec![SystemId::Etcd],
             only: None,
             setup: Setup::default(),
             opening: Opening::default(),
@@ -171,8 +174,14 @@ impl Scene {
 
     /// The systems that it can play on.
     #[must_use]
-    pub fn systems(&self) -> &[SystemId] {
+    pub fn system_kinds(&self) -> &[SystemKind] {
         &self.systems
+    }
+
+    /// The same as [`Self::system_kinds`], but the paper's Raft counts as etcd.
+    #[must_use]
+    pub fn systems(&self) -> &[SystemId] {
+        &self.system_ids
     }
 
     /// How long a class needs for the scene, in minutes.
@@ -213,12 +222,13 @@ impl Scene {
 
     /// The setup on one of the systems. Beside each other, all have the same network and disks:
     /// else a difference could come from these.
-    fn setup_of(&self, system: SystemId) -> Setup {
+    fn setup_of(&self, system: SystemKind) -> Setup {
         let mut setup = Setup {
             nodes: self.setup.nodes,
             options: self.setup.options.clone(),
-            ..Setup::of(system)
-        };
+            ..Setup::of_system(system)
+        }
+        .with_system(system);
         if self.systems.len() > 1 {
             let shared = Setup::default();
             setup.network = shared.network;
@@ -235,6 +245,7 @@ impl Scene {
         self.title = header.title;
         self.minutes = header.minutes;
         self.paper = header.paper;
+        self.system_ids = header.systems.iter().map(|it| it.to_system_id()).collect();
         self.systems = header.systems;
         self.setup = header.setup;
         self.opening = header.opening;
@@ -248,7 +259,7 @@ impl Scene {
     fn add(&mut self, block: Block) -> Result<(), SceneError> {
         let Block { line, kind } = block;
         let is_heading = matches!(kind, BlockKind::Heading(..));
-        let system = self.setup.system;
+        let system = self.setup.system_kind();
         if !is_heading
             && self
                 .only
@@ -314,7 +325,7 @@ impl Scene {
 
     /// Reads the lines with which a step begins the run anew.
     fn read_restarts(&mut self) -> Result<(), SceneError> {
-        let can_restart = self.systems.len() == 1 && self.systems[0] != SystemId::Maelstrom;
+        let can_restart = self.systems.len() == 1 && self.systems[0] != SystemKind::Maelstrom;
         for (index, step) in self.steps.iter_mut().enumerate() {
             let reveal = step
                 .question

@@ -1,6 +1,6 @@
 //! The view that a lesson or a task chooses: its setting `picture:`, and a lesson's console line `picture`.
 
-use glassraft_world::SystemId;
+use glassraft_world::SystemKind;
 
 /// A view of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -37,15 +37,15 @@ impl Picture {
 
     /// Whether it can show a run of a system.
     #[must_use]
-    pub fn suits(self, system: SystemId) -> bool {
+    pub fn can_show(self, system: SystemKind) -> bool {
         self != Self::Logs || system.has_raft_log()
     }
 
     /// Reads the name of a view that has to suit all of these systems.
-    pub(crate) fn read(name: &str, systems: &[SystemId]) -> Result<Self, String> {
+    pub(crate) fn read(name: &str, systems: &[SystemKind]) -> Result<Self, String> {
         let picture = Self::parse(name)
             .ok_or_else(|| format!("`{name}' is not a view; choose cluster, logs or sequence"))?;
-        match systems.iter().find(|system| !picture.suits(**system)) {
+        match systems.iter().find(|system| !picture.can_show(**system)) {
             Some(system) => Err(format!(
                 "the view `{name}' shows the logs of Raft, etcd or Consul, so it cannot show {}",
                 system.name()

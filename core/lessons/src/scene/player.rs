@@ -441,7 +441,7 @@ impl ScenePlayer {
         };
         // A client may fail: its status is part of what the scene shows. All other commands have to succeed.
         let name = entry.line.split_whitespace().next().unwrap_or_default();
-        let system = self.run.setup().system;
+        let system = self.run.setup().system_kind();
         let is_client = glassraft_console::is_client_line(system, &entry.line)
             || ["wait", "fg"].contains(&name);
         if name == "wait"

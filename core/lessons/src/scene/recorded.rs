@@ -12,7 +12,7 @@ use glassraft_run::Run;
 use glassraft_run::soak::{AWAIT_END, FINISH, FaultPlan, PlannedFault};
 use glassraft_world::{
     Action, Event, EventId, EventKind, Exercise, LinkChange, MaelstromOptions, NodeEvent, Outcome,
-    ProgramEvent, Setup, SystemId, Workload,
+    ProgramEvent, Setup, SystemKind, Workload,
 };
 
 use super::parse::MAX_STEPS;
@@ -84,7 +84,7 @@ impl FaultRecorder {
     #[must_use]
     pub fn new(setup: &Setup) -> Self {
         let latency = setup.network.latency;
-        let is_usual = latency == Setup::of(SystemId::Maelstrom).network.latency;
+        let is_usual = latency == Setup::of_system(SystemKind::Maelstrom).network.latency;
         Self {
             nodes: setup.nodes,
             latency: (!is_usual).then(|| notation::latency(latency)),

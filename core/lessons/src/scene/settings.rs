@@ -3,7 +3,7 @@
 use glassraft_base::MAX_PROGRAM_NODES;
 use glassraft_console::{notation, parse_settings_of};
 use glassraft_run::systems;
-use glassraft_world::{DurationRange, MAX_NODES, Setup, SystemId};
+use glassraft_world::{DurationRange, MAX_NODES, Setup, SystemKind};
 
 use super::markdown::LocatedText;
 use super::opening::{LOGS, NamedValue, Opening, named_values};
@@ -21,7 +21,7 @@ pub(super) struct Header {
     pub(super) title: String,
     pub(super) minutes: u32,
     pub(super) paper: Vec<String>,
-    pub(super) systems: Vec<SystemId>,
+    pub(super) systems: Vec<SystemKind>,
     pub(super) setup: Setup,
     pub(super) opening: Opening,
     pub(super) seed: u64,
@@ -35,7 +35,7 @@ impl Header {
     /// Reads the settings that follow the line `first`.
     pub(super) fn read(first: usize, settings: &str) -> Result<Self, SceneError> {
         let mut header = Self {
-            systems: vec![SystemId::Etcd],
+            systems: vec![SystemKind::Etcd],
             seed: 1,
             ..Self::default()
         };
@@ -51,7 +51,7 @@ impl Header {
     fn set(&mut self, line: usize, name: &str, value: &str) -> Result<(), SceneError> {
         let located = |reason: String| SceneError::new(line, reason);
         let error = |expected: &str| located(format!("`{value}' is not {expected}"));
-        let is_for_programs = self.systems == [SystemId::Maelstrom];
+        let is_for_programs = self.systems == [SystemKind::Maelstrom];
         match name {
             "title" => value.clone_into(&mut self.title),
             "minutes" => {
@@ -85,14 +85,14 @@ impl Header {
             LOGS => {
                 self.opening.read_table(line, value)?;
                 self.setup.nodes = self.opening.nodes().unwrap_or(self.setup.nodes);
-                self.systems = vec![SystemId::Raft];
+                self.systems = vec![SystemKind::Raft];
                 self.picture = Some(Picture::Logs);
             }
             "system" => {
-                let known: Vec<SystemId> = systems::with_programs().collect();
+                let known: Vec<SystemKind> = systems::with_programs().collect();
                 self.systems = read_systems(line, value, &known)?;
-                if self.systems.len() > 1 && self.systems.contains(&SystemId::Maelstrom) {
-                    let own = SystemId::Maelstrom.name();
+                if self.systems.len() > 1 && self.systems.contains(&SystemKind::Maelstrom) {
+                    let own = SystemKind::Maelstrom.name();
                     return Err(located(format!(
                         "`{own}' cannot be combined with other systems"
                     )));
@@ -143,7 +143,9 @@ pub(super) fn change_start(
     let mut settings = text;
     if let Some((before, table)) = text.split_once(LOGS) {
         opening.read_table(line, table.trim_start_matches(':'))?;
-        opening.check_systems(&[setup.system]).map_err(located)?;
+        opening
+            .check_systems(&[setup.system_kind()])
+            .map_err(located)?;
         setup.nodes = opening.nodes().unwrap_or(setup.nodes);
         settings = before.trim_end();
     }
@@ -158,7 +160,7 @@ pub(super) fn change_start(
         return Ok(());
     }
     parse_settings_of(
-        &[setup.system],
+        &[setup.system_kind()],
         settings,
         &mut setup.options,
         &mut opening.settings,
@@ -170,11 +172,11 @@ pub(super) fn change_start(
 pub(crate) fn read_systems(
     line: usize,
     names: &str,
-    known: &[SystemId],
-) -> Result<Vec<SystemId>, SceneError> {
+    known: &[SystemKind],
+) -> Result<Vec<SystemKind>, SceneError> {
     let system = |name: &str| {
-        let is_named = |system: &&SystemId| {
-            system.name() == name || **system == SystemId::Raft && name == system.id()
+        let is_named = |system: &&SystemKind| {
+            system.name() == name || **system == SystemKind::Raft && name == system.id()
         };
         known.iter().find(is_named).copied().ok_or_else(|| {
             let known = known

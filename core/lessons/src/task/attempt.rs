@@ -24,7 +24,7 @@ impl Task {
     /// # Errors
     /// The task cannot be prepared, or a line fails that is not a client's.
     pub fn attempt(&self, lines: &str) -> Result<Attempt, SceneError> {
-        self.play(scene::commands(self.system(), 1, lines))
+        self.play(scene::commands(self.system_kind(), 1, lines))
     }
 
     /// Checks that doing nothing does not solve the task, and that its solution does. Returns the run of the solution.

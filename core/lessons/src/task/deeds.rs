@@ -11,7 +11,7 @@ use glassraft_run::{RecordedAction, Recording};
 use glassraft_share::Position;
 use glassraft_world::{
     Action, ClockChange, DiskChange, KeyAccess, LinkChange, MessageFault, Outcome, Output,
-    ProgramAction, SystemId,
+    ProgramAction, SystemKind,
 };
 
 use super::prepare::PreparedTask;
@@ -36,7 +36,7 @@ pub struct Deed {
 /// The texts of the deeds in a run of a task. Nothing is played.
 #[must_use]
 pub fn deeds_of(recording: &Recording, task: &PreparedTask) -> Vec<String> {
-    let mut teller = Teller::new(recording.setup.system);
+    let mut teller = Teller::new(recording.setup.system_kind());
     let mut texts = Vec::new();
     for (index, recorded) in recording.actions.iter().enumerate() {
         let told = teller.tell(recorded);
@@ -61,7 +61,7 @@ pub(super) struct DeedText {
 /// Finds the words for the actions of a run, one after the other.
 #[derive(Clone, Debug)]
 pub(super) struct Teller {
-    system: SystemId,
+    system: SystemKind,
     /// The number of the last client program; `None` once simulated clients have taken numbers, too.
     last_program: Option<u64>,
     /// The sessions that talk to the node beside which they run.
@@ -71,7 +71,7 @@ pub(super) struct Teller {
 }
 
 impl Teller {
-    pub(super) fn new(system: SystemId) -> Self {
+    pub(super) fn new(system: SystemKind) -> Self {
         Self {
             system,
             last_program: Some(0),

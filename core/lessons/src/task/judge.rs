@@ -101,7 +101,7 @@ impl Judge {
             next_check_at: None,
             changes: Vec::new(),
             actions: 0,
-            teller: Teller::new(setup.system),
+            teller: Teller::new(setup.system_kind()),
             deeds: Vec::new(),
             open: Vec::new(),
             foul: None,
@@ -234,7 +234,7 @@ impl Judge {
         if is_routine(event) {
             return;
         }
-        let system = self.task.preparation.setup.system;
+        let system = self.task.preparation.setup.system_kind();
         self.chronicle.observe(system, id, event);
         self.read_outcome(event);
         if self.before.is_some() {

@@ -8,7 +8,7 @@ use crate::scene::{
 };
 use glassraft_base::stdio::clean_text;
 use glassraft_run::systems;
-use glassraft_world::{Setup, SystemId};
+use glassraft_world::{Setup, SystemKind};
 
 use super::means::Allowed;
 
@@ -155,8 +155,8 @@ impl Task {
 
     /// The system that it plays on.
     #[must_use]
-    pub fn system(&self) -> SystemId {
-        self.setup.system
+    pub fn system_kind(&self) -> SystemKind {
+        self.setup.system_kind()
     }
 
     /// The view in which it opens; `None` if it does not choose one.
@@ -177,7 +177,7 @@ impl Task {
         for NamedValue { line, name, value } in named {
             if name == LOGS {
                 task.opening.read_table(line, &value)?;
-                task.set_system(SystemId::Raft);
+                task.set_system(SystemKind::Raft);
                 task.picture = Some(Picture::Logs);
                 continue;
             }
@@ -187,8 +187,8 @@ impl Task {
         Ok(task)
     }
 
-    fn set_system(&mut self, system: SystemId) {
-        self.setup = Setup::of(system);
+    fn set_system(&mut self, system: SystemKind) {
+        self.setup = Setup::of_system(system);
         self.setup.nodes = self.opening.nodes().unwrap_or(self.setup.nodes);
     }
 
@@ -216,15 +216,11 @@ impl Task {
                 self.seed = seed.ok_or_else(|| is_not("a whole number below 2^64"))?;
             }
             "settings" => {
+                let system = self.setup.system_kind();
                 let (options, settings) = (&mut self.setup.options, &mut self.opening.settings);
-                glassraft_console::parse_settings_of(
-                    &[self.setup.system],
-                    value,
-                    options,
-                    settings,
-                )?;
+                glassraft_console::parse_settings_of(&[system], value, options, settings)?;
             }
-            "picture" => self.picture = Some(Picture::read(value, &[self.setup.system])?),
+            "picture" => self.picture = Some(Picture::read(value, &[self.setup.system_kind()])?),
             "allow" => self.allowed.change(value, true)?,
             "forbid" => self.allowed.change(value, false)?,
             "" => {}
@@ -282,7 +278,7 @@ impl Task {
     }
 
     fn add_lines(&mut self, section: Section, first: usize, lines: &str) -> Result<(), String> {
-        let commands = || scene::commands(self.setup.system, first, lines);
+        let commands = || scene::commands(self.setup.system_kind(), first, lines);
         if commands().iter().any(|command| command.picture().is_some()) {
             return Err(
                 "a task chooses its view in its settings, as in `picture: logs'".to_owned(),

@@ -6,7 +6,8 @@ use crate::systems;
 use glassraft_base::etcd_api::{RangeRequest, Request, RequestUnion, Response, TxnRequest};
 use glassraft_base::{HaltReason, Micros, NodeId, RequestId, Role};
 use glassraft_world::{
-    Event, EventId, EventKind, KeyAccess, NodeEvent, Note, Outcome, Output, ProgramEvent, SystemId,
+    Event, EventId, EventKind, KeyAccess, NodeEvent, Note, Outcome, Output, ProgramEvent,
+    SystemKind,
 };
 
 /// The maximum number of crashes, of elections, of rejections, and of reads and writes together. The oldest are forgotten.
@@ -75,7 +76,7 @@ pub struct Chronicle {
 
 impl Chronicle {
     /// Reads the next event of a run.
-    pub fn observe(&mut self, system: SystemId, id: EventId, event: &Event) {
+    pub fn observe(&mut self, system: SystemKind, id: EventId, event: &Event) {
         self.now = event.at;
         for note in event.notes() {
             if let Note::Rejected(node) = note {
@@ -140,7 +141,7 @@ impl Chronicle {
 
     fn observe_output(
         &mut self,
-        system: SystemId,
+        system: SystemKind,
         id: EventId,
         number: RequestId,
         output: &Output,
@@ -148,7 +149,7 @@ impl Chronicle {
         let Some(outcome) = output.outcome else {
             return;
         };
-        if system == SystemId::Redis && output.text == QUEUED {
+        if system == SystemKind::Redis && output.text == QUEUED {
             // `MULTI` stands for all commands of its transaction.
             let is_queued = |access: &Access| access.id == number && access.end.is_none();
             self.accesses.retain(|access| !is_queued(access));

@@ -8,7 +8,7 @@ use crate::{Run, Trace};
 use glassraft_base::Micros;
 use glassraft_maelstrom::ProgramChecker;
 use glassraft_world::promises::{Checker, GivenAnswer, Promise, Reporter, Verdict, Verdicts};
-use glassraft_world::{Event, EventId, EventKind, SystemId};
+use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
 use super::chronicle::Chronicle;
 use super::history::ClientHistory;
@@ -21,7 +21,7 @@ use super::programs::{Observed, ProgramOperations};
 /// drops events, or let the run advance through [`Self::advance`].
 #[derive(Clone, Debug)]
 pub struct RunObserver {
-    system: SystemId,
+    system: SystemKind,
     verdicts: Verdicts,
     checker: Box<dyn Checker>,
     programs: ProgramOperations,
@@ -60,7 +60,7 @@ impl std::error::Error for MissedEvents {}
 
 impl Default for RunObserver {
     fn default() -> Self {
-        let system = SystemId::default();
+        let system = SystemKind::default();
         Self {
             system,
             verdicts: Verdicts::default(),
@@ -89,7 +89,7 @@ impl RunObserver {
 
     /// The verdict on each promise.
     pub fn verdicts(&self) -> impl Iterator<Item = (Promise, &Verdict)> {
-        let promises = Promise::of(self.system)
+        let promises = Promise::of_system(self.system)
             .iter()
             .filter(|promise| self.checker.judges(**promise));
         promises.map(|promise| (*promise, self.verdict(*promise)))
@@ -103,7 +103,7 @@ impl RunObserver {
 
     /// The system that is judged.
     #[must_use]
-    pub fn system(&self) -> SystemId {
+    pub fn system_kind(&self) -> SystemKind {
         self.system
     }
 
@@ -130,7 +130,7 @@ impl RunObserver {
     pub fn first_violation(&self) -> Option<(Promise, EventId)> {
         let verdicts = self.verdicts();
         let violated = verdicts
-            .filter(|(promise, _)| promise.is_made_by(self.system))
+            .filter(|(promise, _)| promise.is_promised_by(self.system))
             .filter_map(|(promise, verdict)| match verdict {
                 Verdict::Violated { at, .. } => Some((promise, *at)),
                 Verdict::Held => None,
@@ -215,8 +215,8 @@ impl RunObserver {
     /// # Errors
     /// The trace has dropped some of them. None was observed.
     pub fn catch_up(&mut self, trace: &Trace) -> Result<(), MissedEvents> {
-        if self.system != trace.system() {
-            self.system = trace.system();
+        if self.system != trace.system_kind() {
+            self.system = trace.system_kind();
             self.checker = systems::checker(self.system);
         }
         if trace.dropped() > self.seen {

@@ -16,7 +16,7 @@ use glassraft_base::etcd_api::{
     TargetUnion, TxnRequest, TxnResponse,
 };
 use glassraft_raft::{Order, TABLE_KEYS};
-use glassraft_world::{Action, Event, EventKind, KeyAccess, Outcome, ProgramEvent, SystemId};
+use glassraft_world::{Action, Event, EventKind, KeyAccess, Outcome, ProgramEvent, SystemKind};
 
 /// The maximum number of keys that are left out of the judgement. After that, the rest of the run is undecided.
 const MAX_UNJUDGED: usize = 1_000;
@@ -54,7 +54,7 @@ impl ProgramOperations {
     }
 
     /// The start or the end of an operation, if the event is one.
-    pub(super) fn observe(&mut self, system: SystemId, event: &Event) -> Option<Observed> {
+    pub(super) fn observe(&mut self, system: SystemKind, event: &Event) -> Option<Observed> {
         let EventKind::Program {
             id: program,
             node,
@@ -94,7 +94,7 @@ impl ProgramOperations {
                 let (id, request) = self.open.remove(program)?;
                 let reads = matches!(*request, Request::Range(_));
                 self.has_written |= !reads && outcome == Outcome::Done;
-                let is_store = system != SystemId::Maelstrom || self.has_written;
+                let is_store = system != SystemKind::Maelstrom || self.has_written;
                 let outcome = if self.unjudged.contains(key_of(&request)) || !is_store {
                     Outcome::Unknown
                 } else {

@@ -13,7 +13,7 @@ pub use timeline::{MarkKind, MarkedAction, Timeline, TimelineCut, TimelineMark, 
 use std::collections::VecDeque;
 
 use glassraft_base::Micros;
-use glassraft_world::{Event, EventId, SystemId};
+use glassraft_world::{Event, EventId, SystemKind};
 
 /// How much a trace keeps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,7 +70,7 @@ impl Page {
 /// are dropped by whole chunks, and their pages are reused.
 #[derive(Debug)]
 pub struct Trace {
-    system: SystemId,
+    system: SystemKind,
     /// Oldest first. Never empty, and the first page is the first of its chunk.
     pages: VecDeque<Page>,
     /// How many of `pages` belong to the newest chunk.
@@ -83,7 +83,7 @@ pub struct Trace {
 impl Trace {
     /// An empty trace of a system.
     #[must_use]
-    pub fn new(system: SystemId, limits: TraceLimits) -> Self {
+    pub fn of_system(system: SystemKind, limits: TraceLimits) -> Self {
         let page = Page {
             first: 0,
             events: Vec::with_capacity(PAGE_CAPACITY),
@@ -99,7 +99,7 @@ impl Trace {
 
     /// The system that runs on the nodes.
     #[must_use]
-    pub fn system(&self) -> SystemId {
+    pub fn system_kind(&self) -> SystemKind {
         self.system
     }
 

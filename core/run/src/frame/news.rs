@@ -2,7 +2,7 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{MessageKind, Packet, SystemId};
+use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use super::{Frame, NodeFrame};
 
@@ -133,7 +133,7 @@ impl Frame {
 /// Whether a message is a vote for its receiver in its present term. Programs of students may send no term. The servers of
 /// ZooKeeper tell each other whom they vote for.
 fn is_counted(packet: &Packet, receiver: &NodeFrame) -> bool {
-    let label = SystemId::of_message_label(packet.label);
+    let label = SystemKind::of_message_label(packet.label);
     let is_present = packet.term == 0 || u64::from(packet.term) >= receiver.term;
-    is_present && label.is_none_or(|(system, _)| system != SystemId::ZooKeeper as u8)
+    is_present && label.is_none_or(|(system, _)| system != SystemKind::ZooKeeper as u8)
 }

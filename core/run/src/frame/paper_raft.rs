@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::Contents;
 use glassraft_raft::{Order, RaftContents, Settings};
-use glassraft_world::{Action, EventId, Packet, SystemId};
+use glassraft_world::{Action, EventId, Packet, SystemKind};
 
 use super::{Frame, NodeFrame};
 
@@ -31,11 +31,11 @@ impl Frame {
         self.loaded_at
     }
 
-    /// [`SystemId::is_heartbeat`] for the system of this cluster.
+    /// [`SystemKind::is_heartbeat`] for the system of this cluster.
     #[must_use]
     pub fn is_heartbeat(&self, packet: &Packet) -> bool {
         let is_paper = || self.nodes.iter().any(|node| node.has_paper_raft());
-        packet.kind.is_heartbeat() || SystemId::Raft.is_heartbeat(packet) && is_paper()
+        packet.kind.is_heartbeat() || SystemKind::Raft.is_heartbeat(packet) && is_paper()
     }
 
     pub(super) fn apply_order(&mut self, id: EventId, action: &Action) {

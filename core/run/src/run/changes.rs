@@ -4,7 +4,7 @@ use crate::{NodeFrame, Trace};
 use glassraft_base::etcd_api::StreamResponse;
 use glassraft_base::{NodeId, Role};
 use glassraft_world::{
-    Event, EventKind, MessageKind, NodeEvent, ProgramEvent, StreamEvent, SystemId,
+    Event, EventKind, MessageKind, NodeEvent, ProgramEvent, StreamEvent, SystemKind,
 };
 
 /// What has to be known of a node to recognise a change.
@@ -66,13 +66,13 @@ pub(super) fn is_change(trace: &Trace, event: &Event, nodes: &[KnownNode]) -> bo
     match &event.kind {
         EventKind::Node { node, event: of } => {
             let known = nodes.get(node.index()).copied().unwrap_or_default();
-            is_node_change(trace.system(), *node, of, known, nodes)
+            is_node_change(trace.system_kind(), *node, of, known, nodes)
         }
         // The vote is counted now.
         EventKind::Delivered { packet, .. } => {
             packet.kind == MessageKind::VoteResponse
                 && !packet.reject
-                && trace.system() != SystemId::ZooKeeper
+                && trace.system_kind() != SystemKind::ZooKeeper
         }
         EventKind::Acted { .. } | EventKind::Requested { .. } | EventKind::Responded { .. } => true,
         EventKind::Stream { event, .. } => match event {
@@ -88,7 +88,7 @@ pub(super) fn is_change(trace: &Trace, event: &Event, nodes: &[KnownNode]) -> bo
 }
 
 fn is_node_change(
-    system: SystemId,
+    system: SystemKind,
     node: NodeId,
     event: &NodeEvent,
     known: KnownNode,
@@ -113,7 +113,7 @@ fn is_node_change(
         NodeEvent::Synced { through } => *through > known.synced,
         // The followers of etcd apply an entry when they hear of its commit, and that is one step.
         NodeEvent::Committed { index } => {
-            system != SystemId::Etcd || nodes.iter().all(|other| *index > other.commit)
+            system != SystemKind::Etcd || nodes.iter().all(|other| *index > other.commit)
         }
         // A follower that applies an entry has heard that it is committed.
         NodeEvent::Applied { changes, .. } => {

@@ -86,7 +86,7 @@ impl Run {
     /// # Errors
     /// The setup is invalid.
     pub fn with_limits(setup: Setup, seed: u64, limits: TraceLimits) -> Result<Self, SetupError> {
-        let mut trace = Trace::new(setup.system, limits);
+        let mut trace = Trace::of_system(setup.system_kind(), limits);
         let world = systems::start(setup.clone(), seed, trace.tail_mut())?;
         let frame = Frame::new(setup.nodes);
         let mut run = Self {

@@ -14,7 +14,7 @@ use glassraft_base::etcd_api::{
 use glassraft_base::{Micros, NodeId};
 use glassraft_world::{
     Action, ClockChange, DiskChange, DurationRange, Latency, LatencyShape, LinkChange,
-    MessageFault, SystemId,
+    MessageFault, SystemKind,
 };
 
 use super::members::random_membership;
@@ -28,7 +28,7 @@ const TIMEOUT_US: Micros = 5_000_000;
 /// the time.
 pub(super) fn random_actions(
     random: &mut Pcg32,
-    system: SystemId,
+    system: SystemKind,
     run: &Run,
 ) -> (&'static str, Vec<Action>) {
     let frame = run.frame();
@@ -66,9 +66,9 @@ pub(super) fn random_actions(
             let change = random_clock_change(random);
             ("clocks", vec![Action::Clock { node, change }])
         }
-        62..66 if system == SystemId::Raft => ("elections", vec![Action::Campaign { node }]),
+        62..66 if system == SystemKind::Raft => ("elections", vec![Action::Campaign { node }]),
         // What follows is for etcd. The clients of other systems are those of the workload.
-        _ if system != SystemId::Etcd => ("pauses", Vec::new()),
+        _ if system != SystemKind::Etcd => ("pauses", Vec::new()),
         62..68 => ("changes of membership", random_membership(random, run, ask)),
         68..70 => ("elections", vec![Action::Campaign { node }]),
         70 => {

@@ -41,7 +41,7 @@ use glassraft_redis::Process;
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{
     Action, DiskSetup, DurationRange, Event, EventId, EventKind, Latency, LatencyShape,
-    NetworkSetup, NodeEvent, Setup, StreamEvent, SystemId, Workload,
+    NetworkSetup, NodeEvent, Setup, StreamEvent, SystemId, SystemKind, Workload,
 };
 
 use actions::{random_actions, strike};
@@ -63,7 +63,7 @@ const CHANGES_PER_STRIKE: u32 = 20;
 /// The size of a soak.
 #[derive(Clone, Copy, Debug)]
 pub struct SoakOptions {
-    /// The system that runs.
+    /// The system that runs, as far as a [`SystemId`] can say. Prefer [`Self::system_kind`] and [`Self::with_system`].
     pub system: SystemId,
     /// The number of nodes; `None` for 1 to 7, depending on the seed, or the three of another system than
     /// etcd.
@@ -72,6 +72,33 @@ pub struct SoakOptions {
     pub events: u64,
     /// The rules that all nodes break.
     pub broken_rules: BrokenRules,
+}
+
+impl SoakOptions {
+    /// A soak of this many events, on a number of nodes that depends on the seed, in which no rule is broken.
+    #[must_use]
+    pub fn of_system(system: SystemKind, events: u64) -> Self {
+        let options = Self {
+            system: SystemId::Etcd,
+            nodes: None,
+            events,
+            broken_rules: BrokenRules::default(),
+        };
+        options.with_system(system)
+    }
+
+    /// The system that runs.
+    #[must_use]
+    pub fn system_kind(self) -> SystemKind {
+        self.system.kind_with(self.broken_rules)
+    }
+
+    /// The same soak of another system. Call it after replacing the broken rules.
+    #[must_use]
+    pub fn with_system(mut self, system: SystemKind) -> Self {
+        (self.system, self.broken_rules) = system.id_with(self.broken_rules);
+        self
+    }
 }
 
 /// A promise that was broken.
@@ -114,10 +141,10 @@ pub struct SoakReport {
 #[must_use]
 pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
     let mut random = Pcg32::new(seed, RANDOM_STREAM);
-    let mut setup = match options.system {
-        SystemId::Etcd => random_setup(&mut random, options.nodes),
-        SystemId::Raft => Setup {
-            system: SystemId::Raft,
+    let system = options.system_kind();
+    let mut setup = match system {
+        SystemKind::Etcd => random_setup(&mut random, options.nodes),
+        SystemKind::Raft => Setup {
             options: NodeOptions::default(),
             ..random_setup(&mut random, options.nodes)
         },
@@ -127,7 +154,7 @@ pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
     // Lease reads need it.
     setup.options.check_quorum |= setup.options.breaks(BrokenRule::ReadByLease);
     let mut judged = JudgedRun {
-        run: Run::new(setup, seed).expect("random setups are valid"),
+        run: Run::new(setup.with_system(system), seed).expect("random setups are valid"),
         observer: RunObserver::new(),
         elections: 0,
         watched: 0,
@@ -136,7 +163,7 @@ pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
         workload: random_workload(&mut random),
     };
     judged.run.act(workload).expect("the workload is valid");
-    for action in preparations(options.system, judged.run.setup().nodes, &mut random) {
+    for action in preparations(system, judged.run.setup().nodes, &mut random) {
         judged.run.act(action).expect("the node is up");
     }
     let mut disturbances = BTreeMap::new();
@@ -151,7 +178,7 @@ pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
             strike(&mut random, judged.run.frame(), node)
         } else if judged.run.now() >= next_at {
             next_at = judged.run.now() + random.gen_range(0..MAX_PAUSE_US);
-            random_actions(&mut random, options.system, &judged.run)
+            random_actions(&mut random, system, &judged.run)
         } else {
             continue;
         };
@@ -171,7 +198,7 @@ pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
         operations: observer.linearizability.judged(),
         watched: judged.watched,
         is_undecided: observer.linearizability.verdict() == Linearizability::Undecided,
-        has_anomaly: !Promise::Linearizability.is_made_by(options.system)
+        has_anomaly: !Promise::Linearizability.is_promised_by(system)
             && !observer.verdict(Promise::Linearizability).is_held(),
         broken: first_broken(run, observer),
         recording: run.recording().clone(),
@@ -292,16 +319,16 @@ fn random_setup(random: &mut Pcg32, nodes: Option<u8>) -> Setup {
 }
 
 /// Other systems have their own defaults, and nodes in one data centre.
-fn random_setup_of(system: SystemId, random: &mut Pcg32, nodes: Option<u8>) -> Setup {
-    let mut setup = Setup::of(system);
+fn random_setup_of(system: SystemKind, random: &mut Pcg32, nodes: Option<u8>) -> Setup {
+    let mut setup = Setup::of_system(system);
     setup.nodes = nodes.unwrap_or(setup.nodes);
     setup.network.latency.max_us = random.gen_range(2_000..20_000);
     setup
 }
 
 /// Chooses a variant of the paper's Raft, and makes a failover of Redis so fast that it happens between two disturbances.
-fn preparations(system: SystemId, nodes: u8, random: &mut Pcg32) -> Vec<Action> {
-    if system == SystemId::Raft {
+fn preparations(system: SystemKind, nodes: u8, random: &mut Pcg32) -> Vec<Action> {
+    if system == SystemKind::Raft {
         let settings = [
             Setting::NoOp(random.gen_range(0..2) == 0),
             Setting::FastBackUp(random.gen_range(0..2) == 0),
@@ -309,7 +336,7 @@ fn preparations(system: SystemId, nodes: u8, random: &mut Pcg32) -> Vec<Action> 
         ];
         return settings.map(|setting| Order::Set(setting).action()).into();
     }
-    if system != SystemId::Redis {
+    if system != SystemKind::Redis {
         return Vec::new();
     }
     let actions = NodeId::first(nodes).map(|node| {

@@ -12,7 +12,7 @@ use glassraft_base::json;
 use glassraft_base::json::Number64;
 use glassraft_base::text::shorten;
 use glassraft_run::{RecordedAction, Recording};
-use glassraft_world::{Setup, SystemId};
+use glassraft_world::{Setup, SystemKind};
 
 use super::actions::{ActionLine, read_actions};
 
@@ -248,7 +248,7 @@ pub(crate) fn write_with_actions(
         recording,
     } = scenario;
     let Setup {
-        system,
+        system: _,
         nodes,
         network,
         disk,
@@ -265,8 +265,9 @@ pub(crate) fn write_with_actions(
         }
     }
     writeln!(out, "  \"setup\": {{")?;
-    if *system != SystemId::Etcd {
-        writeln!(out, "    \"system\": {},", to_json(system))?;
+    let system = recording.setup.system_kind();
+    if system != SystemKind::Etcd {
+        writeln!(out, "    \"system\": {},", to_json(&system))?;
     }
     writeln!(out, "    \"nodes\": {nodes},")?;
     writeln!(out, "    \"network\": {},", to_json(network))?;

@@ -6,7 +6,7 @@
 use glassraft_base::{Behaviour, BrokenRules, NodeOptions, ReadMode};
 use glassraft_run::systems;
 use glassraft_world::{
-    DiskSetup, DurationRange, Latency, LatencyShape, NetworkSetup, Setup, SystemId,
+    DiskSetup, DurationRange, Latency, LatencyShape, NetworkSetup, Setup, SystemKind,
 };
 
 use super::error::DecodeError;
@@ -51,7 +51,7 @@ const FROZEN: [Setting; COUNT] = [
 /// The settings of a setup that differ from their defaults.
 pub(super) fn of_setup(setup: &Setup) -> Vec<Setting> {
     let Setup {
-        system,
+        system: _,
         nodes,
         network,
         disk: DiskSetup { sync },
@@ -76,7 +76,7 @@ pub(super) fn of_setup(setup: &Setup) -> Vec<Setting> {
         u64::from(*bandwidth_bytes_per_s),
         sync.min_us,
         sync.max_us,
-        system_number(*system),
+        system_number(setup.system_kind()),
     ];
     let mut settings = differences(&values, 1);
     settings.extend(of_options(options));
@@ -137,8 +137,9 @@ fn differences(values: &[u64], first: u8) -> Vec<Setting> {
 /// The setup with these settings, for a run with this behaviour.
 pub(super) fn to_setup(settings: &[Setting], behaviour: Behaviour) -> Result<Setup, DecodeError> {
     let values = Values::new(settings)?;
-    Ok(Setup {
-        system: to_system(values.get(11)).ok_or(DecodeError::Setting { number: 11 })?,
+    let system = to_system(values.get(11)).ok_or(DecodeError::Setting { number: 11 })?;
+    let setup = Setup {
+        system: system.to_system_id(),
         nodes: values.narrow(1)?,
         network: NetworkSetup {
             latency: Latency {
@@ -159,7 +160,8 @@ pub(super) fn to_setup(settings: &[Setting], behaviour: Behaviour) -> Result<Set
         },
         options: values.options()?,
         behaviour,
-    })
+    };
+    Ok(setup.with_system(system))
 }
 
 /// The options with these settings.
@@ -170,18 +172,18 @@ pub(super) fn to_options(settings: &[Setting]) -> Result<NodeOptions, DecodeErro
     Values::new(settings)?.options()
 }
 
-fn system_number(system: SystemId) -> u64 {
+fn system_number(system: SystemKind) -> u64 {
     match system {
-        SystemId::Etcd => 0,
-        SystemId::Redis => 1,
-        SystemId::ZooKeeper => 2,
-        SystemId::Consul => 3,
-        SystemId::Maelstrom => 4,
-        SystemId::Raft => 5,
+        SystemKind::Etcd => 0,
+        SystemKind::Redis => 1,
+        SystemKind::ZooKeeper => 2,
+        SystemKind::Consul => 3,
+        SystemKind::Maelstrom => 4,
+        SystemKind::Raft => 5,
     }
 }
 
-fn to_system(number: u64) -> Option<SystemId> {
+fn to_system(number: u64) -> Option<SystemKind> {
     systems::with_programs().find(|system| system_number(*system) == number)
 }
 

@@ -157,7 +157,7 @@ impl Links {
             busy_until: 0,
         };
         link.is_undisturbed = link.has_no_faults();
-        let senders = NodeId::first(setup.system.max_nodes());
+        let senders = NodeId::first(setup.system_kind().max_nodes());
         Self {
             links: vec![link; NODES * NODES],
             randomness: senders

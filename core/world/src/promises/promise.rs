@@ -1,6 +1,6 @@
 //! The promises that a run is held to.
 
-use crate::SystemId;
+use crate::SystemKind;
 
 /// A promise of a system.
 ///
@@ -65,17 +65,17 @@ pub enum Promise {
 impl Promise {
     /// What a system is held to, in the order in which it is shown.
     #[must_use]
-    pub fn of(system: SystemId) -> &'static [Self] {
+    pub fn of_system(system: SystemKind) -> &'static [Self] {
         match system {
-            SystemId::Etcd => &Self::ALL,
-            SystemId::Redis => &[Self::OnePrimary, Self::SameHistory, Self::Linearizability],
-            SystemId::ZooKeeper => &[
+            SystemKind::Etcd => &Self::ALL,
+            SystemKind::Redis => &[Self::OnePrimary, Self::SameHistory, Self::Linearizability],
+            SystemKind::ZooKeeper => &[
                 Self::TotalOrder,
                 Self::PrefixProperty,
                 Self::EphemeralLifetime,
                 Self::Linearizability,
             ],
-            SystemId::Maelstrom => &[
+            SystemKind::Maelstrom => &[
                 Self::ElectionSafety,
                 Self::LeaderCompleteness,
                 Self::StateMachineSafety,
@@ -89,7 +89,7 @@ impl Promise {
                 Self::Availability,
                 Self::Linearizability,
             ],
-            SystemId::Raft => &[
+            SystemKind::Raft => &[
                 Self::ElectionSafety,
                 Self::LeaderAppendOnly,
                 Self::LogMatching,
@@ -98,7 +98,7 @@ impl Promise {
                 Self::PersistentVote,
                 Self::Linearizability,
             ],
-            SystemId::Consul => &[
+            SystemKind::Consul => &[
                 Self::ElectionSafety,
                 Self::StateMachineSafety,
                 Self::LockDelay,
@@ -110,10 +110,10 @@ impl Promise {
     /// Whether a system makes this promise. The others are checked to show what it does not promise.
     /// ZooKeeper promises that writes are linearizable, but its servers read their own copies.
     #[must_use]
-    pub fn is_made_by(self, system: SystemId) -> bool {
+    pub fn is_promised_by(self, system: SystemKind) -> bool {
         let is_linearizable = matches!(
             system,
-            SystemId::Etcd | SystemId::Raft | SystemId::Maelstrom
+            SystemKind::Etcd | SystemKind::Raft | SystemKind::Maelstrom
         );
         is_linearizable || self != Self::Linearizability
     }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use glassraft_core::base::Role;
 use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{EventId, EventKind, NodeEvent, RestoredState, SystemId};
+use glassraft_core::world::{EventId, EventKind, NodeEvent, RestoredState, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{ensure, has_class, inside, is_part_of, node_in, text, texts};
@@ -70,9 +70,9 @@ fn check_value(
     // Colours compare the nodes that run.
     let runs = node.role().is_some();
     let running = frame.nodes.iter().filter(|other| other.role().is_some());
-    let newest_node = match stage.run.setup().system {
+    let newest_node = match stage.run.setup().system_kind() {
         // The primary with the highest epoch overwrites all others.
-        SystemId::Redis => running.clone().max_by_key(|other| {
+        SystemKind::Redis => running.clone().max_by_key(|other| {
             let is_primary = other.role() == Some(Role::Leader);
             (other.term, is_primary, other.applied_index())
         }),

@@ -3,7 +3,7 @@
 use glassraft_core::base::RequestId;
 use glassraft_core::etcd_api::Response;
 use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{EventId, EventKind, SystemId};
+use glassraft_core::world::{EventId, EventKind, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{ensure, has_class, is_part_of, node_in, texts};
@@ -65,7 +65,7 @@ fn check_box(client: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Res
     let verb = name.split_once(' ').map(|(_, verb)| verb);
     let is_so = match (verb, says.as_str()) {
         // Programs of other systems than etcd have connections of their own.
-        _ if stage.view.setup.system != SystemId::Etcd => true,
+        _ if stage.view.setup.system_kind() != SystemKind::Etcd => true,
         (None, "waiting …") => waits == 1,
         (None, says) if says.ends_with(" pending") => says == format!("{waits} pending"),
         (None, "✓ OK") => waits == 0 && matches!(response, Some((Ok(_), _))),
@@ -98,7 +98,7 @@ fn check_mark(client: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Re
     let waiting = [open(stage, node, true), open(stage, node, false)];
     let is_so = |requests: &usize| match count.as_str() {
         // Programs of other systems than etcd have connections of their own.
-        _ if stage.view.setup.system != SystemId::Etcd => true,
+        _ if stage.view.setup.system_kind() != SystemKind::Etcd => true,
         "" => true,
         "?" => *requests == 1,
         "99+" => *requests > 99,

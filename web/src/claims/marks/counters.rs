@@ -4,7 +4,7 @@ use glassraft_core::base::{NodeId, Role};
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState, Run};
-use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, SystemId};
+use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{ensure, has, inside, is_part_of, node_in, texts};
@@ -106,14 +106,14 @@ fn check_copies(
             node.is_some_and(|node| {
                 // In Redis, the epoch of a copy is that of its replica.
                 let same = |own: &LogEntry| own.data() == entry.data();
-                match view.setup.system {
+                match view.setup.system_kind() {
                     // The primary has sent it all its data at once.
-                    SystemId::Redis if entry.index() < node.first_index => {
+                    SystemKind::Redis if entry.index() < node.first_index => {
                         let subject = Subject::of_entry(entry);
                         let key = subject.written_key();
                         key.is_none_or(|key| node.held(key) == leader.held(key))
                     }
-                    SystemId::Redis => {
+                    SystemKind::Redis => {
                         node.synced >= entry.index() && node.entry(entry.index()).is_some_and(same)
                     }
                     _ => node.has_on_disk(entry.index(), entry.term()),
@@ -128,7 +128,7 @@ fn check_copies(
     ensure(entries().any(is_counted), || {
         format!("“{said}” counts no entry of its log")
     })?;
-    let is_raft = view.setup.system.has_raft_log();
+    let is_raft = view.setup.system_kind().has_raft_log();
     let can_commit = entries().any(|entry| {
         is_counted(entry) && (entry.term() == leader.term || entry.index() <= leader.commit)
     });

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::base::Role;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
-use glassraft_core::world::{EventId, EventKind, NodeEvent, SystemId};
+use glassraft_core::world::{EventId, EventKind, NodeEvent, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, texts};
@@ -193,7 +193,7 @@ fn check_spoken(
         return wrong("the role");
     }
     // Redis commits nothing.
-    let is_redis = stage.run.setup().system == SystemId::Redis;
+    let is_redis = stage.run.setup().system_kind() == SystemKind::Redis;
     let count = node.log.len();
     let last_committed = known_commit(stage, node).min(node.last_index());
     let committed = (last_committed + 1).saturating_sub(node.first_index);

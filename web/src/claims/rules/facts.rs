@@ -11,7 +11,8 @@ use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::raft::Settings;
 use glassraft_core::trace::{Frame, NodeFrame, RaftStep, Run};
 use glassraft_core::world::{
-    Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage, SystemId,
+    Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage,
+    SystemKind,
 };
 
 use crate::claims::moment::is_majority;
@@ -107,7 +108,7 @@ impl<'a> Facts<'a> {
             };
             if is_awaited && u64::from(packet.term) >= was.term {
                 // In the paper, a refusal changes nothing.
-                let is_final = run.setup().system != SystemId::Raft || !packet.reject;
+                let is_final = run.setup().system_kind() != SystemKind::Raft || !packet.reject;
                 if is_final {
                     round.entry(packet.from).or_insert(!packet.reject);
                 }
@@ -148,7 +149,7 @@ impl<'a> Facts<'a> {
     }
 
     pub(super) fn is_paper(&self) -> bool {
-        self.run.setup().system == SystemId::Raft
+        self.run.setup().system_kind() == SystemKind::Raft
     }
 
     pub(super) fn settings(&self) -> Settings {
@@ -391,7 +392,7 @@ impl<'a> Facts<'a> {
 
     pub(super) fn is_waking(&self) -> bool {
         let woke_at = self.history.woke_at.get(&self.node);
-        self.run.setup().system == SystemId::Consul
+        self.run.setup().system_kind() == SystemKind::Consul
             && woke_at.is_some_and(|at| self.frames[1].at <= at + WAKING_US)
     }
 

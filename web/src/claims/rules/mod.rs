@@ -25,7 +25,7 @@ use glassraft_core::base::BrokenRule;
 use glassraft_core::narration::Sentence;
 use glassraft_core::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
 use glassraft_core::trace::{Frame, RaftStepTracker, Run};
-use glassraft_core::world::{EventId, SystemId};
+use glassraft_core::world::{EventId, SystemKind};
 
 use crate::session::Store;
 use crate::ui::headline;
@@ -140,7 +140,7 @@ fn each_step_of_etcd_is_explained_and_each_rule_is_met() {
     let mut verdicts = Verdicts::default();
     for seed in seeds(12) {
         verdicts.judge_run(
-            &runs::soaked(SystemId::Etcd, seed, None),
+            &runs::soaked(SystemKind::Etcd, seed, None),
             &format!("seed {seed}"),
         );
         verdicts.judge_run(&runs::with_echoes(seed), &format!("echoes {seed}"));
@@ -155,7 +155,7 @@ fn each_step_of_consul_is_explained() {
     let mut verdicts = Verdicts::default();
     for seed in seeds(12) {
         verdicts.judge_run(
-            &runs::soaked(SystemId::Consul, seed, None),
+            &runs::soaked(SystemKind::Consul, seed, None),
             &format!("seed {seed}"),
         );
     }
@@ -171,11 +171,13 @@ fn each_step_of_consul_is_explained() {
 
 #[test]
 fn each_step_of_the_papers_raft_is_explained_by_figure_2() {
-    let listed = Group::ALL.iter().flat_map(|it| it.rules_of(SystemId::Raft));
+    let listed = Group::ALL
+        .iter()
+        .flat_map(|it| it.rules_of(SystemKind::Raft));
     assert_eq!(listed.collect::<Vec<_>>(), checks::FIGURE_2);
     let mut verdicts = Verdicts::default();
     for seed in seeds(8) {
-        let soaked = runs::soaked(SystemId::Raft, seed, None);
+        let soaked = runs::soaked(SystemKind::Raft, seed, None);
         verdicts.judge_run(&soaked, &format!("seed {seed}"));
         verdicts.judge_run(&tables::run(seed), &format!("table {seed}"));
     }
@@ -198,7 +200,7 @@ fn each_step_of_the_papers_raft_is_explained_by_figure_2() {
 fn each_step_of_a_node_that_breaks_a_rule_is_explained() {
     let mut verdicts = Verdicts::default();
     for (rule, seed) in BrokenRule::ALL.into_iter().cycle().zip(seeds(10)) {
-        let run = runs::soaked(SystemId::Etcd, seed, Some(rule));
+        let run = runs::soaked(SystemKind::Etcd, seed, Some(rule));
         verdicts.judge_run(&run, &format!("{}, seed {seed}", rule.name()));
     }
     verdicts.conclude("Broken rules");
@@ -209,8 +211,8 @@ fn each_step_of_each_lesson_is_explained() {
     let mut verdicts = Verdicts::default();
     for lesson in built_in_scenes() {
         let parsed = Scene::parse(lesson.source).expect("the lesson is valid");
-        for system in parsed.systems().iter().filter(|it| it.has_raft_log()) {
-            let scene = Scene::parse_for(lesson.source, Some(*system));
+        for system in parsed.system_kinds().iter().filter(|it| it.has_raft_log()) {
+            let scene = Scene::parse_on(lesson.source, Some(*system));
             let mut player = ScenePlayer::new(scene.expect("the lesson is valid"))
                 .expect("the lesson has a valid setup");
             while !player.advance(|| true).expect("the lesson holds") {}

@@ -4,7 +4,7 @@ use glassraft_core::base::{BrokenRule, Role, TimerKind};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::raft::RaftContents;
 use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{MessageKind as Kind, ProgressState, SystemId};
+use glassraft_core::world::{MessageKind as Kind, ProgressState, SystemKind};
 
 use crate::words::raft::Note;
 
@@ -40,7 +40,7 @@ const DEPARTURES: &[Claim] = &[
         f.refuses() && f.is.vote.is_none()
     }),
     ("restarts the election timer", |f, _| {
-        f.refuses() && f.is.term > f.was.term && f.run.setup().system == SystemId::Etcd
+        f.refuses() && f.is.term > f.was.term && f.run.setup().system_kind() == SystemKind::Etcd
     }),
     ("also carry a commit index", |f, _| {
         f.is.commit == f.commit() && f.is.commit > f.was.commit

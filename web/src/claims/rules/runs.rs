@@ -5,7 +5,7 @@ use glassraft_core::console::Console;
 use glassraft_core::logs::Table;
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Action, MessageFault, MessageKind, Setup, SystemId, Workload};
+use glassraft_core::world::{Action, MessageFault, MessageKind, Setup, SystemKind, Workload};
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 
@@ -24,13 +24,12 @@ const STEP_US: Micros = 2_000;
 const MAX_WAIT_US: Micros = 30_000_000;
 
 /// A run with all faults that Raft tolerates.
-pub(super) fn soaked(system: SystemId, seed: u64, broken: Option<BrokenRule>) -> Run {
+pub(super) fn soaked(system: SystemKind, seed: u64, broken: Option<BrokenRule>) -> Run {
     let options = SoakOptions {
-        system,
-        nodes: None,
-        events: EVENTS,
         broken_rules: broken.into_iter().collect(),
-    };
+        ..SoakOptions::of_system(system, EVENTS)
+    }
+    .with_system(system);
     Run::replay(&soak(seed, options).recording).expect("a recorded run can be played")
 }
 

@@ -17,7 +17,7 @@ pub(super) use kubernetes::CLAIMS as ABOUT_KUBERNETES;
 
 use std::sync::LazyLock;
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use super::claim::{Args, Claim, Pattern};
 use super::moment::Moment;
@@ -48,15 +48,15 @@ const OTHERS: &[&[Claim]] = &[
 /// Claims with the patterns of their words.
 type Patterns = Vec<(Pattern, &'static Claim)>;
 
-static PATTERNS: LazyLock<Vec<(SystemId, Patterns)>> = LazyLock::new(|| {
-    let all = glassraft_core::systems::all().chain([SystemId::Maelstrom]);
+static PATTERNS: LazyLock<Vec<(SystemKind, Patterns)>> = LazyLock::new(|| {
+    let all = glassraft_core::systems::all().chain([SystemKind::Maelstrom]);
     all.map(|system| (system, patterns(system))).collect()
 });
 
-fn patterns(system: SystemId) -> Patterns {
+fn patterns(system: SystemKind) -> Patterns {
     let topics = match system {
-        SystemId::Etcd => ETCD.to_vec(),
-        SystemId::Maelstrom => [OTHERS, &[program::CLAIMS], systems::CLAIMS].concat(),
+        SystemKind::Etcd => ETCD.to_vec(),
+        SystemKind::Maelstrom => [OTHERS, &[program::CLAIMS], systems::CLAIMS].concat(),
         _ => [OTHERS, systems::CLAIMS, systems::own(system)].concat(),
     };
     let claims = topics.into_iter().flatten();
@@ -72,7 +72,7 @@ fn patterns(system: SystemId) -> Patterns {
 /// # Errors
 /// A part of the text is not true, or has no claim.
 pub(super) fn check(text: &str, moment: &Moment<'_>) -> Result<Vec<&'static str>, String> {
-    let system = moment.run.setup().system;
+    let system = moment.run.setup().system_kind();
     let (_, patterns) = PATTERNS
         .iter()
         .find(|(of, _)| *of == system)

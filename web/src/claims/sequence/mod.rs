@@ -13,7 +13,7 @@ use std::ops::Range;
 use glassraft_core::scene::{BuiltInScene, Picture, Scene, SceneSource, built_in_scenes};
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{Run, TraceLimits};
-use glassraft_core::world::{Action, EventId, EventKind, Setup, SystemId, Workload};
+use glassraft_core::world::{Action, EventId, EventKind, Setup, SystemKind, Workload};
 use scraper::Html;
 
 use crate::session::Store;
@@ -71,12 +71,7 @@ fn diagrams_of_random_runs_are_true() {
     for system in glassraft_core::systems::all() {
         let mut drawn = BTreeSet::new();
         for seed in super::seeds(4) {
-            let options = SoakOptions {
-                system,
-                nodes: None,
-                events: 3_000,
-                broken_rules: Default::default(),
-            };
+            let options = SoakOptions::of_system(system, 3_000);
             let run = Run::replay(&soak(seed, options).recording).expect("it was recorded");
             drawn.extend(check_run(run, &format!("{system:?}, seed {seed}")));
         }
@@ -118,7 +113,8 @@ fn diagrams_of_programs_are_true() {
 #[test]
 fn a_run_that_has_forgotten_its_beginning_is_drawn() {
     let limits = TraceLimits { max_events: 1 };
-    let mut run = Run::with_limits(Setup::of(SystemId::Etcd), 7, limits).expect("it is valid");
+    let mut run =
+        Run::with_limits(Setup::of_system(SystemKind::Etcd), 7, limits).expect("it is valid");
     let workload = Workload {
         clients: 2,
         ..Workload::default()

@@ -44,7 +44,7 @@ pub(super) fn last_told(
     let has_news = |(first, end): &(u64, u64)| {
         let part = trace.since(EventId(*first));
         let mut inside = part.take_while(|(id, _)| id.0 < *end);
-        inside.any(|(_, event)| is_notable(trace.system(), &event.kind))
+        inside.any(|(_, event)| is_notable(trace.system_kind(), &event.kind))
     };
     let mut searched = parts.filter(has_news).take(MAX_PARTS);
     searched.find_map(|(first, end)| {

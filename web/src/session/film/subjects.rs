@@ -4,7 +4,7 @@ use glassraft_core::base::Micros;
 use glassraft_core::narration::{Sentence, Subject};
 use glassraft_core::share::Position;
 use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, EventId, SystemId};
+use glassraft_core::world::{Action, EventId, SystemKind};
 
 use crate::model::{FilmSubject, StepName};
 use crate::session::pace::Pace;
@@ -99,7 +99,7 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
     };
     let mut steps: Vec<Step> = Vec::new();
     let mut is_answered = false;
-    let has_majority = run.setup().system != SystemId::Redis;
+    let has_majority = run.setup().system_kind() != SystemKind::Redis;
     for told in &around[first..] {
         let has = |wanted: fn(StepName) -> bool| steps.iter().any(|(_, name)| wanted(*name));
         let is_logged = has(|name| name == StepName::Logged);
@@ -178,7 +178,7 @@ fn applications(run: &Run, committed: Position, written: &Subject) -> Option<Vec
 
 /// The moment at which a change is seen. The servers of other systems than etcd report their keys after it.
 fn settled(run: &Run, moment: Position) -> Position {
-    let reports = run.setup().system != SystemId::Etcd;
+    let reports = run.setup().system_kind() != SystemKind::Etcd;
     let later = run.event_count_at(moment.at).ok().filter(|_| reports);
     let events = later.unwrap_or(moment.events);
     Position { events, ..moment }

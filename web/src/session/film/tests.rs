@@ -6,7 +6,7 @@ use glassraft_core::scene::{SceneSource, built_in_scenes};
 use glassraft_core::share::Position;
 use glassraft_core::systems;
 use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 use crate::model::{FilmSubject, StepName};
 use crate::session::state::Session;
@@ -17,10 +17,10 @@ use super::shots::{MAX_MOVING, PICTURE_MS};
 use super::{AHEAD_US, Film, of_lesson, of_run};
 
 /// Types lines at the leader, and returns a film about the moment at which the last one has ended or is begun.
-fn film(system: SystemId, seed: u64, lines: &[&str], subject: FilmSubject) -> (Run, Film) {
+fn film(system: SystemKind, seed: u64, lines: &[&str], subject: FilmSubject) -> (Run, Film) {
     let setup = Setup {
         nodes: 5,
-        ..Setup::of(system)
+        ..Setup::of_system(system)
     };
     let mut run = Run::new(setup, seed).expect("the setup is valid");
     let mut console = Console::new();
@@ -65,7 +65,7 @@ fn a_write_goes_from_one_log_to_all_catalogs() {
                 "etcdctl put a 1 &",
                 last,
             ];
-            let (_, film) = film(SystemId::Etcd, seed, &lines, FilmSubject::Write);
+            let (_, film) = film(SystemKind::Etcd, seed, &lines, FilmSubject::Write);
             assert_eq!(names(&film), expected, "seed {seed}, {last}");
             let ms = film.duration_ms();
             assert!((7_000..13_000).contains(&ms), "seed {seed}: {ms} ms");
@@ -76,7 +76,7 @@ fn a_write_goes_from_one_log_to_all_catalogs() {
 #[test]
 fn a_write_without_a_majority_ends_when_its_client_gives_up() {
     let lines = ["partition minority", "etcdctl put a 1"];
-    let (_, film) = film(SystemId::Etcd, 7, &lines, FilmSubject::Write);
+    let (_, film) = film(SystemKind::Etcd, 7, &lines, FilmSubject::Write);
     let expected = [StepName::Logged, StepName::Copies(2), StepName::Failed];
     assert_eq!(names(&film), expected);
 }
@@ -110,7 +110,7 @@ fn an_election_goes_from_the_crash_to_the_new_leader() {
     for last in ["run 1ms", "sleep 20"] {
         for seed in 0..10 {
             let lines = ["kill leader", last];
-            let (run, film) = film(SystemId::Etcd, seed, &lines, FilmSubject::Election);
+            let (run, film) = film(SystemKind::Etcd, seed, &lines, FilmSubject::Election);
             let leader = run.frame().leader().expect("four nodes elect one").node;
             let names = names(&film);
             assert_eq!(names[0], StepName::Fault, "seed {seed}");
@@ -123,7 +123,7 @@ fn an_election_goes_from_the_crash_to_the_new_leader() {
 #[test]
 fn a_busy_run_makes_no_longer_film() {
     let lines = ["clients 8", "sleep 15"];
-    let (_, film) = film(SystemId::Etcd, 7, &lines, FilmSubject::Recent);
+    let (_, film) = film(SystemKind::Etcd, 7, &lines, FilmSubject::Recent);
     assert!(film.duration_ms() < 30_000, "{} ms", film.duration_ms());
     let (first, last) = (&film.shots[0], &film.shots[film.shots.len() - 1]);
     assert_eq!(last.moment.at - first.moment.at, 10_000_000);

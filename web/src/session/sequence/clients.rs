@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use glassraft_core::base::{NodeId, RequestId};
 use glassraft_core::etcd_api::{Error, Response, StreamRequest, StreamResponse};
 use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, SystemId};
+use glassraft_core::world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, SystemKind};
 
 use super::items::{Answer, Party, Remark};
 use super::payload::{Payload, kept};
@@ -29,7 +29,7 @@ impl Clients {
     /// `frame` is the state after the event.
     pub(super) fn exchange(
         &mut self,
-        system: SystemId,
+        system: SystemKind,
         event: &Event,
         frame: &Frame,
     ) -> Option<Exchange> {
@@ -68,7 +68,7 @@ impl Clients {
                     _ => Party::User,
                 };
                 // The workload of a system with its own clients chooses servers without reporting them.
-                let is_known = party == Party::User || system == SystemId::Maelstrom;
+                let is_known = party == Party::User || system == SystemKind::Maelstrom;
                 (party, peer.filter(|_| is_known), remark)
             }
             _ => return None,

@@ -7,7 +7,7 @@ use glassraft_core::base::{Micros, NodeId, Role, TimerKind};
 use glassraft_core::systems::maelstrom::line::MessageLine;
 use glassraft_core::trace::{BranchId, Frame, NodeState, Run, Trace};
 use glassraft_core::world::{
-    Action, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, ServiceMessage, SystemId,
+    Action, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, ServiceMessage, SystemKind,
 };
 
 use crate::model::as_shown;
@@ -138,7 +138,9 @@ impl Recorder {
         }
         let votes_before = self.votes_of(event.node());
         self.frame.apply(event);
-        let exchange = self.clients.exchange(trace.system(), event, &self.frame);
+        let exchange = self
+            .clients
+            .exchange(trace.system_kind(), event, &self.frame);
         let asks = |of: &Exchange| !matches!(of.remark, Remark::Hears(_));
         let step = self.step_of(trace, id, event, exchange.as_ref().is_some_and(asks));
         self.end_calls(step, id.0);
@@ -271,7 +273,7 @@ impl Recorder {
         let arrow = Arrow {
             from,
             to: Party::Node(packet.to),
-            content: Content::Packet(as_shown(trace.system(), &packet)),
+            content: Content::Packet(as_shown(trace.system_kind(), &packet)),
             name,
             end: message.arrival.map(|(_, event)| event),
             is_lost: false,
@@ -360,7 +362,7 @@ impl Recorder {
                 (*role == Role::Leader).then_some(Remark::Leads(*term))
             }
             // A primary of Redis waits for no majority.
-            NodeEvent::Committed { index } if trace.system() != SystemId::Redis => {
+            NodeEvent::Committed { index } if trace.system_kind() != SystemKind::Redis => {
                 let known = self.frame.node(node);
                 let leader = known.filter(|known| known.role() == Some(Role::Leader));
                 let entry = leader.and_then(|leader| leader.entry(*index));

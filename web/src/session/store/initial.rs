@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use glassraft_core::base::Behaviour;
 use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{self, LinkError, Start, TableStart, link};
+use glassraft_core::share::{self, LinkError, RunStart, TableStart, link};
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::Recording;
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{CommandError, Notice, PageView, SessionToOpen, Speed, Tab, Theme, Voice};
@@ -142,7 +142,7 @@ pub(super) fn side_by_side(fragment: &str) -> Option<Rc<SceneSource>> {
 }
 
 /// Opens the run, the scene or the task that a fragment names. The fragment no longer contains the page's view.
-pub(super) fn open_fragment(fragment: &str, default: Start) -> Result<Opened, AddressError> {
+pub(super) fn open_fragment(fragment: &str, default: RunStart) -> Result<Opened, AddressError> {
     let (run, shown) = link::split_moment(fragment);
     if let Some(scene) = SceneSource::from_fragment(run) {
         let opened = scene
@@ -174,11 +174,11 @@ pub(super) fn open_fragment(fragment: &str, default: Start) -> Result<Opened, Ad
 /// Opens the run of a fragment, which may be an attempt at a task.
 fn open_run(
     fragment: &str,
-    default: Start,
+    default: RunStart,
     task: Option<TaskSource>,
 ) -> Result<Opened, AddressError> {
     let (_, moment) = link::split_moment(fragment);
-    let recording = link::decode(fragment, default).map_err(AddressError::Link)?;
+    let recording = link::decode_with(fragment, default).map_err(AddressError::Link)?;
     let is_older = share::may_differ(recording.setup.behaviour, &recording.actions);
     let session = match task {
         Some(source) => Session::open_attempt(source, recording, moment, is_older),
@@ -191,32 +191,32 @@ fn open_run(
     })
 }
 
-fn fresh_session(start: Start) -> Session {
+fn fresh_session(start: RunStart) -> Session {
     Session::fresh(start, setup_of(start)).expect("the default setup is valid")
 }
 
 /// The default setup of a run with these nodes.
-pub(super) fn setup_of(start: Start) -> Setup {
+pub(super) fn setup_of(start: RunStart) -> Setup {
     Setup {
         nodes: start.nodes,
-        ..Setup::of(start.system)
+        ..Setup::of_system(start.system)
     }
 }
 
 /// A run with the default number of nodes and a new seed.
-pub(super) fn default_start() -> Start {
-    Start {
+pub(super) fn default_start() -> RunStart {
+    RunStart {
         seed: browser::random_seed(),
-        ..Start::default()
+        ..RunStart::default()
     }
 }
 
 /// A run without actions. Its system and its number of nodes are those of `start`.
-pub(super) fn empty_recording(start: Start, setup: &Setup) -> Recording {
-    let setup = if setup.system == start.system {
+pub(super) fn empty_recording(start: RunStart, setup: &Setup) -> Recording {
+    let setup = if setup.system_kind() == start.system {
         setup.clone()
     } else {
-        Setup::of(start.system)
+        Setup::of_system(start.system)
     };
     Recording {
         setup: Setup {
@@ -243,16 +243,16 @@ fn stored_tab() -> Tab {
 }
 
 /// The tab with which a page begins. There are no scenes for a student's program.
-pub(super) fn first_tab(system: SystemId) -> Tab {
+pub(super) fn first_tab(system: SystemKind) -> Tab {
     match system {
-        SystemId::Maelstrom => Tab::Tables,
+        SystemKind::Maelstrom => Tab::Tables,
         _ => stored_tab(),
     }
 }
 
 /// The voice that the user has chosen. The library is a story about etcd.
-pub(super) fn stored_voice(system: SystemId) -> Voice {
-    if system != SystemId::Etcd {
+pub(super) fn stored_voice(system: SystemKind) -> Voice {
+    if system != SystemKind::Etcd {
         return Voice::Technical;
     }
     let name = browser::stored(VOICE_KEY);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 
 use crate::browser;
 use crate::model::CommandError;
@@ -36,10 +36,10 @@ impl Store {
     pub(super) fn start_fresh(&self, view: &mut View) -> Result<(), CommandError> {
         // A scene can begin with a single node.
         let nodes = match view.throttled.scene {
-            Some(_) => Start::default().nodes,
+            Some(_) => RunStart::default().nodes,
             None => view.nodes(),
         };
-        let start = Start {
+        let start = RunStart {
             seed: browser::random_seed(),
             nodes,
             ..view.start

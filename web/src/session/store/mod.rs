@@ -359,7 +359,7 @@ fn update_picture(view: &mut View, session: &Session) {
     view.picture = if is_real {
         Picture::Cluster
     } else {
-        view.picture_choice.shown(view.setup.system)
+        view.picture_choice.shown(view.setup.system_kind())
     };
 }
 

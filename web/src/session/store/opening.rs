@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::backup::Backup;
-use glassraft_core::share::{Position, Start, link, read_session, wrapped_json};
+use glassraft_core::share::{Position, RunStart, link, read_session, wrapped_json};
 use glassraft_core::systems::raft::Order;
 use glassraft_core::task::{TaskSource, is_task};
 use glassraft_core::trace::{RecordedAction, Recording};
@@ -80,7 +80,7 @@ impl Store {
 
     pub(super) fn start_default_run(
         &self,
-        start: Start,
+        start: RunStart,
         view: &mut View,
     ) -> Result<(), CommandError> {
         self.replace_session(Session::fresh(start, setup_of(start))?, None, view);
@@ -204,7 +204,7 @@ impl Store {
         self.0.autosave.start_session(id);
         view.start = session.origin.start();
         view.setup = Rc::new(session.setup().clone());
-        view.voice = stored_voice(view.setup.system);
+        view.voice = stored_voice(view.setup.system_kind());
         *self.0.linked.borrow_mut() = None;
         view.end_quiz();
         view.runs += 1;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::base::Micros;
 use glassraft_core::narration::Sentence;
 use glassraft_core::scene::{Picture, SceneSource};
-use glassraft_core::share::Start;
+use glassraft_core::share::RunStart;
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{Branches, Run};
 use glassraft_core::world::EventId;
@@ -21,10 +21,10 @@ impl Store {
     /// A store of a finished run.
     pub(crate) fn still(run: Run) -> Self {
         let setup = run.setup().clone();
-        let start = Start {
+        let start = RunStart {
             nodes: setup.nodes,
             seed: run.recording().seed,
-            system: setup.system,
+            system: setup.system_kind(),
         };
         let mut session = Session::new(start, setup).expect("a run has a valid setup");
         session.set_branches(Branches::new(run, FIRST_BRANCH).expect("the name is valid"));

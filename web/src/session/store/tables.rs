@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::console::current_table;
 use glassraft_core::scene::{Picture, SceneSource};
-use glassraft_core::share::{Position, Start, TableStart};
+use glassraft_core::share::{Position, RunStart, TableStart};
 
 use crate::browser;
 use crate::model::{CommandError, FIRST_TABLE, Notice, TableDraft, TableMode, TableTopic};
@@ -29,7 +29,7 @@ impl Store {
         match command {
             TableCommand::Open => self.open_editor(view),
             TableCommand::Close => view.table_mode = TableMode::Closed,
-            TableCommand::EditLogs => match current_table(view.setup.system, &view.frame) {
+            TableCommand::EditLogs => match current_table(view.setup.system_kind(), &view.frame) {
                 Ok(table) => {
                     self.open_editor(view);
                     change(view, |draft| draft.edit(Ok(table)));
@@ -162,7 +162,7 @@ fn draft_mut(view: &mut View) -> &mut TableDraft {
         let stored = browser::stored(TEXT_KEY).filter(|text| !text.trim().is_empty());
         Rc::new(TableDraft::new(
             stored.as_deref().unwrap_or(FIRST_TABLE),
-            Start::default().seed,
+            RunStart::default().seed,
         ))
     }))
 }

@@ -10,7 +10,7 @@ use glassraft_core::console::presets::PartitionPreset;
 use glassraft_core::kubernetes::is_own_key;
 use glassraft_core::narration::{Subject, recent_keys};
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::model::{Draft, DraftError, Prompt, WhatIf};
 use crate::session::{LectureCommand, SessionCommand, View};
@@ -33,7 +33,7 @@ fn first_key(view: &View) -> String {
     let keys = recent_keys(&view.frame, 1);
     let own = keys.first().filter(|key| !is_own_key(key));
     let key = own.and_then(|key| plain(key));
-    key.unwrap_or(words::systems::first_keys(view.setup.system)[0])
+    key.unwrap_or(words::systems::first_keys(view.setup.system_kind())[0])
         .to_owned()
 }
 
@@ -42,7 +42,7 @@ fn book_line(view: &View, node: &NodeFrame) -> String {
     let key = first_key(view);
     let value = next_book(last_value(node, key.as_bytes()).as_deref());
     let is_new = node.held(key.as_bytes()).is_none();
-    words::systems::write_line(view.setup.system, &key, value, is_new)
+    words::systems::write_line(view.setup.system_kind(), &key, value, is_new)
 }
 
 /// Writes the next book.
@@ -65,7 +65,7 @@ pub(crate) fn ask_for_value(view: &View) -> SessionCommand {
 pub(crate) fn own_line(view: &View, draft: &Draft) -> Result<(NodeId, String), DraftError> {
     let node = writer(&view.frame).ok_or(DraftError::NoNode)?;
     let is_new = node.held(draft.key.trim().as_bytes()).is_none();
-    let line = words::lecture::line(view.setup.system, draft, is_new)?;
+    let line = words::lecture::line(view.setup.system_kind(), draft, is_new)?;
     Ok((node.node, line))
 }
 
@@ -96,8 +96,8 @@ pub(crate) fn try_what_if(view: &View, question: WhatIf) -> Option<SessionComman
         // What it has sent last would tell the others.
         WhatIf::DiesAfterOk => {
             let (write, node) = (book_line(view, leader?), leader?.node);
-            let lose = match view.setup.system {
-                SystemId::Etcd | SystemId::Raft | SystemId::Maelstrom => {
+            let lose = match view.setup.system_kind() {
+                SystemKind::Etcd | SystemKind::Raft | SystemKind::Maelstrom => {
                     format!("message from {node} drop")
                 }
                 // Their connections send again what was dropped.

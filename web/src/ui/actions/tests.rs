@@ -4,7 +4,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::console::Console;
 use glassraft_core::systems;
 use glassraft_core::trace::{NodeState, Run};
-use glassraft_core::world::{Setup, SystemId};
+use glassraft_core::world::{Setup, SystemKind};
 
 use crate::model::WhatIf;
 use crate::session::{SessionCommand, Store};
@@ -24,8 +24,8 @@ fn submit(run: &mut Run, node: NodeId, lines: &str) {
 }
 
 /// A cluster with *dune* at the moment at which the lines of a question have ended, and its leader before.
-fn after(system: SystemId, seed: u64, question: WhatIf) -> (Run, NodeId) {
-    let mut run = Run::new(Setup::of(system), seed).expect("the setup is valid");
+fn after(system: SystemKind, seed: u64, question: WhatIf) -> (Run, NodeId) {
+    let mut run = Run::new(Setup::of_system(system), seed).expect("the setup is valid");
     submit(
         &mut run,
         NodeId::new(1).expect("1 is a node"),
@@ -48,7 +48,7 @@ fn after(system: SystemId, seed: u64, question: WhatIf) -> (Run, NodeId) {
 
 /// The number of running nodes that have a value.
 fn copies(run: &Run, value: &str) -> usize {
-    let key = first_keys(run.setup().system)[0].as_bytes();
+    let key = first_keys(run.setup().system_kind())[0].as_bytes();
     let running = run
         .frame()
         .nodes
@@ -77,7 +77,7 @@ fn a_slow_leader_is_replaced() {
 
 #[test]
 fn all_that_restart_at_once_have_their_value_again() {
-    for system in [SystemId::Etcd, SystemId::ZooKeeper, SystemId::Consul] {
+    for system in [SystemKind::Etcd, SystemKind::ZooKeeper, SystemKind::Consul] {
         let (mut run, _) = after(system, 7, WhatIf::AllRestart);
         assert!(run.frame().leader().is_none(), "{system:?}");
         wait(&mut run);
@@ -88,7 +88,7 @@ fn all_that_restart_at_once_have_their_value_again() {
 #[test]
 fn after_an_ok_the_others_learn_of_the_commit_from_the_next_leader() {
     for seed in 0..10 {
-        let (mut run, old) = after(SystemId::Etcd, seed, WhatIf::DiesAfterOk);
+        let (mut run, old) = after(SystemKind::Etcd, seed, WhatIf::DiesAfterOk);
         assert_eq!(run.frame().node(old).and_then(|node| node.role()), None);
         run.advance(run.now() + 500_000);
         assert_eq!(copies(&run, "emma"), 0, "seed {seed}");
@@ -99,12 +99,12 @@ fn after_an_ok_the_others_learn_of_the_commit_from_the_next_leader() {
 
 #[test]
 fn only_redis_loses_the_write_of_a_leader_that_dies_after_its_ok() {
-    for system in systems::ALL {
+    for system in systems::ALL.map(SystemKind::from) {
         let (mut run, _) = after(system, 7, WhatIf::DiesAfterOk);
         wait(&mut run);
         assert_eq!(
             copies(&run, "emma") == 0,
-            system == SystemId::Redis,
+            system == SystemKind::Redis,
             "{system:?}"
         );
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::trace::{Branch, BranchId, NodeComparison};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::Voice;
@@ -25,7 +25,7 @@ pub(super) struct CompareProps {
 pub(super) fn Compare(props: &CompareProps) -> Html {
     let store = use_store();
     let (branches, active, findings) = use_branches();
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let pair = use_state_eq(|| [None::<BranchId>; 2]);
     if branches.len() < 2 {
         return html! { <p class="note">{ texts::branches::only_one() }</p> };
@@ -87,7 +87,7 @@ pub(super) fn Compare(props: &CompareProps) -> Html {
 fn comparison_html(
     comparison: &BranchComparison,
     branches: &[Branch],
-    (voice, system): (Voice, SystemId),
+    (voice, system): (Voice, SystemKind),
     visit: &Callback<(BranchId, u64)>,
 ) -> Html {
     let Some(sides) = &comparison.difference else {

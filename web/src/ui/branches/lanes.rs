@@ -2,7 +2,7 @@
 
 use glassraft_core::base::Micros;
 use glassraft_core::trace::{NodeState, TimelineSpan};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};
@@ -26,7 +26,7 @@ const TEXT: f64 = 110.0;
 pub(super) fn lanes_html(
     timelines: &BranchTimelines,
     names: [&str; 2],
-    voice: (Voice, SystemId),
+    voice: (Voice, SystemKind),
 ) -> Html {
     let BranchTimelines {
         from,
@@ -68,7 +68,7 @@ fn lane_html(
     y: f64,
     end: Micros,
     x: impl Fn(Micros) -> f64,
-    (voice, system): (Voice, SystemId),
+    (voice, system): (Voice, SystemKind),
 ) -> Html {
     let spans = &lane.spans[side];
     let ends = spans.iter().skip(1).map(|span| span.since).chain([end]);

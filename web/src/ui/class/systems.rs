@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::scene::{SceneSource, Text};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{
@@ -28,7 +28,7 @@ pub(crate) struct SystemsVoteProps {
     /// What the scene asks of each system.
     pub(crate) topic: Option<Text>,
     /// The systems, each with the verdict on it.
-    pub(crate) systems: Vec<(SystemId, bool)>,
+    pub(crate) systems: Vec<(SystemKind, bool)>,
     /// Whether the verdicts are hidden.
     pub(crate) is_covered: bool,
     /// Leads to the next step.
@@ -106,7 +106,7 @@ pub(crate) fn SystemsVote(props: &SystemsVoteProps) -> Html {
 
 /// The question about the systems, and the indices of the right answers. If only one of them fails, that is the
 /// one to find.
-pub(crate) fn question_on_systems(systems: &[(SystemId, bool)]) -> (&'static str, Vec<usize>) {
+pub(crate) fn question_on_systems(systems: &[(SystemKind, bool)]) -> (&'static str, Vec<usize>) {
     let good = systems.iter().filter(|(_, is_good)| *is_good).count();
     let asks_for_bad = good + 1 == systems.len();
     let right = systems
@@ -122,7 +122,10 @@ pub(crate) fn question_on_systems(systems: &[(SystemId, bool)]) -> (&'static str
 }
 
 /// What the class is asked now.
-pub(crate) fn systems_question(class: &ClassReport, systems: &[(SystemId, bool)]) -> &'static str {
+pub(crate) fn systems_question(
+    class: &ClassReport,
+    systems: &[(SystemKind, bool)],
+) -> &'static str {
     match class.phase_of(SYSTEMS_QUESTION) {
         Some(VotePhase::Second) => texts::class::convince(),
         Some(VotePhase::Agreed) => texts::class::agree(),
@@ -140,7 +143,7 @@ fn screen(
     store: &Store,
     source: &SceneSource,
     mut topic: Option<Text>,
-    systems: &[(SystemId, bool)],
+    systems: &[(SystemKind, bool)],
     is_covered: bool,
 ) -> PhoneScreen {
     let (item, title) = (Item::of_scene(source), words::learn::scene_title(source));

@@ -109,7 +109,12 @@ fn Entries() -> Html {
     });
     let (entries, paused, reader, system) = use_view(|view| {
         let entries = PtrEq(Rc::clone(&view.entries));
-        (entries, !view.playing, view.input_reader, view.setup.system)
+        (
+            entries,
+            !view.playing,
+            view.input_reader,
+            view.setup.system_kind(),
+        )
     });
     html! {
         <>

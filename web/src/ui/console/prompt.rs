@@ -23,7 +23,7 @@ const MAX_ROWS: usize = 6;
 pub(super) fn Prompt() -> Html {
     let store = use_store();
     let (nodes, reader, system) =
-        use_view(|view| (view.nodes(), view.input_reader, view.setup.system));
+        use_view(|view| (view.nodes(), view.input_reader, view.setup.system_kind()));
     let node = use_state_eq(|| 1_u8);
     // A new run may have fewer nodes.
     let chosen = (*node).min(nodes);

@@ -1,7 +1,7 @@
 //! The details of the shown event: its fields, its causes and its effects.
 
 use glassraft_core::trace::{ChainEnd, EventField};
-use glassraft_core::world::{EventId, SystemId};
+use glassraft_core::world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::model::Voice;
@@ -29,7 +29,7 @@ pub(super) fn details(store: &Store, context: &EventContext) -> Html {
     }
 }
 
-fn content(store: &Store, voice: (Voice, SystemId), detail: &EventDetail) -> Html {
+fn content(store: &Store, voice: (Voice, SystemKind), detail: &EventDetail) -> Html {
     let facts = detail.fields.iter().enumerate().map(|(index, fact)| {
         html! { <div key={index}><dt>{ fact.name }</dt><dd>{ value(store, fact) }</dd></div> }
     });
@@ -76,7 +76,7 @@ fn value(store: &Store, fact: &EventField) -> Html {
     html! { <button type="button" class="plain" {onclick} title={texts::event_list::go_there()}>{ &fact.value }</button> }
 }
 
-fn link(store: &Store, voice: (Voice, SystemId), row: &EventRow) -> Html {
+fn link(store: &Store, voice: (Voice, SystemKind), row: &EventRow) -> Html {
     event_link(voice, row, false, go(store, row.id))
 }
 
@@ -95,7 +95,7 @@ pub(super) struct EventContext {
     pub(super) nodes: u8,
     pub(super) playing: bool,
     pub(super) voice: Voice,
-    pub(super) system: SystemId,
+    pub(super) system: SystemKind,
 }
 
 impl EventContext {
@@ -110,7 +110,7 @@ impl EventContext {
             nodes: u8::try_from(throttled.frame.nodes.len()).unwrap_or(u8::MAX),
             playing: view.playing,
             voice: view.voice,
-            system: view.setup.system,
+            system: view.setup.system_kind(),
         }
     }
 }

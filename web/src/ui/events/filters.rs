@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use glassraft_core::base::NodeId;
 use glassraft_core::trace::{EventClass, EventFilter};
-use glassraft_core::world::{MessageKind, SystemId};
+use glassraft_core::world::{MessageKind, SystemKind};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -91,7 +91,7 @@ pub(super) fn filters(
         }
     });
     let offered = match context.system {
-        SystemId::Etcd => TYPES.map(|each| each.name().into()).to_vec(),
+        SystemKind::Etcd => TYPES.map(|each| each.name().into()).to_vec(),
         _ => sent.to_vec(),
     };
     let types = offered.iter().map(Cow::to_string).collect();

@@ -112,7 +112,7 @@ fn Maker(props: &StudioProps) -> Html {
     html! {
         <div class="film-maker" data-testid="film">
             <h3>{ phrase_html(&title(studio, &chosen)) }</h3>
-            <Preview key={Rc::as_ptr(&drawing.0) as usize} film={chosen.clone()} system={view.setup.system} drawing={drawing.clone()} {drawn} />
+            <Preview key={Rc::as_ptr(&drawing.0) as usize} film={chosen.clone()} system={view.setup.system_kind()} drawing={drawing.clone()} {drawn} />
             <div class="film-choices">
                 { choices(("film-of", film::show()), subjects.into(), *subject, &subject) }
                 { choices(("film-width", film::size()), widths.into(), *width, &width) }

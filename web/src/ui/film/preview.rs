@@ -1,6 +1,6 @@
 //! The film as far as it is drawn, and a small picture of each step.
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ pub(super) fn seconds(ms: u32) -> u32 {
 #[derive(PartialEq, Properties)]
 pub(super) struct PreviewProps {
     pub(super) film: PtrEq<Film>,
-    pub(super) system: SystemId,
+    pub(super) system: SystemKind,
     pub(super) drawing: PtrEq<Drawing>,
     /// The number of its pictures so far.
     pub(super) drawn: usize,

@@ -1,7 +1,7 @@
 //! A handout: a picture and a text for each step, questions, the sentence to remember, and the way to the page.
 
 use glassraft_core::scene::PlayedScene;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::StepName;
@@ -108,7 +108,7 @@ fn lesson(film: &Film, scene: &SceneView) -> Content {
 }
 
 fn write(film: &Film, drawing: &Drawing, view: &View) -> Content {
-    let system = view.setup.system;
+    let system = view.setup.system_kind();
     let step = |(number, (picture, name))| Step {
         number,
         picture,
@@ -119,9 +119,9 @@ fn write(film: &Film, drawing: &Drawing, view: &View) -> Content {
     };
     let steps: Vec<Step> = (1..).zip(film.steps()).map(step).collect();
     let keeps_rules = view.frame.broken_rules(&view.setup.options).is_empty();
-    let is_known = keeps_rules && system != SystemId::Maelstrom;
+    let is_known = keeps_rules && system != SystemKind::Maelstrom;
     let first_ok = match system {
-        SystemId::Redis => StepName::Logged,
+        SystemKind::Redis => StepName::Logged,
         _ => StepName::Committed,
     };
     let right = film.steps().position(|(_, name)| name == first_ok);
@@ -201,7 +201,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
             if needs_legend {
                 <p class="legend">
                     <span>{ handout::legend() }</span>
-                    { key("committed", if view.setup.system == SystemId::Redis { handout::executed() } else { handout::committed() }) }
+                    { key("committed", if view.setup.system_kind() == SystemKind::Redis { handout::executed() } else { handout::committed() }) }
                     { key("uncommitted", handout::uncommitted()) }
                     { key("missing", handout::missing()) }
                 </p>

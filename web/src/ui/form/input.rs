@@ -1,6 +1,6 @@
 //! The input of a form as commands of the console.
 
-use glassraft_core::world::{Action, ActionError, DiskChange, LinkChange, Setup, SystemId};
+use glassraft_core::world::{Action, ActionError, DiskChange, LinkChange, Setup, SystemKind};
 
 use crate::model::{FormField, FormSubject, InputError};
 use crate::session::{SessionCommand, Store};
@@ -56,7 +56,7 @@ impl<'a> FormInput<'a> {
         if let FormSubject::Request(node) = self.subject {
             return Ok(SessionCommand::SubmitLine(
                 node,
-                self.request(store.view().setup.system)?,
+                self.request(store.view().setup.system_kind())?,
             ));
         }
         if let FormSubject::PeerUrls(_, asked) = self.subject {
@@ -225,7 +225,7 @@ impl<'a> FormInput<'a> {
     }
 
     /// The line for a request.
-    fn request(&self, system: SystemId) -> Result<String, FieldProblem> {
+    fn request(&self, system: SystemKind) -> Result<String, FieldProblem> {
         let key = self.value(FormField::Key);
         if key.is_empty() {
             return Err((FormField::Key, InputError::Invalid));
@@ -237,7 +237,7 @@ impl<'a> FormInput<'a> {
         };
         let key = quoted(key);
         Ok(match system {
-            SystemId::Raft => format!("kv {verb} {key}{value}"),
+            SystemKind::Raft => format!("kv {verb} {key}{value}"),
             _ => format!("etcdctl {verb} -- {key}{value}"),
         })
     }

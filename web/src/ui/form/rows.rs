@@ -5,7 +5,7 @@ use glassraft_core::console::{notation, presets};
 use glassraft_core::etcd_api;
 use glassraft_core::systems::raft::Settings;
 use glassraft_core::trace::{Frame, Machine, NodeState};
-use glassraft_core::world::{DiskSetup, NetworkSetup, SystemId, Workload};
+use glassraft_core::world::{DiskSetup, NetworkSetup, SystemKind, Workload};
 
 use crate::model::{FormField, FormSubject};
 use crate::session::View;
@@ -63,7 +63,7 @@ pub(super) fn rows(subject: FormSubject, view: &View) -> Vec<FormRow> {
         FormSubject::Clients => {
             let mut rows = clients(&frame.workload);
             // In the paper's Raft, every read goes through the log.
-            let is_paper = view.setup.system == SystemId::Raft;
+            let is_paper = view.setup.system_kind() == SystemKind::Raft;
             rows.retain(|row| !is_paper || row.field != FormField::Serializable);
             rows
         }
@@ -75,7 +75,7 @@ pub(super) fn rows(subject: FormSubject, view: &View) -> Vec<FormRow> {
         }
         FormSubject::Request(_) => vec![
             one_time(FormField::Verb, "put"),
-            one_time(FormField::Key, first_keys(view.setup.system)[0]),
+            one_time(FormField::Key, first_keys(view.setup.system_kind())[0]),
             one_time(FormField::Value, "dune"),
         ],
     }

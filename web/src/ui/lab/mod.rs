@@ -5,7 +5,7 @@ mod console_files;
 mod members;
 mod partitions;
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::FormSubject;
@@ -21,12 +21,17 @@ use partitions::Partitions;
 #[component]
 pub(crate) fn Lab() -> Html {
     // The key discards unapplied input when another run starts.
-    let (run, has_links, system) =
-        use_view(|view| (view.runs, view.frame.nodes.len() > 1, view.setup.system));
+    let (run, has_links, system) = use_view(|view| {
+        (
+            view.runs,
+            view.frame.nodes.len() > 1,
+            view.setup.system_kind(),
+        )
+    });
     let form = |subject: FormSubject| html! { <Form key={run} {subject} /> };
     html! {
         <div class="lab scroller" tabindex="-1">
-            if system == SystemId::Raft {
+            if system == SystemKind::Raft {
                 <Section title={texts::paper::settings()}>{ form(FormSubject::Variants) }</Section>
             }
             if has_links { <Partitions /> }
@@ -37,7 +42,7 @@ pub(crate) fn Lab() -> Html {
                 }
                 <Section title={texts::lab::disks()} note={texts::lab::disks_note()}>{ form(FormSubject::AllDisks) }</Section>
                 <Section title={texts::lab::clients()} note={texts::lab::clients_note()}>{ form(FormSubject::Clients) }</Section>
-                if system == SystemId::Etcd {
+                if system == SystemKind::Etcd {
                     <Members />
                     <Section title={texts::lab::node_settings()} note={texts::lab::node_settings_note()}>{ form(FormSubject::AllOptions) }</Section>
                     <ConsoleFiles />

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{Item, Progress, Topic};
@@ -23,10 +23,10 @@ enum Section {
 #[component]
 pub(super) fn Topics() -> Html {
     let store = use_store();
-    let (progress, system) = use_view(|view| (Rc::clone(&view.progress), view.setup.system));
+    let (progress, system) = use_view(|view| (Rc::clone(&view.progress), view.setup.system_kind()));
     // The topics of the path begin closed, so that all their bars are in sight.
     let open = use_state_eq(|| {
-        (!matches!(system, SystemId::Etcd | SystemId::Raft))
+        (!matches!(system, SystemKind::Etcd | SystemKind::Raft))
             .then_some(Section::Topic(Topic::Systems))
     });
     let button = |section: Section, id: &str, content: Html| {

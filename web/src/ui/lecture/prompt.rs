@@ -38,7 +38,7 @@ fn what_if_buttons(view: &View) -> Html {
         html! {
             <button type="button" data-testid={format!("what-if-{number}")} data-key-of={number.to_string()} disabled={!is_possible}
                 title={(!is_possible).then(texts::lecture::needs_leader)}>
-                <kbd>{ number }</kbd>{ words::lecture::what_if(question, view.setup.system).text() }
+                <kbd>{ number }</kbd>{ words::lecture::what_if(question, view.setup.system_kind()).text() }
             </button>
         }
     };

@@ -85,7 +85,7 @@ pub(super) fn items(target: MenuTarget, view: &View) -> Vec<MenuItem> {
         }
     }
     let mut items = rows.items;
-    items.retain(|item| item.action.works_in(view.setup.system));
+    items.retain(|item| item.action.works_in(view.setup.system_kind()));
     items
 }
 

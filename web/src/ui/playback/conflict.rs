@@ -2,7 +2,7 @@
 
 use glassraft_core::base::Micros;
 use glassraft_core::promises::Promise;
-use glassraft_core::world::{EventId, SystemId};
+use glassraft_core::world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::browser::{self, use_size};
@@ -25,7 +25,7 @@ const RIGHT_PX: f64 = 190.0;
 /// The event that has just broken linearizability.
 fn just_broken(view: &View) -> Option<EventId> {
     // Those of a student's program are in a chart of its own.
-    if view.setup.system == SystemId::Maelstrom {
+    if view.setup.system_kind() == SystemKind::Maelstrom {
         return None;
     }
     let mut promises = view.throttled.promises.iter();

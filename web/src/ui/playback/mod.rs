@@ -12,7 +12,7 @@ mod timeline;
 pub(crate) use thin::ThinTimeline;
 
 use glassraft_core::trace::{BranchId, StepKind};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -185,7 +185,7 @@ fn More() -> Html {
     let store = use_store();
     let kind = use_view(|view| view.step_kind);
     // The programs of students cannot go back.
-    let has_branches = use_view(|view| view.setup.system != SystemId::Maelstrom);
+    let has_branches = use_view(|view| view.setup.system_kind() != SystemKind::Maelstrom);
     let opens = |which: Opened, test_id: &'static str, name: &'static str, title: &'static str| {
         let opened = opened.setter();
         let onclick = Callback::from(move |_: MouseEvent| opened.set((which, true)));

@@ -4,7 +4,7 @@
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::check::Moment;
 use glassraft_core::trace::{NodeState, TimelineSpan};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser::use_size;
@@ -79,7 +79,7 @@ impl<'a> Scale<'a> {
 /// Whether there is a chart: a promise is broken, and the user is looking back, or the programs are paused.
 pub(super) fn has_story(view: &View) -> bool {
     view.throttled.explanation.is_some()
-        && view.setup.system == SystemId::Maelstrom
+        && view.setup.system_kind() == SystemKind::Maelstrom
         && view.frame.nodes.len() <= MAX_LANES
         && (view.throttled.stands_still() || !view.live)
 }

@@ -59,7 +59,8 @@ impl DecidingRule {
 
 /// The line belongs to the Logs view. Selecting the tab *Rules* brings it to the other views.
 pub(crate) fn has_rule_line(view: &View) -> bool {
-    view.setup.system.has_raft_log() && (view.picture == Picture::Logs || view.tab == Tab::Rules)
+    view.setup.system_kind().has_raft_log()
+        && (view.picture == Picture::Logs || view.tab == Tab::Rules)
 }
 
 /// The line keeps its room when it is empty, so that the picture does not jump. Only a question takes that room.

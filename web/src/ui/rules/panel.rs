@@ -1,6 +1,6 @@
 //! All rules, with the checks of the latest step among them.
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{use_store, use_view};
@@ -18,7 +18,7 @@ pub(crate) fn RulesPanel() -> Html {
     let reasoning = step.as_ref().map(|step| explain(step, &view.setup));
     let deciding = reasoning.as_ref().and_then(|it| it.deciding);
     let current = match &reasoning {
-        Some(reasoning) => current(reasoning, view.setup.system),
+        Some(reasoning) => current(reasoning, view.setup.system_kind()),
         None if is_open => html! { <p class="rules-empty">{ raft_rules::question_open() }</p> },
         None => html! { <p class="rules-empty">{ raft_rules::no_step() }</p> },
     };
@@ -27,7 +27,7 @@ pub(crate) fn RulesPanel() -> Html {
         .and_then(|step| uncommitted(&step));
     // Every group keeps its place, so that one that the user has opened stays open from step to step.
     let groups = Group::ALL.iter().filter_map(|group| {
-        let mut own = group.rules_of(view.setup.system).peekable();
+        let mut own = group.rules_of(view.setup.system_kind()).peekable();
         own.peek()?;
         let rules = own.map(|rule| row(rule, None));
         Some(html! {
@@ -49,7 +49,7 @@ pub(crate) fn RulesPanel() -> Html {
     }
 }
 
-fn current(reasoning: &Reasoning, system: SystemId) -> Html {
+fn current(reasoning: &Reasoning, system: SystemKind) -> Html {
     let title = html! { <h2>{ reasoning.title.text() }</h2> };
     let Some(deciding) = reasoning.deciding else {
         return html! { <>{ title }<p class="rules-empty">{ reasoning.sentence.text() }</p></> };
@@ -66,7 +66,7 @@ fn current(reasoning: &Reasoning, system: SystemId) -> Html {
         });
     let note = reasoning.note.as_ref().map(|note| {
         let (class, label, text) = match note {
-            Note::Departure(text) if system == SystemId::Raft => {
+            Note::Departure(text) if system == SystemKind::Raft => {
                 (None, paper::beyond().to_owned(), text)
             }
             Note::Departure(text) => (None, raft_rules::differs(system).text(), text),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::scene::Picture;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser::Size;
@@ -34,7 +34,7 @@ pub(crate) fn BarePicture(props: &BarePictureProps) -> Html {
         names_only,
     } = *props;
     let layout = use_view(move |view| {
-        let has_catalogs = view.setup.system != SystemId::Maelstrom;
+        let has_catalogs = view.setup.system_kind() != SystemKind::Maelstrom;
         let sides = Sides::of(&view.frame);
         Layout::new(view.frame.nodes.len(), &sides, size, kind, has_catalogs)
     });

@@ -36,7 +36,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
         let throttled = &view.throttled;
         (throttled.announcement.clone(), throttled.frame.events)
     });
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let (told, store) = (use_view(headline), use_store());
     let view = store.view();
     let slowest = (view.live && is_mesh(&view)).then(|| {

@@ -38,7 +38,7 @@ pub(super) fn Causes() -> Html {
             events,
             captioned(view),
             view.playing,
-            (view.voice, view.setup.system),
+            (view.voice, view.setup.system_kind()),
         )
     });
     let about = open

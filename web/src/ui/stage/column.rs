@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::base::Role;
 use glassraft_core::etcd_api::Key;
 use glassraft_core::trace::NodeState;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -34,7 +34,7 @@ pub(super) struct ColumnsProps {
 
 #[component]
 pub(super) fn Columns(props: &ColumnsProps) -> Html {
-    let system = use_view(|view| view.setup.system);
+    let system = use_view(|view| view.setup.system_kind());
     let nodes = props.content.nodes.iter();
     let columns = nodes.map(|node| column(props, node, system));
     html! { <g class="columns" aria-hidden="true">{ for columns }</g> }
@@ -61,7 +61,7 @@ pub(super) fn state_class(state: NodeState) -> &'static str {
     }
 }
 
-fn column(props: &ColumnsProps, node: &NodeContent, system: SystemId) -> Html {
+fn column(props: &ColumnsProps, node: &NodeContent, system: SystemKind) -> Html {
     let ColumnsProps {
         layout, content, ..
     } = props;

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use glassraft_core::base::{Contents, NodeId, Role};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, LinkOverrides, NodeFrame, NodeState};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::session::View;
 use crate::words;
@@ -90,7 +90,7 @@ impl Content {
     /// `typed` is a key that stands first, whether any node has it or not.
     pub(super) fn of(
         frame: &Frame,
-        system: SystemId,
+        system: SystemKind,
         layout: &Layout,
         typed: Option<&str>,
         named: &Named,

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::trace::NodeState;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{Session, use_store, use_view};
@@ -25,7 +25,7 @@ pub(super) fn Ends(props: &EndsProps) -> Html {
     let store = use_store();
     // When each node went down: a program that is started again can end at once.
     let shown = use_view(|view| {
-        if view.setup.system != SystemId::Maelstrom {
+        if view.setup.system_kind() != SystemKind::Maelstrom {
             return None;
         }
         let now = view.throttled.now;

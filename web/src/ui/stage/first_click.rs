@@ -1,6 +1,6 @@
 //! The label that invites the user to the first click. The first crash removes it for good.
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser;
@@ -44,7 +44,7 @@ pub(super) fn use_first_click() -> bool {
 }
 
 /// The label below the leader, inside of its column.
-pub(super) fn label(system: SystemId, room: Area) -> Option<Html> {
+pub(super) fn label(system: SystemKind, room: Area) -> Option<Html> {
     let Area { x, y, width, .. } = room;
     let lines = [
         words::systems::first_click(system),

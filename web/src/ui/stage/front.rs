@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::base::{Configuration, NodeId, Role};
 use glassraft_core::narration::{Sentence, Subject, Tally};
 use glassraft_core::trace::{Frame, NodeFrame, NodeState, Votes};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{View, use_view};
@@ -73,7 +73,7 @@ pub(super) fn Fronts(props: &FrontsProps) -> Html {
     let is_first_click = use_first_click();
     let (leader, system) = use_view(|view| {
         let leader = view.frame.leader().map(|leader| leader.node.index());
-        (leader, view.setup.system)
+        (leader, view.setup.system_kind())
     });
     let layout = &props.layout;
     let label = leader
@@ -86,7 +86,7 @@ pub(super) fn Fronts(props: &FrontsProps) -> Html {
     html! { <g class="fronts"><g>{ for drawn }</g><>{ label }</></g> }
 }
 
-fn label_at(props: &FrontsProps, leader: usize, system: SystemId) -> Option<Html> {
+fn label_at(props: &FrontsProps, leader: usize, system: SystemKind) -> Option<Html> {
     let room = room(&props.layout, leader, *props.lifts.get(leader)?)?;
     label(system, room)
 }
@@ -154,7 +154,7 @@ fn votes(frame: &Frame, candidate: &NodeFrame) -> Vec<(Pip, String)> {
 
 /// The other systems have other rules for what is committed.
 fn is_raft(view: &View) -> bool {
-    view.setup.system.has_raft_log()
+    view.setup.system_kind().has_raft_log()
 }
 
 /// Whether two nodes lead, of which only one can commit.
@@ -209,7 +209,12 @@ fn followers(view: &View, leader: &NodeFrame) -> Majority {
         Some(false)
     };
     let tallies = tallies(leader, &in_term, frame);
-    let count = words::stage::in_term(view.voice, view.setup.system, tallies[0], leader.term);
+    let count = words::stage::in_term(
+        view.voice,
+        view.setup.system_kind(),
+        tallies[0],
+        leader.term,
+    );
     let class = match can_commit {
         Some(true) => "yes",
         Some(false) => "no",
@@ -258,9 +263,9 @@ fn copies(
     if frame.is_background(&subject) {
         return None;
     }
-    let has_entry = |node: &NodeFrame| match view.setup.system {
+    let has_entry = |node: &NodeFrame| match view.setup.system_kind() {
         // Replicas number copied commands with their own epoch.
-        SystemId::Redis => match node.entry(index) {
+        SystemKind::Redis => match node.entry(index) {
             Some(own) => node.synced >= index && own.data() == entry.data(),
             // A full resynchronisation brings the data without the commands.
             None => {
@@ -289,7 +294,7 @@ fn copies(
         Line {
             name,
             text: if has_terms {
-                words::stage::of_term(view.voice, view.setup.system, entry.term())
+                words::stage::of_term(view.voice, view.setup.system_kind(), entry.term())
             } else {
                 String::new()
             },
@@ -300,7 +305,7 @@ fn copies(
                 texts::stage::OnDisks,
                 copies = tallies[0].count,
                 of = tallies[0].of,
-                system = view.setup.system
+                system = view.setup.system_kind()
             )
             .text(),
             ..Line::default()

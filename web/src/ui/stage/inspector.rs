@@ -1,6 +1,6 @@
 //! The fields of the message under the pointer.
 
-use glassraft_core::world::{EventId, LossReason, Packet, RaftMessage, SystemId};
+use glassraft_core::world::{EventId, LossReason, Packet, RaftMessage, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{MessageFlag, Voice};
@@ -16,7 +16,7 @@ pub(super) struct InspectorProps {
 #[component]
 pub(super) fn Inspector(props: &InspectorProps) -> Html {
     let store = use_store();
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let found = props.message.and_then(|message| find(&store, message));
     // A message that has arrived stays visible until the pointer moves.
     let last = use_mut_ref(|| None);
@@ -27,7 +27,7 @@ pub(super) fn Inspector(props: &InspectorProps) -> Html {
     *last.borrow_mut() = shown;
     let own_type = props
         .message
-        .filter(|_| system == SystemId::Maelstrom)
+        .filter(|_| system == SystemKind::Maelstrom)
         .and_then(|message| store.query(|session| session.message_type(message)));
     let line = props
         .message

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::use_view;
@@ -40,9 +40,9 @@ pub(super) struct LabelsProps {
 #[component]
 pub(super) fn Labels(props: &LabelsProps) -> Html {
     let LabelsProps { layout, content } = props;
-    let catalog = use_view(|view| match view.setup.system {
+    let catalog = use_view(|view| match view.setup.system_kind() {
         // Its catalog is a list of services.
-        SystemId::Consul => texts::stage::keys(),
+        SystemKind::Consul => texts::stage::keys(),
         _ => texts::stage::catalog(),
     });
     let named = use_named();

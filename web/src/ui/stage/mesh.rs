@@ -8,7 +8,7 @@ use glassraft_core::narration::has_terms;
 use glassraft_core::systems::maelstrom::figures::Broadcast;
 use glassraft_core::systems::maelstrom::line::MessageLine;
 use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::{EventId, MAX_NODES, Service, SystemId, Topology};
+use glassraft_core::world::{EventId, MAX_NODES, Service, SystemKind, Topology};
 use yew::prelude::*;
 
 use crate::browser::Size;
@@ -43,7 +43,7 @@ pub(crate) fn is_mesh(view: &View) -> bool {
     let frame = &view.frame;
     let is_tested = frame.topology != Topology::Total || frame.uses_service.contains(&true);
     let is_wide = frame.nodes.len() > MAX_COLUMNS;
-    view.setup.system == SystemId::Maelstrom
+    view.setup.system_kind() == SystemKind::Maelstrom
         && (frame.nodes.len() > MAX_NODES.into() || (is_tested || is_wide) && !has_terms(frame))
 }
 

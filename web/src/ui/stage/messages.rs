@@ -10,7 +10,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, InFlightMessage, LOSS_SHOWN_US, LostMessage, News};
-use glassraft_core::world::{EventId, LossReason, MessageKind, Packet, SystemId};
+use glassraft_core::world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{MenuTarget, MessageFlag, Voice, as_shown};
@@ -91,7 +91,8 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             (moving(view, shows_all, is_counted), queues(view))
         })
     };
-    let (paused, voice, system) = use_view(|view| (!view.playing, view.voice, view.setup.system));
+    let (paused, voice, system) =
+        use_view(|view| (!view.playing, view.voice, view.setup.system_kind()));
     let store = use_store();
     let known_types = use_mut_ref(OwnTypes::new);
     let scale = layout.measures.scale();
@@ -168,7 +169,7 @@ type OwnTypes = BTreeMap<EventId, Rc<str>>;
 
 /// The types of the messages in the words of a student's program. Each line is read once.
 fn own_types(store: &Store, messages: &[MovingMessage], known: &mut OwnTypes) -> OwnTypes {
-    if store.view().setup.system != SystemId::Maelstrom {
+    if store.view().setup.system_kind() != SystemKind::Maelstrom {
         return OwnTypes::new();
     }
     let of = |message: &MovingMessage| {
@@ -282,7 +283,7 @@ pub(crate) fn hidden_messages(view: &View) -> usize {
     let heartbeats = shows_heartbeats(view);
     let flights = view.frame.in_flight.iter();
     let hidden = flights.filter(|flight| {
-        let is_shown = heartbeats && view.setup.system.is_heartbeat(&flight.packet);
+        let is_shown = heartbeats && view.setup.system_kind().is_heartbeat(&flight.packet);
         !is_shown
             && !is_notable(
                 view.frame.news(&flight.packet),
@@ -314,7 +315,7 @@ pub(super) fn moving(
             lost: None,
         })
         .filter(|message| {
-            let is_heartbeat = view.setup.system.is_heartbeat(&message.packet);
+            let is_heartbeat = view.setup.system_kind().is_heartbeat(&message.packet);
             shows_all || is_notable(message.news, message.flag) || heartbeats && is_heartbeat
         });
     // The frame removes old losses only with its next event.
@@ -325,7 +326,7 @@ pub(super) fn moving(
         .iter()
         .filter(is_recent)
         .filter(|loss| {
-            let is_routine = view.setup.system.is_heartbeat(&loss.packet)
+            let is_routine = view.setup.system_kind().is_heartbeat(&loss.packet)
                 || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
             (shows_all || !is_routine) && !is_counted(loss)
         });
@@ -415,7 +416,7 @@ pub(super) fn Mark(props: &MarkProps) -> Html {
         (None, _) => {
             let shape = html! {
                 <>
-                    { message_shape(&as_shown(store.view().setup.system, packet), *scale) }
+                    { message_shape(&as_shown(store.view().setup.system_kind(), packet), *scale) }
                     { for props.label.as_ref().map(|(label, edge)| html! {
                         <text class="label" x={px(edge.x)} y={px(edge.y)} font-size={px(font * LABEL)}>{ label }</text>
                     }) }

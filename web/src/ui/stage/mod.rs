@@ -53,7 +53,7 @@ use std::rc::Rc;
 use glassraft_core::base::{BrokenRule, NodeId};
 use glassraft_core::etcd_api::Key;
 use glassraft_core::scene::Picture;
-use glassraft_core::world::{EventId, SystemId};
+use glassraft_core::world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::browser;
@@ -146,7 +146,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let kind = props.kind;
     let shown = use_view(|view| view.picture);
     let is_network = use_view(is_mesh);
-    let has_catalogs = use_view(|view| view.setup.system != SystemId::Maelstrom);
+    let has_catalogs = use_view(|view| view.setup.system_kind() != SystemKind::Maelstrom);
     // A window that becomes low changes the size of the picture, so this is asked again.
     let names_only = use_view(|view| view.page == PageView::Full) && browser::is_low_window();
     let layout = use_memo(
@@ -177,7 +177,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         let set = opened.setter();
         use_callback((), move |key: Key, ()| set.set((Some(key), true)))
     };
-    let has_history = use_view(|view| view.setup.system == SystemId::Etcd);
+    let has_history = use_view(|view| view.setup.system_kind() == SystemKind::Etcd);
     let on_key = has_history.then_some(on_key);
     let on_close = {
         let set = opened.setter();
@@ -256,7 +256,7 @@ fn ClusterPicture(props: &ClusterPictureProps) -> Html {
         |(_, layout, named)| {
             let view = store.view();
             let (frame, typed) = (Fingerprint::frame(&view), Fingerprint::typed_key(&view));
-            Content::of(frame, view.setup.system, layout, typed, named)
+            Content::of(frame, view.setup.system_kind(), layout, typed, named)
         },
     );
     let lifts: Rc<[f64]> =

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::NodeId;
 use glassraft_core::base::Role;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, MenuTarget, PageView, Voice};
@@ -49,7 +49,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let (look, voice, system) = use_view(move |view| {
         let node = view.frame.node(id);
         let look = node.map(|node| NodeAppearance::of(&view.frame, node));
-        (look, view.voice, view.setup.system)
+        (look, view.voice, view.setup.system_kind())
     });
     let unknown_role = use_view(move |view| {
         let member = view
@@ -156,7 +156,7 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
         let caption = view.throttled.caption.as_ref()?;
         Some(words::sentence(
             view.voice,
-            view.setup.system,
+            view.setup.system_kind(),
             &caption.sentence,
         ))
     };
@@ -193,7 +193,7 @@ const LEGIBLE_RADIUS_PX: f64 = 17.0;
 const MANY: usize = 10;
 
 /// The texts inside a node: its name, and its role and term as far as there is space.
-fn lines(look: &NodeAppearance, voice: Voice, system: SystemId, layout: &Layout) -> Vec<String> {
+fn lines(look: &NodeAppearance, voice: Voice, system: SystemKind, layout: &Layout) -> Vec<String> {
     let name = look.node.to_string();
     let width = layout
         .columns
@@ -205,7 +205,7 @@ fn lines(look: &NodeAppearance, voice: Voice, system: SystemId, layout: &Layout)
     // A node that joins has no term yet.
     let is_running = !look.state.is_down() && look.state != DisplayState::Waiting;
     // Nothing is guessed of a student's program.
-    let is_program = system == SystemId::Maelstrom;
+    let is_program = system == SystemKind::Maelstrom;
     let is_unknown = is_program && !look.reports_role;
     match layout.columns.len() {
         MANY.. => vec![name],
@@ -218,7 +218,7 @@ fn lines(look: &NodeAppearance, voice: Voice, system: SystemId, layout: &Layout)
 }
 
 /// What a node is. Leading an old term takes precedence over being paused, which has a sign of its own.
-pub(super) fn role(look: &NodeAppearance, voice: Voice, system: SystemId) -> String {
+pub(super) fn role(look: &NodeAppearance, voice: Voice, system: SystemKind) -> String {
     if look.outdated {
         return words::stage::outdated(voice, system);
     }
@@ -240,11 +240,11 @@ fn cut_off_with(layout: &Layout, node: NodeId) -> Option<String> {
 fn spoken(
     look: &NodeAppearance,
     voice: Voice,
-    system: SystemId,
+    system: SystemKind,
     lines: &[String],
     (side, catalog): (Option<String>, &str),
 ) -> String {
-    let has_role = system != SystemId::Maelstrom || look.reports_role;
+    let has_role = system != SystemKind::Maelstrom || look.reports_role;
     let mut said = vec![lines.join(" ")];
     let state = words::stage::role(voice, system, look.state);
     for role in [&*role(look, voice, system), state] {

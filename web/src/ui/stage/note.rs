@@ -27,7 +27,7 @@ pub(super) struct NoteProps {
 pub(super) fn Note(props: &NoteProps) -> Html {
     let store = use_store();
     let is_first_click = use_first_click();
-    let system = use_view(|view| view.setup.system);
+    let system = use_view(|view| view.setup.system_kind());
     let has_tabs = use_view(|view| {
         let throttled = &view.throttled;
         view.page == PageView::Full && throttled.scene.is_none() && throttled.task.is_none()

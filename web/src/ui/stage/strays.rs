@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{STRAY_SHOWN_US, Session, StrayMessage, use_store, use_view};
@@ -26,7 +26,7 @@ pub(super) struct StraysProps {
 pub(super) fn Strays(props: &StraysProps) -> Html {
     let store = use_store();
     let shown = use_view(|view| {
-        let has_programs = view.setup.system == SystemId::Maelstrom;
+        let has_programs = view.setup.system_kind() == SystemKind::Maelstrom;
         has_programs.then_some(view.frame.events)
     });
     let strays = use_memo(shown, |shown| match shown {

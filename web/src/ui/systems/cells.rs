@@ -2,7 +2,7 @@
 
 use glassraft_core::base::Micros;
 use glassraft_core::console::ConsoleEntry;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};
@@ -25,7 +25,7 @@ const MIDDLE: f64 = 58.0;
 const MAX_VALUE_CHARS: usize = 8;
 
 pub(super) fn cell(
-    system: SystemId,
+    system: SystemKind,
     step: &LaneStep,
     column: &Column,
     go_on: Callback<MouseEvent>,
@@ -91,7 +91,7 @@ fn commands(step: &LaneStep) -> Html {
     html! { <>{ for entries }</> }
 }
 
-fn picture(system: SystemId, step: &LaneStep) -> Html {
+fn picture(system: SystemKind, step: &LaneStep) -> Html {
     let place = |index: usize| SPACING * (index as f64 + 0.5);
     let width = place(step.nodes.len()) - 0.5 * SPACING;
     let link = |(index, _): (usize, &LaneNode)| {
@@ -124,7 +124,7 @@ fn picture(system: SystemId, step: &LaneStep) -> Html {
 }
 
 /// What the picture shows, for screen readers.
-fn spoken(system: SystemId, step: &LaneStep) -> String {
+fn spoken(system: SystemKind, step: &LaneStep) -> String {
     let answer = step.answer().map(|entry| (entry.node, heard(entry).1));
     let nodes = step.nodes.iter().map(|node| {
         let role = words::stage::role(Voice::Technical, system, node.state);

@@ -6,7 +6,7 @@ mod column;
 use std::rc::Rc;
 
 use glassraft_core::scene::{Scene, SceneSource, built_in_scenes};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
 use gloo::utils::window;
@@ -140,7 +140,7 @@ fn fit_table(card: &HtmlElement) {
 }
 
 /// The verdict on each system.
-pub(super) fn verdicts(lanes: &[Rc<Lane>]) -> Vec<(SystemId, bool)> {
+pub(super) fn verdicts(lanes: &[Rc<Lane>]) -> Vec<(SystemKind, bool)> {
     let verdict = |lane: &Rc<Lane>| {
         let last = lane.steps.iter().rfind(|step| step.verdict().is_some());
         (lane.system, last.is_some_and(LaneStep::is_good))
@@ -287,7 +287,7 @@ fn Others(props: &OthersProps) -> Html {
     let scenes = use_memo((), |()| {
         let scenes =
             built_in_scenes().filter_map(|scene| Some((scene, Scene::parse(scene.source).ok()?)));
-        let several = scenes.filter(|(_, scene)| scene.systems().len() > 1);
+        let several = scenes.filter(|(_, scene)| scene.system_kinds().len() > 1);
         several
             .map(|(scene, _)| (scene, texts::lessons::title(Item::Lesson(scene))))
             .collect::<Vec<_>>()

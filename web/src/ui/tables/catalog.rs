@@ -6,7 +6,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::etcd_api::{Key, KeyValue, Version};
 use glassraft_core::kubernetes::{self, Head};
 use glassraft_core::trace::{Keyspace, NodeFrame};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
@@ -177,7 +177,7 @@ pub(crate) fn CatalogTable() -> Html {
                     <tbody>{ body(&node_keys, &keys, &rows, total, &choose) }</tbody>
                 </table>
                 <p class="empty" hidden={total + background > 0}>
-                    { texts::panel::no_keys() }{ " " }<code>{ words::systems::example(SystemId::Etcd) }</code>
+                    { texts::panel::no_keys() }{ " " }<code>{ words::systems::example(SystemKind::Etcd) }</code>
                 </p>
             </div>
             if background > 0 {

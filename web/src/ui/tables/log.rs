@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::base::Role;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{LinkOverrides, NodeFrame};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};
@@ -167,9 +167,9 @@ fn first_difference(one: &NodeFrame, longest: &NodeFrame, has_mistakes: bool) ->
 #[component]
 pub(crate) fn LogTable() -> Html {
     let logs = use_view(Logs::of);
-    let system = use_view(|view| view.setup.system);
+    let system = use_view(|view| view.setup.system_kind());
     let entries = use_memo((logs.clone(), system), |(logs, system)| {
-        Entries::of(&logs.nodes, *system == SystemId::Maelstrom)
+        Entries::of(&logs.nodes, *system == SystemKind::Maelstrom)
     });
     let total = entries.len();
     let rows = use_rows(total, true);

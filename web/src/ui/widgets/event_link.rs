@@ -1,6 +1,6 @@
 //! Events in lists of causes and effects.
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::Voice;
@@ -11,7 +11,7 @@ use super::phrase::phrase_html;
 
 /// A list item that leads to an event. `is_shown` marks the shown one.
 pub(crate) fn event_link(
-    (voice, system): (Voice, SystemId),
+    (voice, system): (Voice, SystemKind),
     row: &EventRow,
     is_shown: bool,
     onclick: Callback<MouseEvent>,

@@ -2,7 +2,7 @@
 
 use glassraft_core::base::{NodeId, Role, TimerKind};
 use glassraft_core::trace::RaftTrigger;
-use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemId};
+use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemKind};
 
 use crate::texts::{Phrase, list, phrase, raft_rules};
 use crate::words::fields;
@@ -72,7 +72,7 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
         return Some(phrase!(raft_rules::Grants, pre, node, from, term));
     }
     // Consul has timers of its own.
-    if term > current && walk.setup.system == SystemId::Etcd {
+    if term > current && walk.setup.system_kind() == SystemKind::Etcd {
         walk.departs(raft_rules::note_timer_reset());
     }
     Some(refusal)

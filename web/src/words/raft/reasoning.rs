@@ -6,7 +6,7 @@ use glassraft_core::base::{BrokenRule, NodeId};
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{NodeFrame, RaftStep};
-use glassraft_core::world::{MessageKind, Packet, Setup, SystemId};
+use glassraft_core::world::{MessageKind, Packet, Setup, SystemKind};
 
 use crate::model::is_made_up;
 use crate::texts::{Phrase, list, phrase, raft_rules, width};
@@ -96,7 +96,7 @@ impl<'a> Walk<'a> {
 
     /// Whether the node runs the paper's Raft, in which the departures of the raft crate are undone.
     pub(super) fn is_paper(&self) -> bool {
-        self.setup.system == SystemId::Raft
+        self.setup.system_kind() == SystemKind::Raft
     }
 
     /// Notes how the raft crate differs from the paper.

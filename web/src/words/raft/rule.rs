@@ -1,6 +1,6 @@
 //! The rules of Raft: those of the paper's Figure 2, snapshots, joint consensus, and what the raft crate adds.
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::texts::{Phrase, phrase, raft_rules};
 
@@ -117,7 +117,7 @@ rules! {
 
 impl Group {
     /// Those of its rules that a system has.
-    pub(crate) fn rules_of(self, system: SystemId) -> impl Iterator<Item = Rule> {
+    pub(crate) fn rules_of(self, system: SystemKind) -> impl Iterator<Item = Rule> {
         let all = self.rules().iter().copied();
         all.filter(move |rule| rule.is_of(system))
     }
@@ -139,9 +139,9 @@ impl Group {
 
 impl Rule {
     /// Whether a system has this rule. The paper's Raft has only those of Figure 2.
-    pub(crate) fn is_of(self, system: SystemId) -> bool {
+    pub(crate) fn is_of(self, system: SystemKind) -> bool {
         let is_in_figure_2 = !matches!(self.group(), Group::Snapshots | Group::Members);
-        system != SystemId::Raft || is_in_figure_2 && self.is_basic()
+        system != SystemKind::Raft || is_in_figure_2 && self.is_basic()
     }
 
     /// Whether it is one of the rules that the paper gives for its group, and not an addition of the raft crate.

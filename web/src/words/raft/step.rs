@@ -23,8 +23,10 @@ pub(crate) fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
         told.unwrap_or_else(|| without_rule(&mut walk))
     });
     // Figure 2 has no rule for a reply that is obsolete, for example, so the sentence alone explains such a step.
-    walk.checks.retain(|check| check.rule.is_of(setup.system));
-    walk.deciding.take_if(|rule| !rule.is_of(setup.system));
+    walk.checks
+        .retain(|check| check.rule.is_of(setup.system_kind()));
+    walk.deciding
+        .take_if(|rule| !rule.is_of(setup.system_kind()));
     Reasoning {
         title: title(&walk),
         checks: walk.checks,

@@ -17,7 +17,7 @@ use bytes::Bytes;
 use crate::{Run, Trace};
 use glassraft_base::etcd_api::{Request, RequestUnion};
 use glassraft_world::promises::{Promise, Verdict};
-use glassraft_world::{EventId, EventKind, SystemId};
+use glassraft_world::{EventId, EventKind, SystemKind};
 
 use super::history::{ClientHistory, ClientOperation, EventTime, OperationOutcome};
 use super::observer::RunObserver;
@@ -56,7 +56,7 @@ pub struct LostWrite {
 /// kept, and for other systems.
 #[must_use]
 pub fn to_explain(observer: &RunObserver) -> Option<(Promise, EventId)> {
-    if observer.system() != SystemId::Maelstrom {
+    if observer.system_kind() != SystemKind::Maelstrom {
         return None;
     }
     // What the clients have seen says most to a reader.

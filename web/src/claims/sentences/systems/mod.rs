@@ -9,7 +9,7 @@ mod redis;
 mod servers;
 mod zookeeper;
 
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::claims::claim::Claim;
 
@@ -17,12 +17,12 @@ use crate::claims::claim::Claim;
 pub(super) const CLAIMS: &[&[Claim]] = &[clients::CLAIMS, quiet::CLAIMS, servers::CLAIMS];
 
 /// The claims about one of the systems.
-pub(super) fn own(system: SystemId) -> &'static [&'static [Claim]] {
+pub(super) fn own(system: SystemKind) -> &'static [&'static [Claim]] {
     match system {
-        SystemId::Redis => &[redis::CLAIMS],
-        SystemId::ZooKeeper => &[zookeeper::CLAIMS],
-        SystemId::Consul => &[consul::CLAIMS, applying::CLAIMS],
-        SystemId::Raft => &[paper::CLAIMS, applying::CLAIMS],
-        SystemId::Etcd | SystemId::Maelstrom => &[],
+        SystemKind::Redis => &[redis::CLAIMS],
+        SystemKind::ZooKeeper => &[zookeeper::CLAIMS],
+        SystemKind::Consul => &[consul::CLAIMS, applying::CLAIMS],
+        SystemKind::Raft => &[paper::CLAIMS, applying::CLAIMS],
+        SystemKind::Etcd | SystemKind::Maelstrom => &[],
     }
 }

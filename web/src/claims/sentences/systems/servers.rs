@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::Moment;
@@ -149,10 +149,10 @@ fn newest_leader(frame: &Frame) -> Option<NodeId> {
 fn behind(moment: &Moment<'_>, value: Option<&str>) -> Vec<Vec<NodeId>> {
     let frame = &moment.shown;
     let running = || frame.nodes.iter().filter(|node| node.role().is_some());
-    let newest_node = match moment.run.setup().system {
-        SystemId::Redis => newest_leader(frame).and_then(|node| frame.node(node)),
+    let newest_node = match moment.run.setup().system_kind() {
+        SystemKind::Redis => newest_leader(frame).and_then(|node| frame.node(node)),
         // The others learn of a commit when they apply it.
-        SystemId::Consul | SystemId::Raft => running().max_by_key(|node| node.applied),
+        SystemKind::Consul | SystemKind::Raft => running().max_by_key(|node| node.applied),
         _ => running().max_by_key(|node| node.commit),
     };
     let newest = newest_node.map(|node| keys(node)).unwrap_or_default();

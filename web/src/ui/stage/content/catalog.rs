@@ -8,7 +8,7 @@ use glassraft_core::etcd_api::lock_name;
 use glassraft_core::kubernetes::{self, Head};
 use glassraft_core::narration::Subject;
 use glassraft_core::trace::{Frame, NodeFrame};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::texts;
 use crate::words::{self, beginning, ending};
@@ -79,7 +79,7 @@ type Held<'a> = Option<Cow<'a, [u8]>>;
 /// The shown keys, and what each node has of them. `room` is the width for a value.
 pub(super) fn keys(
     frame: &Frame,
-    system: SystemId,
+    system: SystemKind,
     layout: &Layout,
     room: f64,
     wanted: &WantedKeys,
@@ -138,7 +138,7 @@ pub(in crate::ui::stage) struct KeyValues {
 impl KeyValues {
     pub(in crate::ui::stage) fn of(
         frame: &Frame,
-        system: SystemId,
+        system: SystemKind,
         key: &[u8],
         max_chars: usize,
     ) -> Self {
@@ -292,12 +292,12 @@ fn texts(held: &[Held<'_>], max_chars: usize) -> Vec<Option<String>> {
     }
 }
 
-fn freshness(frame: &Frame, system: SystemId, held: &[Held<'_>]) -> Vec<Freshness> {
+fn freshness(frame: &Frame, system: SystemKind, held: &[Held<'_>]) -> Vec<Freshness> {
     let nodes = || frame.nodes.iter().zip(held);
     let running = || nodes().filter(|(node, _)| node.role().is_some());
     // An old primary of Redis loses its writes, however many it has, also once it knows the new epoch.
     let epoch = |node: &NodeFrame| {
-        if system == SystemId::Redis {
+        if system == SystemKind::Redis {
             (node.term, node.role() == Some(Role::Leader))
         } else {
             (0, false)

@@ -2,7 +2,7 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::trace::RaftStep;
-use glassraft_core::world::{Packet, RaftMessage, SystemId};
+use glassraft_core::world::{Packet, RaftMessage, SystemKind};
 use yew::prelude::*;
 
 use crate::texts::{self, list, phrase};
@@ -38,7 +38,7 @@ struct Card {
 }
 
 impl Card {
-    fn of(system: SystemId, message: &RaftMessage) -> Option<Self> {
+    fn of(system: SystemKind, message: &RaftMessage) -> Option<Self> {
         let Packet { from, to, .. } = message.packet;
         Some(Self {
             message: fields::of(system, message)?,
@@ -95,7 +95,7 @@ fn name_em(field: &Field) -> f64 {
 }
 
 /// The message that the node has received, and what it sends back. Without the first, what it sends of its own accord.
-fn cards(system: SystemId, step: &RaftStep) -> Vec<Card> {
+fn cards(system: SystemKind, step: &RaftStep) -> Vec<Card> {
     let card = |message| Card::of(system, message);
     let outgoing = || step.sent.iter().chain(&step.waiting);
     let received = step.received();

@@ -126,7 +126,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             others.any(|other| {
                 other.packet.from == loss.packet.from
                     && other.sent > loss.sent
-                    && !view.setup.system.is_heartbeat(&other.packet)
+                    && !view.setup.system_kind().is_heartbeat(&other.packet)
             })
         };
         moving(view, shows_all, |loss| {

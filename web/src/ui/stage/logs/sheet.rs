@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::{BrokenRules, NodeId};
 use glassraft_core::trace::{Frame, RaftStep};
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::browser::Size;
 use crate::model::Voice;
@@ -38,7 +38,7 @@ pub(super) struct Placed {
 
 pub(super) struct Sheet {
     pub(super) frame: Frame,
-    pub(super) system: SystemId,
+    pub(super) system: SystemKind,
     pub(super) voice: Voice,
     pub(super) broken_rules: BrokenRules,
     pub(super) step: Option<Rc<RaftStep>>,
@@ -101,7 +101,7 @@ impl Sheet {
         );
         let [before, after] = fitting_fields(
             frame,
-            view.setup.system,
+            view.setup.system_kind(),
             (&keys, &named.variables),
             &heights,
             right - left - needed,
@@ -131,7 +131,7 @@ impl Sheet {
                 .collect(),
             columns: planner.columns(room / log_font),
             frame: frame.clone(),
-            system: view.setup.system,
+            system: view.setup.system_kind(),
             voice: view.voice,
             broken_rules,
             step,
@@ -186,7 +186,7 @@ fn lane_width(heights: &Heights) -> f64 {
 /// The fields before the logs and after them: those that are always shown or that the text names, and then as many as fit into `room`.
 fn fitting_fields(
     frame: &Frame,
-    system: SystemId,
+    system: SystemKind,
     (keys, variables): (&WantedKeys, &[&str]),
     heights: &Heights,
     room: f64,

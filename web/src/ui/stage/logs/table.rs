@@ -3,7 +3,7 @@
 use glassraft_core::base::{BrokenRule, NodeId, Role};
 use glassraft_core::etcd_api::Key;
 use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
@@ -121,7 +121,7 @@ fn header(sheet: &Sheet) -> Html {
     let catalog = keys.clone().next().zip(keys.clone().next_back()).map(|(first, last)| {
         let name = match sheet.system {
             // Its catalog is a list of services.
-            SystemId::Consul => texts::logs_view::keys(),
+            SystemKind::Consul => texts::logs_view::keys(),
             _ => texts::logs_view::catalog(),
         };
         html! { <text x={px(f64::midpoint(first.left, last.left + last.width))} y={upper.clone()} dy="0.36em">{ name }</text> }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::{BrokenRules, NodeId};
 use glassraft_core::narration::recent_keys;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
@@ -139,7 +139,7 @@ fn Badge(props: &BadgeProps) -> Html {
     let (node, sheet) = (props.node, &props.sheet);
     let look = use_view(move |view| {
         let known = view.frame.node(node)?;
-        let has_role = view.setup.system != SystemId::Maelstrom || known.reports_role();
+        let has_role = view.setup.system_kind() != SystemKind::Maelstrom || known.reports_role();
         let state = DisplayState::of(known);
         Some((
             state,
@@ -148,7 +148,7 @@ fn Badge(props: &BadgeProps) -> Html {
             has_role,
         ))
     });
-    let (voice, system, _) = use_view(|view| (view.voice, view.setup.system, view.language));
+    let (voice, system, _) = use_view(|view| (view.voice, view.setup.system_kind(), view.language));
     let store = use_store();
     let (Some((state, (term, commit, applied), outdated, has_role)), Some(y)) =
         (look, sheet.y(Party::Node(node)))

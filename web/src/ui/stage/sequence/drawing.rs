@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use glassraft_core::base::Micros;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 
 use crate::model::Voice;
 use crate::session::{
@@ -61,7 +61,7 @@ pub(super) struct Excerpt {
     /// The values that the text beside the diagram names.
     pub(super) mentions: Vec<Mention>,
     pub(super) voice: Voice,
-    pub(super) system: SystemId,
+    pub(super) system: SystemKind,
 }
 
 struct Drafter<'a> {

@@ -2,7 +2,7 @@
 
 use glassraft_core::base::Role;
 use glassraft_core::trace::NodeState;
-use glassraft_core::world::SystemId;
+use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};
@@ -41,7 +41,7 @@ enum Sample {
 #[component]
 pub(super) fn Legend(props: &LayerProps) -> Html {
     let LayerProps { drawing, sheet } = props;
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let font = sheet.em * LETTERS;
     // The key of the values stands below the badges.
     let start = if sheet.has_values {
@@ -67,7 +67,7 @@ pub(super) fn Legend(props: &LayerProps) -> Html {
 }
 
 /// The entries, the most important first.
-fn entries(drawing: &Drawing, voice: Voice, system: SystemId) -> Vec<(Sample, String)> {
+fn entries(drawing: &Drawing, voice: Voice, system: SystemKind) -> Vec<(Sample, String)> {
     let mut entries = Vec::new();
     if drawing.left_out > 0 {
         entries.push((Sample::None, sequence::left_out(drawing.left_out).text()));

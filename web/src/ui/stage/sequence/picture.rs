@@ -197,7 +197,7 @@ fn excerpt(
         is_waiting: camera.waiting.is_some(),
         mentions,
         voice: view.voice,
-        system: view.setup.system,
+        system: view.setup.system_kind(),
     }
 }
 

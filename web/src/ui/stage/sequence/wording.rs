@@ -2,7 +2,7 @@
 
 use glassraft_core::base::Role;
 use glassraft_core::narration::Subject;
-use glassraft_core::world::{MessageKind, Packet, SystemId};
+use glassraft_core::world::{MessageKind, Packet, SystemKind};
 
 use crate::model::{DisplayState, Voice};
 use crate::session::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
@@ -127,7 +127,7 @@ pub(super) fn class(remark: &Remark) -> &'static str {
 }
 
 /// The texts that a label can have, the longest first.
-pub(super) fn label(voice: Voice, system: SystemId, remark: &Remark) -> Vec<String> {
+pub(super) fn label(voice: Voice, system: SystemKind, remark: &Remark) -> Vec<String> {
     let word = match remark {
         Remark::TimesOut => sequence::times_out(),
         Remark::LosesQuorum => sequence::loses_quorum(),
@@ -178,7 +178,12 @@ pub(super) fn label(voice: Voice, system: SystemId, remark: &Remark) -> Vec<Stri
 }
 
 /// The texts of a label that include a value of its note, down to the value alone.
-pub(super) fn naming(voice: Voice, system: SystemId, remark: &Remark, value: &str) -> Vec<String> {
+pub(super) fn naming(
+    voice: Voice,
+    system: SystemKind,
+    remark: &Remark,
+    value: &str,
+) -> Vec<String> {
     let alone = shown(value.as_bytes());
     let mut texts = label(voice, system, remark);
     texts.retain(|text| text.contains(&alone) && *text != alone);
@@ -186,7 +191,7 @@ pub(super) fn naming(voice: Voice, system: SystemId, remark: &Remark, value: &st
     texts
 }
 
-fn leads(voice: Voice, system: SystemId, of: u64) -> Vec<String> {
+fn leads(voice: Voice, system: SystemKind, of: u64) -> Vec<String> {
     let leader = DisplayState::Up(Role::Leader);
     let role = words::stage::role(voice, system, leader);
     let term = words::stage::term(voice, system, of);

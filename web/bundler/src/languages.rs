@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
-use glassraft_languages::{ENGLISH, Language};
+use glassraft_languages::{ENGLISH, Language, lesson_on_disk};
 
 use crate::files::rename_by_content;
 
@@ -31,7 +31,8 @@ fn attributes(language: &Language, base: &str, folder: &Path) -> Result<String> 
     }
     if tag != ENGLISH {
         let file = format!("texts-{tag}.json");
-        fs::write(folder.join(&file), serde_json::to_string(language)?)?;
+        let short = language.clone().with_places(lesson_on_disk);
+        fs::write(folder.join(&file), serde_json::to_string(&short)?)?;
         let hashed = rename_by_content(folder, &file)?;
         all += &format!(r#" data-texts="{base}{hashed}""#);
     }

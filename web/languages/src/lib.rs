@@ -5,6 +5,7 @@
 //! and the page shows the English one.
 
 mod fluent;
+mod places;
 mod po;
 
 use std::collections::BTreeMap;
@@ -33,6 +34,12 @@ pub struct Language {
 #[must_use]
 pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../texts")
+}
+
+/// The English lesson or task that a PO file translates, as it is on disk.
+#[must_use]
+pub fn lesson_on_disk(path: &str) -> Option<String> {
+    read(&folder().join(format!("../../docs/{path}.md"))).ok()
 }
 
 /// All languages, in the order of their tags.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use glassraft_core::scene::Translation;
 
-use crate::model::Item;
+use crate::model::{Item, Topic};
 
 use super::language::po_file;
 use super::list::list;
@@ -21,6 +21,17 @@ pub(crate) fn title(item: Item) -> String {
     let written = item.english_title();
     let translated = texts_of(item).and_then(|texts| texts.get(&written));
     translated.cloned().unwrap_or(written)
+}
+
+/// The English lesson or task whose translations have this path.
+pub(crate) fn source(path: &str) -> Option<String> {
+    let topics = Topic::PATH.into_iter().chain(Topic::ASIDE);
+    let mut items = topics.flat_map(Topic::items);
+    let text = match items.find(|item| item.path_in_docs() == path)? {
+        Item::Lesson(lesson) => lesson.source,
+        Item::Task(task) => task.source,
+    };
+    Some(text.to_owned())
 }
 
 fn texts_of(item: Item) -> Option<&'static BTreeMap<String, String>> {

@@ -138,6 +138,22 @@ fn each_stale_text_is_listed() {
     );
 }
 
+#[test]
+fn the_page_restores_the_english_texts_that_a_download_leaves_out() {
+    for whole in languages().into_iter().filter(|it| it.tag != ENGLISH) {
+        let short = whole
+            .clone()
+            .with_places(glassraft_languages::lesson_on_disk);
+        let mut keys = short.po_files["scenes/an-election"].keys();
+        assert!(keys.all(|key| key.starts_with('@')), "{}", whole.tag);
+        assert!(
+            short.without_places(lessons::source) == whole,
+            "{}",
+            whole.tag
+        );
+    }
+}
+
 /// A message with a mistake, such as an argument that does not exist, would appear in English.
 #[test]
 fn no_message_has_a_mistake() {

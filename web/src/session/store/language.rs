@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use glassraft_languages::Language;
+
 use crate::browser;
 use crate::model::Notice;
 use crate::texts;
@@ -14,7 +16,10 @@ pub(crate) async fn load_language(tag: &str) -> Option<&'static str> {
         Some(loaded) => Some(loaded),
         None => {
             let file = browser::language_file(tag).await?;
-            Some(texts::add_language(serde_json::from_str(&file).ok()?))
+            let short: Language = serde_json::from_str(&file).ok()?;
+            Some(texts::add_language(
+                short.without_places(texts::lessons::source),
+            ))
         }
     }
 }

@@ -39,6 +39,12 @@ const CLIENTS: &str = "clients 2 keys 4 reads 0% think 200ms..400ms";
 /// After this, the diagram is full, and shows only what these clients do.
 const SETTLE: &str = "run 5s";
 
+/// The button that plays and pauses.
+const PLAY: &str = "[data-testid=\"play\"]";
+
+/// The slider that sets the speed.
+const SPEED: &str = "document.querySelector('[data-testid=\"speed\"]')";
+
 pub(super) fn measure(tools: &Tools) -> Result<()> {
     for picture in ["logs", "sequence"] {
         let mut short = None;
@@ -48,14 +54,7 @@ pub(super) fn measure(tools: &Tools) -> Result<()> {
             let session = &browser.session;
             session.go(&browser.url(&format!("#nodes=9&seed=7&picture={picture}")))?;
             session.wait_for("a leader", LEADER_LIMIT, HAS_LEADER)?;
-            for line in lines.iter().chain(&[CLIENTS, SETTLE]) {
-                command(session, line)?;
-            }
-            let play = "[data-testid=\"play\"]";
-            if session.eval(&format!("document.querySelector('{play}').dataset.playing"))? != "true"
-            {
-                session.click(play)?;
-            }
+            prepare(session, lines)?;
             let cost = next_frames(session)?;
             match short {
                 Some(short) => println!("  {:>6.2} times the cost of the short run", cost / short),
@@ -63,6 +62,26 @@ pub(super) fn measure(tools: &Tools) -> Result<()> {
             }
         }
     }
+    Ok(())
+}
+
+/// Runs the lines, and leaves the page playing at its usual speed. Commands play at the chosen speed, so they run at
+/// full speed here. The run is paused meanwhile, or else it would race on between them.
+fn prepare(session: &Session, lines: &[&str]) -> Result<()> {
+    let usual = session.eval(&format!("{SPEED}.value"))?;
+    session.click(PLAY)?;
+    session.click("[data-testid=\"time-menu\"]")?;
+    session.click("[data-testid=\"full-speed\"]")?;
+    for line in lines.iter().chain(&[CLIENTS, SETTLE]) {
+        command(session, line)?;
+    }
+    let moved = "new Event('input', { bubbles: true })";
+    session.eval(&format!(
+        "({SPEED}.value = {usual}, {SPEED}.dispatchEvent({moved}))"
+    ))?;
+    session.click(PLAY)?;
+    let plays = format!("document.querySelector('{PLAY}').dataset.playing === 'true'");
+    session.wait_for("the run to play", COMMAND_LIMIT, &plays)?;
     Ok(())
 }
 

@@ -4,7 +4,7 @@ use glassraft_run::Frame;
 use glassraft_world::SystemId;
 
 use crate::narration::Situation;
-use crate::scene::{Picture, Scene, SceneError};
+use crate::scene::{Scene, SceneError};
 use crate::task::Task;
 
 impl Situation {
@@ -12,14 +12,6 @@ impl Situation {
     #[must_use]
     pub fn of(frame: &Frame, system: SystemId) -> Self {
         Self::of_system(frame, system.into())
-    }
-}
-
-impl Picture {
-    /// The same as [`Self::can_show`], for a [`SystemId`].
-    #[must_use]
-    pub fn suits(self, system: SystemId) -> bool {
-        self.can_show(system.into())
     }
 }
 

@@ -129,7 +129,7 @@ impl Default for DiskSetup {
 
 /// The initial setup of a run, without its seed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "SavedSetup", into = "SavedSetup")]
+#[serde(default, from = "SavedSetup", into = "SavedSetup")]
 pub struct Setup {
     /// The system that runs on the nodes, as far as a [`SystemId`] can say. Prefer [`Self::system_kind`], which also
     /// tells the paper's Raft from etcd.

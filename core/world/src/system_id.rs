@@ -42,12 +42,6 @@ impl SystemId {
         SystemKind::from(self).max_nodes()
     }
 
-    /// Whether its nodes run the raft crate.
-    #[must_use]
-    pub fn has_raft_log(self) -> bool {
-        SystemKind::from(self).has_raft_log()
-    }
-
     /// The system that this name and these rules stand for together. It undoes [`SystemKind::id_with`].
     #[doc(hidden)]
     #[must_use]

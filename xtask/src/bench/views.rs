@@ -8,7 +8,7 @@ use crate::screenshots::HAS_LEADER;
 use crate::setup::Tools;
 use crate::ui::say;
 use anyhow::{Result, ensure};
-use glassraft_webdriver::{Browser, Session};
+use glassraft_webdriver::{Browser, Session, VIEWS};
 use std::time::Duration;
 
 /// The longest wait for a command. Writing 10 000 entries takes the longest.
@@ -52,6 +52,7 @@ pub(super) fn measure(tools: &Tools) -> Result<()> {
             say(format_args!("picture={picture} with nine nodes, {name}"));
             let browser = Browser::open_traced(tools.programs()?, &page::dist())?;
             let session = &browser.session;
+            session.set_size(VIEWS[0])?;
             session.go(&browser.url(&format!("#nodes=9&seed=7&picture={picture}")))?;
             session.wait_for("a leader", LEADER_LIMIT, HAS_LEADER)?;
             prepare(session, lines)?;

@@ -46,9 +46,11 @@ const PLAY: &str = "[data-testid=\"play\"]";
 const SPEED: &str = "document.querySelector('[data-testid=\"speed\"]')";
 
 pub(super) fn measure(tools: &Tools) -> Result<()> {
-    for picture in ["logs", "sequence"] {
+    // The Cluster view shows what the machine can do.
+    let all = &RUNS[..];
+    for (picture, runs) in [("cluster", &RUNS[..1]), ("logs", all), ("sequence", all)] {
         let mut short = None;
-        for (name, lines) in RUNS {
+        for (name, lines) in runs {
             say(format_args!("picture={picture} with nine nodes, {name}"));
             let browser = Browser::open_traced(tools.programs()?, &page::dist())?;
             let session = &browser.session;

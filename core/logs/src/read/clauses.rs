@@ -279,6 +279,14 @@ impl<'a> Parser<'a> {
     }
 }
 
+/// Whether a name can only be a node's, such as `S1`, `b` or `Server 2`.
+pub(super) fn is_plain_name(name: &Token) -> bool {
+    name.text.chars().count() == 1
+        || name
+            .text
+            .contains(|it: char| it == ' ' || it.is_ascii_digit())
+}
+
 /// Whether a word stands for a cell: `empty`, `unknown`, or a term as in `T2`.
 pub(super) fn is_cell(token: &Token) -> bool {
     let digits = token.text.strip_prefix(['t', 'T']).unwrap_or_default();

@@ -144,8 +144,16 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
             .collect::<Vec<_>>()
     };
     let count = |part: &[Token]| part.iter().filter(|it| it.is_number()).count();
+    let numbers = || body.iter().filter(|it| it.is_number());
+    let are_digits = numbers().all(|it| it.text.len() == 1);
     if body.iter().any(|it| it.is_sign("[(")) {
-        return strips(bracketed(body));
+        let parts = bracketed(body);
+        if are_digits && parts.iter().any(|part| part[0].is_number()) {
+            remarks.push(read_as_logs(parts.len()));
+        } else if !are_digits && parts.len() == 1 && count(body) > 1 {
+            remarks.push(read_as_one_log());
+        }
+        return strips(parts);
     }
     // `1 1 2 / 1 1 / 1`
     for signs in once(";|/").chain(has_spaced_lists(body).then_some(",\t")) {
@@ -161,10 +169,22 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         .chunk_by(|_, next| !next.is_apart && !next.is_sign("\t"))
         .collect();
     if words.len() > 1 && words.iter().any(|word| count(word) > 1) {
-        return strips(words);
+        // In `1 1 2,1 1,1`, it is the commas that separate the logs, because the terms would otherwise fall.
+        let rises = |part: &&[Token]| {
+            let terms = part.iter().filter(|it| it.is_number());
+            terms.map(Token::value).is_sorted()
+        };
+        let between_commas: Vec<_> = body.split(|it| it.is_sign(",")).collect();
+        let is_ambiguous =
+            are_digits && between_commas.len() > 1 && between_commas.iter().all(rises);
+        let logs = strips(if is_ambiguous && !words.iter().all(rises) {
+            between_commas
+        } else {
+            words
+        });
+        remarks.extend(is_ambiguous.then(|| read_as_logs(logs.len())));
+        return logs;
     }
-    let numbers = || body.iter().filter(|it| it.is_number());
-    let are_digits = numbers().all(|it| it.text.len() == 1);
     let is_plain = count(body) > 1
         && !body
             .iter()
@@ -175,9 +195,7 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
     if is_plain
         && (has_ten || are_digits && body[1..body.len() - 1].iter().any(|it| it.is_sign(",|.-")))
     {
-        remarks.push(wording!(
-            "The line was read as the log of a single node. For several nodes, write each log in brackets, as in [9,10] [9]."
-        ));
+        remarks.push(read_as_one_log());
         return vec![Strip::new(clause, body)];
     }
     // `11-3` has a gap, and is not three logs.
@@ -198,6 +216,19 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         );
     }
     strips(bracketed(body))
+}
+
+fn read_as_one_log() -> Wording {
+    wording!(
+        "The line was read as the log of a single node. For several nodes, write each log in brackets, as in [9,10] [9]."
+    )
+}
+
+fn read_as_logs(count: usize) -> Wording {
+    wording!(
+        "The text was read as the logs of {count} nodes. To be sure, write each log in brackets, as in [1,1,2] [1,1].",
+        count = count
+    )
 }
 
 pub(super) fn read_as_two_entries(number: &Token) -> Wording {
@@ -224,8 +255,52 @@ pub(super) fn number_rows<'a>(rows: impl Iterator<Item = &'a mut Clause>) {
     }
 }
 
+/// Makes a number in brackets before each log its label, as in `[1] 1 1 2`, if these numbers count up from 0 or 1.
+pub(super) fn take_bracketed_labels(rows: &mut [Clause]) {
+    let label = |row: &Clause| match &row.body[..] {
+        [open, number, close, ..]
+            if open.is_sign("[")
+                && number.is_number()
+                && close.is_sign("]")
+                && row.names.is_empty() =>
+        {
+            Some(number.value())
+        }
+        _ => None,
+    };
+    // The first row may hold the indexes.
+    let head = usize::from(rows.first().is_some_and(|row| label(row).is_none()));
+    let logs = &mut rows[head..];
+    let numbers: Vec<u64> = logs
+        .iter()
+        .map(label)
+        .collect::<Option<_>>()
+        .unwrap_or_default();
+    // A list that follows a comma is the next log, as in `[1],[2]`.
+    let has_log = |row: &Clause| {
+        let rest = &row.body[3..];
+        rest.iter().any(Token::is_number) && !follows_comma(&row.body)
+    };
+    if numbers.len() > 1 && numbers[0] <= 1 && counts_up(&numbers) && logs.iter().any(has_log) {
+        for row in logs {
+            row.names
+                .extend(row.body.drain(..3).filter(Token::is_number));
+            row.has_colon = true;
+        }
+    }
+}
+
+/// Whether one list in brackets follows another after a comma.
+fn follows_comma(body: &[Token]) -> bool {
+    body.windows(3)
+        .any(|it| it[0].is_sign("])") && it[1].is_sign(",;") && it[2].is_sign("[("))
+}
+
 /// The logs of a table with a row for each node.
-pub(super) fn of_rows(rows: &[Clause]) -> Result<Vec<Strip>, TableError> {
+pub(super) fn of_rows(
+    rows: &[Clause],
+    remarks: &mut Vec<Wording>,
+) -> Result<Vec<Strip>, TableError> {
     let mut strips = Vec::new();
     for clause in rows {
         let parts = bracketed(&clause.body);
@@ -233,8 +308,12 @@ pub(super) fn of_rows(rows: &[Clause]) -> Result<Vec<Strip>, TableError> {
             .iter()
             .filter(|part| part.iter().filter(|it| it.is_number()).count() > 1)
             .collect();
+        // Brackets around single terms may also be the boxes of one log, as in `[1][1][2]`.
+        let are_logs = follows_comma(&clause.body)
+            || lists.len() > 1
+            || !lists.is_empty() && parts.iter().all(|part| part[0].is_sign("[("));
         match lists[..] {
-            [_, _, ..] if clause.names.is_empty() => {
+            _ if are_logs && clause.names.is_empty() && parts.len() > 1 => {
                 strips.extend(parts.iter().map(|part| Strip::new(clause, part)));
             }
             [_, second, ..] => {
@@ -243,6 +322,9 @@ pub(super) fn of_rows(rows: &[Clause]) -> Result<Vec<Strip>, TableError> {
             }
             _ => strips.push(Strip::of_row(clause)),
         }
+    }
+    if strips.len() > rows.len() {
+        remarks.push(read_as_logs(strips.len()));
     }
     // Empty columns may precede the table, and tabs after a label only align it.
     let indent = |strip: &Strip| {

@@ -13,7 +13,7 @@ use std::str::FromStr;
 
 use glassraft_base::{Wording, shorten, wording};
 
-use self::clauses::{Clause, is_cell, not_understood};
+use self::clauses::{Clause, is_cell, is_plain_name, not_understood};
 use self::layout::Strip;
 use self::settings::{Draft, key, number_in};
 use self::tokens::{Kind, Token};
@@ -23,6 +23,10 @@ use crate::table::{MAX_ROWS, Table, node, too_many_rows};
 
 /// The longest text, in bytes. The largest table needs a tenth of it, even in Markdown.
 const MAX_TEXT: usize = 20_000;
+
+/// Words that label a row or a column whose numbers are not terms.
+const SUMMARIES: &str =
+    "total totals subtotal sum count average mean length len size majority copies";
 
 /// A table, and how its text was understood.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,7 +92,7 @@ impl Table {
                 (layout::of_line(&bare, &mut remarks), None)
             }
             _ => {
-                let mut all = layout::of_rows(&rows)?;
+                let mut all = layout::of_rows(&rows, &mut remarks)?;
                 let first = terms::take_indexes(&mut all, &mut remarks)?;
                 (all, first)
             }
@@ -119,14 +123,6 @@ impl Table {
     }
 }
 
-/// Whether a name can only be a node's, such as `S1`, `b` or `Server 2`.
-fn is_plain_name(name: &Token) -> bool {
-    name.text.chars().count() == 1
-        || name
-            .text
-            .contains(|it: char| it == ' ' || it.is_ascii_digit())
-}
-
 fn rows_and_settings(
     text: &str,
     remarks: &mut Vec<Wording>,
@@ -147,6 +143,14 @@ fn rows_and_settings(
                     || it.kind == Kind::Word && is_plain_name(it)
                     || it.is_word("term commit commitindex currentterm committed leader")
             });
+        let is_title = is_caption || is_heading && !line.iter().any(Token::is_separator);
+        if let Some(summary) = line.iter().find(|it| it.is_word(SUMMARIES) && !is_title) {
+            let problem = wording!(
+                "A table holds only the terms of entries. Leave out “{text}” and its numbers.",
+                text = summary.text.as_str()
+            );
+            return Err(TableError::at(summary.place, problem));
+        }
         if lines.len() > 1 && (is_caption || is_heading && at + 1 < lines.len()) {
             has_node_column = line
                 .windows(2)
@@ -197,6 +201,7 @@ fn rows_and_settings(
             }
         }
     }
+    layout::take_bracketed_labels(&mut rows);
     if has_node_column {
         layout::number_rows(
             rows.iter_mut()

@@ -2,6 +2,7 @@
 
 use glassraft_base::{Wording, wording};
 
+use super::clauses::is_plain_name;
 use super::layout::{Strip, read_as_two_entries};
 use super::tokens::{Token, counts_up};
 use crate::error::{Place, TableError};
@@ -77,10 +78,18 @@ pub(super) fn take_indexes(
                 || rows[0].clause.facts.len() == 1
                 || has_empty_corner(head, rows));
     if !is_marked {
-        if head.is_labelled() || indexes.len() < 2 || !counts_up(&indexes) || rows.is_empty() {
+        let is_named = head.is_labelled() && !has_odd_label(head, rows);
+        if is_named || indexes.len() < 2 || !counts_up(&indexes) || rows.is_empty() {
             return Ok(None);
         }
-        if !head.is_list || !resembles_indexes(&indexes, rows) {
+        // Below a word in the corner, the labels begin with the first node.
+        let is_first = |name: &Token| name.text.ends_with(['1', 'a', 'A']) && is_plain_name(name);
+        let fits = |row: &Strip| row.cells.len() <= indexes.len();
+        let heads_all = head.is_labelled()
+            && rows[0].clause.names.iter().any(is_first)
+            && rows.iter().all(fits)
+            && !head.clause.names.iter().any(is_plain_name);
+        if !head.is_list || !heads_all && !resembles_indexes(&indexes, rows) {
             remarks.push(wording!(
                 "The first row was read as a log. If it holds the indexes, begin it with “index”."
             ));
@@ -116,6 +125,18 @@ pub(super) fn take_indexes(
         .iter()
         .try_for_each(|strip| check_alignment(&removed, strip))?;
     Ok(Some(indexes[0].max(1)))
+}
+
+/// Whether the label of the first row may be a word in the corner, because it is not clearly that of a node.
+fn has_odd_label(head: &Strip, rows: &[Strip]) -> bool {
+    let is_numbered = |strip: &Strip| {
+        let mut names = strip.clause.names.iter();
+        names.any(|name| name.text.contains(|it: char| it.is_ascii_digit()))
+    };
+    head.clause.facts.is_empty()
+        && rows.iter().all(Strip::is_labelled)
+        && (!head.clause.names.iter().any(is_plain_name)
+            || !is_numbered(head) && rows.iter().all(is_numbered))
 }
 
 /// Whether the first row begins with an empty cell that the next row fills.
@@ -212,7 +233,13 @@ pub(super) fn logs(
             let is_one_term = strip.is_list
                 || highest.is_some_and(|it| it > 9 && cell.text.len() <= it.to_string().len())
                 || has_own_lines && has_ten && are_all_short;
-            if !strip.is_list && cell.text.len() == 2 && (is_one_term || highest.is_some()) {
+            // So is each number of `[112] [11]`, which may have been meant as two logs.
+            let is_doubtful = if strip.is_list {
+                cell.text.len() > 1 && strips.iter().all(|it| it.cells.len() < 2)
+            } else {
+                cell.text.len() == 2 && (is_one_term || highest.is_some())
+            };
+            if is_doubtful {
                 remarks.push(if is_one_term {
                     wording!(
                         "{number} was read as a single entry of that term.",

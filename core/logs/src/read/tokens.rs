@@ -133,10 +133,30 @@ pub(super) fn unclosed_bracket(line: &[Token]) -> Option<&Token> {
     Some(&line[last]).filter(|bracket| bracket.is_sign("[") && has_terms)
 }
 
+/// A single list of strings, such as `["112","11",""]`, holds a log in each. Its brackets are blanked and its commas
+/// become semicolons, so that every character keeps its place.
+fn without_list_of_strings(text: &str) -> String {
+    let is_quote = |it: char| matches!(it, '"' | '\'' | '‘'..='„');
+    let [before, list, after] = text.split(['[', ']']).collect::<Vec<_>>()[..] else {
+        return text.to_owned();
+    };
+    let parts: Vec<&str> = list.split(is_quote).collect();
+    let is_between = |part: &&str| matches!(part.trim(), "" | ",");
+    if parts.len() < 5 || !parts.iter().step_by(2).all(is_between) {
+        return text.to_owned();
+    }
+    let plain = parts.iter().enumerate().map(|(at, part)| match *part {
+        _ if at % 2 == 0 => part.replace(',', ";") + " ",
+        "" => "-".to_owned(),
+        _ => format!("{part} "),
+    });
+    format!("{before} {}{after}", plain.collect::<String>())
+}
+
 /// The lines that say something.
 pub(super) fn lines(text: &str) -> Vec<Vec<Token>> {
     let mut lines: Vec<Vec<Token>> = Vec::new();
-    let unified = text.replace("\r\n", "\n");
+    let unified = without_list_of_strings(text).replace("\r\n", "\n");
     for (number, written) in unified.split(['\n', '\r', '\u{2028}']).enumerate() {
         let start = written.trim_start_matches(['\u{feff}', ' ', '\t']);
         let is_fence = (start.starts_with("```") || start.starts_with("~~~"))

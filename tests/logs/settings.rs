@@ -143,3 +143,30 @@ fn beside_an_unknown_log_only_a_commit_decides_a_fate() {
         ]
     );
 }
+
+/// Only a violated property is a no. Here n1 has won term 2, and lacks the entry that it has sent to n2.
+#[test]
+fn an_exhausted_search_is_no_proof() {
+    for (text, arises_unsynced) in [
+        ("1 12 1; n2 n3 voted for n1; n1 is down", true),
+        ("1 11 11; term 2; n2 n3 voted for n1", false),
+    ] {
+        let answers = Answers::of(&table(text));
+        let open = Possibility::Undecided {
+            is_out_of_budget: false,
+        };
+        assert_eq!(*answers.possible(), open, "{text}");
+        assert_eq!(
+            answers.beyond_figure_2().is_some(),
+            arises_unsynced,
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn an_example_elects_a_node_that_is_up_if_one_will_do() {
+    let answers = Answers::of(&table("12 12 1; n1 is down"));
+    let example = answers.survival().unwrap().example_of_survival(cell(1, 2));
+    assert_eq!(example.unwrap().rounds()[0].leader().number(), 2);
+}

@@ -82,10 +82,21 @@ pub fn current_table(system: SystemKind, frame: &Frame) -> Result<Table, Wording
             .map(|(at, (node, row))| with_differences(row, node, defaults.get(at), first_index));
         let next: Vec<Row> = named.collect();
         if next == rows {
-            return Ok(table);
+            return with_fixed_members(table, frame);
         }
         rows = next;
     }
+}
+
+/// Refuses a table that would be called impossible, if that may be only because its majorities were once smaller.
+fn with_fixed_members(table: Table, frame: &Frame) -> Result<Table, Wording> {
+    let mut entries = frame.nodes.iter().flat_map(|node| node.log.iter());
+    if entries.any(LogEntry::is_conf_change) && table.to_start().is_err() {
+        return Err(wording!(
+            "The members of this cluster have changed, so its state does not fit a table, whose members are fixed."
+        ));
+    }
+    Ok(table)
 }
 
 /// A row that also names each setting in which a node differs from its start. Without a start, it names them all.

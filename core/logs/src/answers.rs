@@ -108,6 +108,7 @@ impl Candidate {
 pub struct Answers {
     possible: Possibility,
     assumptions: Vec<Wording>,
+    arises_unsynced: bool,
     candidates: Vec<Candidate>,
     survival: Option<Survival>,
 }
@@ -122,25 +123,27 @@ impl Answers {
     /// Answers with a chosen limit on the search for a history. The other answers need no search.
     #[must_use]
     pub fn with_effort(table: &Table, effort: Effort) -> Self {
-        let refused = |possible, assumptions| Self {
-            possible,
-            assumptions,
-            candidates: Vec::new(),
-            survival: None,
-        };
         let state = match consistency::resolve(table) {
             Ok(state) => state,
-            Err(violation) => return refused(Possibility::No(violation), Vec::new()),
+            Err(violation) => {
+                return Self {
+                    possible: Possibility::No(violation),
+                    assumptions: Vec::new(),
+                    arises_unsynced: false,
+                    candidates: Vec::new(),
+                    survival: None,
+                };
+            }
         };
         let possible = history::find(&state, effort);
         let history = match &possible {
             Possibility::Yes(history) => Some(history),
-            Possibility::Undecided { .. } => None,
-            Possibility::No(_) => return refused(possible, assumptions(&state)),
+            _ => None,
         };
         let filled = history::completion(&state, history).ok();
         Self {
             assumptions: assumptions(&state),
+            arises_unsynced: history.is_none() && history::arises_unsynced(&state, effort),
             candidates: (0..state.size())
                 .map(|row| Candidate::of(&state, row, filled.as_deref()))
                 .collect(),
@@ -159,6 +162,14 @@ impl Answers {
     #[must_use]
     pub fn assumptions(&self) -> &[Wording] {
         &self.assumptions
+    }
+
+    /// How real nodes can reach a table for which no history by the rules of Figure 2 was found, if that is known.
+    #[must_use]
+    pub fn beyond_figure_2(&self) -> Option<Wording> {
+        self.arises_unsynced.then(|| wording!(
+            "These logs can arise if a leader sends entries while it is still writing them, and crashes before they reach its disk. Figure 2 leaves this out, but it is safe, and real systems do it (§10.2.1 of Ongaro's dissertation)."
+        ))
     }
 
     /// One for each node, or none if the table is impossible.

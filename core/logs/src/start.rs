@@ -76,10 +76,9 @@ impl Table {
     /// no history is found may start.
     pub fn to_start(&self) -> Result<Vec<NodeStart>, TableError> {
         let state = consistency::resolve(self)?;
-        // Without settings or unknown logs, a history would neither refuse nor fill in anything.
+        // Without settings or unknown logs, a history would not fill in anything.
         let is_plain = !self.has_settings() && state.complete().is_some();
         let history = match (!is_plain).then(|| history::find(&state, Effort::Quick)) {
-            Some(Possibility::No(violation)) => return Err(violation.into()),
             Some(Possibility::Yes(history)) => Some(history),
             _ => None,
         };

@@ -95,14 +95,15 @@ impl Survival {
         self.example(cell, true)
     }
 
-    /// A possible leader that has the entry, or lacks it.
+    /// A possible leader that has the entry, or lacks it. One that is up makes the plainer story.
     fn leader(&self, cell: Cell, term: u64, has_it: bool) -> Option<usize> {
         let (_, logs) = self.start.as_ref()?;
         let holds = |row: usize| logs[row].get(length(cell.index - 1)) == Some(&term);
         self.leaders
             .iter()
             .copied()
-            .find(|&row| holds(row) == has_it)
+            .filter(|&row| holds(row) == has_it)
+            .min_by_key(|&row| self.table.rows[row].is_down)
     }
 
     fn example(&self, cell: Cell, survives: bool) -> Option<Example> {

@@ -3,16 +3,14 @@
 //! A node ignores a leader once it has seen a later term, so every run can be reordered into one round for each term.
 //! The [`search`] for such rounds widens in tiers: only the terms that the table shows; leaders in the gaps between
 //! them, which append nothing; such leaders after the highest term; and one entry that has vanished from all logs. If
-//! it fails, a longer history might still exist, unless the table leaves no term for one.
+//! it fails, the answer stays open: only [`consistency`] says no, because it can name the reason.
 
 mod search;
 mod tree;
 
 use std::collections::BTreeSet;
 
-use glassraft_base::wording;
-
-use self::search::{Election, Event, Search};
+use self::search::{Election, Event, Search, Writes};
 use self::tree::{Set, Tree, members};
 use crate::consistency;
 use crate::example::{Example, Move, Round};
@@ -20,7 +18,7 @@ use crate::rank::{before, rank, shared};
 use crate::row::Row;
 use crate::state::State;
 use crate::table::{MAX_ENTRIES, MAX_TERM, Table, length};
-use crate::violation::{Property, Violation};
+use crate::violation::Violation;
 
 /// The most terms that are tried between two that the table shows, and after the highest.
 const MAX_GAP: usize = 4;
@@ -129,33 +127,16 @@ struct Finder<'a> {
     budget: usize,
 }
 
-/// Searches a history for a state that [`consistency`] has accepted.
+/// Searches a history for a state that [`consistency`] has accepted. The answer is never a no.
 pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
     let hidden = state.table.hidden_entries();
-    let mut ends: Vec<&[u64]> = state.logs.iter().flatten().map(Vec::as_slice).collect();
-    ends.extend(state.committed().map(|(_, prefix)| prefix));
-    ends.push(&hidden);
-    let led = state
-        .rows()
-        .filter(|(_, row)| row.leads)
-        .map(|(at, _)| state.terms[at]);
-    let shown: BTreeSet<u64> = ends.iter().copied().flatten().copied().chain(led).collect();
-    let Some(tree) = Tree::new(&ends) else {
+    let mut finder = Finder::new(state, &hidden);
+    let Some(tree) = Tree::new(&finder.ends) else {
         return Possibility::Undecided {
             is_out_of_budget: false,
         };
     };
-    let last = if state.is_dated {
-        state.highest
-    } else {
-        u64::MAX
-    };
-    let gap_after = |&term: &u64| {
-        (term + 1..=last)
-            .take_while(|it| !shown.contains(it))
-            .take(MAX_GAP)
-    };
-    let gaps: Vec<u64> = [0].iter().chain(&shown).flat_map(gap_after).collect();
+    let gaps = finder.gaps();
     let inner = &gaps[..gaps.partition_point(|&term| term <= state.highest)];
     let vanished: Vec<Vec<u64>> = (gaps.iter())
         .flat_map(|&term| members(tree.older_than(term)).map(move |log| (log, term)))
@@ -183,16 +164,14 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
         with_entry(&SPARE_LEADERS[..1]),
         with_entry(&SPARE_LEADERS[2..3]),
     ];
-    let mut finder = Finder {
-        state,
-        shown,
-        ends,
-        budget: 0,
-    };
     let mut is_out_of_budget = false;
     for tier in tiers {
         finder.budget = effort.budget();
-        if let Some(history) = tier.into_iter().find_map(|it| finder.attempt(it)) {
+        let told = tier.into_iter().find_map(|it| {
+            let (logs, elections) = finder.attempt(it, Writes::SyncedFirst)?;
+            finder.tell(&logs, &elections)
+        });
+        if let Some(history) = told {
             // A commit index or a nextIndex may not fit the log that the history gives to an unknown row.
             return match completion(state, Some(&history)) {
                 Ok(_) => Possibility::Yes(history),
@@ -201,18 +180,58 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
         }
         is_out_of_budget |= finder.budget == 0;
     }
-    if is_out_of_budget || !gaps.is_empty() || state.complete().is_none() {
-        return Possibility::Undecided { is_out_of_budget };
-    }
-    let reason = wording!(
-        "All orders of elections up to term {highest} were tried, and none ends with these logs and settings.",
-        highest = state.highest
-    );
-    Possibility::No(Violation::new(Property::ElectionRestriction, reason))
+    Possibility::Undecided { is_out_of_budget }
 }
 
-impl Finder<'_> {
-    fn attempt(&mut self, tier: Tier<'_>) -> Option<History> {
+/// Whether a history exists if a leader may lose entries that it has already sent.
+pub(crate) fn arises_unsynced(state: &State<'_>, effort: Effort) -> bool {
+    let hidden = state.table.hidden_entries();
+    let mut finder = Finder::new(state, &hidden);
+    finder.budget = effort.budget();
+    let tier = Tier {
+        gaps: &finder.gaps(),
+        spare_leaders: &SPARE_LEADERS,
+        vanished: None,
+    };
+    state.complete().is_some() && finder.attempt(tier, Writes::SentFirst).is_some()
+}
+
+impl<'a> Finder<'a> {
+    fn new(state: &'a State<'a>, hidden: &'a [u64]) -> Self {
+        let mut ends: Vec<&[u64]> = state.logs.iter().flatten().map(Vec::as_slice).collect();
+        ends.extend(state.committed().map(|(_, prefix)| prefix));
+        ends.push(hidden);
+        let led = state
+            .rows()
+            .filter(|(_, row)| row.leads)
+            .map(|(at, _)| state.terms[at]);
+        Self {
+            state,
+            shown: ends.iter().copied().flatten().copied().chain(led).collect(),
+            ends,
+            budget: 0,
+        }
+    }
+
+    /// The terms that may have had a leader, although the table does not show them.
+    fn gaps(&self) -> Vec<u64> {
+        let last = if self.state.is_dated {
+            self.state.highest
+        } else {
+            u64::MAX
+        };
+        let gap_after = |&term: &u64| {
+            (term + 1..=last)
+                .take_while(|it| !self.shown.contains(it))
+                .take(MAX_GAP)
+        };
+        [0].iter().chain(&self.shown).flat_map(gap_after).collect()
+    }
+
+    fn attempt<'t>(&mut self, tier: Tier<'t>, writes: Writes) -> Option<(Tree<'t>, Vec<Election>)>
+    where
+        'a: 't,
+    {
         let state = self.state;
         if self.budget == 0 {
             return None;
@@ -228,13 +247,14 @@ impl Finder<'_> {
             let mut events = common.clone();
             events.extend(commit);
             events.sort_unstable();
-            let mut search = Search::new(state, &tree, &events, self.budget);
+            let mut search = Search::new(state, &tree, &events, writes, self.budget);
             if tier
                 .spare_leaders
                 .iter()
                 .any(|&spare| search.reaches(events.len(), &sets, spare))
             {
-                return self.tell(&tree, &search.elections);
+                let elections = search.elections;
+                return Some((tree, elections));
             }
             self.budget = search.budget;
         }

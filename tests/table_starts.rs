@@ -3,12 +3,13 @@
 use glassraft_core::console::current_table;
 use glassraft_core::logs::{Answers, Candidate, Cell, Effort, Example, Possibility, Table};
 use glassraft_core::raft_log::LogEntry;
-use glassraft_core::scene::{BeatKind, Picture, Scene, SceneError, ScenePlayer, Story};
+use glassraft_core::scene::{BeatKind, Picture, Repair, Scene, SceneError, ScenePlayer, Story};
 use glassraft_core::share::{self, TableStart, link};
 use glassraft_core::systems::raft::{Setting, Settings};
 use glassraft_core::task::Task;
 use glassraft_core::trace::Run;
-use glassraft_core::world::SystemKind;
+use glassraft_core::world::{Action, Setup, SystemKind, Workload};
+use glassraft_tests::chaos::Dice;
 
 /// Tables from which no run can start, each with a part of the reason.
 const REFUSED: [(&str, &str); 4] = [
@@ -285,4 +286,92 @@ fn a_long_example_fits_a_lesson() {
         };
         assert_eq!(replay(&long, history.example()).beats()[0].kind(), kind);
     }
+}
+
+/// The leader backs up to the last entry that the two logs share, and the follower keeps only what does not conflict.
+#[test]
+fn a_repair_ends_where_the_logs_agree() {
+    let mut count = 0;
+    for seed in 0..40 {
+        let asked = table(&format!("{}; n1 leads", Table::random(seed, 5, 12)));
+        let log = |node| asked.row(node).unwrap().log().unwrap();
+        for (plain, fast) in Repair::all(&asked, false)
+            .iter()
+            .zip(Repair::all(&asked, true))
+        {
+            let (own, other) = (log(plain.leader()), log(plain.follower()));
+            let shared = own.iter().zip(other).take_while(|(a, b)| a == b).count();
+            let entry = |index: usize| (index as u64, own[..index].last().copied().unwrap_or(0));
+            let refused: Vec<_> = (shared + 1..=own.len()).rev().map(entry).collect();
+            assert_eq!(
+                (plain.refused(), plain.accepted()),
+                (&refused[..], entry(shared)),
+                "{asked}"
+            );
+            let end = if shared == own.len() { other } else { own };
+            assert_eq!(table(&plain.log()).rows()[0].log(), Some(end), "{asked}");
+            assert!(
+                fast.refused().len() <= refused.len() && fast.log() == plain.log(),
+                "{asked}"
+            );
+            count += 1;
+        }
+    }
+    assert!(count > 40, "{count}");
+    for text in [
+        "12 1 1",
+        "12 1 1; n1 leads; n1 is down",
+        "? 1 1; n1 leads",
+        "12 1 1; n1 leads term 2; n2 term 3",
+    ] {
+        assert_eq!(Repair::all(&table(text), false), [], "{text}");
+    }
+    let longest = table(&format!("{} - -; n1 leads", "1".repeat(32)));
+    assert_eq!(Repair::all(&longest, false)[0].refused().len(), 32);
+}
+
+/// Whatever a run with crashes reaches is not called impossible, even if a leader loses entries that it has sent.
+#[test]
+fn the_logs_of_a_correct_run_are_never_impossible() {
+    let mut unsynced = 0;
+    for system in [SystemKind::Etcd, SystemKind::Raft, SystemKind::Consul] {
+        for seed in 0..6 {
+            let mut setup = Setup::of_system(system);
+            setup.nodes = if seed % 2 == 0 { 3 } else { 5 };
+            let (mut run, mut dice) = (Run::new(setup, seed).unwrap(), Dice::new(seed));
+            let workload = Workload {
+                clients: 1,
+                ..Workload::default()
+            };
+            run.act(Action::Workload { workload }).unwrap();
+            let mut last = None;
+            while run.now() < 15_000_000 {
+                run.step_until(run.now() + 100_000);
+                let nodes = &run.frame().nodes;
+                let node = &nodes[usize::try_from(dice.roll(nodes.len() as u64)).unwrap()];
+                let is_writing = node.synced < node.last_index();
+                let action = match (node.role(), node.node) {
+                    (None, node) => (dice.roll(12) == 0).then_some(Action::Restart { node }),
+                    (_, node) => (dice.roll(if is_writing { 4 } else { 60 }) == 0)
+                        .then_some(Action::Crash { node }),
+                };
+                action.into_iter().for_each(|chosen| drop(run.act(chosen)));
+                let now = current_table(system, run.frame()).ok();
+                if let Some(reached) = now.as_ref().filter(|_| now != last) {
+                    let answers = Answers::of(reached);
+                    let context = format!(
+                        "{system:?}, seed {seed}: {reached}: {:?}",
+                        answers.possible()
+                    );
+                    assert!(
+                        !matches!(answers.possible(), Possibility::No(_)),
+                        "{context}"
+                    );
+                    unsynced += usize::from(answers.beyond_figure_2().is_some());
+                }
+                last = now;
+            }
+        }
+    }
+    assert!(unsynced > 0);
 }

@@ -4,7 +4,7 @@
 
 pub use glassraft_lessons::scene::{
     Beat, BeatKind, BuiltInScene, CHECKED_SEEDS, FaultRecorder, MAX_SCENE_BYTES, Pause, Picture,
-    PlayedPart, PlayedQuestion, PlayedScene, PlayedStep, Scene, SceneError, ScenePlayer,
+    PlayedPart, PlayedQuestion, PlayedScene, PlayedStep, Repair, Scene, SceneError, ScenePlayer,
     SceneSource, Span, SpanStyle, Story, Text, Translation, built_in_scenes, clients_line,
     exercises, recorded_faults,
 };

@@ -8,6 +8,7 @@ use glassraft_core::logs::{
     Answers, Candidate, Cell, Example, Fate, Possibility, Reading, Row, Survival, Table, Verdict,
     Violation,
 };
+use glassraft_core::scene::Repair;
 
 use super::storyboard::{self, WIDTH, listed, with_votes};
 
@@ -34,6 +35,7 @@ pub(super) fn report(reading: &Reading, answers: &Answers) -> String {
         }
         report.heading("Which entries survive?");
         report.survival(survival);
+        report.repairs();
     }
     report.text
 }
@@ -142,6 +144,7 @@ impl Report<'_> {
             }
         };
         self.wrapped(INDENT, &answer);
+        self.paragraphs(answers.beyond_figure_2().as_slice());
         self.paragraphs(answers.assumptions());
         if let Possibility::Yes(history) = answers.possible() {
             self.example("This history leads to them", history.example());
@@ -165,6 +168,31 @@ impl Report<'_> {
         for line in storyboard::panels(example, first_index) {
             self.line(&line);
         }
+    }
+
+    fn repairs(&mut self) {
+        let [repairs, fast] = [false, true].map(|is_fast| Repair::all(self.table, is_fast));
+        let Some(first) = repairs.first() else {
+            return;
+        };
+        self.heading(&format!(
+            "How does {} repair the other logs?",
+            first.leader()
+        ));
+        self.line("Each pair is the prevLogIndex and prevLogTerm of a request.");
+        let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
+        self.paragraphs(&Vec::from_iter(repairs.iter().zip(&fast).map(|(plain, other)| {
+            let (node, accepted, log) = (plain.follower(), entry(&plain.accepted()), plain.log());
+            match plain.refused() {
+                [] => format!("{node} accepts {accepted} and ends with {log}."),
+                refused => format!(
+                    "{node} refuses {}, accepts {accepted} and ends with {log}. Its nextIndex goes {}, or {} with the fast back-up.",
+                    listed(&Vec::from_iter(refused.iter().map(entry))),
+                    plain.next_indexes(),
+                    other.next_indexes()
+                ),
+            }
+        })));
     }
 
     fn survival(&mut self, survival: &Survival) {

@@ -173,7 +173,7 @@ fn merged(first: Beat, second: Beat) -> Beat {
     }
 }
 
-fn expect_logs(logs: impl Iterator<Item = String>, first_index: u64) -> String {
+pub(super) fn expect_logs(logs: impl Iterator<Item = String>, first_index: u64) -> String {
     let all = logs.collect::<Vec<_>>().join(" ");
     match first_index {
         1 => format!("expect logs = {all}\n"),

@@ -1,0 +1,158 @@
+//! How the leader of a table repairs the logs of its followers, as observed on real nodes.
+
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::notation;
+use glassraft_logs::{MAX_ENTRIES, Row, Table};
+use glassraft_raft::{Order, Setting, Settings};
+use glassraft_run::Run;
+use glassraft_share::TableStart;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventId, EventKind, MessageKind, Packet};
+
+use super::story::expect_logs;
+
+/// The longest round trip with the default timing is shorter than this.
+const ROUND_TRIP_US: Micros = 500_000;
+
+/// A follower can refuse each entry of a table, and then accepts the one before them.
+const MAX_ROUND_TRIPS: usize = MAX_ENTRIES + 1;
+
+/// The AppendEntries requests with which a leader brings one follower's log into line with its own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Repair {
+    leader: NodeId,
+    follower: NodeId,
+    refused: Vec<(u64, u64)>,
+    accepted: (u64, u64),
+    log: Vec<u64>,
+    lines: String,
+}
+
+impl Repair {
+    /// The repair of each follower that is up and has a known log, unless it already agrees with the leader and
+    /// refuses nothing. There are none unless the table names a leader of its highest term with a known log.
+    #[must_use]
+    pub fn all(table: &Table, has_fast_back_up: bool) -> Vec<Self> {
+        Self::observe(table, has_fast_back_up).unwrap_or_default()
+    }
+
+    fn observe(table: &Table, has_fast_back_up: bool) -> Option<Vec<Self>> {
+        table.rows().iter().find(|row| row.leads())?;
+        let settings = Settings::default()
+            .with(Setting::Timers(false))
+            .with(Setting::Sending(false))
+            .with(Setting::FastBackUp(has_fast_back_up));
+        let start = TableStart::new(table.clone(), 1).with_settings(settings);
+        let mut run = start.run().ok()?;
+        let highest = run.frame().nodes.iter().map(|node| node.term).max()?;
+        let leader = run.frame().leader().filter(|it| it.term == highest)?.node;
+        let own = table.row(leader)?.log()?;
+        let is_shown = |row: &Row| row.log().is_some() && !row.is_down();
+        let followers: Vec<NodeId> = table
+            .nodes()
+            .filter(|node| *node != leader && table.row(*node).is_some_and(is_shown))
+            .collect();
+        let packets = replicate(&mut run, leader, &followers);
+        let repairs = followers.into_iter().filter_map(|follower| {
+            let requests = packets.iter().filter(|it| it.to == follower);
+            let mut refused: Vec<(u64, u64)> = requests
+                .map(|it| (it.index.into(), it.log_term.into()))
+                .collect();
+            let accepted = refused.pop()?;
+            let node = run.frame().node(follower)?;
+            let entries = (table.first_index()..).map_while(|index| node.entry(index));
+            let log: Vec<u64> = entries.map(LogEntry::term).collect();
+            let logs = table.nodes().map(|each| {
+                if each == follower {
+                    notation::log(&log)
+                } else {
+                    "?".to_owned()
+                }
+            });
+            let check = expect_logs(logs, table.first_index());
+            let is_needed = !refused.is_empty() || table.row(follower)?.log() != Some(own);
+            is_needed.then(|| Self {
+                leader,
+                follower,
+                refused,
+                accepted,
+                log,
+                lines: format!("replicate {leader} > {follower}\n{check}"),
+            })
+        });
+        Some(repairs.collect())
+    }
+
+    /// The node that sends the requests.
+    #[must_use]
+    pub fn leader(&self) -> NodeId {
+        self.leader
+    }
+
+    /// The node that receives them.
+    #[must_use]
+    pub fn follower(&self) -> NodeId {
+        self.follower
+    }
+
+    /// The prevLogIndex and prevLogTerm of each request that the follower refuses.
+    #[must_use]
+    pub fn refused(&self) -> &[(u64, u64)] {
+        &self.refused
+    }
+
+    /// The prevLogIndex and prevLogTerm of the request that it accepts.
+    #[must_use]
+    pub fn accepted(&self) -> (u64, u64) {
+        self.accepted
+    }
+
+    /// The leader's nextIndex for the follower at each request, such as `5 → 4 → 2`.
+    #[must_use]
+    pub fn next_indexes(&self) -> String {
+        let probes = self.refused.iter().chain([&self.accepted]);
+        let indexes: Vec<String> = probes.map(|(index, _)| (index + 1).to_string()).collect();
+        indexes.join(" → ")
+    }
+
+    /// The follower's log afterwards, as a table writes it. It keeps any further entries that conflict with none.
+    #[must_use]
+    pub fn log(&self) -> String {
+        notation::log(&self.log)
+    }
+
+    /// The console lines that play it in manual mode, which end with an `expect` line for the log.
+    #[must_use]
+    pub fn lines(&self) -> &str {
+        &self.lines
+    }
+}
+
+/// Lets a leader send until each follower has accepted a request, and returns the messages in the order of their arrival.
+fn replicate(run: &mut Run, leader: NodeId, followers: &[NodeId]) -> Vec<Packet> {
+    let mut next_event = EventId(run.trace().len());
+    for &to in followers {
+        let order = Order::Replicate {
+            to,
+            through: None,
+            once: false,
+        };
+        run.act(order.at(leader))
+            .expect("the node leads, and the followers exist");
+    }
+    let mut packets: Vec<Packet> = Vec::new();
+    let is_success = |it: &&Packet| it.kind == MessageKind::AppendResponse && !it.reject;
+    for _ in 0..MAX_ROUND_TRIPS {
+        if packets.iter().filter(is_success).count() == followers.len() {
+            break;
+        }
+        run.advance(run.now() + ROUND_TRIP_US);
+        for (id, event) in run.trace().since(next_event) {
+            next_event = EventId(id.0 + 1);
+            if let EventKind::Delivered { packet, .. } = &event.kind {
+                packets.push(*packet);
+            }
+        }
+    }
+    packets
+}

@@ -54,6 +54,14 @@ fn an_impossible_table_is_an_answer() {
     assert!(!report.contains("Who can become leader?"), "{report}");
 }
 
+/// A table with a leader also gets the requests with which it repairs each follower.
+#[test]
+fn the_text_tells_the_repairs() {
+    let report = printed(&["logs", "1144 1222 11; n1 leads"], b"");
+    let repair = "n2 refuses (4,4), (3,4) and (2,1), accepts (1,1) and ends with 1144.";
+    assert!(report.contains(repair), "{report}");
+}
+
 /// The text has the three answers, their assumption and examples.
 #[test]
 fn the_text_explains_the_answers() {

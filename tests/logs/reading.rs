@@ -123,6 +123,8 @@ fn ambiguous_input_comes_with_a_remark() {
         ("1 1 2,1 1,1", "112 11 1", "3 nodes"),
         ("1 1,1 1,1", "1 11 11", "3 nodes"),
         ("[[1],\n[1],[2]]", "1 1 2", "3 nodes"),
+        ("[[1]\n[1] [2]]", "1 1 2", "3 nodes"),
+        ("[1] 112 [2] 11", "1 112 2 11", "4 nodes"),
         ("[112,11]", "[112,11]", "a single node"),
         ("[112] [11]", "[112] [11]", "a single entry"),
         ("Raft 1 2\nS1 1 1\nS2 1", "11 1", "as the indexes"),
@@ -168,6 +170,7 @@ fn a_mistake_is_reported_with_its_place() {
         ("S1,1,1\nS2,1,\nTotal,2,1", (3, 1), "Leave out “Total”"),
         ("Server,Log,Length\nS1,112,3", (1, 12), "Leave out “Length”"),
         ("[\"11\",\"\",\"1~\"]", (1, 12), "“~” is not"),
+        ("S1: 1x3\nS2: 1", (1, 6), "“x3” is not"),
         ("11 1; term", (1, 7), "a number"),
         ("S1: 1\nS1: 2", (2, 1), "Two rows"),
     ] {

@@ -182,6 +182,9 @@ impl<'a> Parser<'a> {
                 && !self.sees(0, |it| it.is_sign(":") && has_log)
         {
             // It says nothing that the table does not.
+        } else if !token.is_apart && self.clause.body.last().is_some_and(Token::is_number) {
+            // In `1x3`, no new row begins.
+            return Err(not_understood(token));
         } else {
             let name = self.name(token);
             if has_log || is_labelled && (self.clause.has_colon || !self.clause.facts.is_empty()) {

@@ -148,7 +148,7 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
     let are_digits = numbers().all(|it| it.text.len() == 1);
     if body.iter().any(|it| it.is_sign("[(")) {
         let parts = bracketed(body);
-        if are_digits && parts.iter().any(|part| part[0].is_number()) {
+        if parts.iter().any(|part| part[0].is_number()) {
             remarks.push(read_as_logs(parts.len()));
         } else if !are_digits && parts.len() == 1 && count(body) > 1 {
             remarks.push(read_as_one_log());
@@ -310,6 +310,7 @@ pub(super) fn of_rows(
             .collect();
         // Brackets around single terms may also be the boxes of one log, as in `[1][1][2]`.
         let are_logs = follows_comma(&clause.body)
+            || (clause.body.windows(2)).any(|it| it[0].is_sign("[]") && it[0].kind == it[1].kind)
             || lists.len() > 1
             || !lists.is_empty() && parts.iter().all(|part| part[0].is_sign("[("));
         match lists[..] {

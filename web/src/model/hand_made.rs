@@ -1,6 +1,7 @@
 //! A request that the user makes up for a node of the paper's Raft.
 
 use glassraft_core::base::{NodeId, Role};
+use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame};
 
@@ -97,8 +98,7 @@ impl HandMade {
 
 /// Whether an entry comes from a table or a hand-made message, so that its value only repeats its index and its term.
 pub(crate) fn is_made_up(entry: &LogEntry) -> bool {
-    let value = entry.as_command().and_then(|it| it.rsplit(' ').next());
-    value.is_some_and(|value| value == format!("{}.{}", entry.index(), entry.term()))
+    Subject::of_entry(entry).place().is_some()
 }
 
 fn place(names: [&'static str; 2], node: &NodeFrame, index: u64) -> Vec<(&'static str, String)> {

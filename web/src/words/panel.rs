@@ -85,6 +85,9 @@ pub(crate) fn subject(subject: &Subject) -> String {
         Subject::Other(name) => (*name).to_owned(),
         Subject::Members => texts::panel::members().to_owned(),
         Subject::Address => texts::panel::address().to_owned(),
-        Subject::Command(command) => readable(command.as_bytes(), MAX_KEY_CHARS),
+        Subject::Command(_) => readable(
+            subject.typed().unwrap_or_default().as_bytes(),
+            MAX_KEY_CHARS,
+        ),
     }
 }

@@ -44,8 +44,11 @@ pub(super) fn deleted(of: &[u8]) -> Piece {
     }
 }
 
-/// An entry or a request as a sentence names it: by the value that it writes.
+/// An entry or a request as a sentence names it: by the value that it writes, unless that is made up.
 pub(super) fn entry(voice: Voice, subject: &Subject) -> Phrase {
+    if let Some((index, term)) = subject.place() {
+        return phrase!(entries::Placed, voice, index, term);
+    }
     let command = || typed(subject);
     match subject {
         Subject::Object(object) => entries::written(voice, Piece::Strong(object.head.name.clone())),
@@ -128,7 +131,10 @@ pub(super) fn typed(subject: &Subject) -> Piece {
         Subject::Alarm(false) => "alarm".to_owned(),
         Subject::Alarm(true) => "alarm disarm".to_owned(),
         Subject::Other(name) => (*name).to_owned(),
-        Subject::Command(command) => readable(command.as_bytes(), MAX_KEY_CHARS),
+        Subject::Command(_) => readable(
+            subject.typed().unwrap_or_default().as_bytes(),
+            MAX_KEY_CHARS,
+        ),
     };
     Piece::Code(command)
 }
@@ -136,4 +142,20 @@ pub(super) fn typed(subject: &Subject) -> Piece {
 /// The identifier of a lease as `etcdctl` prints it.
 pub(super) fn lease_id(lease: i64) -> String {
     format!("{lease:016x}")
+}
+
+#[cfg(test)]
+mod tests {
+    use glassraft_core::raft_log::LogEntry;
+
+    use super::*;
+
+    #[test]
+    fn only_an_entry_of_a_table_is_named_by_its_place() {
+        let subject =
+            |index| Subject::of_entry(&LogEntry::command(index, 4, "put z 3.4".to_owned()));
+        assert_eq!(named(&subject(3)).text(), "entry 3 of term 4");
+        assert_eq!(Phrase::from(typed(&subject(3))).text(), "put z 3.4");
+        assert_eq!(named(&subject(5)).text(), "3.4");
+    }
 }

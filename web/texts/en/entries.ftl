@@ -3,6 +3,9 @@
 # By the value that it writes.
 written = { $value }
 
+# An entry from a table of logs, whose value is made up.
+placed = entry { $index } of term { $term }
+
 # The entry without a command that a leader appends at the start of its term.
 first = the no-op entry of term { $term }
 

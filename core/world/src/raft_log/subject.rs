@@ -53,7 +53,7 @@ impl Subject {
         match entry.as_command() {
             // The empty entry of Consul's leader.
             Some("noop") => return Self::Empty(entry.term()),
-            Some(command) => return Self::Command(command.to_owned()),
+            Some(command) => return Self::of_command(command, entry),
             None => {}
         }
         let request = entry.request();
@@ -68,6 +68,17 @@ impl Subject {
                 .request()
                 .map_or(Self::Empty(entry.term()), |asked| Self::of_request(&asked)),
         }
+    }
+
+    fn of_command(command: &str, entry: &LogEntry) -> Self {
+        let (verb, key, value) = words(command);
+        Self::Command(
+            if verb == "put" && place_in(value) == Some((entry.index(), entry.term())) {
+                format!("{PLACED} {key} {value}")
+            } else {
+                command.to_owned()
+            },
+        )
     }
 
     /// The subject of a request.
@@ -103,6 +114,28 @@ impl Subject {
 }
 
 impl Subject {
+    /// The index and the term of an entry whose value only repeats them, as in the entries of a table of logs.
+    #[must_use]
+    pub fn place(&self) -> Option<(u64, u64)> {
+        let Self::Command(command) = self else {
+            return None;
+        };
+        let (verb, _, value) = words(command);
+        place_in(value).filter(|_| verb == PLACED)
+    }
+
+    /// The command of another system than etcd, as a client would type it.
+    #[must_use]
+    pub fn typed(&self) -> Option<String> {
+        match self {
+            Self::Command(command) if self.place().is_some() => {
+                Some(command.replacen(PLACED, "put", 1))
+            }
+            Self::Command(command) => Some(command.clone()),
+            _ => None,
+        }
+    }
+
     /// The key that it writes or deletes; of a transaction the first one.
     #[must_use]
     pub fn written_key(&self) -> Option<&[u8]> {
@@ -153,9 +186,19 @@ impl Subject {
 }
 
 /// The commands of other systems than etcd that write a value, and those that delete a key.
-const WRITES: [&str; 3] = ["put", "create", "set"];
+const WRITES: [&str; 4] = ["put", "create", "set", PLACED];
 
 const DELETIONS: [&str; 2] = ["delete", "del"];
+
+/// The verb of a `put` whose value is the place of its own entry. A client may write `3.4` anywhere, so the value alone
+/// would not tell.
+const PLACED: &str = "entry";
+
+/// The index and the term in a value such as `3.4`.
+fn place_in(value: &str) -> Option<(u64, u64)> {
+    let (index, term) = value.split_once('.')?;
+    Some((index.parse().ok()?, term.parse().ok()?))
+}
 
 /// The first two words of a command, and the rest.
 fn words(command: &str) -> (&str, &str, &str) {

@@ -105,7 +105,7 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
             if nodes > 1 {
                 <Button test_id="try-cut" label={if is_cut { texts::quick_actions::heal() } else { texts::quick_actions::cut() }} onclick={act(cut_or_heal)} />
             }
-            if !is_mesh { <Button test_id="try-what-if" label={texts::lecture::what_if()} onclick={act(what_if)} /> }
+            if !is_mesh { <Button test_id="try-what-if" label={texts::lecture::suppose()} onclick={act(what_if)} /> }
             if is_logs { <Button test_id="edit-logs" label={texts::what_if::edit()} onclick={store.on_click(SessionCommand::Table(TableCommand::EditLogs))} /> }
             if is_sequence { <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} /> }
             <InspectionButtons />

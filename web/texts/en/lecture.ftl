@@ -20,6 +20,8 @@ close = close
 
 # Questions that students often ask. Each one completes “What if…”.
 what-if = What if…
+# The button that offers them. Its label must differ from that of the tab for tables of logs.
+suppose = Suppose…
 slow-leader = { $system ->
     [redis] the primary is just slow?
    *[other] the leader is just slow?

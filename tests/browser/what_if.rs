@@ -113,3 +113,41 @@ fn a_phone_opens_an_impossible_table_and_votes_on_it() -> Result<()> {
         .map(drop)
     })
 }
+
+#[test]
+fn a_phone_scrolls_to_the_storyboard_and_goes_back_to_the_editor() -> Result<()> {
+    with_page("what-if-back", "#seed=7", |page| {
+        resize(page, PHONE)?;
+        page.open("#logs=124+12+12+1+13;+n1+leads+term+4&fast-back-up=on")?;
+        page.click("show-reach-1")?;
+        page.wait_for(
+            "the storyboard, with the focus still on the button",
+            "document.querySelector('[data-testid=example]').getBoundingClientRect().top < innerHeight / 2 \
+             && document.activeElement.dataset.testid === 'show-reach-1'",
+        )?;
+        for button in ["play-repair", "start-table"] {
+            page.click(button)?;
+            page.wait_for("another address", "!location.hash.startsWith('#logs=')")?;
+            page.session().run("history.back()", &[])?;
+            page.wait_for_text("card-repair", "n5 refuses (3,4) and (2,2)")?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn the_editor_takes_the_variants_of_the_run() -> Result<()> {
+    with_page(
+        "what-if-variants",
+        "#system=raft&nodes=3&seed=7&picture=logs",
+        |page| {
+            page.command(1, "set no-op on")?;
+            page.click("edit-logs")?;
+            page.wait_for(
+                "the variant",
+                "location.hash.startsWith('#logs=') && location.hash.includes('&no-op=on')",
+            )
+            .map(drop)
+        },
+    )
+}

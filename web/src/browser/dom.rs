@@ -1,5 +1,6 @@
 //! Elements of the page. "Named" elements are found by their name for tests.
 
+use gloo::timers::callback::Timeout;
 use gloo::utils::{body, document, document_element, window};
 use wasm_bindgen::JsCast;
 use web_sys::{
@@ -38,15 +39,10 @@ pub(crate) fn focus_in_place(element: &HtmlElement) {
     let _never_fails = element.focus_with_options(&options);
 }
 
-/// Scrolls the page until an element is in sight, if the focus is within an element that matches a selector.
-pub(crate) fn scroll_to_if_focused(node: &NodeRef, selector: &str) {
-    let focused = document().active_element();
-    if let (Some(element), Some(Ok(Some(_)))) = (
-        node.cast::<Element>(),
-        focused.map(|it| it.closest(selector)),
-    ) {
-        element.scroll_into_view();
-    }
+/// Scrolls to the element with this name, after the components have drawn what the current event has changed.
+pub(crate) fn scroll_to_named_once_drawn(test_id: &'static str) {
+    let scroll = move || named(test_id).iter().for_each(Element::scroll_into_view);
+    Timeout::new(0, scroll).forget();
 }
 
 /// Removes the focus from the focused element.

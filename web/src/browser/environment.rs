@@ -140,6 +140,13 @@ pub(crate) fn set_fragment(fragment: &str) {
     }
 }
 
+/// Adds an entry with the same address to the history, so that *Back* returns to it after the fragment has changed.
+pub(crate) fn repeat_in_history() {
+    if let Ok(history) = window().history() {
+        let _refused = history.push_state(&JsValue::NULL, "");
+    }
+}
+
 /// The whole address.
 fn address() -> String {
     window().location().href().unwrap_or_default()

@@ -9,8 +9,10 @@ use regex::Regex;
 
 use crate::model::{Answered, Asked, Figure, Ring, TableDraft, TableTopic};
 use crate::session::Store;
+use crate::texts::Phrase;
 use crate::words::what_if::{
-    Story, beside_row, cards, example_lesson, examples, headline, vote_lesson, vote_topics,
+    Story, beside_row, cards, example_lesson, examples, headline, repair_lesson, vote_lesson,
+    vote_topics,
 };
 
 use super::seeds;
@@ -347,4 +349,51 @@ fn a_vote_has_one_right_answer_among_different_ones() {
             }
         }
     }
+}
+
+#[test]
+fn an_answer_claims_no_more_than_is_known() {
+    let said = |text: &str, card: usize| {
+        let found = cards(&TableDraft::new(text, 1)).remove(card);
+        found
+            .notes
+            .into_iter()
+            .fold(found.answer, Phrase::then)
+            .text()
+    };
+    assert!(said("1 2 -", 2).starts_with("None of these entries."));
+    assert!(said("11 11 ?", 2).starts_with("No entry is known to be certain."));
+    assert!(said("1 12 1; n2 n3 voted for n1; n1 is down", 0).contains("§10.2.1"));
+}
+
+#[test]
+fn a_node_that_is_down_restarts_before_it_is_elected() {
+    let answered = TableDraft::new("12 1 1; n1 is down", 1).answered;
+    let asked = Asked::Survival(answered.cells().last().expect("it has entries"));
+    let example = answered.example(asked).expect("n1 can win");
+    let beginning = "This begins with a restart of n1. n1 wins";
+    let story = Story::of(&answered, asked, &example);
+    assert!(story.panels[0].caption.text().starts_with(beginning));
+    assert!(example_lesson(&answered, asked, &example).contains(beginning));
+}
+
+#[test]
+fn real_nodes_play_the_repairs_that_the_panel_tells() {
+    let mut draft = TableDraft::new("1144 1222 11 114 ?; n1 leads; first index 3", 1);
+    let told = cards(&draft).pop().expect("it has cards").notes[0].text();
+    assert_eq!(
+        told,
+        "n2 refuses (6,4), (5,4) and (4,1), accepts (3,1) and ends with 1144. \
+         Its nextIndex goes 7 → 6 → 5 → 4, or 7 → 4 with the fast back-up."
+    );
+    for is_fast in [false, true] {
+        let lesson = repair_lesson(&draft.answered, is_fast).expect("n1 leads");
+        let store = Store::still_lesson(SceneSource::Text(lesson));
+        store.show_still_pause(2);
+        let frame = &store.view().frame;
+        assert_eq!(frame.raft_settings().fast_back_up(), is_fast);
+        assert!(frame.nodes[..4].iter().all(|node| node.last_index() == 6));
+    }
+    draft.cover(vec![TableTopic::Reach]);
+    assert_eq!(cards(&draft).len(), 3);
 }

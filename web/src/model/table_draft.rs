@@ -3,7 +3,10 @@
 use std::rc::Rc;
 
 use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::logs::{Answers, Cell, Example, Fate, Possibility, Table, TableError, Verdict};
+use glassraft_core::logs::{
+    Answers, Cell, Example, Fate, Possibility, Row, Table, TableError, Verdict,
+};
+use glassraft_core::scene::Repair;
 use glassraft_core::systems::raft::Settings;
 
 /// The maximum number of changes that can be undone.
@@ -92,12 +95,19 @@ impl Asked {
 pub(crate) struct Answered {
     pub(crate) table: Table,
     pub(crate) answers: Answers,
+    /// How the leader repairs its followers, without and with the fast back-up. Both list the same followers.
+    pub(crate) repairs: Vec<Repair>,
+    pub(crate) fast_repairs: Vec<Repair>,
 }
 
 impl Answered {
     pub(crate) fn of(table: Table) -> Self {
-        let answers = Answers::of(&table);
-        Self { table, answers }
+        Self {
+            answers: Answers::of(&table),
+            repairs: Repair::all(&table, false),
+            fast_repairs: Repair::all(&table, true),
+            table,
+        }
     }
 
     pub(crate) fn is_impossible(&self) -> bool {
@@ -108,6 +118,15 @@ impl Answered {
     pub(crate) fn log(&self, node: NodeId) -> &[u64] {
         let row = self.table.row(node);
         row.and_then(|row| row.log()).unwrap_or_default()
+    }
+
+    /// The nodes that are down, and that the example for a question restarts before it begins.
+    pub(crate) fn restarted(&self, asked: Asked) -> Vec<NodeId> {
+        let is_down = |node: &NodeId| self.table.row(*node).is_some_and(Row::is_down);
+        let nodes = self.table.nodes().filter(is_down);
+        nodes
+            .filter(|_| asked.topic() == TableTopic::Survival)
+            .collect()
     }
 
     /// The cells with an entry, by index and then by node.

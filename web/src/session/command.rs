@@ -188,6 +188,8 @@ pub(crate) enum TableCommand {
     Edit(Result<Table, TableError>),
     Undo,
     Ask(Asked),
+    /// Open the lesson in which the leader repairs its followers.
+    PlayRepair,
     /// Hide the answers on these topics, and show the others.
     Cover(Vec<TableTopic>),
     /// Choose a variant of Raft for `Start`.

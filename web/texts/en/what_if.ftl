@@ -94,6 +94,7 @@ safe = { $count ->
     [one] Entry { $first }.
    *[other] Entries { $first } to { $last }.
 }
+none-known = No entry is known to be certain.
 perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
 assumption = This assumes that no stale leader or old message is left, since either could change the answer.
 # The legend, and what a screen reader says of a cell.
@@ -120,6 +121,17 @@ entry-fate = { $fate ->
    *[unknown] The fate of *entry { $index } of term { $term }* is undecided, since some logs are unknown.
 }
 majority-loses = *Entry { $index } of term { $term }* is on { SPELL($holders) } of { SPELL($nodes) } nodes, and it can still be lost.
+
+# If the table names a leader
+repair = How does { $leader } repair the other logs?
+probes = Each pair is the prevLogIndex and prevLogTerm of a request.
+# $refused is a list of pairs such as (4,2), $accepted is one pair, and $log is written like 1222.
+repaired = { $count ->
+    [0] { $node } accepts { $accepted } and ends with { $log }.
+   *[other] { $node } refuses { $refused }, accepts { $accepted } and ends with { $log }.
+}
+# $plain and $fast are written like 5 → 4 → 2.
+backs-up = Its nextIndex goes { $plain }, or { $fast } with the fast back-up.
 
 # The buttons that show an example
 show-how = Show how

@@ -83,6 +83,13 @@ impl AddressBar {
         self.0.next_change_ms.set(next_change_ms);
     }
 
+    /// Keeps the newest fragment in the browser's history. The next one follows at once, or *Back* would change nothing.
+    pub(super) fn keep_in_history(&self) {
+        self.write();
+        browser::repeat_in_history();
+        self.0.next_change_ms.set(0.0);
+    }
+
     /// Whether the user has typed another fragment since the last call.
     pub(super) fn take_change(&self) -> bool {
         let has_changed = self.has_changed();

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use glassraft_core::console::current_table;
 use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::{Position, RunStart, TableStart};
+use glassraft_core::systems::raft::{Setting, Settings};
 
 use crate::browser;
 use crate::model::{CommandError, FIRST_TABLE, Notice, TableDraft, TableMode, TableTopic};
@@ -13,7 +14,7 @@ use crate::session::state::Session;
 use crate::session::view::View;
 use crate::session::work::SceneOpening;
 use crate::texts::told;
-use crate::words::what_if::{example_lesson, vote_lesson, vote_topics};
+use crate::words::what_if::{example_lesson, repair_lesson, vote_lesson, vote_topics};
 
 use super::Store;
 use super::covered_run::CoveredRun;
@@ -33,6 +34,7 @@ impl Store {
                 Ok(table) => {
                     self.open_editor(view);
                     change(view, |draft| draft.edit(Ok(table)));
+                    draft_mut(view).variants = variants_of(view.frame.raft_settings());
                 }
                 Err(reason) => view.notice = Some(Rc::new(Notice::Refused(told(&reason)))),
             },
@@ -50,6 +52,13 @@ impl Store {
                 let draft = draft_mut(view);
                 if let Some((asked, example)) = draft.example() {
                     let lesson = example_lesson(&draft.answered, asked, &example);
+                    self.open_table_lesson(lesson, TableMode::Example, view)?;
+                }
+            }
+            TableCommand::PlayRepair => {
+                let draft = draft_mut(view);
+                if let Some(lesson) = repair_lesson(&draft.answered, draft.variants.fast_back_up())
+                {
                     self.open_table_lesson(lesson, TableMode::Example, view)?;
                 }
             }
@@ -100,6 +109,13 @@ impl Store {
         true
     }
 
+    /// Lets the browser's *Back* return to the editor. The address of a live page never holds the table.
+    fn keep_editor_in_history(&self) {
+        if self.0.session.borrow().remote.is_none() {
+            self.0.address_bar.keep_in_history();
+        }
+    }
+
     fn ask_class(&self, view: &mut View) -> Result<(), CommandError> {
         let draft = draft_mut(view);
         draft.voted = vote_topics(&draft.answered);
@@ -122,6 +138,7 @@ impl Store {
         view: &mut View,
     ) -> Result<(), CommandError> {
         let opened = Session::open_scene(SceneSource::Text(lesson), SceneOpening::Start)?;
+        self.keep_editor_in_history();
         self.save_now();
         let (id, playing, picture_choice) =
             (self.0.autosave.own_id(), view.playing, view.picture_choice);
@@ -149,6 +166,7 @@ impl Store {
             at: run.now(),
         };
         let session = Session::open(run.recording().clone(), Some(loaded))?;
+        self.keep_editor_in_history();
         self.keep_and_replace(session, None, view);
         view.picture_choice.choose(Some(Picture::Logs));
         view.playing = false;
@@ -172,6 +190,13 @@ fn change(view: &mut View, change: impl FnOnce(&mut TableDraft)) {
     let draft = draft_mut(view);
     change(draft);
     browser::store(TEXT_KEY, &draft.text);
+}
+
+/// The settings of a run that the editor offers. It could not turn off the others, such as the manual mode.
+fn variants_of(settings: Settings) -> Settings {
+    Settings::default()
+        .with(Setting::NoOp(settings.no_op()))
+        .with(Setting::FastBackUp(settings.fast_back_up()))
 }
 
 fn start_of(draft: &TableDraft) -> TableStart {

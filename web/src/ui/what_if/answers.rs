@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::browser;
 use crate::model::{Asked, TableDraft, TableTopic};
 use crate::session::{SessionCommand, Store, TableCommand, View, use_store, use_view};
 use crate::texts::what_if;
@@ -21,6 +22,11 @@ pub(crate) fn AnswersPanel() -> Html {
     let send = |command| store.on_click(SessionCommand::Table(command));
     let shown = draft.example().map(|(asked, _)| asked);
     let cards = words::what_if::cards(&draft);
+    // Each card has a place of its own. A list that changes its length moves its elements, which takes their focus.
+    let card = |id: &str| {
+        let found = cards.iter().find(|card| card.id == id);
+        found.map_or_else(Html::default, |card| draw_card(&store, &draft, card, shown))
+    };
     let has_entries = draft.answered.longest() > 0 && !draft.answered.is_impossible()
         || !draft.covered.is_empty();
     let has_vote = !words::what_if::vote_topics(&draft.answered).is_empty();
@@ -32,7 +38,9 @@ pub(crate) fn AnswersPanel() -> Html {
     html! {
         <div class={classes!("table-answers", draft.error.is_some().then_some("stale"))} data-testid="table-answers">
             <h2>{ what_if::heading() }</h2>
-            { for cards.iter().map(|card| draw_card(&store, &draft, card, shown)) }
+            <>{ for TableTopic::ALL.map(|topic| card(topic.id())) }</>
+            { card(Card::ENTRY) }
+            { card(Card::REPAIR) }
             <p class="note">if has_entries { { what_if::ask_entry() } }</p>
             <div class="class-buttons">
                 <Button test_id="cover-answers" {label} onclick={send(TableCommand::Cover(covered))} />
@@ -43,13 +51,24 @@ pub(crate) fn AnswersPanel() -> Html {
     }
 }
 
+/// In a single column, the storyboard is far below the button that asks for it.
+fn show_example(store: &Store, asked: Asked) -> Callback<MouseEvent> {
+    let store = store.clone();
+    Callback::from(move |_| {
+        store.send(SessionCommand::Table(TableCommand::Ask(asked)));
+        if browser::is_single_column() {
+            browser::scroll_to_named_once_drawn("example");
+        }
+    })
+}
+
 /// `shown` is the question of the storyboard.
 fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked>) -> Html {
     let send = |command| store.on_click(SessionCommand::Table(command));
     let example = |(number, (label, asked)): (usize, &(String, Asked))| {
         html! {
             <button type="button" data-testid={format!("show-{}-{number}", card.id)} aria-pressed={(shown == Some(*asked)).to_string()}
-                title={matches!(asked, Asked::Leader(_)).then(what_if::show_how)} onclick={send(TableCommand::Ask(*asked))}>{ label }</button>
+                title={matches!(asked, Asked::Leader(_)).then(what_if::show_how)} onclick={show_example(store, *asked)}>{ label }</button>
         }
     };
     let is_shown = draft.shows(card.topic);
@@ -60,7 +79,7 @@ fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked
         .filter(|topic| *topic != card.topic)
         .collect();
     html! {
-        <section key={card.id} class="answer-card" data-testid={format!("card-{}", card.id)}>
+        <section class="answer-card" data-testid={format!("card-{}", card.id)}>
             // A screen reader says the question again with each new answer.
             <div aria-live="polite" aria-atomic="true">
                 <h3>{ card.question.text() }</h3>
@@ -71,6 +90,8 @@ fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked
             </div>
             if !is_shown {
                 <button type="button" class="reveal" data-testid={format!("reveal-{}", card.id)} onclick={send(TableCommand::Cover(others))}>{ what_if::reveal() }</button>
+            } else if card.id == Card::REPAIR {
+                <div class="examples"><Button test_id="play-repair" label={what_if::play()} onclick={send(TableCommand::PlayRepair)} /></div>
             } else if !card.examples.is_empty() {
                 <div class="examples">{ for (1..).zip(&card.examples).map(example) }</div>
             }

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::browser;
 use crate::model::{Asked, Figure, PageView, TableDraft};
 use crate::session::{SessionCommand, TableCommand, use_store, use_view};
 use crate::texts::{self, what_if};
@@ -89,13 +88,7 @@ pub(crate) fn TableEditor(props: &DraftProps) -> Html {
 /// The storyboard of the question in focus.
 #[component]
 fn ExampleCard(props: &DraftProps) -> Html {
-    let (store, draft, card) = (use_store(), &props.draft, use_node_ref());
-    // In a single column, the storyboard is far below the button that asks for it.
-    use_effect_with((draft.asked, card.clone()), |(_, card)| {
-        if browser::is_single_column() {
-            browser::scroll_to_if_focused(card, ".examples");
-        }
-    });
+    let (store, draft) = (use_store(), &props.draft);
     let Some((asked, example)) = draft.example() else {
         return html! {};
     };
@@ -103,7 +96,7 @@ fn ExampleCard(props: &DraftProps) -> Html {
     let is_tall = draft.table().rows().len() > FEW_ROWS;
     let play = store.on_click(SessionCommand::Table(TableCommand::Play));
     html! {
-        <section ref={card} class={classes!("card", "example-card", is_tall.then_some("tall"), draft.error.is_some().then_some("stale"))}
+        <section class={classes!("card", "example-card", is_tall.then_some("tall"), draft.error.is_some().then_some("stale"))}
             data-testid="example" aria-labelledby="example-title">
             <header>
                 <h2 id="example-title">{ story.title.text() }</h2>

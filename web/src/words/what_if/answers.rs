@@ -6,6 +6,8 @@ use glassraft_core::logs::{Cell, Fate, Possibility, Verdict};
 use crate::model::{Answered, Asked, TableDraft, TableTopic};
 use crate::texts::{Argument, Phrase, list, phrase, told, what_if};
 
+use super::repair;
+
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Card {
@@ -21,6 +23,10 @@ pub(crate) struct Card {
 }
 
 impl Card {
+    /// The ids of the cards that not every table has.
+    pub(crate) const ENTRY: &str = "entry";
+    pub(crate) const REPAIR: &str = "repair";
+
     pub(super) fn of(answered: &Answered, topic: TableTopic) -> Self {
         let question = match topic {
             TableTopic::Reach => what_if::reach(),
@@ -82,7 +88,10 @@ impl Card {
             }
             Possibility::Undecided { .. } => (
                 what_if::no_history().into(),
-                vec![what_if::not_exact().into()],
+                vec![answered.answers.beyond_figure_2().map_or_else(
+                    || what_if::not_exact().into(),
+                    |reason| told(&reason).into(),
+                )],
             ),
         };
         let assumptions = answered.answers.assumptions().iter();
@@ -106,7 +115,11 @@ impl Card {
         let Some(survival) = answered.answers.survival() else {
             return;
         };
-        self.answer = safe_entries(answered, survival.safe_prefix());
+        self.answer = if survival.is_exact() || answered.last_safe().is_some() {
+            safe_entries(answered, survival.safe_prefix())
+        } else {
+            what_if::none_known().into()
+        };
         let inexact = (!survival.is_exact()).then(what_if::perhaps_more);
         self.notes = inexact
             .into_iter()
@@ -117,6 +130,16 @@ impl Card {
         self.examples.extend(answered.last_safe().map(example));
     }
 
+    fn of_repairs(answered: &Answered) -> Option<Self> {
+        let question = what_if::repair(answered.repairs.first()?.leader());
+        let mut notes = repair::paragraphs(answered);
+        notes.push(what_if::probes().into());
+        Some(Self {
+            notes,
+            ..Self::pointless(Self::REPAIR, TableTopic::Survival, question)
+        })
+    }
+
     fn of_entry(answered: &Answered, cell: Cell) -> Option<Self> {
         let (fate, term) = (answered.fate(cell)?, answered.table.term_at(cell)?);
         let examples = [
@@ -124,7 +147,7 @@ impl Card {
             (what_if::show_survival(), Asked::Survival(cell)),
         ];
         let card = Self {
-            id: "entry",
+            id: Self::ENTRY,
             topic: TableTopic::Survival,
             question: phrase!(what_if::Loss, index = cell.index, term),
             answer: what_if::loss_answer(fate_name(fate)),
@@ -137,13 +160,14 @@ impl Card {
     }
 }
 
-/// The three questions, and the one about the entry in focus.
+/// The three questions, the one about the entry in focus, and the leader's repairs unless they give an answer away.
 pub(crate) fn cards(draft: &TableDraft) -> Vec<Card> {
     let answered = &draft.answered;
     let cell = draft.asked.or_else(|| draft.focus()).and_then(Asked::cell);
     let entry = cell.and_then(|cell| Card::of_entry(answered, cell));
     let topics = TableTopic::ALL.map(|topic| Card::of(answered, topic));
-    topics.into_iter().chain(entry).collect()
+    let repairs = Card::of_repairs(answered).filter(|_| draft.covered.is_empty());
+    topics.into_iter().chain(entry).chain(repairs).collect()
 }
 
 /// Some nodes as the answer to who can become leader.

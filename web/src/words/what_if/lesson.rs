@@ -9,7 +9,7 @@ use crate::model::{Answered, Asked, TableTopic};
 use crate::texts::{Phrase, list, what_if};
 
 use super::answers::Card;
-use super::story::{Phase, ending, phases, sentences, title};
+use super::story::{Phase, ending, phases, restarts, sentences, title};
 use super::vote::choices;
 
 /// The longest example that follows a vote, in steps. A lecture has no time for more.
@@ -19,7 +19,9 @@ const MAX_PROOF_STEPS: usize = 12;
 pub(crate) fn example_lesson(answered: &Answered, asked: Asked, example: &Example) -> String {
     let story = scene::Story::of(example);
     let title = title(answered, asked).text();
-    story.lesson(&title, "", |beat| caption(&story, beat, asked, example))
+    story.lesson(&title, "", |beat| {
+        caption(answered, &story, beat, asked, example)
+    })
 }
 
 /// The lesson with a question for each topic, after which real nodes prove the most telling answer.
@@ -46,7 +48,7 @@ pub(crate) fn vote_lesson(answered: &Answered, topics: &[TableTopic]) -> String 
     if let Some((story, asked, example)) = &proof {
         let heading = title(answered, *asked).text();
         for beat in story.beats() {
-            let (_, text) = caption(story, beat, *asked, example);
+            let (_, text) = caption(answered, story, beat, *asked, example);
             lesson += &format!(
                 "\n## {heading}\n\n{text}\n\n```console\n{}\n```\n",
                 beat.lines().trim_end()
@@ -82,7 +84,13 @@ fn question(answered: &Answered, topic: TableTopic) -> String {
 }
 
 /// The heading and the text of a step.
-fn caption(story: &scene::Story, beat: &Beat, asked: Asked, example: &Example) -> (String, String) {
+fn caption(
+    answered: &Answered,
+    story: &scene::Story,
+    beat: &Beat,
+    asked: Asked,
+    example: &Example,
+) -> (String, String) {
     let rounds = &example.rounds()[beat.rounds()];
     let is_told = |phase: &Phase| match beat.kind() {
         BeatKind::Election => *phase == Phase::Election,
@@ -90,9 +98,10 @@ fn caption(story: &scene::Story, beat: &Beat, asked: Asked, example: &Example) -
         BeatKind::Copies => *phase == Phase::Replication,
         BeatKind::Start | BeatKind::Rounds => true,
     };
-    let restarted = beat.restarted();
-    let restarts =
-        (!restarted.is_empty()).then(|| what_if::restarts(list(restarted.iter().copied())));
+    let mut restarted = beat.restarted().to_vec();
+    if story.beats().first() == Some(beat) {
+        restarted.extend(answered.restarted(asked));
+    }
     let told = rounds.iter().flat_map(|round| {
         phases(round)
             .filter(is_told)
@@ -102,7 +111,7 @@ fn caption(story: &scene::Story, beat: &Beat, asked: Asked, example: &Example) -
         .beats()
         .last()
         .is_some_and(|last| std::ptr::eq(last, beat));
-    let all = restarts
+    let all = restarts(&restarted)
         .into_iter()
         .chain(told)
         .chain(ending(asked).filter(|_| is_last).map(Phrase::from));

@@ -64,6 +64,11 @@ pub(super) fn title(answered: &Answered, asked: Asked) -> Phrase {
     }
 }
 
+/// That some nodes restart first.
+pub(super) fn restarts(nodes: &[NodeId]) -> Option<Phrase> {
+    (!nodes.is_empty()).then(|| what_if::restarts(list(nodes.iter().copied())))
+}
+
 /// What has become of the entry at the end.
 pub(super) fn ending(asked: Asked) -> Option<&'static str> {
     match asked {
@@ -92,6 +97,11 @@ impl Story {
             }
         };
         let mut panels: Vec<_> = outline(example).into_iter().map(panel).collect();
+        if let (Some(first), Some(restarts)) =
+            (panels.first_mut(), restarts(&answered.restarted(asked)))
+        {
+            first.caption = restarts.then(first.caption.clone());
+        }
         if let (Some(last), Some(ending)) = (panels.last_mut(), ending(asked)) {
             last.caption = last.caption.clone().then(ending);
         }

@@ -1,0 +1,58 @@
+//! How the leader of a table repairs its followers, in words and as a lesson.
+
+use glassraft_core::scene::Repair;
+
+use crate::model::Answered;
+use crate::texts::{Phrase, list, phrase, what_if};
+
+/// What a follower does with the requests.
+fn outcome(repair: &Repair) -> Phrase {
+    let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
+    phrase!(
+        what_if::Repaired,
+        node = repair.follower(),
+        count = repair.refused().len(),
+        refused = list(repair.refused().iter().map(entry)),
+        accepted = entry(&repair.accepted()),
+        log = repair.log()
+    )
+}
+
+/// A paragraph for each follower, with the course of its nextIndex for both ways of backing up.
+pub(super) fn paragraphs(answered: &Answered) -> Vec<Phrase> {
+    let both = answered.repairs.iter().zip(&answered.fast_repairs);
+    let paragraph = |(plain, fast): (&Repair, &Repair)| {
+        if plain.refused().is_empty() {
+            return outcome(plain);
+        }
+        outcome(plain).then(phrase!(
+            what_if::BacksUp,
+            plain = plain.next_indexes(),
+            fast = fast.next_indexes()
+        ))
+    };
+    both.map(paragraph).collect()
+}
+
+/// The lesson with a step for each follower; `None` if there is nothing to repair.
+pub(crate) fn repair_lesson(answered: &Answered, has_fast_back_up: bool) -> Option<String> {
+    let (repairs, variant) = if has_fast_back_up {
+        (&answered.fast_repairs, " fast-back-up on")
+    } else {
+        (&answered.repairs, "")
+    };
+    let title = what_if::repair(repairs.first()?.leader()).text();
+    let steps = repairs.iter().map(|repair| {
+        let text = outcome(repair).then(what_if::probes()).text();
+        format!(
+            "\n## {}\n\n{text}\n\n```console\n{}```\n",
+            repair.follower(),
+            repair.lines()
+        )
+    });
+    Some(format!(
+        "---\ntitle: {title}\nlogs: {}\nsettings: manual on{variant}\n---\n{}",
+        answered.table,
+        steps.collect::<String>()
+    ))
+}

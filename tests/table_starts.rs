@@ -337,7 +337,7 @@ fn the_logs_of_a_correct_run_are_never_impossible() {
     for system in [SystemKind::Etcd, SystemKind::Raft, SystemKind::Consul] {
         for seed in 0..6 {
             let mut setup = Setup::of_system(system);
-            setup.nodes = if seed % 2 == 0 { 3 } else { 5 };
+            setup.nodes = if u64::is_multiple_of(seed, 2) { 3 } else { 5 };
             let (mut run, mut dice) = (Run::new(setup, seed).unwrap(), Dice::new(seed));
             let workload = Workload {
                 clients: 1,
@@ -348,14 +348,16 @@ fn the_logs_of_a_correct_run_are_never_impossible() {
             while run.now() < 15_000_000 {
                 run.step_until(run.now() + 100_000);
                 let nodes = &run.frame().nodes;
-                let node = &nodes[usize::try_from(dice.roll(nodes.len() as u64)).unwrap()];
-                let is_writing = node.synced < node.last_index();
-                let action = match (node.role(), node.node) {
-                    (None, node) => (dice.roll(12) == 0).then_some(Action::Restart { node }),
-                    (_, node) => (dice.roll(if is_writing { 4 } else { 60 }) == 0)
-                        .then_some(Action::Crash { node }),
+                let own = &nodes[usize::try_from(dice.roll(nodes.len() as u64)).unwrap()];
+                let node = own.node;
+                let (action, odds) = match own.role() {
+                    None => (Action::Restart { node }, 12),
+                    Some(_) if own.synced < own.last_index() => (Action::Crash { node }, 4),
+                    Some(_) => (Action::Crash { node }, 60),
                 };
-                action.into_iter().for_each(|chosen| drop(run.act(chosen)));
+                if dice.roll(odds) == 0 {
+                    drop(run.act(action));
+                }
                 let now = current_table(system, run.frame()).ok();
                 if let Some(reached) = now.as_ref().filter(|_| now != last) {
                     let answers = Answers::of(reached);

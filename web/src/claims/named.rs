@@ -10,7 +10,12 @@ const MAX_VALUE_CHARS: usize = 20;
 /// Whether a text names this entry, in either voice.
 pub(super) fn is_entry(text: &str, entry: &LogEntry) -> bool {
     if let Some(command) = entry.as_command() {
-        return is_command(text, command, entry.term());
+        let (index, term) = (entry.index(), entry.term());
+        // The value of an entry from a table only repeats its place.
+        if command.starts_with("put ") && command.ends_with(&format!(" {index}.{term}")) {
+            return text.eq_ignore_ascii_case(&format!("entry {index} of term {term}"));
+        }
+        return is_command(text, command, term);
     }
     let operation = entry
         .request()

@@ -182,6 +182,9 @@ impl<'a> Parser<'a> {
                 && !self.sees(0, |it| it.is_sign(":") && has_log)
         {
             // It says nothing that the table does not.
+        } else if !token.is_apart && self.clause.body.last().is_some_and(Token::is_number) {
+            // In `1x3`, no new row begins.
+            return Err(not_understood(token));
         } else {
             let name = self.name(token);
             if has_log || is_labelled && (self.clause.has_colon || !self.clause.facts.is_empty()) {
@@ -277,6 +280,14 @@ impl<'a> Parser<'a> {
             return Ok(None);
         }))
     }
+}
+
+/// Whether a name can only be a node's, such as `S1`, `b` or `Server 2`.
+pub(super) fn is_plain_name(name: &Token) -> bool {
+    name.text.chars().count() == 1
+        || name
+            .text
+            .contains(|it: char| it == ' ' || it.is_ascii_digit())
 }
 
 /// Whether a word stands for a cell: `empty`, `unknown`, or a term as in `T2`.

@@ -1,6 +1,9 @@
 # written = { $value }
 written = { $value }
 
+# placed = entry { $index } of term { $term }
+placed = Eintrag { $index } aus Term { $term }
+
 # first = the no-op entry of term { $term }
 first = den No-op-Eintrag von Term { $term }
 

@@ -210,6 +210,9 @@ safe = { $count ->
    *[other] Die Einträge { $first } bis { $last }.
 }
 
+# none-known = No entry is known to be certain.
+none-known = Von keinem Eintrag ist bekannt, dass er sicher ist.
+
 # perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
 perhaps-more = Das ist nicht exakt: Bei unbekannten Logs gelten nur Einträge bis zu einem commitIndex als sicher.
 
@@ -263,6 +266,24 @@ entry-fate = { $fate ->
 
 # majority-loses = *Entry { $index } of term { $term }* is on { SPELL($holders) } of { SPELL($nodes) } nodes, and it can still be lost.
 majority-loses = *Eintrag { $index } aus Term { $term }* liegt auf { SPELL($holders) } von { SPELL($nodes) } Knoten und kann trotzdem verloren gehen.
+
+# repair = How does { $leader } repair the other logs?
+repair = Wie repariert { $leader } die anderen Logs?
+
+# probes = Each pair is the prevLogIndex and prevLogTerm of a request.
+probes = Jedes Paar nennt prevLogIndex und prevLogTerm einer Anfrage.
+
+# repaired = { $count ->
+#     [0] { $node } accepts { $accepted } and ends with { $log }.
+#    *[other] { $node } refuses { $refused }, accepts { $accepted } and ends with { $log }.
+# }
+repaired = { $count ->
+    [0] { $node } nimmt { $accepted } an und hat am Ende { $log }.
+   *[other] { $node } lehnt { $refused } ab, nimmt { $accepted } an und hat am Ende { $log }.
+}
+
+# backs-up = Its nextIndex goes { $plain }, or { $fast } with the fast back-up.
+backs-up = Sein nextIndex verläuft { $plain }, mit dem schnellen Rücksprung { $fast }.
 
 # show-how = Show how
 show-how = Ablauf zeigen

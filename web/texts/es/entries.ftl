@@ -1,6 +1,9 @@
 # written = { $value }
 written = { $value }
 
+# placed = entry { $index } of term { $term }
+placed = la entrada { $index } del mandato { $term }
+
 # first = the no-op entry of term { $term }
 first = la entrada no-op del mandato { $term }
 

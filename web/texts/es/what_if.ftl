@@ -210,6 +210,9 @@ safe = { $count ->
    *[other] Las entradas { $first } a { $last }.
 }
 
+# none-known = No entry is known to be certain.
+none-known = De ninguna entrada se sabe que sea segura.
+
 # perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
 perhaps-more = Esto no es exacto: con logs desconocidos, solo cuentan como seguras las entradas hasta un commitIndex.
 
@@ -263,6 +266,24 @@ entry-fate = { $fate ->
 
 # majority-loses = *Entry { $index } of term { $term }* is on { SPELL($holders) } of { SPELL($nodes) } nodes, and it can still be lost.
 majority-loses = La *entrada { $index } del mandato { $term }* está en { SPELL($holders) } de { SPELL($nodes) } nodos y aun así puede perderse.
+
+# repair = How does { $leader } repair the other logs?
+repair = ¿Cómo repara { $leader } los demás logs?
+
+# probes = Each pair is the prevLogIndex and prevLogTerm of a request.
+probes = Cada par es el prevLogIndex y el prevLogTerm de una petición.
+
+# repaired = { $count ->
+#     [0] { $node } accepts { $accepted } and ends with { $log }.
+#    *[other] { $node } refuses { $refused }, accepts { $accepted } and ends with { $log }.
+# }
+repaired = { $count ->
+    [0] { $node } acepta { $accepted } y termina con { $log }.
+   *[other] { $node } rechaza { $refused }, acepta { $accepted } y termina con { $log }.
+}
+
+# backs-up = Its nextIndex goes { $plain }, or { $fast } with the fast back-up.
+backs-up = Su nextIndex pasa por { $plain }, o por { $fast } con el retroceso rápido.
 
 # show-how = Show how
 show-how = Ver cómo

@@ -1,6 +1,9 @@
 # written = { $value }
 written = { $value }
 
+# placed = entry { $index } of term { $term }
+placed = l’entrée { $index } du mandat { $term }
+
 # first = the no-op entry of term { $term }
 first = l’entrée no-op du mandat { $term }
 

@@ -210,6 +210,9 @@ safe = { $count ->
    *[other] Les entrées { $first } à { $last }.
 }
 
+# none-known = No entry is known to be certain.
+none-known = Aucune entrée n’est connue comme certaine.
+
 # perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
 perhaps-more = Ce résultat est approché : avec des journaux inconnus, seules les entrées jusqu’à un commitIndex sont tenues pour sûres.
 
@@ -263,6 +266,24 @@ entry-fate = { $fate ->
 
 # majority-loses = *Entry { $index } of term { $term }* is on { SPELL($holders) } of { SPELL($nodes) } nodes, and it can still be lost.
 majority-loses = *L’entrée { $index } du mandat { $term }* est sur { SPELL($holders) } des { SPELL($nodes) } nœuds, et elle peut encore être perdue.
+
+# repair = How does { $leader } repair the other logs?
+repair = Comment { $leader } répare-t-il les autres journaux ?
+
+# probes = Each pair is the prevLogIndex and prevLogTerm of a request.
+probes = Chaque paire donne le prevLogIndex et le prevLogTerm d’une requête.
+
+# repaired = { $count ->
+#     [0] { $node } accepts { $accepted } and ends with { $log }.
+#    *[other] { $node } refuses { $refused }, accepts { $accepted } and ends with { $log }.
+# }
+repaired = { $count ->
+    [0] { $node } accepte { $accepted } et finit avec { $log }.
+   *[other] { $node } refuse { $refused }, accepte { $accepted } et finit avec { $log }.
+}
+
+# backs-up = Its nextIndex goes { $plain }, or { $fast } with the fast back-up.
+backs-up = Son nextIndex passe par { $plain }, ou par { $fast } avec le recul rapide.
 
 # show-how = Show how
 show-how = Voir comment

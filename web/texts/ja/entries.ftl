@@ -1,6 +1,9 @@
 # written = { $value }
 written = { $value }
 
+# placed = entry { $index } of term { $term }
+placed = 任期{ $term }のエントリ{ $index }
+
 # first = the no-op entry of term { $term }
 first = 任期{ $term }のno-opエントリ
 

@@ -206,6 +206,9 @@ safe = { $count ->
    *[other] エントリ{ $first }から{ $last }までです。
 }
 
+# none-known = No entry is known to be certain.
+none-known = 必ず残ると分かっているエントリはありません。
+
 # perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
 perhaps-more = これは厳密な答えではありません。不明なログがある場合、commitIndexまでのエントリだけを確実とみなします。
 
@@ -259,6 +262,24 @@ entry-fate = { $fate ->
 
 # majority-loses = *Entry { $index } of term { $term }* is on { SPELL($holders) } of { SPELL($nodes) } nodes, and it can still be lost.
 majority-loses = *任期{ $term }のエントリ{ $index }*は{ $nodes }台中{ $holders }台にありますが、それでも失われることがあります。
+
+# repair = How does { $leader } repair the other logs?
+repair = { $leader }はほかのログをどう修復する？
+
+# probes = Each pair is the prevLogIndex and prevLogTerm of a request.
+probes = それぞれの組は、要求のprevLogIndexとprevLogTermです。
+
+# repaired = { $count ->
+#     [0] { $node } accepts { $accepted } and ends with { $log }.
+#    *[other] { $node } refuses { $refused }, accepts { $accepted } and ends with { $log }.
+# }
+repaired = { $count ->
+    [0] { $node }は{ $accepted }を受け入れ、ログは{ $log }になります。
+   *[other] { $node }は{ $refused }を拒否してから{ $accepted }を受け入れ、ログは{ $log }になります。
+}
+
+# backs-up = Its nextIndex goes { $plain }, or { $fast } with the fast back-up.
+backs-up = そのnextIndexは{ $plain }と変わり、高速バックトラックでは{ $fast }と変わります。
 
 # show-how = Show how
 show-how = 過程を見る

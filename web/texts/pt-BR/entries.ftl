@@ -1,6 +1,9 @@
 # written = { $value }
 written = { $value }
 
+# placed = entry { $index } of term { $term }
+placed = a entrada { $index } do mandato { $term }
+
 # first = the no-op entry of term { $term }
 first = a entrada no-op do mandato { $term }
 

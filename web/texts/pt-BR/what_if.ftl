@@ -211,6 +211,9 @@ safe = { $count ->
    *[other] As entradas { $first } a { $last }.
 }
 
+# none-known = No entry is known to be certain.
+none-known = Não se sabe de nenhuma entrada que seja garantida.
+
 # perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
 perhaps-more = Isto não é exato: com logs desconhecidos, só contam como certas as entradas até um commitIndex.
 
@@ -264,6 +267,24 @@ entry-fate = { $fate ->
 
 # majority-loses = *Entry { $index } of term { $term }* is on { SPELL($holders) } of { SPELL($nodes) } nodes, and it can still be lost.
 majority-loses = A *entrada { $index } do mandato { $term }* está em { SPELL($holders) } dos { SPELL($nodes) } nós e ainda pode se perder.
+
+# repair = How does { $leader } repair the other logs?
+repair = Como { $leader } repara os outros logs?
+
+# probes = Each pair is the prevLogIndex and prevLogTerm of a request.
+probes = Cada par é o prevLogIndex e o prevLogTerm de uma requisição.
+
+# repaired = { $count ->
+#     [0] { $node } accepts { $accepted } and ends with { $log }.
+#    *[other] { $node } refuses { $refused }, accepts { $accepted } and ends with { $log }.
+# }
+repaired = { $count ->
+    [0] { $node } aceita { $accepted } e termina com { $log }.
+   *[other] { $node } recusa { $refused }, aceita { $accepted } e termina com { $log }.
+}
+
+# backs-up = Its nextIndex goes { $plain }, or { $fast } with the fast back-up.
+backs-up = Seu nextIndex passa por { $plain }, ou por { $fast } com o recuo rápido.
 
 # show-how = Show how
 show-how = Ver como

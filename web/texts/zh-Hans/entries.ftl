@@ -1,6 +1,9 @@
 # written = { $value }
 written = { $value }
 
+# placed = entry { $index } of term { $term }
+placed = 任期 { $term } 的条目 { $index }
+
 # first = the no-op entry of term { $term }
 first = 任期 { $term } 的空操作条目
 

@@ -206,6 +206,9 @@ safe = { $count ->
    *[other] 条目 { $first } 到 { $last }。
 }
 
+# none-known = No entry is known to be certain.
+none-known = 没有已知一定会保留的条目。
+
 # perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
 perhaps-more = 这个结果并不精确：有日志未知时，只有不超过某个 commitIndex 的条目才算一定保留。
 
@@ -259,6 +262,24 @@ entry-fate = { $fate ->
 
 # majority-loses = *Entry { $index } of term { $term }* is on { SPELL($holders) } of { SPELL($nodes) } nodes, and it can still be lost.
 majority-loses = { SPELL($nodes) }个节点中有{ SPELL($holders) }个存有*任期 { $term } 的条目 { $index }*，但它仍可能丢失。
+
+# repair = How does { $leader } repair the other logs?
+repair = { $leader } 如何修复其他日志？
+
+# probes = Each pair is the prevLogIndex and prevLogTerm of a request.
+probes = 每一对数字是一个请求的 prevLogIndex 和 prevLogTerm。
+
+# repaired = { $count ->
+#     [0] { $node } accepts { $accepted } and ends with { $log }.
+#    *[other] { $node } refuses { $refused }, accepts { $accepted } and ends with { $log }.
+# }
+repaired = { $count ->
+    [0] { $node } 接受 { $accepted }，最终日志为 { $log }。
+   *[other] { $node } 拒绝 { $refused }，接受 { $accepted }，最终日志为 { $log }。
+}
+
+# backs-up = Its nextIndex goes { $plain }, or { $fast } with the fast back-up.
+backs-up = 它的 nextIndex 依次为 { $plain }；启用快速回退时为 { $fast }。
 
 # show-how = Show how
 show-how = 演示过程

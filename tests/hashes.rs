@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use glassraft_core::etcd_api::Error;
+use glassraft_core::practice::{Message, Part, Question, Sheet};
 use glassraft_core::trace::{Run, TraceHash};
 use glassraft_core::world::{Action, EventId, EventKind, Setup, StreamEvent, SystemKind};
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
@@ -188,6 +189,45 @@ fn runs_of_the_papers_raft_have_the_recorded_hashes() {
             .expect("writing to a string cannot fail");
     }
     compare(&[lines], PAPER_RAFT);
+}
+
+/// What a question shows and asks, without its sentences, which may be improved.
+fn essence(question: &Question) -> String {
+    let mut text = format!("{} {}", question.id(), question.right());
+    for row in question.rows() {
+        text += &format!("; {} {:?} {}", row.node(), row.log(), row.is_leader());
+        text.extend(row.facts().iter().map(|fact| format!(" {fact}")));
+    }
+    let fields = question.message().into_iter().flat_map(Message::fields);
+    text.extend(fields.map(|field| format!("; {field}")));
+    // These name the nodes and the entry in question.
+    let labels = question.parts().iter().map(Part::label);
+    for sentence in labels.chain([question.prompt()]) {
+        text.extend(sentence.to_string().chars().filter(char::is_ascii_digit));
+    }
+    text.extend(question.poll().answers().iter().map(|it| format!("; {it}")));
+    text
+}
+
+/// Teachers print the key long after the sheet, so these hashes are never recorded anew: a generator that gives other
+/// questions needs a new version.
+#[cfg_attr(not(target_arch = "wasm32"), test)]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+fn sheets_of_questions_have_the_released_hashes() {
+    const SHEETS: [(u64, u32, u64); 5] = [
+        (0, 1, 0xcd6d_151b_60e9_f8dc),
+        (1, 1, 0x2c09_9453_19eb_58cc),
+        (1, 2, 0x8ee2_5da5_1094_3ddb),
+        (2026, 1_000, 0x5e14_8eed_0555_b9e7),
+        (u64::MAX, 7, 0x64fe_bf0c_da04_59b7),
+    ];
+    let fnv = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
+    let found = SHEETS.map(|(seed, number, _)| {
+        let variant = Sheet::new(seed, &[], 60).expect("a sheet").variant(number);
+        let text: String = variant.questions().iter().map(essence).collect();
+        (seed, number, text.bytes().fold(0xcbf2_9ce4_8422_2325, fnv))
+    });
+    assert_eq!(found, SHEETS, "seed, variant and hash");
 }
 
 /// Compares the hashes with the recorded files, or writes the files.

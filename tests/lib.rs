@@ -6,6 +6,7 @@ pub mod calls;
 pub mod chaos;
 pub mod class_process;
 pub mod forge;
+pub mod harmful;
 pub mod live_process;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod objects;

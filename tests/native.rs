@@ -19,6 +19,7 @@ mod membership;
 mod narration;
 mod paper_raft;
 mod pauses;
+mod practice;
 mod questions;
 mod redis;
 mod requests;

@@ -5,7 +5,7 @@ use glassraft_core::logs::{Answers, Candidate, Cell, Effort, Example, Possibilit
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::scene::{BeatKind, Picture, Repair, Scene, SceneError, ScenePlayer, Story};
 use glassraft_core::share::{self, TableStart, link};
-use glassraft_core::systems::raft::{Setting, Settings};
+use glassraft_core::systems::raft::{RuleChange, Setting, Settings};
 use glassraft_core::task::Task;
 use glassraft_core::trace::Run;
 use glassraft_core::world::{Action, Setup, SystemKind, Workload};
@@ -51,7 +51,9 @@ fn task(settings: &str) -> String {
 fn an_address_holds_a_table() {
     let variants = Settings::default()
         .with(Setting::NoOp(true))
-        .with(Setting::FastBackUp(true));
+        .with(Setting::FastBackUp(true))
+        .with(Setting::Break(RuleChange::VoteTwice))
+        .with(Setting::Break(RuleChange::ForgetLog));
     for text in [
         "124 12 12 1 13; n1 leads term 4; n5 is down",
         "- [9,10] [9,10]",
@@ -97,6 +99,9 @@ fn an_address_is_read_tolerantly() {
         ("system=etcd", "must be raft"),
         ("nodes=5", "must be 3"),
         ("no-op=1", "on or off"),
+        ("break=vote-twice,oops", "no rule `oops'"),
+        ("break=read-by-lease", "only in the system etcd"),
+        ("break=", "missing"),
         ("logs=1", "twice"),
         ("x=1", "`x' is not one of"),
     ] {
@@ -189,6 +194,26 @@ fn a_task_starts_from_a_table() {
     assert!(Task::parse(&task(settings)).unwrap().check().is_err());
     let other = TableStart::new(table("13 1 13"), 1).recording().unwrap();
     assert!(allowing.prepare_for(&other).is_err());
+}
+
+/// Lessons and tasks break the rules of the paper's Raft with the same words as those of etcd.
+#[test]
+fn lessons_and_tasks_change_rules() {
+    let steps = [
+        "stand n1\nexpect a property is violated",
+        "again keep vote-for-longest-log\nstand n1\nexpect no leader",
+        "again break vote-for-any-log, keep-tail\nstand n1\nexpect leader n1",
+    ];
+    let changed = "logs: 111 12 12; n2 commit 2\nsettings: manual on break vote-for-longest-log";
+    play(&lesson(changed, &steps)).unwrap();
+    let of_both = "system: etcd, Raft\nsettings: break read-by-lease,forget-vote,vote-twice";
+    Scene::parse(&lesson(of_both, &["expect no leader"])).unwrap();
+    let cheat = "set break vote-for-any-log\nstand n3\nreplicate n1";
+    for (allowed, is_solved) in [("story set", false), ("story break", true)] {
+        let settings = format!("logs: 12 1 13\nsettings: manual on\nallow: {allowed}");
+        let played = Task::parse(&task(&settings)).unwrap().attempt(cheat);
+        assert_eq!(played.unwrap().judge.solved().is_some(), is_solved);
+    }
 }
 
 /// Every distinct example that the answers offer for a table.

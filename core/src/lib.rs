@@ -30,7 +30,9 @@
 //! - [`console`]: typed commands: a small shell, and the lab's own;
 //! - [`narration`]: which events are worth a sentence;
 //! - [`scene`]: lessons that play on a run;
-//! - [`task`]: goals that a student reaches on a run, and the check of homework.
+//! - [`harm`]: what each change to the paper's Raft does, with a run that shows it;
+//! - [`task`]: goals that a student reaches on a run, and the check of homework;
+//! - [`practice`]: questions on Raft that are generated from a seed, and sheets of them.
 //!
 //! The core reads no clock and no system randomness, starts no threads, and does no input or
 //! output. So a run gives the same trace natively and in wasm.
@@ -40,9 +42,11 @@ pub mod bbolt;
 pub mod check;
 pub mod console;
 pub mod etcd_api;
+pub mod harm;
 pub mod kubernetes;
 pub mod logs;
 pub mod narration;
+pub mod practice;
 pub mod prelude;
 pub mod promises;
 pub mod raft_log;

@@ -4,5 +4,5 @@
 
 pub use glassraft_run::soak::{
     BrokenPromise, FaultClass, FaultPlan, PlanOptions, PlannedFault, SoakOptions, SoakReport,
-    shrink, soak,
+    shrink, soak, soak_with_changes,
 };

@@ -63,7 +63,10 @@ pub mod etcd {
 
 /// Raft as in the paper ([`glassraft_raft`]).
 pub mod raft {
-    pub use glassraft_raft::{LoadedNode, Order, RaftContents, Request, Setting, Settings};
+    pub use glassraft_raft::{
+        LoadedNode, Order, PaperRule, RaftContents, Request, RuleChange, RuleChanges, Setting,
+        Settings,
+    };
 }
 
 /// Redis with replicas and sentinels ([`glassraft_redis`]).

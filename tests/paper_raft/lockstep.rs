@@ -287,7 +287,7 @@ fn fields_of(packet: &Packet) -> Fields {
 }
 
 /// A cluster on a bad network, with slow disks in half of the runs.
-fn random_run(seed: u64, dice: &mut Dice) -> Run {
+pub(crate) fn random_run(seed: u64, dice: &mut Dice) -> Run {
     let mut setup = setup(index(2 + dice.roll(6)));
     setup.network.loss_ppm = dice.choose(&[0, 50_000, 200_000]);
     setup.network.duplicate_ppm = dice.choose(&[0, 100_000]);
@@ -297,7 +297,7 @@ fn random_run(seed: u64, dice: &mut Dice) -> Run {
 }
 
 /// A fault, or an order that a correct node could have thought of by itself.
-fn random_action(dice: &mut Dice, run: &Run) -> Action {
+pub(crate) fn random_action(dice: &mut Dice, run: &Run) -> Action {
     let frame = run.frame();
     let (node, to) = (random_node(dice, frame), random_node(dice, frame));
     let leader = frame.leader().map_or(node, |leader| leader.node);

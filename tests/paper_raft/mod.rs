@@ -1,7 +1,9 @@
 //! Raft as in the paper: against a transcription of Figure 2, from tables, and with its clients.
 
+mod changes;
 mod clients;
 mod figure2;
+mod harm;
 mod lab;
 mod lockstep;
 mod orders;

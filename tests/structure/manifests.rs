@@ -13,6 +13,7 @@ const LAYERS: &[&[&str]] = &[
     &["run"],
     &["console", "share"],
     &["lessons"],
+    &["practice"],
 ];
 
 /// Complaints about manifests that name a crate of the core which is not below them.

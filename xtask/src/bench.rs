@@ -14,8 +14,8 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 8] = [
-    "world", "catalog", "memory", "tasks", "live", "class", "wasm", "frames",
+const PARTS: [&str; 9] = [
+    "world", "catalog", "memory", "tasks", "harm", "live", "class", "wasm", "frames",
 ];
 
 const TESTS: &str = "glassraft-tests";
@@ -61,6 +61,12 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
             "how often tasks are solved by accident, and the time to check 60 links",
         ),
         (
+            "harm",
+            TESTS,
+            "harm",
+            "a search for shorter harmful runs of each change to the paper's Raft",
+        ),
+        (
             "live",
             "glassraft",
             "live",
@@ -103,6 +109,8 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         let is_own_page = url.is_none();
         let url = url.unwrap_or_else(|| browser.url("#nodes=5&seed=7"));
         frames::measure(&browser.session, &url)?;
+        // Its page would play on, and take processor time from the next ones.
+        drop(browser);
         if is_own_page {
             views::measure(&tools)?;
         }

@@ -35,9 +35,14 @@ impl BlockingConsole {
     /// # Errors
     /// The setup is invalid.
     pub fn new(setup: Setup, seed: u64) -> Result<Self, SetupError> {
-        let mut run = Run::new(setup, seed)?;
+        Ok(Self::when_ready(Run::new(setup, seed)?))
+    }
+
+    /// A console for a new run, which waits like [`Self::new`].
+    #[must_use]
+    pub fn when_ready(mut run: Run) -> Self {
         while !is_ready(run.frame()) && run.step_until(MAX_START_US).is_some() {}
-        Ok(Self::with_run(run))
+        Self::with_run(run)
     }
 
     /// A console for an existing run.

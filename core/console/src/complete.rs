@@ -42,7 +42,7 @@ pub fn complete(frame: &Frame, line: &str) -> Vec<String> {
             tools.chain(commands()).collect()
         }
         Some((first, _)) if first == "help" => commands().collect(),
-        Some((name, rest)) => match (Tool::parse(name), lab::completions(system, name)) {
+        Some((name, rest)) => match (Tool::parse(name), lab::completions(system, name, rest)) {
             (Some(tool), _) => complete_etcdctl(frame, tool, rest, prefix),
             (None, words) if words.is_empty() => Vec::new(),
             (None, words) => nodes()

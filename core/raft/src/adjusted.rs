@@ -17,7 +17,8 @@
 //! | 11 | refuses its vote if it knows a leader of the term | looks only at votedFor and the log |
 //! | 12 | keeps commitIndex on its disk | starts from 0 |
 //!
-//! No other file of this crate touches the fields of the raft crate, so this is the one to check when it is updated.
+//! Apart from `changes/levers.rs`, no other file touches the fields of the raft crate, so check these two when it is
+//! updated.
 
 use raft::eraftpb::{ConfState, Entry, HardState, Message, MessageType};
 use raft::{CAMPAIGN_ELECTION, Config, INVALID_ID, Raft, StateRole};
@@ -61,6 +62,20 @@ pub(crate) fn empty_log(nodes: u8) -> Log {
     })
 }
 
+/// A disk on which all of this is durable.
+pub(crate) fn durable_log(
+    nodes: u8,
+    state: HardState,
+    mut entries: Vec<Entry>,
+    pool: &mut EntryPool,
+) -> Log {
+    let mut log = empty_log(nodes);
+    log.set_hard_state(state);
+    log.write(None, &mut entries, Vec::new(), pool);
+    log.sync(1, false);
+    log
+}
+
 /// What a node has decided about a message.
 #[derive(Debug, Default)]
 pub(crate) struct Decision {
@@ -70,7 +85,7 @@ pub(crate) struct Decision {
 
 /// One node of the raft crate.
 pub(crate) struct Adjusted {
-    raft: Raft<Log>,
+    pub(crate) raft: Raft<Log>,
 }
 
 impl Adjusted {
@@ -89,7 +104,7 @@ impl Adjusted {
         };
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let raft = Raft::new(&config, log, &logger)
-            .expect("a constant configuration, and a log without a commit index");
+            .expect("a constant configuration, and a commit index within the log");
         Self { raft }
     }
 
@@ -150,7 +165,7 @@ impl Adjusted {
         }
     }
 
-    fn refuse(&self, body: Body) -> Decision {
+    pub(crate) fn refuse(&self, body: Body) -> Decision {
         Decision {
             reply: Some(self.rpc(body)),
             resets_timer: false,

@@ -22,7 +22,7 @@ const MAX_TYPED: usize = 1_000;
 const INTERRUPTED: i32 = 130;
 
 /// A command on its way to a node.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct ClientRequest {
     pub(crate) program: RequestId,
     pub(crate) proposal: Proposal,

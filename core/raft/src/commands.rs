@@ -56,7 +56,8 @@ pub(crate) fn operation(words: &[String]) -> Option<KeyAccess> {
     Some(match parse(words).ok()? {
         Command::Get(key) => KeyAccess::Read(key),
         Command::Put(key, value) => KeyAccess::Write(key, value),
-        Command::Del(key) | Command::Append(key, _) => KeyAccess::OtherWrite(Some(key)),
+        Command::Append(key, end) => KeyAccess::Append(key, end),
+        Command::Del(key) => KeyAccess::Delete(key),
     })
 }
 
@@ -70,7 +71,7 @@ pub(crate) fn printed(response: &Response) -> (String, Outcome) {
     }
 }
 
-/// The value in what `get` has printed.
+/// The value in what `get` or `append` has printed.
 pub(crate) fn value(text: &str) -> Option<String> {
     Some(text.strip_prefix('"')?.strip_suffix('"')?.to_owned())
 }

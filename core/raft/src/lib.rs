@@ -6,11 +6,12 @@
 //!
 //! - `rpc.rs`: the four messages;
 //! - `adjusted.rs`: the raft crate with its adjustments;
-//! - `server.rs`: a running node, with its timers, its disk and its clients;
+//! - `server.rs`, `machine.rs`: a running node, with its timers, its disk and its clients, and what it runs on;
 //! - `replication.rs`: when a leader sends what;
 //! - `store.rs`: the state machine;
 //! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
 //! - `settings.rs`, `order.rs`, `operator.rs`: the variants, tables and hand-made messages;
+//! - `changes/`: the rules that a user can break on purpose;
 //! - `node.rs`, `system.rs`: a node and the whole system, as the world calls them.
 //!
 //! # Simplifications
@@ -18,8 +19,10 @@
 //! every client for ever.
 
 mod adjusted;
+mod changes;
 mod client;
 mod commands;
+mod machine;
 mod name;
 mod node;
 mod operator;
@@ -31,6 +34,7 @@ mod settings;
 mod store;
 mod system;
 
+pub use changes::{PaperRule, RuleChange, RuleChanges};
 pub use node::inspect;
 pub use order::{LoadedNode, Order, Request};
 pub use settings::{Setting, Settings};

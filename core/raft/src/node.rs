@@ -8,13 +8,15 @@ use glassraft_base::{Clock, HaltReason, Micros, NodeId};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Node, PeerProgress};
 
-use crate::adjusted::{Adjusted, Log, empty_log};
+use crate::adjusted::{Adjusted, Log, durable_log, empty_log};
+use crate::changes::RuleChanges;
 use crate::client::ClientRequest;
+use crate::machine::Machine;
 use crate::name::PaperRaft;
 use crate::order::LoadedNode;
 use crate::rpc::Rpc;
-use crate::server::{Host, Machine, Server};
-use crate::store::Proposal;
+use crate::server::{Host, Server};
+use crate::store::{Proposal, RaftContents};
 
 /// A node. Exactly one of its two fields is set.
 pub(crate) struct RaftNode {
@@ -34,9 +36,9 @@ impl RaftNode {
         }
     }
 
-    /// The machine of a node that does not run.
-    pub(crate) fn stopped_machine(&mut self) -> Option<&mut Machine> {
-        self.stopped.as_mut().map(|(machine, _)| machine)
+    pub(crate) fn machine_mut(&mut self) -> Option<&mut Machine> {
+        let running = self.server.as_mut().map(|server| &mut server.machine);
+        running.or(self.stopped.as_mut().map(|(machine, _)| machine))
     }
 
     /// Lets a running node handle one input.
@@ -49,7 +51,7 @@ impl RaftNode {
             return;
         };
         input(server, host);
-        if server.has_lost_committed_entries() {
+        if server.must_halt() {
             self.halt(HaltReason::LogLost, host);
         } else {
             server.end_step(host);
@@ -67,20 +69,24 @@ impl RaftNode {
             data: Proposal::made_up(index, term).encode().into(),
             ..Entry::default()
         });
-        let mut entries: Vec<Entry> = made_up.collect();
-        let mut log = empty_log(server.machine.nodes);
-        log.set_hard_state(HardState {
+        let state = HardState {
             term: row.term,
             vote: row.vote.map_or(raft::INVALID_ID, NodeId::raft_id),
             commit: 0,
-        });
-        log.write(None, &mut entries, Vec::new(), &mut host.environment.pool);
-        log.sync(1, false);
+        };
+        let pool = &mut host.environment.pool;
+        let log = durable_log(server.machine.nodes, state, made_up.collect(), pool);
         let mut raft = Adjusted::new(server.machine.node, log);
         raft.assume(row.commit, row.next_index.as_deref());
+        // The nodes start from the table as it is, so no changed rule acts yet.
+        let settings = server.machine.settings;
+        server.machine.settings = settings.with_broken(RuleChanges::default());
         server.load(raft, host);
         if row.is_down {
             self.stop(0, host);
+        }
+        if let Some(machine) = self.machine_mut() {
+            machine.settings = settings;
         }
     }
 
@@ -108,7 +114,7 @@ pub fn inspect(node: &dyn Any) -> Option<LoadedNode> {
         log: log.entries().iter().map(LogEntry::term).collect(),
         term: log.hard_state().term,
         vote: NodeId::from_raft(log.hard_state().vote),
-        commit: server.map_or(0, |server| server.raft.commit_index()),
+        commit: server.map_or(log.hard_state().commit, |server| server.raft.commit_index()),
         next_index: leader.map(|leader| leader.progress().map(|of| of.next_index()).collect()),
         is_down: server.is_none(),
     })
@@ -177,6 +183,7 @@ impl Node<PaperRaft> for RaftNode {
     fn wipe(&mut self) {
         if let Some((machine, log)) = &mut self.stopped {
             *log = empty_log(machine.nodes);
+            machine.store = RaftContents::default();
         }
     }
 }

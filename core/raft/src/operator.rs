@@ -8,6 +8,7 @@ use raft::eraftpb::Entry;
 use glassraft_base::{NodeId, TimerKind};
 use glassraft_world::{ActionError, Node as _, NodeEvent, World, ensure, ensure_valid};
 
+use crate::changes::changes_timer;
 use crate::name::PaperRaft;
 use crate::order::{LoadedNode, Order, Request};
 use crate::replication::Occasion;
@@ -234,14 +235,14 @@ fn load(world: &mut World<PaperRaft>, rows: &[LoadedNode]) {
 fn set(world: &mut World<PaperRaft>, setting: Setting) {
     for node in NodeId::first(world.setup.nodes) {
         let (member, mut host) = world.member_and_host(node);
-        if let Some(machine) = member.stopped_machine() {
-            machine.settings = machine.settings.with(setting);
-        } else if let Some(server) = &mut member.server {
-            let before = server.machine.settings;
-            server.machine.settings = before.with(setting);
-            if setting == Setting::Timers(true) && !before.timers() {
-                server.reset_timer(&mut host);
-            }
+        let Some(machine) = member.machine_mut() else {
+            continue;
+        };
+        let (before, after) = (machine.settings, machine.settings.with(setting));
+        machine.settings = after;
+        let starts_timer = after.timers() && !before.timers() || changes_timer(before, after);
+        if let Some(server) = member.server.as_mut().filter(|_| starts_timer) {
+            server.reset_timer(&mut host);
         }
     }
 }

@@ -2,58 +2,27 @@
 //!
 //! Every input takes the same course. Raft decides; the server reports what has changed, writes it to the disk and
 //! applies what is committed; then the messages leave, or wait until the disk has synced.
+//!
+//! Whatever is called from [`changes`] is for rules that the user breaks on purpose, and can be skipped on a first reading.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use glassraft_base::etcd_api::Changes;
-use glassraft_base::{Clock, Configuration, Contents, NodeId, RequestId, Role, TimerKind};
+use glassraft_base::{Configuration, Contents, NodeId, RequestId, Role, TimerKind};
 use glassraft_world::raft_log::Entries;
-use glassraft_world::{
-    DurableState, Message as _, NodeEvent, NodeHost, Note, PeerProgress, RandomPurpose,
-    RandomStream, Setup,
-};
+use glassraft_world::{DurableState, Message as _, NodeEvent, NodeHost, Note, PeerProgress};
 
 use crate::adjusted::{Adjusted, Log};
+use crate::changes;
 use crate::client::{Answer, ClientRequest, Heard};
+use crate::machine::Machine;
 use crate::name::PaperRaft;
 use crate::replication::{Occasion, Replication};
 use crate::rpc::{Body, Rpc};
-use crate::settings::Settings;
 use crate::store::{Proposal, RaftContents, shown};
 
 pub(crate) type Host<'a> = NodeHost<'a, PaperRaft>;
-
-/// What a node has apart from its disk and its memory. A crash changes none of it.
-#[derive(Clone, Debug)]
-pub(crate) struct Machine {
-    pub(crate) node: NodeId,
-    pub(crate) nodes: u8,
-    pub(crate) clock: Clock,
-    pub(crate) settings: Settings,
-    pub(crate) election_ticks: u32,
-    heartbeat_ticks: u32,
-    random: RandomStream,
-}
-
-impl Machine {
-    pub(crate) fn new(node: NodeId, setup: &Setup, seed: u64, clock: Clock) -> Self {
-        Self {
-            node,
-            nodes: setup.nodes,
-            clock,
-            settings: Settings::default(),
-            election_ticks: setup.options.election_ticks,
-            heartbeat_ticks: setup.options.heartbeat_ticks,
-            random: RandomStream::new(seed, RandomPurpose::Program, node),
-        }
-    }
-
-    fn peers(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let node = self.node;
-        NodeId::first(self.nodes).filter(move |peer| *peer != node)
-    }
-}
 
 /// A message that may leave once the disk has synced this many writes.
 struct Waiting {
@@ -76,19 +45,21 @@ struct Reported {
 pub(crate) struct Server {
     pub(crate) machine: Machine,
     pub(crate) raft: Adjusted,
-    store: RaftContents,
-    last_applied: u64,
+    pub(crate) store: RaftContents,
+    pub(crate) last_applied: u64,
     reported: Reported,
+    reported_commit: u64,
     /// The ticks since the timer was reset. It is the heartbeat timer of a leader, and the election timer of others.
     elapsed: u32,
     /// A term and its election timeout in ticks.
     timeout: Option<(u64, u32)>,
     replication: Replication,
     /// For each client, the serial number and the program of the request that this leader has yet to answer.
-    callers: BTreeMap<String, (u64, RequestId)>,
+    pub(crate) callers: BTreeMap<String, (u64, RequestId)>,
     waiting: VecDeque<Waiting>,
     started_writes: usize,
     synced_writes: usize,
+    pub(crate) changed: changes::Memory,
 }
 
 impl Server {
@@ -96,7 +67,7 @@ impl Server {
     fn new(machine: Machine, log: Log) -> Self {
         let raft = Adjusted::new(machine.node, log);
         Self {
-            store: RaftContents::default(),
+            store: machine.store.clone(),
             last_applied: 0,
             reported: Reported {
                 role: Role::Follower,
@@ -104,6 +75,7 @@ impl Server {
                 leader: None,
                 vote: raft.vote(),
             },
+            reported_commit: raft.commit_index(),
             elapsed: 0,
             timeout: None,
             replication: Replication::new(machine.election_ticks),
@@ -111,24 +83,27 @@ impl Server {
             waiting: VecDeque::new(),
             started_writes: 0,
             synced_writes: 0,
+            changed: changes::Memory::default(),
             machine,
             raft,
         }
     }
 
     /// Starts a node with what its disk has.
-    pub(crate) fn start(machine: Machine, log: Log, host: &mut Host<'_>) -> Self {
+    pub(crate) fn start(machine: Machine, mut log: Log, host: &mut Host<'_>) -> Self {
+        changes::before_start(&mut log, &machine, &mut host.environment.pool);
         let mut server = Self::new(machine, log);
         let Reported { term, vote, .. } = server.reported;
         host.emit(NodeEvent::Started {
             term,
             vote,
-            commit: 0,
+            commit: server.reported_commit,
         });
         let configuration = Rc::new(Configuration::of_first(server.machine.nodes));
         host.emit(NodeEvent::Configured { configuration });
         host.emit(NodeEvent::Updated(Contents::new(server.store.clone())));
         server.reset_timer(host);
+        server.apply_committed(host);
         server
     }
 
@@ -146,14 +121,16 @@ impl Server {
     }
 
     /// Stops the node without warning. The oldest `synced` of its pending writes are durable.
-    pub(crate) fn crash(self, synced: usize, host: &mut Host<'_>) -> (Machine, Log) {
+    pub(crate) fn crash(mut self, synced: usize, host: &mut Host<'_>) -> (Machine, Log) {
+        self.machine.store = self.store_after_crash();
+        let (commit_index, pool) = (self.reported_commit, &mut host.environment.pool);
         let mut log = self.raft.into_log();
         log.sync(synced, false);
-        let rollback = log.crash();
+        let rollback = changes::lose_in_crash(&mut log, commit_index, &self.machine, pool);
         host.emit(NodeEvent::Crashed(Box::new(DurableState {
             term: log.hard_state().term,
             vote: NodeId::from_raft(log.hard_state().vote),
-            commit: 0,
+            commit: log.hard_state().commit,
             from: rollback.from,
             restored: rollback.entries.iter().map(shown).collect(),
             first: 1,
@@ -169,9 +146,9 @@ impl Server {
     }
 
     /// Whether entries that the node took for committed have been cut from its log, so that it cannot go on. That
-    /// takes a disk that has lost data, or a hand-made message.
-    pub(crate) fn has_lost_committed_entries(&self) -> bool {
-        self.raft.commit_index() > self.raft.last_index()
+    /// takes a disk that has lost data, a hand-made message, or a changed rule.
+    pub(crate) fn must_halt(&self) -> bool {
+        self.raft.commit_index() > self.raft.last_index() || self.changed.is_stuck
     }
 
     pub(crate) fn progress(&self) -> impl Iterator<Item = PeerProgress> {
@@ -188,7 +165,7 @@ impl Server {
     }
 
     pub(crate) fn tick(&mut self, host: &mut Host<'_>) {
-        let settings = self.machine.settings;
+        let settings = changes::timer_settings(self.machine.settings, self.raft.role());
         if self.is_leader() {
             self.replication.tick();
             self.elapsed = self.elapsed.saturating_add(1);
@@ -199,7 +176,10 @@ impl Server {
             }
         } else if settings.timers() {
             self.elapsed += 1;
-            if self.timeout.is_some_and(|(_, ticks)| self.elapsed >= ticks) {
+            if self
+                .timeout_ticks()
+                .is_some_and(|ticks| self.elapsed >= ticks)
+            {
                 host.emit(NodeEvent::TimedOut(TimerKind::Election));
                 self.stand(|_| true, host);
             }
@@ -217,6 +197,11 @@ impl Server {
         self.report_timer(host);
     }
 
+    fn timeout_ticks(&self) -> Option<u32> {
+        let (_, drawn) = self.timeout?;
+        Some(changes::election_timeout(drawn, &self.machine))
+    }
+
     /// Replaces the election timeout of the current term.
     pub(crate) fn set_timeout(&mut self, ticks: u32, host: &mut Host<'_>) {
         self.timeout = Some((self.raft.term(), ticks));
@@ -225,8 +210,9 @@ impl Server {
 
     /// Tells when the election timer will expire, if it runs.
     pub(crate) fn report_timer(&self, host: &mut Host<'_>) {
-        let runs = self.machine.settings.timers() && !self.is_leader();
-        if let Some((_, ticks)) = self.timeout.filter(|_| runs) {
+        let settings = changes::timer_settings(self.machine.settings, self.raft.role());
+        let runs = settings.timers() && !self.is_leader();
+        if let Some(ticks) = self.timeout_ticks().filter(|_| runs) {
             let earlier_ticks = ticks.saturating_sub(self.elapsed + 1);
             let expires_at = self.machine.clock.tick_at(earlier_ticks.into());
             host.emit(NodeEvent::TimerReset { expires_at });
@@ -235,7 +221,7 @@ impl Server {
 
     /// Starts an election. The network loses the requests to the nodes that it does not `reach`.
     pub(crate) fn stand(&mut self, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
-        let request = self.raft.start_election();
+        let request = changes::start_election(&mut self.raft, self.machine.settings);
         self.settle(host);
         self.reset_timer(host);
         if let Some(request) = request {
@@ -251,8 +237,12 @@ impl Server {
         let is_rejection = matches!(rpc.body, Body::Rejected { .. });
         let is_reply = is_rejection || matches!(rpc.body, Body::Accepted { .. });
         let is_current_reply = is_reply && rpc.term == self.raft.term();
-        let decision = self.raft.receive(from, rpc, self.machine.settings);
-        if self.has_lost_committed_entries() {
+        let decision = if self.machine.settings.broken().is_empty() {
+            self.raft.receive(from, rpc, self.machine.settings)
+        } else {
+            self.receive_changed(from, rpc, host)
+        };
+        if self.must_halt() {
             return;
         }
         self.settle(host);
@@ -280,6 +270,9 @@ impl Server {
 
     /// Handles the request of a client. Only a leader takes it, and it answers after it has applied the entry.
     pub(crate) fn serve(&mut self, request: ClientRequest, host: &mut Host<'_>) {
+        if self.serve_changed(&request, host) {
+            return;
+        }
         let ClientRequest { program, proposal } = request;
         let Some((client, serial)) = proposal.origin.clone() else {
             return;
@@ -315,8 +308,8 @@ impl Server {
     /// Lets a leader send AppendEntries, if one is due. It need not wait for its disk, because it counts itself
     /// towards a majority only afterwards (thesis §10.2.1).
     pub(crate) fn replicate(&mut self, to: NodeId, occasion: Occasion, host: &mut Host<'_>) {
-        let (raft, settings) = (&mut self.raft, self.machine.settings);
-        if let Some(mut request) = self.replication.request(raft, to, occasion, settings) {
+        let (why, settings) = changes::sending(occasion, self.machine.settings);
+        if let Some(mut request) = self.replication.request(&mut self.raft, to, why, settings) {
             host.send(to, &mut request);
         }
     }
@@ -324,12 +317,12 @@ impl Server {
     /// The oldest `writes` of the pending disk writes are durable, or the disk says so.
     pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool, host: &mut Host<'_>) {
         self.synced_writes += writes;
-        let through = self.raft.on_synced(writes, is_lie);
+        let through = changes::on_synced(&mut self.raft, &self.machine, writes, is_lie);
         host.emit(NodeEvent::Synced { through });
         self.apply_committed(host);
         self.send_synced(host);
-        if self.raft.is_alone() && self.raft.role() == Role::Candidate {
-            // Its own vote is a majority.
+        if changes::may_win_alone(&self.machine) && self.raft.role() == Role::Candidate {
+            // In a cluster of one, its own vote is a majority.
             let vote = Rpc {
                 term: self.raft.term(),
                 body: Body::Vote { is_granted: true },
@@ -339,7 +332,10 @@ impl Server {
     }
 
     /// Sends a message once everything that it could reveal is on the disk.
-    fn send_when_synced(&mut self, to: NodeId, rpc: Rpc, is_lost: bool, host: &mut Host<'_>) {
+    fn send_when_synced(&mut self, to: NodeId, mut rpc: Rpc, is_lost: bool, host: &mut Host<'_>) {
+        if changes::skips_disk(&rpc, self.machine.settings) {
+            return host.send(to, &mut rpc);
+        }
         let packet = rpc.packet(self.machine.node, to);
         let writes = self.started_writes;
         if writes > self.synced_writes {
@@ -368,7 +364,7 @@ impl Server {
     }
 
     /// Reports and carries out what Raft has decided.
-    fn settle(&mut self, host: &mut Host<'_>) {
+    pub(crate) fn settle(&mut self, host: &mut Host<'_>) {
         self.report_role(host);
         if let Some(written) = self.raft.write(&mut host.environment.pool) {
             if !written.is_empty() {
@@ -403,23 +399,27 @@ impl Server {
     }
 
     fn apply_committed(&mut self, host: &mut Host<'_>) {
-        let commit_index = self.raft.commit_index();
-        if commit_index == self.last_applied {
+        if self.reported_commit != self.raft.commit_index() {
+            self.reported_commit = self.raft.commit_index();
+            let index = self.reported_commit;
+            host.emit(NodeEvent::Committed { index });
+        }
+        let last = self.last_to_apply();
+        if last <= self.last_applied {
             return;
         }
-        host.emit(NodeEvent::Committed {
-            index: commit_index,
-        });
         let mut responses = Vec::new();
-        for index in self.last_applied + 1..=commit_index {
-            if let Some(proposal) = self.raft.log().entry(index).and_then(Proposal::of) {
+        for index in self.last_applied + 1..=last {
+            let logged = self.raft.log().entry(index).and_then(Proposal::of);
+            self.before_applying(index, logged.as_ref(), host);
+            if let Some(proposal) = logged {
                 let response = self.store.apply(&proposal);
                 responses.extend(proposal.origin.zip(response));
             }
             let changes = Changes::new();
             host.emit(NodeEvent::Applied { index, changes });
         }
-        self.last_applied = commit_index;
+        self.last_applied = last;
         host.emit(NodeEvent::Updated(Contents::new(self.store.clone())));
         for ((client, serial), response) in responses {
             if let Some(&(asked, program)) = self.callers.get(&client)
@@ -431,7 +431,13 @@ impl Server {
         }
     }
 
-    fn answer(&self, program: RequestId, serial: u64, answer: Answer, host: &mut Host<'_>) {
+    pub(crate) fn answer(
+        &self,
+        program: RequestId,
+        serial: u64,
+        answer: Answer,
+        host: &mut Host<'_>,
+    ) {
         let heard = Heard {
             from: self.machine.node,
             serial,

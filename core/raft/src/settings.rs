@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::changes::{RuleChange, RuleChanges};
+
 /// A change of the [`Settings`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -16,6 +18,10 @@ pub enum Setting {
     Timers(bool),
     /// Whether leaders send AppendEntries by themselves, and not only when they are told to.
     Sending(bool),
+    /// From now on, all nodes get a rule wrong in this way.
+    Break(RuleChange),
+    /// They no longer do.
+    Keep(RuleChange),
 }
 
 impl Setting {
@@ -28,6 +34,8 @@ impl Setting {
             ("sending", "on" | "off") => Self::Sending(value == "on"),
             ("max-entries", "off") => Self::MaxEntries(None),
             ("max-entries", _) => Self::MaxEntries(Some(value.parse().ok()?)),
+            ("break", _) => Self::Break(RuleChange::from_name(value)?),
+            ("keep", _) => Self::Keep(RuleChange::from_name(value)?),
             _ => return None,
         })
     }
@@ -42,6 +50,8 @@ impl fmt::Display for Setting {
             Self::Sending(is_on) => ("sending", is_on),
             Self::MaxEntries(None) => ("max-entries", false),
             Self::MaxEntries(Some(count)) => return write!(f, "max-entries {count}"),
+            Self::Break(change) => return write!(f, "break {change}"),
+            Self::Keep(change) => return write!(f, "keep {change}"),
         };
         write!(f, "{name} {}", if is_on { "on" } else { "off" })
     }
@@ -55,6 +65,7 @@ pub struct Settings {
     max_entries: Option<u32>,
     timers: bool,
     sending: bool,
+    broken: RuleChanges,
 }
 
 impl Default for Settings {
@@ -65,6 +76,7 @@ impl Default for Settings {
             max_entries: None,
             timers: true,
             sending: true,
+            broken: RuleChanges::default(),
         }
     }
 }
@@ -100,6 +112,24 @@ impl Settings {
         self.sending
     }
 
+    /// The changed rules that are in force.
+    #[must_use]
+    pub fn broken(self) -> RuleChanges {
+        self.broken
+    }
+
+    /// Whether this change is in force.
+    #[must_use]
+    pub fn breaks(self, change: RuleChange) -> bool {
+        self.broken.contains(change)
+    }
+
+    /// These settings with exactly these changed rules.
+    #[must_use]
+    pub fn with_broken(self, broken: RuleChanges) -> Self {
+        Self { broken, ..self }
+    }
+
     /// These settings with one change.
     #[must_use]
     pub fn with(mut self, setting: Setting) -> Self {
@@ -109,6 +139,8 @@ impl Settings {
             Setting::MaxEntries(count) => self.max_entries = count,
             Setting::Timers(is_on) => self.timers = is_on,
             Setting::Sending(is_on) => self.sending = is_on,
+            Setting::Break(change) => self.broken = self.broken.with(change),
+            Setting::Keep(change) => self.broken = self.broken.without(change),
         }
         self
     }
@@ -124,6 +156,7 @@ impl Settings {
             Setting::Sending(self.sending),
         ];
         let is_change = |setting: &Setting| Self::default().with(*setting) != Self::default();
-        all.into_iter().filter(is_change).collect()
+        let broken = self.broken.iter().map(Setting::Break);
+        all.into_iter().filter(is_change).chain(broken).collect()
     }
 }

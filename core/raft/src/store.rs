@@ -112,17 +112,35 @@ impl RaftContents {
         let Some((client, serial)) = &proposal.origin else {
             return Some(self.execute(&proposal.command));
         };
-        if let Some((latest, response)) = self.clients.get(client.as_str())
+        if let Some((latest, _)) = self.clients.get(client.as_str())
             && latest >= serial
         {
             self.duplicates += 1;
             // A client that has gone on to a later command awaits no response.
-            return (latest == serial).then(|| response.clone());
+            return self.response_to(client, *serial);
         }
         let response = self.execute(&proposal.command);
         let latest = (*serial, response.clone());
         self.clients.insert(client.as_str().into(), latest);
         Some(response)
+    }
+
+    /// The response to a client's latest command, if that has this serial number.
+    pub(crate) fn response_to(&self, client: &str, serial: u64) -> Option<Response> {
+        let (latest, response) = self.clients.get(client)?;
+        (*latest == serial).then(|| response.clone())
+    }
+
+    pub(crate) fn forget_client(&mut self, client: &str) {
+        self.clients.remove(client);
+    }
+
+    /// The same keys, without any memory of clients.
+    pub(crate) fn only_keys(&self) -> Self {
+        Self {
+            keys: self.keys.clone(),
+            ..Self::default()
+        }
     }
 
     fn execute(&mut self, command: &Command) -> Response {

@@ -5,12 +5,13 @@ use glassraft_world::raft_log::EntryPool;
 use glassraft_world::{Action, ActionError, Parts, Setup, System, World, ensure_valid};
 
 use crate::client::{self, Client, ClientRequest, Cluster, Heard, Timer};
+use crate::machine::Machine;
 use crate::name::PaperRaft;
 use crate::node::RaftNode;
 use crate::operator;
 use crate::order::Order;
 use crate::rpc::Rpc;
-use crate::server::{Host, Machine};
+use crate::server::Host;
 
 impl Parts for PaperRaft {
     type Node = RaftNode;

@@ -6,7 +6,7 @@ use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 use glassraft_base::NodeId;
 use glassraft_logs::{Table, TableError};
-use glassraft_raft::{Order, Setting, Settings};
+use glassraft_raft::{Order, RuleChanges, Setting, Settings};
 use glassraft_run::{Recording, Run};
 use glassraft_world::{Setup, SystemKind};
 
@@ -122,7 +122,7 @@ impl TableStart {
         Ok(self.run()?.recording().clone())
     }
 
-    /// The fragment of a URL. Of the settings, it holds the no-op and the fast back-up.
+    /// The fragment of a URL. Of the settings, it holds the no-op, the fast back-up and the changed rules.
     #[must_use]
     pub fn to_fragment(&self) -> String {
         let text = self.table.to_string().replace(' ', "+");
@@ -130,11 +130,14 @@ impl TableStart {
             ("&no-op=on", self.settings.no_op()),
             ("&fast-back-up=on", self.settings.fast_back_up()),
         ];
-        let chosen: String = variants
+        let mut chosen: String = variants
             .iter()
             .filter(|(_, is_on)| *is_on)
             .map(|(name, _)| *name)
             .collect();
+        if !self.settings.broken().is_empty() {
+            chosen += &format!("&break={}", self.settings.broken());
+        }
         format!(
             "{LOGS}{}{chosen}&seed={}",
             utf8_percent_encode(&text, ESCAPED),
@@ -184,6 +187,10 @@ impl TableStart {
                 }
                 "no-op" => self.settings = self.settings.with(Setting::NoOp(is_on()?)),
                 "fast-back-up" => self.settings = self.settings.with(Setting::FastBackUp(is_on()?)),
+                "break" => {
+                    let broken = RuleChanges::read(&value.replace(['+', ' '], ","))?;
+                    self.settings = self.settings.with_broken(broken);
+                }
                 "system" if value != SystemKind::Raft.id() => {
                     return Err(must_be("raft for a table"));
                 }
@@ -191,7 +198,7 @@ impl TableStart {
                 "logs" | "system" | "nodes" => {}
                 _ => {
                     return Err(format!(
-                        "`{}' is not one of logs, no-op, fast-back-up and seed",
+                        "`{}' is not one of logs, no-op, fast-back-up, break and seed",
                         quoted(name)
                     ));
                 }

@@ -68,6 +68,10 @@ pub enum KeyAccess {
     Write(String, String),
     /// It gives a key a value if the key has another value: key, old value, new value.
     Replace(String, String, String),
+    /// It adds a text to the end of a key's value, and returns the result.
+    Append(String, String),
+    /// It deletes a key, and does not tell whether there was one.
+    Delete(String),
     /// It changes a key in a way that the checks do not follow. `None` if it can be any key.
     OtherWrite(Option<String>),
 }

@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use glassraft_base::BrokenRule;
+use glassraft_raft::RuleChange;
 use glassraft_run::systems;
 use glassraft_world::SystemKind;
 
@@ -190,9 +191,13 @@ topics! {
          \x20 max-entries N|unlimited    the number of entries in one AppendEntries\n\
          \x20 timers on|off              without timers, only `stand' and `campaign' start elections\n\
          \x20 sending on|off             without it, a leader sends only when you use `replicate'\n\
-         \x20 manual on|off              `on' turns both timers and sending off",
-        ["set", "set no-op on", "set fast-back-up on max-entries 1", "set max-entries unlimited", "set manual on"],
-        ["no-op", "fast-back-up", "max-entries", "timers", "sending", "manual", "on", "off", "unlimited"];
+         \x20 manual on|off              `on' turns both timers and sending off\n\
+         \x20 break RULE[,RULE …]        the nodes get a rule wrong\n\
+         \x20 keep RULE[,RULE …]|all     they follow it again\n\
+         RULE is one of:",
+        ["set", "set no-op on", "set fast-back-up on max-entries 1", "set max-entries unlimited", "set manual on",
+        "set break vote-for-longest-log", "set keep all"],
+        ["no-op", "fast-back-up", "max-entries", "timers", "sending", "manual", "break", "keep", "all", "on", "off", "unlimited"];
     Stand: "paper", "stand", ["stand NODE [term N] [asks NODES|nobody]"], "hold an election, and wait for the votes",
         "The node times out until it reaches term N, by default the next term that no node has seen. With\n\
          `asks', its other vote requests are lost. Use `set manual on' so that nothing else happens.",
@@ -383,6 +388,11 @@ pub(crate) fn about(system: SystemKind, name: &str) -> Option<String> {
             names.join(", ")
         });
         let _ = writeln!(text, "{}.", lines.collect::<Vec<_>>().join(",\n"));
+    }
+    if topic.command == CommandName::SetRaft {
+        for change in RuleChange::ALL {
+            let _ = writeln!(text, "  {:28} {}", change.name(), change.label());
+        }
     }
     if !topic.examples.is_empty() {
         let _ = writeln!(text, "\nExamples:");

@@ -31,7 +31,7 @@ mod tests;
 
 use glassraft_base::stdio::CommandOutput;
 use glassraft_base::{BrokenRule, NodeOptions};
-use glassraft_raft::Settings;
+use glassraft_raft::{RuleChange, Settings};
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Frame, Run};
 use glassraft_world::{Action, SystemKind};
@@ -57,12 +57,17 @@ pub(crate) fn find_command(system: SystemKind, name: &str) -> Option<CommandName
     Some(help::recognised(system, name)?.command)
 }
 
-/// The words that completion offers as arguments of a command.
-pub(crate) fn completions(system: SystemKind, name: &str) -> Vec<&'static str> {
+/// The words that completion offers as arguments of a command, after those that are `typed`.
+pub(crate) fn completions(system: SystemKind, name: &str, typed: &[String]) -> Vec<&'static str> {
     let topic = help::topics(system).find(|topic| topic.name == name);
     let mut words = topic.map_or(Vec::new(), |found| found.words.to_vec());
-    if find_command(system, name) == Some(CommandName::Set) {
-        words.extend(BrokenRule::ALL.map(BrokenRule::name));
+    let names_rules = typed.iter().any(|word| word == "break" || word == "keep");
+    match find_command(system, name) {
+        Some(CommandName::Set) => words.extend(BrokenRule::ALL.map(BrokenRule::name)),
+        Some(CommandName::SetRaft) if names_rules => {
+            words.extend(RuleChange::ALL.iter().map(|it| it.name()));
+        }
+        _ => {}
     }
     words
 }
@@ -124,6 +129,8 @@ pub fn parse_settings_of(
         } else if paper::is_setting(name) || systems == [SystemKind::Raft] && !is_timing {
             let changes = paper::read_setting(args);
             changes.map(|all| *settings = all.into_iter().fold(*settings, Settings::with))
+        } else if ["break", "keep"].contains(&name) && systems.contains(&SystemKind::Raft) {
+            paper::read_rules_of_both(args, options, settings)
         } else {
             nodes::set_option(args, options)
         };

@@ -2,6 +2,7 @@
 
 use crate::notation;
 use glassraft_base::{BrokenRule, NodeId, NodeOptions, ReadMode};
+use glassraft_raft::RuleChange;
 use glassraft_run::{NodeFrame, NodeState, Run};
 use glassraft_world::{Action, ClockChange, DiskChange, ProgramAction};
 
@@ -188,7 +189,12 @@ pub(crate) fn reconfigure(args: &mut Arguments<'_>) -> LabResult {
 
 /// `set NODES SETTING VALUE …`. The settings apply from the next start of the node.
 pub(crate) fn set(run: &Run, args: &mut Arguments<'_>) -> LabResult {
-    let nodes = args.nodes(is_member)?;
+    // As in the paper's Raft, a rule can be broken without naming nodes.
+    let nodes = if matches!(args.peek(), Some("break" | "keep")) {
+        args.nodes_where(is_member)
+    } else {
+        args.nodes(is_member)?
+    };
     let mut actions = Vec::new();
     for &node in &nodes {
         let mut options = next_options(run, node);
@@ -246,8 +252,13 @@ pub(super) fn set_option(
         "max-message-size" => options.max_size_per_message_bytes = size(args)?,
         "quota" => options.quota_bytes = size(args)?,
         "tick" => options.tick_us = args.time_us()?,
-        "break" => options.set_broken(rule(args)?, true),
-        "keep" => options.set_broken(rule(args)?, false),
+        "break" => set_rules(args, options, true)?,
+        "keep" if args.take("all") => {
+            for rule in BrokenRule::ALL {
+                options.set_broken(rule, false);
+            }
+        }
+        "keep" => set_rules(args, options, false)?,
         other => return Err(LabError::invalid(other, expected)),
     }
     Ok(())
@@ -261,9 +272,45 @@ pub(super) fn on_off(args: &mut Arguments<'_>) -> Result<bool, LabError> {
     })
 }
 
-fn rule(args: &mut Arguments<'_>) -> Result<BrokenRule, LabError> {
-    let expected = "a rule (see `help set')";
-    args.parse(expected, BrokenRule::from_name)
+/// What `break` and `keep` expect.
+pub(super) const A_RULE: &str = "a rule (see `help set')";
+
+/// The names of one or more rules, with commas or blanks between them.
+pub(super) fn rule_names<'a>(args: &mut Arguments<'a>) -> Result<Vec<&'a str>, LabError> {
+    let is_rule =
+        |name: &str| BrokenRule::from_name(name).is_some() || RuleChange::from_name(name).is_some();
+    let mut words = vec![args.word(A_RULE)?];
+    while let Some(next) = args.peek()
+        && (words.last().is_some_and(|last| last.ends_with(','))
+            || next.contains(',')
+            || is_rule(next))
+    {
+        words.extend(args.next());
+    }
+    let parts = words.iter().copied().flat_map(|word| word.split(','));
+    let names: Vec<&str> = parts.filter(|name| !name.is_empty()).collect();
+    if names.is_empty() {
+        return Err(LabError::invalid(words[0], A_RULE));
+    }
+    Ok(names)
+}
+
+fn set_rules(
+    args: &mut Arguments<'_>,
+    options: &mut NodeOptions,
+    is_broken: bool,
+) -> Result<(), LabError> {
+    for name in rule_names(args)? {
+        let rule =
+            BrokenRule::from_name(name).ok_or_else(|| match RuleChange::from_name(name) {
+                Some(_) => LabError::usage(format!(
+                    "`{name}' can be broken only in the system Raft, which follows the paper"
+                )),
+                None => LabError::invalid(name, A_RULE),
+            })?;
+        options.set_broken(rule, is_broken);
+    }
+    Ok(())
 }
 
 fn size(args: &mut Arguments<'_>) -> Result<u64, LabError> {

@@ -5,6 +5,7 @@
 //! event list. A [`Situation`] is the state of the cluster in a few words.
 
 mod background;
+mod changed;
 mod describe;
 mod elections;
 mod entries;

@@ -11,6 +11,7 @@ use glassraft_world::{
 };
 
 use super::background::is_background;
+use super::changed::without_reasons;
 use super::describe::describe;
 use super::elections::{
     is_etcd, narrate_role, narrate_vote, narrate_vote_arrival, refusal, reports_candidacy,
@@ -65,7 +66,8 @@ impl Narrator {
             return None;
         }
         let sentence = self.narrate_any(event, before, after)?;
-        (!is_background(event, &sentence, before)).then_some(sentence)
+        let told = (!is_background(event, &sentence, before)).then_some(sentence)?;
+        without_reasons(told, event, before)
     }
 
     fn narrate_any(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Sentence> {

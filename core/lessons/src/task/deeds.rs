@@ -150,7 +150,10 @@ impl Teller {
         match (systems::info(self.system).operation)(words)? {
             KeyAccess::Read(key) => Some(format!("read {}", quoted(key.as_bytes()))),
             KeyAccess::Write(_, value) => Some(format!("write {}", quoted(value.as_bytes()))),
-            KeyAccess::Replace(..) | KeyAccess::OtherWrite(_) => None,
+            KeyAccess::Replace(..)
+            | KeyAccess::Append(..)
+            | KeyAccess::Delete(_)
+            | KeyAccess::OtherWrite(_) => None,
         }
     }
 }

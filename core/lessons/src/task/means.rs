@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::etcd_api::{Request, StreamRequest};
-use glassraft_raft::Order;
+use glassraft_raft::{Order, Setting};
 use glassraft_world::{Action, DiskChange, LinkChange, ProgramAction, Setup};
 
 /// A kind of action that a task can allow or forbid. Reading, writing, and undoing a fault are always allowed.
@@ -85,6 +85,7 @@ impl Allowed {
     pub(super) fn has(&self, action: &Action, setup: &Setup) -> bool {
         let means = match Order::of(action) {
             None => means_of(action, setup),
+            Some(Order::Set(Setting::Break(_) | Setting::Keep(_))) => Some(Means::Break),
             Some(Order::Set(_)) => Some(Means::Set),
             Some(Order::Hand { .. }) => Some(Means::Hand),
             Some(Order::Stand { .. } | Order::Propose { .. } | Order::Replicate { .. }) => {

@@ -165,7 +165,9 @@ impl Chronicle {
             None => return,
             Some(KeyAccess::Read(key)) => (false, Some(key), None),
             Some(KeyAccess::Write(key, value)) => (true, Some(key), Some(value)),
-            Some(KeyAccess::Replace(key, ..)) => (true, Some(key), None),
+            Some(
+                KeyAccess::Replace(key, ..) | KeyAccess::Append(key, _) | KeyAccess::Delete(key),
+            ) => (true, Some(key), None),
             Some(KeyAccess::OtherWrite(key)) => (true, key, None),
         };
         let access = Access {

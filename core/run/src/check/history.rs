@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use bytes::Bytes;
 
-use glassraft_base::etcd_api::{Error, KeyValue, Request, Response};
+use glassraft_base::etcd_api::{Error, KeyValue, PutRequest, Request, Response};
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{Event, EventId, EventKind};
 
@@ -50,6 +50,27 @@ pub struct Completion {
     pub outcome: OperationOutcome,
     /// The response, or the error that the client got.
     pub result: Rc<Result<Response, Error>>,
+}
+
+/// Stands for the count in the response to a deletion, in a system that does not tell it.
+pub(super) const NOT_COUNTED: i64 = -1;
+
+/// etcd has no request that appends to a value, so a put that contradicts itself, and that etcd refuses, stands for one.
+/// The pair in its response is the result.
+pub(super) fn append_request(key: Bytes, text: Bytes) -> PutRequest {
+    PutRequest {
+        key,
+        value: text,
+        lease: i64::MIN,
+        ignore_value: true,
+        ignore_lease: true,
+        ..PutRequest::default()
+    }
+}
+
+/// Whether this is an [`append_request`].
+pub(super) fn is_append(put: &PutRequest) -> bool {
+    put.ignore_value && put.ignore_lease && put.lease == i64::MIN
 }
 
 /// A request of a client.
@@ -102,11 +123,21 @@ impl ClientOperation {
         }
     }
 
-    /// The value that the operation writes; `None` for reads and deletions.
+    /// The value that the operation writes; `None` for reads, appends and deletions.
     #[must_use]
     pub fn written_value(&self) -> Option<&Bytes> {
         match &*self.request {
-            Request::Put(put) => Some(&put.value),
+            Request::Put(put) if !is_append(put) => Some(&put.value),
+            _ => None,
+        }
+    }
+
+    /// The text that the operation adds to a value, if it is an `append` of the paper's Raft. [`Self::kvs`] then has
+    /// the result.
+    #[must_use]
+    pub fn appended_text(&self) -> Option<&Bytes> {
+        match &*self.request {
+            Request::Put(put) if is_append(put) => Some(&put.value),
             _ => None,
         }
     }

@@ -11,12 +11,14 @@ use bytes::Bytes;
 use crate::systems;
 use glassraft_base::RequestId;
 use glassraft_base::etcd_api::{
-    Compare, CompareResult, CompareTarget, Error, KeyValue, PutRequest, PutResponse, RangeRequest,
-    RangeResponse, Request, RequestOp, RequestUnion, Response, ResponseOp, ResponseUnion,
-    TargetUnion, TxnRequest, TxnResponse,
+    Compare, CompareResult, CompareTarget, DeleteRangeRequest, DeleteRangeResponse, Error,
+    KeyValue, PutRequest, PutResponse, RangeRequest, RangeResponse, Request, RequestOp,
+    RequestUnion, Response, ResponseOp, ResponseUnion, TargetUnion, TxnRequest, TxnResponse,
 };
 use glassraft_raft::{Order, TABLE_KEYS};
 use glassraft_world::{Action, Event, EventKind, KeyAccess, Outcome, ProgramEvent, SystemKind};
+
+use super::history::{NOT_COUNTED, append_request, is_append};
 
 /// The maximum number of keys that are left out of the judgement. After that, the rest of the run is undecided.
 const MAX_UNJUDGED: usize = 1_000;
@@ -69,6 +71,13 @@ impl ProgramOperations {
                     KeyAccess::Read(key) => read_request(key),
                     KeyAccess::Write(key, value) => write_request(key, value),
                     KeyAccess::Replace(key, from, to) => replace_request(&key, from, to),
+                    KeyAccess::Append(key, text) => {
+                        Request::Put(append_request(key.into(), text.into()))
+                    }
+                    KeyAccess::Delete(key) => Request::DeleteRange(DeleteRangeRequest {
+                        key: key.into(),
+                        ..DeleteRangeRequest::default()
+                    }),
                     KeyAccess::OtherWrite(Some(key)) if self.unjudged.len() < MAX_UNJUDGED => {
                         self.unjudged.insert(key.into());
                         return None;
@@ -126,6 +135,7 @@ fn key_of(request: &Request) -> &[u8] {
     match request {
         Request::Range(range) => &range.key,
         Request::Put(put) => &put.key,
+        Request::DeleteRange(delete) => &delete.key,
         Request::Txn(txn) => txn.compare.first().map_or(&[], |compare| &compare.key),
         _ => &[],
     }
@@ -168,29 +178,32 @@ fn replace_request(key: &str, from: String, to: String) -> Request {
 }
 
 fn response_to(request: &Request, value: Option<String>) -> Response {
-    if let Request::Txn(_) = request {
-        return Response::Txn(TxnResponse {
+    let pair = value.map(|text| KeyValue {
+        key: Bytes::copy_from_slice(key_of(request)),
+        value: text.into(),
+        ..KeyValue::default()
+    });
+    match request {
+        Request::Txn(_) => Response::Txn(TxnResponse {
             succeeded: true,
             responses: vec![ResponseOp {
                 response: Some(ResponseUnion::Put(PutResponse::default())),
             }],
             ..TxnResponse::default()
-        });
+        }),
+        Request::Range(_) => Response::Range(RangeResponse {
+            count: i64::from(pair.is_some()),
+            kvs: pair.into_iter().collect(),
+            ..RangeResponse::default()
+        }),
+        Request::DeleteRange(_) => Response::DeleteRange(DeleteRangeResponse {
+            deleted: NOT_COUNTED,
+            ..DeleteRangeResponse::default()
+        }),
+        Request::Put(put) if is_append(put) => Response::Put(PutResponse {
+            prev_kv: pair,
+            ..PutResponse::default()
+        }),
+        _ => Response::Put(PutResponse::default()),
     }
-    let Request::Range(range) = request else {
-        return Response::Put(PutResponse::default());
-    };
-    let kvs: Vec<KeyValue> = value
-        .map(|value| KeyValue {
-            key: range.key.clone(),
-            value: value.into(),
-            ..KeyValue::default()
-        })
-        .into_iter()
-        .collect();
-    Response::Range(RangeResponse {
-        count: i64::from(!kvs.is_empty()),
-        kvs,
-        ..RangeResponse::default()
-    })
 }

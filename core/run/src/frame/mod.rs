@@ -48,7 +48,7 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::{self, MemberInfo, Response};
 use glassraft_base::{BrokenRules, Micros, NodeId, NodeOptions, RequestId, Role};
-use glassraft_raft::Settings;
+use glassraft_raft::{RuleChanges, Settings};
 use glassraft_world::{
     Action, Event, EventId, EventKind, Exercise, LossReason, MessageFault, NodeEvent, Packet,
     PeerProgress, ProgramEvent, StreamEvent, Topology, Workload,
@@ -128,6 +128,7 @@ pub struct Frame {
     progress: Rc<BTreeMap<NodeId, Rc<[PeerProgress]>>>,
     /// The settings of the paper's Raft.
     raft_settings: Settings,
+    changed_rules: RuleChanges,
     /// The event in which its nodes were given a table to start from.
     loaded_at: Option<EventId>,
 }
@@ -161,6 +162,7 @@ impl Frame {
             newly_broken: BrokenRules::default(),
             progress: Rc::default(),
             raft_settings: Settings::default(),
+            changed_rules: RuleChanges::default(),
             loaded_at: None,
         }
     }
@@ -231,6 +233,9 @@ impl Frame {
                     if frame.keyspace.needs_merge() || frame.log.needs_merge() {
                         self.merge_shared(*node);
                     }
+                }
+                if matches!(inner, NodeEvent::Became { .. }) && !self.changed_rules.is_empty() {
+                    self.apply_changed_rules(*node);
                 }
             }
             EventKind::Sent {

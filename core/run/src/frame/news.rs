@@ -1,6 +1,7 @@
 //! Which messages tell their receiver something new. A leader says most things several times.
 
 use glassraft_base::{NodeId, Role};
+use glassraft_raft::RuleChange;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind, Packet, SystemKind};
 
@@ -119,8 +120,9 @@ impl Frame {
             MessageKind::VoteResponse => Role::Candidate,
             _ => Role::PreCandidate,
         };
+        let counts_old = self.raft_settings.breaks(RuleChange::CountOldVotes);
         let is_new = self.node(packet.to).is_some_and(|node| {
-            is_counted(packet, node)
+            (counts_old || is_counted(packet, node))
                 && node.role() == Some(role)
                 && !node.votes.contains(&packet.from)
         });

@@ -190,7 +190,7 @@ impl Run {
         Some(member.view())
     }
 
-    /// What a node of the paper's Raft really holds, for tests that compare a frame with it.
+    /// What a node of the paper's Raft really holds, for generated questions and for tests that compare a frame with it.
     #[doc(hidden)]
     #[must_use]
     pub fn real_raft_node(&self, node: NodeId) -> Option<glassraft_raft::LoadedNode> {

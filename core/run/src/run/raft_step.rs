@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::events::{is_hand_made, is_notable, is_of_raft};
 use crate::{Frame, NodeFrame};
 use glassraft_base::{Micros, NodeId, Role, TimerKind};
+use glassraft_raft::RuleChanges;
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, Note, PeerProgress, RaftMessage,
 };
@@ -70,6 +71,8 @@ pub struct RaftStep {
     /// The messages that the step produced and that leave once the disk has synced, by ascending receiver. Responses
     /// to heartbeats are left out.
     pub waiting: Vec<RaftMessage>,
+    /// The changes to the paper's Raft that were in force.
+    pub changes: RuleChanges,
 }
 
 impl RaftStep {
@@ -144,6 +147,7 @@ impl OpenStep {
             progress_after: after.progress_of(node).to_vec(),
             sent: self.sent(),
             waiting: self.waiting(),
+            changes: after.raft_settings().broken(),
             before: self.before,
             progress_before: self.progress_before,
         })

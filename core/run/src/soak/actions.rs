@@ -67,6 +67,13 @@ pub(super) fn random_actions(
             ("clocks", vec![Action::Clock { node, change }])
         }
         62..66 if system == SystemKind::Raft => ("elections", vec![Action::Campaign { node }]),
+        // Some changed rules do harm only if a message arrives twice, or if a command has another effect the second time.
+        66..86 if !frame.changed_rules().is_empty() => {
+            ("requests", vec![random_command(random, node)])
+        }
+        86..92 if !frame.changed_rules().is_empty() => {
+            ("messages", random_duplicate(random, frame))
+        }
         // What follows is for etcd. The clients of other systems are those of the workload.
         _ if system != SystemKind::Etcd => ("pauses", Vec::new()),
         62..68 => ("changes of membership", random_membership(random, run, ask)),
@@ -204,6 +211,28 @@ fn random_message_fault(random: &mut Pcg32, frame: &Frame) -> Vec<Action> {
             fault,
         })
         .into()
+}
+
+fn random_duplicate(random: &mut Pcg32, frame: &Frame) -> Vec<Action> {
+    let in_flight = frame.in_flight.by_age();
+    let chosen = in_flight.iter().filter(|_| random.gen_range(0..2) == 0);
+    let duplicates = chosen.map(|message| Action::Message {
+        sent: message.sent,
+        fault: MessageFault::Duplicate,
+    });
+    duplicates.collect()
+}
+
+/// A command for the store of the paper's Raft, most often one that appends.
+fn random_command(random: &mut Pcg32, node: NodeId) -> Action {
+    let (key, value) = (random.gen_range(0..4_u8), random.gen_range(0..1_000_u32));
+    let line = match random.gen_range(0..8) {
+        0 => format!("kv del list{key}"),
+        1 | 2 => format!("kv get list{key}"),
+        _ => format!("kv append list{key} {value};"),
+    };
+    let words = line.split(' ').map(str::to_owned).collect();
+    Action::StartProgram { node, words }
 }
 
 /// A full or a slow disk. More often, all disks work again.

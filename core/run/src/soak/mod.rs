@@ -36,7 +36,7 @@ use crate::check::{Linearizability, RunObserver};
 use crate::{Recording, Run};
 use glassraft_base::etcd_api::StreamResponse;
 use glassraft_base::{BrokenRule, BrokenRules, Micros, NodeId, NodeOptions, Role};
-use glassraft_raft::{Order, Setting};
+use glassraft_raft::{Order, RuleChange, RuleChanges, Setting};
 use glassraft_redis::Process;
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{
@@ -140,6 +140,13 @@ pub struct SoakReport {
 /// Disturbs a random cluster.
 #[must_use]
 pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
+    soak_with_changes(seed, options, RuleChanges::default())
+}
+
+/// Disturbs a random cluster in which these rules of the paper's Raft are changed, as well as those that have the name
+/// of a broken rule in the options. Other systems ignore the changes.
+#[must_use]
+pub fn soak_with_changes(seed: u64, options: SoakOptions, changes: RuleChanges) -> SoakReport {
     let mut random = Pcg32::new(seed, RANDOM_STREAM);
     let system = options.system_kind();
     let mut setup = match system {
@@ -163,6 +170,17 @@ pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
         workload: random_workload(&mut random),
     };
     judged.run.act(workload).expect("the workload is valid");
+    if system == SystemKind::Raft {
+        let rules = options.broken_rules.iter();
+        let named = rules.filter_map(|rule| RuleChange::from_name(rule.name()));
+        for change in changes.union(named.collect()).iter() {
+            let order = Order::Set(Setting::Break(change));
+            judged
+                .run
+                .act(order.action())
+                .expect("any rule can be changed");
+        }
+    }
     for action in preparations(system, judged.run.setup().nodes, &mut random) {
         judged.run.act(action).expect("the node is up");
     }

@@ -107,7 +107,9 @@ impl LogEntry {
     }
 
     /// The raft crate's entry. It shares the data.
-    pub(crate) fn to_raft(&self) -> Entry {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_raft(&self) -> Entry {
         Entry {
             data: self.0.data.clone(),
             ..self.without_data()

@@ -1,18 +1,22 @@
 //! `stand`, `propose` and `replicate` while they wait for replies and disks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::stdio::{CommandOutput, OutputLine};
-use glassraft_base::{Micros, NodeId, Role, Wording};
-use glassraft_raft::Order;
+use glassraft_base::{HaltReason, Micros, NodeId, Role, Wording};
+use glassraft_raft::{Order, RuleChange};
 use glassraft_run::{Frame, NodeFrame, NodeState, Run};
-use glassraft_world::{EventId, EventKind, MessageKind, Packet};
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
 
 use crate::context::{CommandContext, Process};
 use crate::logs::described_log;
 
 /// How long the command waits for the next reply, in µs. A held message or a stuck disk would never end the wait.
 const MAX_SILENCE_US: Micros = 5_000_000;
+
+/// Why a node cannot go on, whichever rules are changed.
+pub(super) const HALTS: &str =
+    "halts because its log would have a gap, or would end before its commitIndex";
 
 /// The messages that follow an order, until the last reply has arrived or is lost.
 #[derive(Debug)]
@@ -22,6 +26,8 @@ pub(super) struct Exchange {
     peers: BTreeMap<NodeId, Peer>,
     /// The node's commitIndex before the order.
     commit: u64,
+    /// The nodes that could not go on.
+    halted: BTreeSet<NodeId>,
     next_event: EventId,
     deadline: Micros,
 }
@@ -44,8 +50,31 @@ struct Peer {
     /// Whether the last reply was positive; `None` before the first.
     has_agreed: Option<bool>,
     rejections: u32,
+    /// The lowest index that it has rejected, and the highest that it has accepted.
+    lowest: Option<u32>,
+    highest: Option<u32>,
     /// Whether no further reply is expected.
     is_done: bool,
+}
+
+impl Peer {
+    /// Whether a reply gets further than all before it. With a changed rule, a repair can go round in circles.
+    fn gets_further(&mut self, reply: &Packet) -> bool {
+        let before = (self.lowest, self.highest);
+        if reply.reject {
+            self.lowest = Some(self.lowest.map_or(reply.index, |it| it.min(reply.index)));
+        } else if reply.entries > 0 {
+            self.highest = self.highest.max(Some(reply.index));
+        }
+        before != (self.lowest, self.highest)
+    }
+}
+
+/// The term in which a node stands if it is told to time out until this one.
+fn term_of_election(frame: &Frame, node: NodeId, term: u64) -> u64 {
+    let stays = frame.raft_settings().breaks(RuleChange::StandInSameTerm) && frame.nodes.len() > 1;
+    let own = frame.node(node).filter(|_| stays);
+    own.map_or(term, |it| it.term.max(1))
 }
 
 impl Exchange {
@@ -60,7 +89,9 @@ impl Exchange {
             match *order {
                 // The requests to those that are not asked are lost, which takes a write, too.
                 Order::Stand { term, .. } => {
-                    goal = Goal::Votes { term };
+                    goal = Goal::Votes {
+                        term: term_of_election(frame, node, term),
+                    };
                     peers.extend(
                         frame
                             .nodes
@@ -82,6 +113,7 @@ impl Exchange {
             goal,
             peers: peers.into_iter().map(|id| (id, Peer::default())).collect(),
             commit,
+            halted: BTreeSet::new(),
             next_event: EventId(run.trace().len()),
             deadline: run.now() + MAX_SILENCE_US,
         }
@@ -112,6 +144,15 @@ impl Exchange {
     fn observe(&mut self, event: &EventKind, at: Micros) {
         let goal = self.goal;
         match event {
+            EventKind::Node {
+                node,
+                event:
+                    NodeEvent::Halted {
+                        reason: HaltReason::LogLost,
+                    },
+            } => {
+                self.halted.insert(*node);
+            }
             EventKind::Lost { packet, .. } => {
                 if let Some(peer) = self.peer_of(packet) {
                     peer.is_done = true;
@@ -121,7 +162,7 @@ impl Exchange {
                 let Some(peer) = self.peer_of(packet) else {
                     return;
                 };
-                let is_news = packet.reject || packet.entries > 0;
+                let is_news = peer.gets_further(packet);
                 peer.has_agreed = Some(!packet.reject);
                 peer.rejections += u32::from(packet.reject);
                 peer.is_done = match goal {
@@ -155,7 +196,10 @@ impl Exchange {
             Goal::Disk => own.synced >= own.last_index(),
             Goal::Votes { .. } if self.peers.is_empty() => role != Role::Candidate,
             _ => peers.all(|(id, peer)| {
-                peer.is_done || is_paused(*id) || is_deposed && peer.has_agreed.is_some()
+                peer.is_done
+                    || is_paused(*id)
+                    || self.halted.contains(id)
+                    || is_deposed && peer.has_agreed.is_some()
             }),
         }
     }
@@ -189,6 +233,7 @@ impl Exchange {
         let peers = self.peers.iter().filter_map(|(id, peer)| {
             let log = described_log(frame.node(*id)?);
             Some(match (peer.has_agreed, peer.rejections) {
+                _ if self.halted.contains(id) => format!("{id} has {log}, and {HALTS}"),
                 (None, _) => format!("{id} has not answered"),
                 (_, 0) => format!("{id} has {log}"),
                 (_, 1) => format!("{id} has {log}, after one rejection"),

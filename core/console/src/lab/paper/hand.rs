@@ -9,6 +9,7 @@ use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind, RaftMessage};
 
+use super::exchange::HALTS;
 use crate::lab::arguments::{Arguments, LabError};
 use crate::lab::command::{LabCommand, LabResult};
 use crate::logs::described_log;
@@ -175,6 +176,9 @@ pub(super) fn outcome(run: &Run, node: NodeId, from: NodeId, request: &Request) 
         .and_then(|it| it.reply());
     lines.extend(reply.map(|message| format!("{node} answers: {}", answer(message))));
     lines.extend(run.frame().node(node).map(|own| match own.role() {
+        None if !run.frame().raft_settings().broken().is_empty() => {
+            format!("{node} has {}, and {HALTS}", described_log(own))
+        }
         None => {
             format!("{node} halts, because the message would remove entries that it has committed")
         }

@@ -8,7 +8,7 @@ mod settings;
 mod story;
 
 pub(crate) use hand::hand;
-pub(crate) use settings::{is_setting, read_setting, set};
+pub(crate) use settings::{is_setting, read_rules_of_both, read_setting, set};
 pub(crate) use story::{propose, replicate, stand};
 
 use glassraft_base::NodeId;

@@ -1,10 +1,11 @@
 //! `set` for the paper's Raft.
 
-use glassraft_raft::{Order, Setting, Settings};
+use glassraft_base::{BrokenRule, NodeOptions};
+use glassraft_raft::{Order, RuleChange, RuleChanges, Setting, Settings};
 
 use crate::lab::arguments::{Arguments, LabError};
 use crate::lab::command::{LabCommand, LabResult};
-use crate::lab::nodes::on_off;
+use crate::lab::nodes::{A_RULE, on_off, rule_names};
 
 const NAMES: [&str; 6] = [
     "no-op",
@@ -34,18 +35,22 @@ pub(crate) fn set(args: &mut Arguments<'_>) -> LabResult {
         let message = "these settings apply to the whole cluster, so leave out the nodes";
         return Err(LabError::usage(message));
     }
-    let mut settings = Vec::new();
+    let (mut settings, mut actions) = (args.frame().raft_settings(), Vec::new());
     while !args.is_empty() {
-        settings.extend(read_setting(args)?);
+        for setting in read_setting(args)? {
+            // `keep all` would otherwise record an order for every rule.
+            if !matches!(setting, Setting::Keep(change) if !settings.breaks(change)) {
+                actions.push(Order::Set(setting).action());
+            }
+            settings = settings.with(setting);
+        }
     }
-    let orders = settings.into_iter().map(Order::Set);
-    Ok(LabCommand::act(orders.map(|order| order.action())))
+    Ok(LabCommand::act(actions))
 }
 
 /// `SETTING VALUE`.
 pub(crate) fn read_setting(args: &mut Arguments<'_>) -> Result<Vec<Setting>, LabError> {
-    let expected =
-        "a setting of Raft (no-op, fast-back-up, max-entries, timers, sending or manual)";
+    let expected = "a setting of Raft (no-op, fast-back-up, max-entries, timers, sending, manual, break or keep)";
     Ok(match args.word(expected)? {
         "no-op" => vec![Setting::NoOp(on_off(args)?)],
         "fast-back-up" => vec![Setting::FastBackUp(on_off(args)?)],
@@ -66,15 +71,49 @@ pub(crate) fn read_setting(args: &mut Arguments<'_>) -> Result<Vec<Setting>, Lab
                 Setting::Sending(is_automatic),
             ]
         }
+        "break" => read_changes(args)?.iter().map(Setting::Break).collect(),
+        "keep" if args.take("all") => RuleChange::ALL.iter().copied().map(Setting::Keep).collect(),
+        "keep" => read_changes(args)?.iter().map(Setting::Keep).collect(),
         other => return Err(LabError::invalid(other, expected)),
     })
 }
 
+fn read_changes(args: &mut Arguments<'_>) -> Result<RuleChanges, LabError> {
+    RuleChanges::read(&rule_names(args)?.join(",")).map_err(LabError::usage)
+}
+
+/// `break RULES` or `keep RULES` for a lesson on several systems. Each rule applies to those that have it.
+pub(crate) fn read_rules_of_both(
+    args: &mut Arguments<'_>,
+    options: &mut NodeOptions,
+    settings: &mut Settings,
+) -> Result<(), LabError> {
+    let is_broken = args.next() == Some("break");
+    for name in rule_names(args)? {
+        let (of_etcd, of_raft) = (BrokenRule::from_name(name), RuleChange::from_name(name));
+        if let Some(rule) = of_etcd {
+            options.set_broken(rule, is_broken);
+        }
+        match of_raft {
+            Some(change) if is_broken => *settings = settings.with(Setting::Break(change)),
+            Some(change) => *settings = settings.with(Setting::Keep(change)),
+            None if of_etcd.is_none() => return Err(LabError::invalid(name, A_RULE)),
+            None => {}
+        }
+    }
+    Ok(())
+}
+
 fn listed(settings: Settings) -> String {
     let switch = |is_on: bool| if is_on { "on" } else { "off" };
-    let most = settings.max_entries();
+    let (most, broken) = (settings.max_entries(), settings.broken());
+    let changed = if broken.is_empty() {
+        String::new()
+    } else {
+        format!("break {broken}\n")
+    };
     format!(
-        "no-op {}\nfast-back-up {}\nmax-entries {}\ntimers {}\nsending {}\n",
+        "no-op {}\nfast-back-up {}\nmax-entries {}\ntimers {}\nsending {}\n{changed}",
         switch(settings.no_op()),
         switch(settings.fast_back_up()),
         most.map_or("unlimited".to_owned(), |count| count.to_string()),

@@ -197,12 +197,22 @@ impl ClientChecker {
             .filter(|(_, operation)| !operation.spans.is_empty())
             .collect();
         let connected = connected(&operations, requests::spans(&last.request));
-        let starts = smallest_conflict(&connected);
+        let mut starts = smallest_conflict(&connected);
+        if starts.is_empty() && connected.iter().any(appends) {
+            // An earlier value would explain the results of these appends, but the key had none.
+            let done = connected.iter().filter(|it| it.outcome != Outcome::Failed);
+            starts.extend(done.map(|operation| operation.start));
+        }
         let shown = operations
             .iter()
             .filter(|(_, operation)| starts.contains(&operation.start));
         shown.map(|(operation, _)| *operation).collect()
     }
+}
+
+fn appends(operation: &Operation) -> bool {
+    let mut effects = operation.effects.iter();
+    effects.any(|effect| effect.appended_key().is_some())
 }
 
 /// The operations on the keys in `spans`, and on those connected to them by an operation on several

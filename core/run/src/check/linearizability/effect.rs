@@ -88,13 +88,17 @@ impl Effect {
         }
     }
 
-    /// The value of a key that the client saw, if that is all it saw.
+    /// The value of a key that the client saw, perhaps after appending to it, if that is all it saw.
     pub(super) fn read_value(&self, of: &Bytes) -> Option<&[u8]> {
         match &self.0[..] {
-            [Step::Read { span, pairs }] if span.single_key() == Some(of) => match pairs.get(of) {
-                Some(pair) => pair.value.as_deref(),
-                None => Some(b""),
-            },
+            [Step::Read { span, pairs }] | [Step::Appended { .. }, Step::Read { span, pairs }]
+                if span.single_key() == Some(of) =>
+            {
+                match pairs.get(of) {
+                    Some(pair) => pair.value.as_deref(),
+                    None => Some(b""),
+                }
+            }
             _ => None,
         }
     }

@@ -7,6 +7,8 @@ use glassraft_base::etcd_api::{
     RangeResponse, Request, RequestUnion, Response, ResponseUnion, TxnRequest, TxnResponse,
 };
 
+use crate::check::history::{NOT_COUNTED, is_append};
+
 use super::effect::{Effect, Step};
 use super::keys::{KeySpan, Pair};
 
@@ -234,21 +236,27 @@ fn add_put(put: &PutRequest, done: &PutResponse, revision: Option<i64>, steps: &
         });
     }
     steps.push(put_step(put, revision));
+    if is_append(put) {
+        steps.push(Step::Read {
+            span: KeySpan::key(&put.key),
+            pairs: previous(done.prev_kv.as_slice()),
+        });
+    }
 }
 
 fn add_delete(delete: &DeleteRangeRequest, done: &DeleteRangeResponse, steps: &mut Vec<Step>) {
     let span = deleted(delete);
-    steps.push(if delete.prev_kv {
-        Step::Read {
+    if delete.prev_kv {
+        steps.push(Step::Read {
             span: span.clone(),
             pairs: previous(&done.prev_kvs),
-        }
-    } else {
-        Step::Counted {
+        });
+    } else if done.deleted != NOT_COUNTED {
+        steps.push(Step::Counted {
             span: span.clone(),
             count: usize::try_from(done.deleted).unwrap_or(0),
-        }
-    });
+        });
+    }
     steps.push(Step::Deleted { span });
 }
 
@@ -268,6 +276,10 @@ fn pair(kv: &KeyValue, has_value: bool) -> Pair {
 }
 
 fn put_step(put: &PutRequest, mod_revision: Option<i64>) -> Step {
+    if is_append(put) {
+        let (key, text) = (put.key.clone(), put.value.clone());
+        return Step::Appended { key, text };
+    }
     let value = (!put.ignore_value).then(|| put.value.clone());
     Step::Put {
         key: put.key.clone(),

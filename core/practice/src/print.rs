@@ -1,0 +1,111 @@
+//! Questions and their answers as plain text, for a monospaced font.
+
+use glassraft_base::{Wording, wording};
+
+use crate::answer::{Input, joined};
+use crate::content::said;
+use crate::question::Question;
+use crate::sheet::Variant;
+
+/// The most characters in a line, apart from the margin for a question's number.
+const WIDTH: usize = 76;
+
+/// The width of that margin.
+const MARGIN: usize = 4;
+
+impl Variant {
+    /// The questions, with room for the answers. `say` puts a text into the sheet's language.
+    #[must_use]
+    pub fn text(&self, say: impl Fn(&Wording) -> String) -> String {
+        let texts = self.questions().iter().map(|it| it.text(&say));
+        numbered(&say(&self.title()), texts)
+    }
+
+    /// The answers with their reasons.
+    #[must_use]
+    pub fn key_text(&self, say: impl Fn(&Wording) -> String) -> String {
+        let texts = self.questions().iter().map(|it| it.key_text(&say));
+        numbered(&say(&self.key_title()), texts)
+    }
+}
+
+impl Question {
+    /// The question, with room for the answer. `say` puts a text into the sheet's language.
+    #[must_use]
+    pub fn text(&self, say: impl Fn(&Wording) -> String) -> String {
+        let mut lines = wrapped(&say(self.prompt()));
+        let longest = self.rows().iter().map(|row| row.log().len()).max();
+        let indexes = joined(1..=longest.unwrap_or(0), " ");
+        let corner = say(&wording!("index"));
+        let (left, width) = (corner.chars().count(), indexes.len());
+        lines.extend([String::new(), format!("{corner}  {indexes}")]);
+        for row in self.rows() {
+            let role = row.is_leader().then(|| say(&wording!("leader")));
+            let facts = joined(role.into_iter().chain(said(row.facts(), &say)), ", ");
+            let (node, log) = (row.node().to_string(), joined(row.log(), " "));
+            lines.push(format!("{node:left$}  {log:width$}    {facts}"));
+        }
+        if let Some(message) = self.message() {
+            lines.extend([String::new(), format!("{}:", say(&message.title()))]);
+            lines.extend(wrapped(&said(message.fields(), &say).join(", ")));
+        }
+        lines.push(String::new());
+        for part in self.parts() {
+            let room = match part.input() {
+                Input::Choice(flags) if part.input().is_yes_or_no() => {
+                    joined(flags.iter().map(|flag| say(&flag.wording())), " / ")
+                }
+                Input::Choice(_) => "_".repeat(4),
+                Input::Log { .. } | Input::Nodes(_) => "_".repeat(20),
+            };
+            lines.extend(wrapped(&format!("{}  {room}", say(part.label()))));
+        }
+        ended(&lines)
+    }
+
+    /// Its id, its answer and the reasons.
+    #[must_use]
+    pub fn key_text(&self, say: impl Fn(&Wording) -> String) -> String {
+        let mut lines = vec![format!("{} ({})", say(&self.topic().name()), self.id())];
+        for (part, value) in self.parts().iter().zip(self.right().values()) {
+            let (label, answer) = (say(part.label()), say(&value.wording()));
+            lines.extend(wrapped(&format!("{label}  [{answer}]")));
+        }
+        for reason in self.reasons() {
+            lines.extend(wrapped(&say(reason.rule())));
+            lines.extend(reason.check().map(|check| format!("  {check}")));
+        }
+        ended(&lines)
+    }
+}
+
+fn numbered(title: &str, texts: impl Iterator<Item = String>) -> String {
+    let mut lines = vec![title.to_owned(), "=".repeat(title.chars().count())];
+    for (number, text) in (1..).zip(texts) {
+        lines.push(String::new());
+        let mut label = format!("{number}.");
+        for line in text.lines() {
+            lines.push(format!("{:MARGIN$}{line}", std::mem::take(&mut label)));
+        }
+    }
+    ended(&lines)
+}
+
+/// Breaks a text at spaces.
+fn wrapped(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + word.chars().count() < WIDTH => {
+                *line += &format!(" {word}");
+            }
+            _ if word.is_empty() => {}
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+fn ended(lines: &[String]) -> String {
+    joined(lines.iter().map(|line| line.trim_end()), "\n") + "\n"
+}

@@ -1,0 +1,121 @@
+//! The changes of what a node applies, and of what it tells its clients.
+
+use std::rc::Rc;
+
+use glassraft_base::{NodeContents as _, Role};
+
+use super::RuleChange::{
+    AnswerByIndex, AnswerEarly, ApplyTwice, ApplyUncommitted, FilterOnArrival, NoDuplicateFilter,
+    ReadAtLeader, ReadLocally,
+};
+use crate::client::{Answer, ClientRequest};
+use crate::server::{Host, Server};
+use crate::store::{Command, Proposal, RaftContents, Response};
+
+impl Server {
+    /// Returns whether a change has dealt with a request, so that it does not take its usual course.
+    pub(crate) fn serve_changed(&mut self, request: &ClientRequest, host: &mut Host<'_>) -> bool {
+        let (settings, leads) = (self.machine.settings, self.is_leader());
+        let Proposal { origin, command } = &request.proposal;
+        let reads = matches!(command, Command::Get(_));
+        let filters = leads && settings.breaks(FilterOnArrival);
+        let known = origin.as_ref().filter(|_| filters);
+        let response = if let Some(response) =
+            known.and_then(|(client, serial)| self.store.response_to(client, *serial))
+        {
+            response
+        } else if reads && (settings.breaks(ReadLocally) || leads && settings.breaks(ReadAtLeader))
+        {
+            self.present_response(command)
+        } else if leads && !reads && settings.breaks(AnswerEarly) {
+            self.append_and_foresee(&request.proposal, host)
+        } else {
+            if leads && settings.breaks(AnswerByIndex) {
+                let index = self.raft.last_index() + 1;
+                self.changed.requests.insert(index, request.clone());
+            }
+            return false;
+        };
+        self.respond(request, response, host);
+        true
+    }
+
+    /// Appends a command, and returns the response that it will have if the whole log is committed.
+    fn append_and_foresee(&mut self, proposal: &Proposal, host: &mut Host<'_>) -> Response {
+        let (mut future, log) = (self.store.clone(), self.raft.log());
+        let pending = (self.last_applied + 1..=log.last()).filter_map(|index| log.entry(index));
+        for earlier in pending.filter_map(Proposal::of) {
+            future.apply(&earlier);
+        }
+        self.append([proposal.clone()], host);
+        future.apply(proposal).unwrap_or(Response::Done)
+    }
+
+    /// What a node responds if it looks at its store, and executes nothing.
+    fn present_response(&self, command: &Command) -> Response {
+        match command {
+            Command::Get(key) | Command::Append(key, _) => {
+                Response::Value(self.store.value(key).map(Rc::from))
+            }
+            Command::Put(..) | Command::Del(_) => Response::Done,
+        }
+    }
+
+    fn respond(&self, request: &ClientRequest, response: Response, host: &mut Host<'_>) {
+        if let Some((_, serial)) = request.proposal.origin {
+            self.answer(request.program, serial, Answer::Applied(response), host);
+        }
+    }
+
+    /// The index up to which the node applies its log.
+    pub(crate) fn last_to_apply(&self) -> u64 {
+        let is_eager = self.machine.settings.breaks(ApplyUncommitted);
+        if is_eager && self.raft.role() == Role::Follower {
+            self.raft.last_index()
+        } else {
+            self.raft.commit_index().min(self.raft.last_index())
+        }
+    }
+
+    /// The node is about to apply the entry at an index.
+    pub(crate) fn before_applying(
+        &mut self,
+        index: u64,
+        proposal: Option<&Proposal>,
+        host: &mut Host<'_>,
+    ) {
+        let (settings, origin) = (
+            self.machine.settings,
+            proposal.and_then(|it| it.origin.as_ref()),
+        );
+        if let Some((client, _)) = origin
+            && (settings.breaks(NoDuplicateFilter) || settings.breaks(FilterOnArrival))
+        {
+            self.store.forget_client(client);
+        }
+        let waiting = self.changed.requests.remove(&index);
+        let Some(request) = waiting.filter(|_| settings.breaks(AnswerByIndex)) else {
+            return;
+        };
+        match origin.filter(|_| origin == request.proposal.origin.as_ref()) {
+            // The entry is the request's own, so the response is the usual one, even from a deposed leader.
+            Some((client, serial)) => {
+                let caller = self.callers.entry(client.clone());
+                caller.or_insert((*serial, request.program));
+            }
+            None => {
+                let response = self.present_response(&request.proposal.command);
+                self.respond(&request, response, host);
+            }
+        }
+    }
+
+    /// What is left of the state machine after a crash.
+    pub(crate) fn store_after_crash(&self) -> RaftContents {
+        if self.machine.settings.breaks(ApplyTwice) {
+            self.store.only_keys()
+        } else {
+            RaftContents::default()
+        }
+    }
+}

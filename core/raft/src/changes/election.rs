@@ -1,0 +1,132 @@
+//! The changes of timers, candidates and voters.
+
+use glassraft_base::{NodeId, Role};
+
+use super::RuleChange::{
+    FixedTimeout, NoHeartbeats, NoSelfVote, RefuseRepeatedRequest, ShortTimeout, StandInSameTerm,
+    StandOnce, VoteByLastTerm, VoteForAnyLog, VoteForBetterLogOnly, VoteForLongestLog, VoteTwice,
+    WinWithFewerVotes,
+};
+use super::leader;
+use crate::adjusted::{Adjusted, Decision, Log};
+use crate::machine::Machine;
+use crate::rpc::{Body, Rpc};
+use crate::settings::{Setting, Settings};
+
+/// The settings as the timer of a node in this role obeys them.
+pub(crate) fn timer_settings(settings: Settings, role: Role) -> Settings {
+    match role {
+        Role::Candidate if settings.breaks(StandOnce) => settings.with(Setting::Timers(false)),
+        Role::Leader if settings.breaks(NoHeartbeats) => settings.with(Setting::Sending(false)),
+        _ => settings,
+    }
+}
+
+/// Whether an election timer has to start again, because other rules apply to it from now on.
+pub(crate) fn changes_timer(before: Settings, after: Settings) -> bool {
+    let differs = |change| before.breaks(change) != after.breaks(change);
+    [ShortTimeout, FixedTimeout, StandOnce]
+        .into_iter()
+        .any(differs)
+}
+
+/// The ticks that a node waits, if it has drawn a timeout of so many.
+pub(crate) fn election_timeout(drawn: u32, machine: &Machine) -> u32 {
+    let is_fixed = machine.settings.breaks(FixedTimeout);
+    let ticks = if is_fixed {
+        machine.election_ticks
+    } else {
+        drawn
+    };
+    if machine.settings.breaks(ShortTimeout) {
+        (ticks / 10).max(1)
+    } else {
+        ticks
+    }
+}
+
+/// [`Adjusted::start_election`].
+pub(crate) fn start_election(raft: &mut Adjusted, settings: Settings) -> Option<Rpc> {
+    // A node that is alone wins once it has written its new term, so it needs one.
+    if settings.breaks(StandInSameTerm) && raft.term() > 0 && !raft.is_alone() {
+        raft.set_term(raft.term() - 1);
+    }
+    let request = raft.start_election();
+    if settings.breaks(NoSelfVote) {
+        raft.forget_votes();
+    }
+    request
+}
+
+/// Whether a candidate's own vote may be all that it needs.
+pub(crate) fn may_win_alone(machine: &Machine) -> bool {
+    machine.nodes == 1 || machine.settings.breaks(WinWithFewerVotes)
+}
+
+/// Handles a request of the node's own term.
+pub(super) fn on_request_vote(
+    raft: &mut Adjusted,
+    from: NodeId,
+    mut rpc: Rpc,
+    settings: Settings,
+) -> Decision {
+    let vote = raft.vote();
+    let mut is_refused = settings.breaks(RefuseRepeatedRequest) && vote == Some(from);
+    if let Body::RequestVote {
+        last_log_index,
+        last_log_term,
+    } = &mut rpc.body
+        && let Some(passes) = compare_logs((*last_log_term, *last_log_index), raft.log(), settings)
+    {
+        is_refused |= !passes;
+        // The crate's own comparison must not object.
+        *last_log_term = u64::MAX;
+    }
+    if is_refused {
+        return raft.refuse(Body::Vote { is_granted: false });
+    }
+    if settings.breaks(VoteTwice) && raft.role() == Role::Follower {
+        raft.set_vote(None);
+    }
+    let decision = raft.receive(from, rpc, settings);
+    raft.set_vote(raft.vote().or(vote));
+    decision
+}
+
+/// Whether a candidate's last term and index pass every changed comparison; `None` if none is changed.
+fn compare_logs(candidate: (u64, u64), log: &Log, settings: Settings) -> Option<bool> {
+    let own = (log.term_at(log.last()).unwrap_or(0), log.last());
+    let comparisons = [
+        (VoteForAnyLog, true),
+        (VoteForLongestLog, candidate.1 >= own.1),
+        (VoteByLastTerm, candidate.0 >= own.0),
+        (VoteForBetterLogOnly, candidate > own),
+    ];
+    let results = comparisons
+        .into_iter()
+        .filter_map(|(change, passes)| settings.breaks(change).then_some(passes));
+    results.reduce(|all, passes| all && passes)
+}
+
+/// Handles a reply of the node's own term.
+pub(super) fn on_vote(raft: &mut Adjusted, machine: &Machine, from: NodeId, rpc: Rpc) -> Decision {
+    let settings = machine.settings;
+    let counts = matches!(rpc.body, Body::Vote { is_granted: true })
+        && raft.role() == Role::Candidate
+        && !raft.log().is_writing()
+        && !(from == machine.node && settings.breaks(NoSelfVote));
+    if !counts {
+        return Decision::default();
+    }
+    let (half, last_index) = (usize::from(machine.nodes / 2), raft.last_index());
+    if settings.breaks(WinWithFewerVotes) && raft.count_vote(from) >= half {
+        for voter in NodeId::first(machine.nodes) {
+            raft.count_vote(voter);
+        }
+    }
+    let decision = raft.receive(from, rpc, settings);
+    if raft.role() == Role::Leader {
+        leader::take_office(raft, machine, last_index);
+    }
+    decision
+}

@@ -1,0 +1,115 @@
+//! The changes of how a node handles AppendEntries.
+
+use raft::eraftpb::Entry;
+
+use glassraft_base::{NodeId, Role};
+use glassraft_world::raft_log::LogEntry;
+
+use super::RuleChange::{
+    AppendAgain, AppendAtEnd, CommitOnRejection, CommitToEndOfLog, IgnoreNewLeader, KeepTail,
+    SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit, TruncateAlways,
+    TruncateNever,
+};
+use super::levers::renumber;
+use crate::adjusted::{Adjusted, Decision, Log};
+use crate::rpc::{Body, Rpc};
+use crate::settings::Settings;
+
+/// Handles a request of the node's own term. `None` if the log would have a gap.
+pub(super) fn on_append_entries(
+    raft: &mut Adjusted,
+    from: NodeId,
+    mut rpc: Rpc,
+    settings: Settings,
+) -> Option<Decision> {
+    let is_deaf = match raft.role() {
+        Role::Follower => false,
+        Role::Leader => true,
+        _ => settings.breaks(IgnoreNewLeader),
+    };
+    let (
+        false,
+        Body::AppendEntries {
+            prev_log_index,
+            prev_log_term,
+            entries,
+            leader_commit,
+        },
+    ) = (is_deaf, &mut rpc.body)
+    else {
+        return Some(Decision::default());
+    };
+    let (leaders_end, leaders_commit) = (*prev_log_index + entries.len() as u64, *leader_commit);
+    let log = raft.log();
+    if skips_check(log, *prev_log_index, entries, settings) {
+        if *prev_log_index > log.last() && !entries.is_empty() && !settings.breaks(AppendAtEnd) {
+            return None;
+        }
+        *prev_log_index = log.last().min(*prev_log_index);
+        *prev_log_term = log.term_at(*prev_log_index).unwrap_or(0);
+        renumber(entries, *prev_log_index + 1);
+    }
+    let (previous, sent) = (*prev_log_index, entries.clone());
+    if settings.breaks(TruncateNever) {
+        for entry in entries {
+            entry.term = log.term_at(entry.index).unwrap_or(entry.term);
+        }
+    }
+    let mut decision = raft.receive(from, rpc, settings);
+    let known = match decision.reply.as_mut().map(|reply| &mut reply.body) {
+        Some(Body::Accepted { last_index, .. }) => {
+            *last_index = leaders_end;
+            change_end_of_log(raft, previous, sent, settings);
+            commit_after_success(leaders_commit, raft.last_index(), settings)
+        }
+        _ if settings.breaks(CommitOnRejection) => leaders_commit.min(raft.last_index()),
+        _ => 0,
+    };
+    raft.set_commit_index(raft.commit_index().max(known));
+    Some(decision)
+}
+
+fn skips_check(log: &Log, prev_log_index: u64, entries: &[Entry], settings: Settings) -> bool {
+    settings.breaks(SkipLogCheck)
+        || settings.breaks(AppendAtEnd)
+        || settings.breaks(SkipHeartbeatCheck) && entries.is_empty()
+        || settings.breaks(SkipPrevLogTerm) && prev_log_index <= log.last()
+}
+
+/// Changes the log after the entries that were `sent` have been accepted. Nothing is written yet, so
+/// [`Adjusted::log`] is still the old log.
+fn change_end_of_log(raft: &mut Adjusted, previous: u64, sent: Vec<Entry>, settings: Settings) {
+    let (old, end) = (raft.log(), previous + sent.len() as u64);
+    let is_known = |entry: &&Entry| old.term_at(entry.index) == Some(entry.term);
+    let known = sent.iter().take_while(is_known).count();
+    let old_entries = |first: u64, last: u64| -> Vec<Entry> {
+        let entries = (first..=last).filter_map(|index| old.entry(index));
+        entries.map(LogEntry::to_raft).collect()
+    };
+    let (first, entries) = if settings.breaks(TruncateAlways) && raft.last_index() > end {
+        // A log is cut by writing its new last entry, so it is never cut to nothing.
+        (end, old_entries(end, end))
+    } else if settings.breaks(KeepTail) && raft.last_index() < old.last() {
+        (end + 1, old_entries(end + 1, old.last()))
+    } else if settings.breaks(AppendAgain) && known == sent.len() {
+        (old.last() + 1, sent)
+    } else if settings.breaks(AppendAgain) && known > 0 {
+        (previous + known as u64 + 1, sent)
+    } else {
+        return;
+    };
+    if !entries.is_empty() {
+        raft.replace_from(first, entries);
+    }
+}
+
+/// The index that a follower takes for committed, if that can be beyond the request's entries.
+fn commit_after_success(leader_commit: u64, last_index: u64, settings: Settings) -> u64 {
+    if settings.breaks(TakeLeaderCommit) {
+        leader_commit
+    } else if settings.breaks(CommitToEndOfLog) {
+        leader_commit.min(last_index)
+    } else {
+        0
+    }
+}

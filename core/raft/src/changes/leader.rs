@@ -1,0 +1,123 @@
+//! The changes of what a leader sends, believes and commits.
+
+use glassraft_base::{NodeId, Role};
+
+use super::RuleChange::{
+    CommitByCounting, CommitWithFewerReplicas, MatchFromNextIndex, MatchIndexFromEnd,
+    MatchOwnLastIndex, NeverBackUp, NextIndexFromStart, NoHeartbeats, SendWithHeartbeats,
+    StopAtOlderTerm, WaitForAllReplicas,
+};
+use crate::adjusted::{Adjusted, Decision};
+use crate::machine::Machine;
+use crate::replication::Occasion;
+use crate::rpc::{Body, Rpc};
+use crate::settings::{Setting, Settings};
+
+/// Initialises nextIndex and matchIndex for a node that has won with a log of this length.
+pub(super) fn take_office(raft: &mut Adjusted, machine: &Machine, last_index: u64) {
+    let breaks = |change| machine.settings.breaks(change);
+    let assumed = if breaks(NextIndexFromStart) {
+        0
+    } else {
+        last_index
+    };
+    let matched = if breaks(MatchIndexFromEnd) {
+        last_index
+    } else {
+        0
+    };
+    for follower in machine.peers() {
+        raft.set_progress(follower, assumed + 1, matched);
+    }
+    commit(raft, machine, raft.commit_index());
+}
+
+/// The occasion and the settings by which a leader decides whether to send.
+pub(crate) fn sending(occasion: Occasion, settings: Settings) -> (Occasion, Settings) {
+    let silent = settings.with(Setting::Sending(false));
+    match occasion {
+        Occasion::Elected if settings.breaks(NoHeartbeats) => (occasion, silent),
+        Occasion::Idle if settings.breaks(SendWithHeartbeats) => (Occasion::Appended, settings),
+        Occasion::Appended | Occasion::Replied { .. } if settings.breaks(SendWithHeartbeats) => {
+            (occasion, silent)
+        }
+        _ => (occasion, settings),
+    }
+}
+
+/// Handles a reply of the node's own term.
+pub(super) fn on_reply(
+    raft: &mut Adjusted,
+    machine: &Machine,
+    from: NodeId,
+    mut rpc: Rpc,
+) -> Decision {
+    let (settings, commit_index) = (machine.settings, raft.commit_index());
+    let Some(progress) = raft.progress(from) else {
+        return Decision::default();
+    };
+    match &mut rpc.body {
+        Body::Accepted { last_index, .. } if settings.breaks(MatchOwnLastIndex) => {
+            *last_index = raft.last_index();
+        }
+        Body::Accepted {
+            last_index,
+            entries,
+        } if settings.breaks(MatchFromNextIndex) => {
+            let derived = progress.next_index() - 1 + *entries as u64;
+            *last_index = derived.min(raft.last_index());
+        }
+        Body::Rejected { .. } if settings.breaks(NeverBackUp) => return Decision::default(),
+        _ => {}
+    }
+    let decision = raft.receive(from, rpc, settings);
+    commit(raft, machine, commit_index);
+    decision
+}
+
+/// [`Adjusted::on_synced`].
+pub(crate) fn on_synced(
+    raft: &mut Adjusted,
+    machine: &Machine,
+    writes: usize,
+    is_lie: bool,
+) -> u64 {
+    let commit_index = raft.commit_index();
+    let through = raft.on_synced(writes, is_lie);
+    commit(raft, machine, commit_index);
+    through
+}
+
+/// If a rule for commits is changed, decides again how far a leader's commitIndex has risen from what it was `before`.
+fn commit(raft: &mut Adjusted, machine: &Machine, before: u64) {
+    let breaks = |change| machine.settings.breaks(change);
+    let changes = [
+        CommitWithFewerReplicas,
+        WaitForAllReplicas,
+        CommitByCounting,
+        StopAtOlderTerm,
+    ];
+    if !changes.into_iter().any(breaks) || raft.role() != Role::Leader {
+        return;
+    }
+    let all = NodeId::first(machine.nodes).filter_map(|node| raft.progress(node));
+    let mut matched: Vec<u64> = all.map(|progress| progress.match_index()).collect();
+    matched.sort_unstable();
+    let replicas = if breaks(CommitWithFewerReplicas) {
+        (matched.len() / 2).max(1)
+    } else if breaks(WaitForAllReplicas) {
+        matched.len()
+    } else {
+        matched.len() / 2 + 1
+    };
+    let replicated = before + 1..=matched[matched.len() - replicas];
+    let is_own = |index: &u64| raft.log().term_at(*index) == Some(raft.term());
+    let found = if breaks(CommitByCounting) {
+        replicated.last()
+    } else if breaks(StopAtOlderTerm) {
+        replicated.take_while(is_own).last()
+    } else {
+        replicated.last().filter(is_own)
+    };
+    raft.set_commit_index(found.unwrap_or(before));
+}

@@ -1,0 +1,282 @@
+//! The changes, by the rule that each of them changes.
+
+use std::fmt;
+
+use glassraft_base::{Wording, wording};
+
+/// Declares the rules, and the changes of each with their names, labels and descriptions.
+macro_rules! changes {
+    ($($(#[$about:meta])+ $rule:ident $rule_name:literal {
+        $($change:ident $name:literal: $label:expr, $description:expr;)+
+    })+) => {
+        /// A rule of Figure 2 of the paper, or one of its rules for clients (§8).
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[non_exhaustive]
+        pub enum PaperRule { $($(#[$about])+ $rule),+ }
+
+        /// A way to get a rule of the paper's Raft wrong. Some of them do no harm.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[non_exhaustive]
+        pub enum RuleChange { $($(#[doc = concat!("`", $name, "`")] $change),+),+ }
+
+        impl PaperRule {
+            /// All rules, in the order in which they are shown.
+            pub const ALL: &[Self] = &[$(Self::$rule),+];
+
+            /// A name that is the same in every language.
+            #[must_use]
+            pub fn name(self) -> &'static str {
+                match self { $(Self::$rule => $rule_name),+ }
+            }
+        }
+
+        impl RuleChange {
+            /// All changes, in the order of their rules.
+            pub const ALL: &[Self] = &[$($(Self::$change),+),+];
+
+            /// The name in the console, in lessons, in links and on the command line. It never changes.
+            #[must_use]
+            pub fn name(self) -> &'static str {
+                match self { $($(Self::$change => $name),+),+ }
+            }
+
+            /// The rule that it changes.
+            #[must_use]
+            pub fn rule(self) -> PaperRule {
+                match self { $($(Self::$change)|+ => PaperRule::$rule),+ }
+            }
+
+            /// A few words for a menu.
+            #[must_use]
+            pub fn label(self) -> Wording {
+                match self { $($(Self::$change => $label),+),+ }
+            }
+
+            /// One sentence that says what a changed node does.
+            #[must_use]
+            pub fn description(self) -> Wording {
+                match self { $($(Self::$change => $description),+),+ }
+            }
+        }
+    };
+}
+
+changes! {
+    /// The receiver of AppendEntries rejects a request from an earlier term.
+    AppendTerm "append-term" {
+        AcceptOldLeader "accept-old-leader": wording!("Accept an old leader"),
+            wording!("A follower handles an AppendEntries from an earlier term as if it came from the current leader.");
+    }
+    /// The receiver of AppendEntries makes the consistency check.
+    LogMatch "log-match" {
+        SkipPrevLogTerm "skip-prev-log-term": wording!("Ignore prevLogTerm"),
+            wording!("A follower checks that it has an entry at prevLogIndex, but not the term of that entry.");
+        SkipLogCheck "skip-log-check": wording!("Skip the consistency check"),
+            wording!("A follower skips the consistency check, and halts if the new entries would leave a gap in its log.");
+        AppendAtEnd "append-at-end": wording!("Append at the end, unchecked"),
+            wording!("A follower skips the consistency check, and if its log is too short, it puts the new entries at the end.");
+        SkipHeartbeatCheck "skip-heartbeat-check": wording!("Accept every heartbeat"),
+            wording!("A follower skips the consistency check if the AppendEntries has no entries.");
+    }
+    /// A conflict deletes the entry and all that follow it.
+    Conflict "conflict" {
+        TruncateAlways "truncate-always": wording!("Truncate without a conflict"),
+            wording!("A follower deletes everything after the last entry that an AppendEntries names, even if nothing conflicts.");
+        TruncateNever "truncate-never": wording!("Never truncate"),
+            wording!("A follower keeps its conflicting entries, but still reports success.");
+        KeepTail "keep-tail": wording!("Overwrite, but keep the rest"),
+            wording!("A follower overwrites conflicting entries, but keeps the entries that follow those of the request.");
+    }
+    /// A follower appends the entries that it lacks.
+    AppendNew "append-new" {
+        AppendAgain "append-again": wording!("Append entries again"),
+            wording!("A follower adds all entries of a request to the end of its log, even those that it already has.");
+    }
+    /// A follower raises its commitIndex.
+    FollowCommit "follow-commit" {
+        TakeLeaderCommit "take-leader-commit": wording!("Take leaderCommit as it is"),
+            wording!("A follower raises its commitIndex to leaderCommit, even beyond the last new entry.");
+        CommitToEndOfLog "commit-to-end-of-log": wording!("Commit up to the end of the log"),
+            wording!("A follower limits leaderCommit by the end of its log instead of the last new entry.");
+        CommitOnRejection "commit-on-rejection": wording!("Commit despite a failed check"),
+            wording!("A follower raises its commitIndex towards leaderCommit even if the consistency check fails.");
+    }
+    /// The receiver of RequestVote refuses a request from an earlier term.
+    VoteTerm "vote-term" {
+        VoteInOldTerm "vote-in-old-term": wording!("Vote for an old candidate"),
+            wording!("A node handles a RequestVote from an earlier term as if it came from the current term.");
+    }
+    /// A node has one vote in each term.
+    OneVote "one-vote" {
+        VoteTwice "vote-twice": wording!("Vote more than once"),
+            wording!("A follower grants its vote even if it has already voted for another candidate in this term.");
+        RefuseRepeatedRequest "refuse-repeated-request": wording!("Refuse a repeated request"),
+            wording!("A node that has voted refuses every further request in this term, even from the same candidate.");
+    }
+    /// The election restriction.
+    UpToDate "up-to-date" {
+        VoteForAnyLog "vote-for-any-log": wording!("Vote for any log"),
+            wording!("A node grants its vote without comparing the logs.");
+        VoteForLongestLog "vote-for-longest-log": wording!("Vote for the longest log"),
+            wording!("A voter compares only the lengths of the logs, and ignores their last terms.");
+        VoteByLastTerm "vote-by-last-term": wording!("Compare only the last terms"),
+            wording!("A voter compares only the last terms of the logs, and ignores their lengths.");
+        VoteForBetterLogOnly "vote-for-better-log-only": wording!("Refuse an equal log"),
+            wording!("A node votes only for a candidate whose log is strictly more up-to-date than its own.");
+    }
+    /// A node that sees a higher term adopts it, and becomes a follower.
+    NewerTerm "newer-term" {
+        KeepLeading "keep-leading": wording!("Never step down"),
+            wording!("A leader ignores every message from a higher term.");
+        LeadInNewTerm "lead-in-new-term": wording!("Keep leading in the new term"),
+            wording!("A leader that sees a higher term adopts it, but remains leader.");
+        KeepVoteInNewTerm "keep-vote-in-new-term": wording!("Keep the vote in a new term"),
+            wording!("A node that adopts a higher term does not clear votedFor.");
+    }
+    /// A node applies the committed entries.
+    Apply "apply" {
+        ApplyUncommitted "apply-uncommitted": wording!("Apply before the commit"),
+            wording!("A follower applies entries as soon as they are in its log.");
+    }
+    /// currentTerm, votedFor and the log are on disk before a node replies.
+    Persist "persist" {
+        ForgetVote "forget-vote": wording!("Forget the vote"),
+            wording!("A node restarts without votedFor.");
+        ForgetTerm "forget-term": wording!("Forget the term"),
+            wording!("A node restarts in term 0, without votedFor.");
+        ForgetLog "forget-log": wording!("Forget the log"),
+            wording!("A node loses its whole log when it crashes.");
+        ForgetLastEntry "forget-last-entry": wording!("Lose the end of the log"),
+            wording!("A node loses the last entry of its log whenever it crashes.");
+        AcknowledgeUnsynced "acknowledge-unsynced": wording!("Acknowledge before the disk"),
+            wording!("A follower acknowledges entries before they are on its disk.");
+    }
+    /// A node starts with a commitIndex of 0 and an empty state machine.
+    Start "start" {
+        KeepCommitIndex "keep-commit-index": wording!("Keep commitIndex on disk"),
+            wording!("A node keeps its commitIndex across a crash, and applies those entries as soon as it restarts.");
+        ApplyTwice "apply-twice": wording!("Apply entries twice"),
+            wording!("A node keeps its keys across a crash, but applies its whole log to them again.");
+    }
+    /// A follower that neither hears from a leader nor grants a vote starts an election.
+    Timeout "timeout" {
+        ResetTimerOnAnyMessage "reset-timer-on-any-message": wording!("Reset the timer on any message"),
+            wording!("Every message that a node receives resets its election timer.");
+        ResetTimerOnRefusedVote "reset-timer-on-refused-vote": wording!("Reset the timer on a refused vote"),
+            wording!("A RequestVote resets the election timer even if the node refuses its vote.");
+        ShortTimeout "short-timeout": wording!("Time out too early"),
+            wording!("A node waits for only a tenth of its election timeout.");
+    }
+    /// A candidate starts another election after a random timeout.
+    Retry "retry" {
+        StandOnce "stand-once": wording!("Never start again"),
+            wording!("A candidate never times out, so it waits until it wins or another node deposes it.");
+        FixedTimeout "fixed-timeout": wording!("Use a fixed timeout"),
+            wording!("Every node always uses the shortest election timeout instead of a random one.");
+    }
+    /// A candidate raises its term, and votes for itself.
+    Campaign "campaign" {
+        StandInSameTerm "stand-in-same-term": wording!("Stand in the same term"),
+            wording!("A node that starts an election keeps its current term, unless that is 0.");
+        NoSelfVote "no-self-vote": wording!("Do not vote for oneself"),
+            wording!("A candidate does not count its own vote, so it needs more votes from the others.");
+    }
+    /// A candidate wins with the votes of a majority.
+    CountVotes "count-votes" {
+        WinWithFewerVotes "win-with-fewer-votes": wording!("Win without a majority"),
+            wording!("A candidate becomes leader with one vote fewer than a majority.");
+        CountOldVotes "count-old-votes": wording!("Count votes from earlier terms"),
+            wording!("A candidate also counts votes that were granted to it in earlier terms.");
+    }
+    /// A candidate follows the leader of its term.
+    Concede "concede" {
+        IgnoreNewLeader "ignore-new-leader": wording!("Ignore the new leader"),
+            wording!("A candidate ignores AppendEntries from the leader of its own term.");
+    }
+    /// A new leader initialises nextIndex and matchIndex, and sends heartbeats.
+    TakeOffice "take-office" {
+        NoHeartbeats "no-heartbeats": wording!("Send no heartbeats"),
+            wording!("A leader sends nothing after its election or while it is idle.");
+        NextIndexFromStart "next-index-from-start": wording!("Start nextIndex at 1"),
+            wording!("A new leader sets every nextIndex to 1, so it sends its whole log.");
+        MatchIndexFromEnd "match-index-from-end": wording!("Start matchIndex at the end"),
+            wording!("A new leader sets every matchIndex to its own last index.");
+    }
+    /// A leader appends a client's command, and responds once it has applied it.
+    Propose "propose" {
+        AnswerEarly "answer-early": wording!("Respond before the commit"),
+            wording!("A leader responds to a write as soon as it has appended the entry.");
+        AnswerByIndex "answer-by-index": wording!("Respond by index alone"),
+            wording!("A node reports success once it has applied any entry at the index that it gave the command.");
+    }
+    /// A leader sends the entries from nextIndex on.
+    Send "send" {
+        SendWithHeartbeats "send-with-heartbeats": wording!("Send only with heartbeats"),
+            wording!("A leader sends entries only when it is elected and when its heartbeat timer expires.");
+    }
+    /// A success raises nextIndex and matchIndex.
+    Acknowledged "acknowledged" {
+        MatchOwnLastIndex "match-own-last-index": wording!("Set matchIndex to the last index"),
+            wording!("After a success, a leader sets matchIndex to its own last index, whatever the request contained.");
+        MatchFromNextIndex "match-from-next-index": wording!("Derive matchIndex from nextIndex"),
+            wording!("After a success, a leader adds the number of entries to the current nextIndex, and sets matchIndex just below it.");
+        CountOldAcknowledgements "count-old-acknowledgements": wording!("Count replies from earlier terms"),
+            wording!("A leader also counts successes that answer its requests of earlier terms.");
+    }
+    /// A rejection lowers nextIndex.
+    BackUp "back-up" {
+        NeverBackUp "never-back-up": wording!("Never back up"),
+            wording!("A leader leaves nextIndex unchanged when the consistency check fails.");
+    }
+    /// A leader commits what a majority has.
+    Majority "majority" {
+        CommitWithFewerReplicas "commit-with-fewer-replicas": wording!("Commit without a majority"),
+            wording!("A leader commits an entry with one replica fewer than a majority.");
+        WaitForAllReplicas "wait-for-all-replicas": wording!("Wait for all replicas"),
+            wording!("A leader commits an entry only when every node has it.");
+    }
+    /// A leader counts replicas only for the entries of its own term.
+    OwnTerm "own-term" {
+        CommitByCounting "commit-by-counting": wording!("Commit older terms by counting"),
+            wording!("A leader commits an entry from an earlier term as soon as a majority has it.");
+        StopAtOlderTerm "stop-at-older-term": wording!("Stop at an older term"),
+            wording!("A leader searches upwards from its commitIndex, and gives up at the first entry from an earlier term.");
+    }
+    /// The state machine executes each command of a client once (§8).
+    Duplicates "duplicates" {
+        NoDuplicateFilter "no-duplicate-filter": wording!("Do not filter duplicates"),
+            wording!("A node executes every entry, even if it has already executed that request.");
+        FilterOnArrival "filter-on-arrival": wording!("Filter duplicates only on arrival"),
+            wording!("A leader filters out requests that it has already applied, but nobody checks again when an entry is applied.");
+    }
+    /// A read goes through the log (§8).
+    Reads "reads" {
+        ReadLocally "read-locally": wording!("Read at any node"),
+            wording!("Every node answers reads from its own state machine, without using the log.");
+        ReadAtLeader "read-at-leader": wording!("Read at the leader"),
+            wording!("A leader answers reads from its own state machine, without using the log.");
+    }
+}
+
+impl PaperRule {
+    /// The changes of this rule.
+    pub fn changes(self) -> impl Iterator<Item = RuleChange> {
+        let all = RuleChange::ALL.iter().copied();
+        all.filter(move |change| change.rule() == self)
+    }
+}
+
+impl RuleChange {
+    /// The change with this name.
+    #[must_use]
+    pub fn from_name(name: &str) -> Option<Self> {
+        let mut all = Self::ALL.iter().copied();
+        all.find(|change| change.name() == name)
+    }
+}
+
+impl fmt::Display for RuleChange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}

@@ -1,0 +1,102 @@
+//! The way of a message through a node with changed rules.
+
+use glassraft_base::{NodeId, Role};
+use glassraft_world::NodeEvent;
+
+use super::RuleChange::{
+    AcceptOldLeader, CountOldAcknowledgements, CountOldVotes, KeepLeading, KeepVoteInNewTerm,
+    LeadInNewTerm, ResetTimerOnAnyMessage, ResetTimerOnRefusedVote, VoteInOldTerm,
+};
+use super::{election, follower, leader};
+use crate::adjusted::{Adjusted, Decision};
+use crate::machine::Machine;
+use crate::rpc::{Body, Rpc};
+use crate::server::{Host, Server};
+use crate::settings::Settings;
+
+impl Server {
+    /// Takes the place of [`Adjusted::receive`] while any rule is changed.
+    pub(crate) fn receive_changed(
+        &mut self,
+        from: NodeId,
+        rpc: Rpc,
+        host: &mut Host<'_>,
+    ) -> Decision {
+        let settings = self.machine.settings;
+        let asks_for_vote = matches!(rpc.body, Body::RequestVote { .. });
+        let commit_index = self.raft.commit_index();
+        let decided = receive(&mut self.raft, &self.machine, from, rpc);
+        let is_within_log = self.raft.commit_index() <= self.raft.last_index();
+        let Some(mut decision) = decided.filter(|_| is_within_log) else {
+            self.get_stuck(commit_index, host);
+            return Decision::default();
+        };
+        let resets_timer = settings.breaks(ResetTimerOnAnyMessage) && from != self.machine.node
+            || settings.breaks(ResetTimerOnRefusedVote) && asks_for_vote;
+        decision.resets_timer |= resets_timer && !self.is_leader();
+        decision
+    }
+
+    /// Before it halts, a node writes its log and applies what it can, so that the damage can be seen.
+    fn get_stuck(&mut self, earlier_commit_index: u64, host: &mut Host<'_>) {
+        let reached = self.raft.commit_index().min(self.raft.last_index());
+        self.raft
+            .set_commit_index(reached.max(earlier_commit_index));
+        self.settle(host);
+        if self.raft.log().is_writing() {
+            let through = self.raft.on_synced(usize::MAX, false);
+            host.emit(NodeEvent::Synced { through });
+        }
+        self.changed.is_stuck = true;
+    }
+}
+
+/// `None` if the log would have a gap.
+fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -> Option<Decision> {
+    let settings = machine.settings;
+    if rpc.term > raft.term() && !on_higher_term(raft, &rpc, settings) {
+        return Some(Decision::default());
+    }
+    if rpc.term < raft.term() {
+        if !passes_for_current(&rpc.body, raft.role(), settings) {
+            return Some(raft.receive(from, rpc, settings));
+        }
+        rpc.term = raft.term();
+    }
+    Some(match rpc.body {
+        Body::AppendEntries { .. } => follower::on_append_entries(raft, from, rpc, settings)?,
+        Body::RequestVote { .. } => election::on_request_vote(raft, from, rpc, settings),
+        Body::Vote { .. } => election::on_vote(raft, machine, from, rpc),
+        Body::Accepted { .. } | Body::Rejected { .. } => leader::on_reply(raft, machine, from, rpc),
+    })
+}
+
+/// Deals with the term of a message. Returns whether the node goes on to handle the message itself.
+fn on_higher_term(raft: &mut Adjusted, rpc: &Rpc, settings: Settings) -> bool {
+    let leads = raft.role() == Role::Leader;
+    if leads && settings.breaks(KeepLeading) {
+        return false;
+    }
+    if leads && settings.breaks(LeadInNewTerm) {
+        raft.set_term(rpc.term);
+        // Such a rejection says nothing about the follower's log.
+        return !matches!(rpc.body, Body::Rejected { .. });
+    }
+    let vote = raft.vote();
+    raft.follow_in(rpc.term);
+    if settings.breaks(KeepVoteInNewTerm) {
+        raft.set_vote(vote);
+    }
+    true
+}
+
+/// Whether a node overlooks that a message is from an earlier term.
+fn passes_for_current(body: &Body, role: Role, settings: Settings) -> bool {
+    match body {
+        Body::AppendEntries { .. } => settings.breaks(AcceptOldLeader) && role != Role::Leader,
+        Body::RequestVote { .. } => settings.breaks(VoteInOldTerm),
+        Body::Vote { .. } => settings.breaks(CountOldVotes),
+        Body::Accepted { .. } => settings.breaks(CountOldAcknowledgements),
+        Body::Rejected { .. } => false,
+    }
+}

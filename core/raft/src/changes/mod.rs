@@ -1,0 +1,42 @@
+//! The ways to get a rule of the paper wrong on purpose. To read the correct algorithm, skip this folder.
+//!
+//! A change rewrites a message before the node decides about it, or corrects the node's state afterwards. The server
+//! calls this module in a few places, and without changes none of those calls does anything.
+//!
+//! - `list.rs`, `set.rs`: the changes with their names, and sets of them;
+//! - `messages.rs`: the way of a message through a changed node, and the changes of terms;
+//! - `follower.rs`, `election.rs`, `leader.rs`: the changes of each part of Figure 2;
+//! - `disk.rs`: what a node forgets or keeps when it crashes;
+//! - `clients.rs`: the changes of the state machine and of responses;
+//! - `levers.rs`: what the changes do to the fields of the raft crate.
+
+mod clients;
+mod disk;
+mod election;
+mod follower;
+mod leader;
+mod levers;
+mod list;
+mod messages;
+mod set;
+
+pub(crate) use disk::{before_start, lose_in_crash, skips_disk};
+pub(crate) use election::{
+    changes_timer, election_timeout, may_win_alone, start_election, timer_settings,
+};
+pub(crate) use leader::{on_synced, sending};
+pub use list::{PaperRule, RuleChange};
+pub use set::RuleChanges;
+
+use std::collections::BTreeMap;
+
+use crate::client::ClientRequest;
+
+/// What a running node remembers only because of a change.
+#[derive(Debug, Default)]
+pub(crate) struct Memory {
+    /// Whether its log would have a gap, or ends before its commitIndex.
+    pub(crate) is_stuck: bool,
+    /// The request for which it has appended an entry at each index that it has not applied yet.
+    requests: BTreeMap<u64, ClientRequest>,
+}

@@ -1,0 +1,41 @@
+//! The machine on which a node runs.
+
+use glassraft_base::{Clock, NodeId};
+use glassraft_world::{RandomPurpose, RandomStream, Setup};
+
+use crate::settings::Settings;
+use crate::store::RaftContents;
+
+/// What a node has apart from its log and its memory. It survives a crash.
+#[derive(Clone, Debug)]
+pub(crate) struct Machine {
+    pub(crate) node: NodeId,
+    pub(crate) nodes: u8,
+    pub(crate) clock: Clock,
+    pub(crate) settings: Settings,
+    pub(crate) election_ticks: u32,
+    pub(crate) heartbeat_ticks: u32,
+    pub(crate) random: RandomStream,
+    /// The state machine with which the node starts. It is empty, unless a rule is changed.
+    pub(crate) store: RaftContents,
+}
+
+impl Machine {
+    pub(crate) fn new(node: NodeId, setup: &Setup, seed: u64, clock: Clock) -> Self {
+        Self {
+            node,
+            nodes: setup.nodes,
+            clock,
+            settings: Settings::default(),
+            election_ticks: setup.options.election_ticks,
+            heartbeat_ticks: setup.options.heartbeat_ticks,
+            random: RandomStream::new(seed, RandomPurpose::Program, node),
+            store: RaftContents::default(),
+        }
+    }
+
+    pub(crate) fn peers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let node = self.node;
+        NodeId::first(self.nodes).filter(move |peer| *peer != node)
+    }
+}

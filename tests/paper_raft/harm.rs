@@ -1,0 +1,108 @@
+//! The verdicts on the changes to the paper's Raft, and the scripts that show their harm.
+
+use glassraft_core::harm::{Comparison, Harm, Script};
+use glassraft_core::promises::Promise;
+use glassraft_core::systems::raft::{RuleChange, RuleChanges};
+use glassraft_tests::harmful::{is_fair_start, shows, smaller, violated};
+
+fn harmful() -> impl Iterator<Item = (RuleChange, Harm, Script)> {
+    let all = RuleChange::ALL.iter().copied();
+    all.filter_map(|change| Some((change, Harm::of(change), Script::of(change)?)))
+}
+
+fn script(table: &str, steps: &[&str]) -> Script {
+    let steps = steps.iter().map(|step| (*step).to_owned());
+    Script::new(table.parse().expect("the table is valid"), steps.collect())
+}
+
+/// A misspelt name or verdict would otherwise pass for harmless.
+#[test]
+fn each_change_has_a_verdict_and_each_harmful_one_a_script() {
+    let runs = include_str!("../../core/lessons/src/harm/runs.txt");
+    for &change in RuleChange::ALL {
+        let is_harmless = runs.lines().any(|line| line == format!("{change}: none"));
+        assert_eq!(Harm::of(change) == Harm::NotFound, is_harmless, "{change}");
+        assert_eq!(Script::of(change).is_none(), is_harmless, "{change}");
+    }
+}
+
+/// The named harm occurs with the change, and none without it, from a table that correct Raft can reach.
+#[test]
+fn each_script_does_its_harm_only_with_its_change() {
+    let failures = harmful().filter_map(|(change, harm, script)| {
+        if !is_fair_start(script.start()) {
+            let error = script.start().to_start().err();
+            return Some(format!("{change}: the start is unfair: {error:?}"));
+        }
+        let Some(both) = Comparison::of(change) else {
+            return Some(format!("{change}: no step goes differently"));
+        };
+        let is_named = match harm {
+            Harm::Safety(promise) => !both.changed.observer().verdict(promise).is_held(),
+            Harm::Time => both.changed.success_after_us() > both.correct.success_after_us(),
+            _ => true,
+        };
+        let is_safe = both.correct.observer().violations() == 0
+            && (matches!(harm, Harm::Safety(_)) || both.changed.observer().violations() == 0);
+        let outputs = both.changed.steps().iter().map(|step| &*step.output);
+        (!(is_named && is_safe && shows(&script, change, harm))).then(|| {
+            let (found, printed) = (violated(&both.changed), outputs.collect::<String>());
+            format!("{change} with seed {}: {found:?}\n{printed}", Script::SEED)
+        })
+    });
+    let all: Vec<String> = failures.collect();
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}
+
+/// Without any one of its steps or nodes, a script no longer shows its harm.
+#[test]
+fn no_script_can_lose_a_step_or_a_node() {
+    let found = harmful().filter_map(|(change, harm, script)| {
+        let less = smaller(&script, change, harm)?;
+        Some(format!("{change}: {} {:?}", less.start(), less.steps()))
+    });
+    assert_eq!(found.collect::<Vec<_>>(), [""; 0]);
+}
+
+/// The changes also do their harm on the tables with which courses ask about them.
+#[test]
+fn the_harm_shows_on_larger_tables() {
+    let figure_8 = script(
+        "124 124 124 1 13; n1 leads term 4; commit 1",
+        &["replicate followers", "expect commit = 3 on n1"],
+    );
+    let unchecked = script(
+        "12 1 1; n1 leads term 2",
+        &["replicate followers through 0 once", "expect commit = 0"],
+    );
+    for (change, run) in [
+        (RuleChange::StopAtOlderTerm, figure_8),
+        (RuleChange::SkipHeartbeatCheck, unchecked),
+    ] {
+        let succeeds = |changes| run.play(changes, 1).unwrap().success_after_us().is_some();
+        assert!(succeeds(RuleChanges::default()), "{change}");
+        let only = RuleChanges::from_iter([change]);
+        assert!(!succeeds(only), "{change}");
+    }
+    let lost_tail = script(
+        "2 2 -; n1 commit 1",
+        &["kill n2; restart n2", "stand n3 asks n2"],
+    );
+    let harm = Harm::Safety(Promise::LeaderCompleteness);
+    assert!(shows(&lost_tail, RuleChange::ForgetLastEntry, harm));
+}
+
+/// The manual's table has each verdict, and the size of each script.
+#[test]
+fn the_manual_lists_each_verdict() {
+    let page = include_str!("../../docs/rules.md");
+    let rows = RuleChange::ALL.iter().map(|&change| {
+        let size = Script::of(change).map_or("| |".to_owned(), |it| {
+            format!("{} | {} |", it.start().rows().len(), it.steps().len())
+        });
+        let (does, harm) = (change.description(), Harm::of(change));
+        format!("| `{change}` | {does} | {harm} | {size}")
+    });
+    let missing: Vec<String> = rows.filter(|row| !page.contains(row)).collect();
+    assert!(missing.is_empty(), "missing:\n{}", missing.join("\n"));
+}

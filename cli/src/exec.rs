@@ -8,9 +8,11 @@ use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
 use glassraft_core::console::BlockingConsole;
 use glassraft_core::share::TableStart;
+use glassraft_core::systems::raft::{Order, Settings};
+use glassraft_core::trace::Run;
 use glassraft_core::world::{Setup, SystemKind};
 
-use crate::arguments::{self, option, path_operand, subcommand, value};
+use crate::arguments::{self, ToBreak, option, path_operand, subcommand, value};
 use crate::input::{BadLine, Lines};
 use crate::logs;
 use crate::output::Output;
@@ -51,6 +53,7 @@ pub(crate) fn command() -> Command {
                 "Start the paper's Raft from this table of logs, without waiting for a leader. `glassraft logs --help' \
                  explains the notation.",
             ),
+            ToBreak::option(),
             option("seed", "S")
                 .value_parser(arguments::seed)
                 .help(format!(
@@ -65,17 +68,35 @@ fn parse_nodes(text: &str) -> Result<u8, String> {
         .map_err(|_| format!("`{text}' is not a number from 1 to 15"))
 }
 
+fn system_of(matches: &ArgMatches) -> SystemKind {
+    let usual = if matches.contains_id("logs") {
+        SystemKind::Raft
+    } else {
+        SystemKind::Etcd
+    };
+    value(matches, "system").unwrap_or(usual)
+}
+
 /// Starts the cluster that the options describe.
 fn start(matches: &ArgMatches) -> anyhow::Result<BlockingConsole> {
-    let (system, nodes) = (value(matches, "system"), value::<u8>(matches, "nodes"));
+    let (system, nodes) = (system_of(matches), value::<u8>(matches, "nodes"));
+    let broken = ToBreak::read(matches, system)?;
+    let settings = Settings::default().with_broken(broken.of_raft);
     let seed = value(matches, "seed").unwrap_or(DEFAULT_SEED);
     let Some(text) = value::<String>(matches, "logs") else {
-        let mut setup = system.map_or_else(Setup::default, Setup::of_system);
+        let mut setup = Setup::of_system(system);
         setup.nodes = nodes.unwrap_or(setup.nodes);
-        return BlockingConsole::new(setup, seed).context("cannot start the cluster");
+        for rule in broken.of_etcd.iter() {
+            setup.options.set_broken(rule, true);
+        }
+        let mut run = Run::new(setup, seed).context("cannot start the cluster")?;
+        for setting in settings.changes() {
+            run.act(Order::Set(setting).action())?;
+        }
+        return Ok(BlockingConsole::when_ready(run));
     };
     ensure!(
-        system.is_none_or(|named| named == SystemKind::Raft),
+        system == SystemKind::Raft,
         "--logs can only be used with --system raft"
     );
     let table = logs::read_text_or_file(&text)
@@ -85,7 +106,7 @@ fn start(matches: &ArgMatches) -> anyhow::Result<BlockingConsole> {
     if let Some(count) = nodes.filter(|count| usize::from(*count) != rows) {
         bail!("--nodes is {count}, but the table has {rows} nodes");
     }
-    let run = TableStart::new(table, seed).run();
+    let run = TableStart::new(table, seed).with_settings(settings).run();
     Ok(BlockingConsole::with_run(
         run.context("--logs: nodes cannot start from this table")?,
     ))
@@ -96,9 +117,14 @@ fn start(matches: &ArgMatches) -> anyhow::Result<BlockingConsole> {
 /// # Errors
 /// The options are invalid, or a file cannot be read or written.
 pub(crate) fn exec(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let mut output = Output::new();
+    if let Some(names) = ToBreak::list(matches, system_of(matches))? {
+        write!(output, "{names}");
+        output.flush()?;
+        return Ok(ExitCode::SUCCESS);
+    }
     let mut lines = Lines::open(matches.get_one::<OsString>("file").map(Path::new))?;
     let mut console = start(matches)?;
-    let mut output = Output::new();
     while let Some(line) = lines.next()? {
         let printed = match line {
             Ok(line) => console.run_line(&line),

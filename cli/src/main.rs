@@ -20,6 +20,7 @@ mod manual;
 mod open;
 mod output;
 mod page;
+mod practice;
 mod programs;
 mod promises;
 mod run;
@@ -47,12 +48,13 @@ const MAX_HELP_COLUMNS: usize = 110;
 /// A subcommand: the function that declares its arguments, and the one that runs it.
 type Subcommand = (fn() -> Command, fn(&ArgMatches) -> anyhow::Result<ExitCode>);
 
-const COMMANDS: [Subcommand; 15] = [
+const COMMANDS: [Subcommand; 16] = [
     (exec::command, exec::exec),
     (run::command, run::run),
     (scene::command, scene::scene),
     (task::command, task::task),
     (logs::command, logs::logs),
+    (practice::command, practice::practice),
     (check::command, check::check),
     (soak::command, soak::soak),
     (grade::command, grade::grade),

@@ -122,3 +122,31 @@ fn bad_input_is_explained() {
         );
     }
 }
+
+/// `--break` takes the rules of the chosen system, and points to the other system for the rest.
+#[test]
+fn rules_are_broken_on_the_command_line() {
+    let exec = ["exec", "--logs", "111 12 12; n2 commit 2", "--break"];
+    let changed = [&exec[..], &["keep-tail,vote-for-longest-log"]].concat();
+    let result = output(&changed, b"stand n1\n");
+    assert_eq!(result.status.code(), Some(1));
+    assert!(text(&result.stderr).contains("Leader Completeness"));
+    let names = printed(&["soak", "--system", "raft", "--break", "list"], b"");
+    assert!(names.contains("\nvote-twice") && !names.contains("read-by-lease"));
+    assert_eq!(printed(&[&exec[..], &["list"]].concat(), b""), names);
+    for (line, reason) in [
+        ("exec --break vote-twice", "only with --system raft"),
+        (
+            "soak --system raft --break read-by-lease",
+            "only with --system etcd",
+        ),
+        (
+            "exec --system redis --break forget-vote",
+            "etcd or --system raft",
+        ),
+    ] {
+        let refused = output(&line.split(' ').collect::<Vec<_>>(), b"");
+        assert_eq!(refused.status.code(), Some(2), "{line}");
+        assert!(text(&refused.stderr).contains(reason), "{line}");
+    }
+}

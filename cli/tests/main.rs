@@ -10,6 +10,7 @@ mod live;
 mod logs;
 mod own_program;
 mod pasted;
+mod practice;
 mod process;
 mod run;
 mod soak;

@@ -15,9 +15,9 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
 use clap::ArgMatches;
-use glassraft_core::base::BrokenRule;
 use glassraft_core::share::{Position, Scenario, link, scenario};
-use glassraft_core::soak::{SoakOptions, SoakReport, shrink, soak as soak_one};
+use glassraft_core::soak::{SoakOptions, SoakReport, shrink, soak_with_changes};
+use glassraft_core::systems::raft::RuleChanges;
 
 use options::Request;
 pub(crate) use options::command;
@@ -62,13 +62,14 @@ type SeedResult = (u64, Summary, Option<Finding>);
 /// The options are invalid, or a file cannot be written.
 pub(crate) fn soak(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let summary = match Request::read(matches)? {
-        Request::ListRules => return list_rules(),
+        Request::ListRules(names) => return list_rules(&names),
         Request::Program(options) => return programs::soak(*options),
         Request::Simulation {
             seeds,
             jobs,
             options,
-        } => play_seeds(&seeds, jobs, options)?,
+            changes,
+        } => play_seeds(&seeds, jobs, options, changes)?,
     };
     print(&summary)?;
     Ok(match summary.broken {
@@ -77,25 +78,27 @@ pub(crate) fn soak(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     })
 }
 
-/// Prints the names of all rules, one a line.
-fn list_rules() -> anyhow::Result<ExitCode> {
+fn list_rules(names: &str) -> anyhow::Result<ExitCode> {
     let mut output = Output::new();
-    for rule in BrokenRule::ALL {
-        writeln!(output, "{}", rule.name());
-    }
+    write!(output, "{names}");
     output.flush()?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// Disturbs a cluster for each seed, `jobs` at a time.
-fn play_seeds(seeds: &Range<u64>, jobs: usize, options: SoakOptions) -> anyhow::Result<Summary> {
+fn play_seeds(
+    seeds: &Range<u64>,
+    jobs: usize,
+    options: SoakOptions,
+    changes: RuleChanges,
+) -> anyhow::Result<Summary> {
     let next = AtomicU64::new(seeds.start);
     let (sender, results) = channel();
     thread::scope(|scope| {
         for _ in 0..jobs {
             let sender = sender.clone();
             let next = &next;
-            scope.spawn(move || run_seeds(next, seeds, options, &sender));
+            scope.spawn(move || run_seeds(next, seeds, options, changes, &sender));
         }
         drop(sender);
         let summary = collect(&results, seeds.end - seeds.start);
@@ -109,6 +112,7 @@ fn run_seeds(
     next: &AtomicU64,
     seeds: &Range<u64>,
     options: SoakOptions,
+    changes: RuleChanges,
     results: &Sender<SeedResult>,
 ) {
     loop {
@@ -116,7 +120,7 @@ fn run_seeds(
         if !seeds.contains(&seed) {
             return;
         }
-        let report = soak_one(seed, options);
+        let report = soak_with_changes(seed, options, changes);
         let finding = find(seed, &report);
         let summary = Summary {
             runs: 1,

@@ -8,13 +8,11 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
-use glassraft_core::base::{BrokenRule, BrokenRules};
 use glassraft_core::soak::SoakOptions;
+use glassraft_core::systems::raft::RuleChanges;
 use glassraft_core::world::{MAX_NODES, SystemKind};
 
-use crate::arguments::{
-    self, number, option, path_operand, repeatable, subcommand, suggesting, switch, value, values,
-};
+use crate::arguments::{self, ToBreak, number, option, path_operand, subcommand, switch, value};
 
 use super::plan_options;
 use super::programs::{self, DEFAULT_LINES_LIMIT, ProgramSoak};
@@ -52,7 +50,6 @@ The exit status is 0 if no violation was found, 1 if a property was violated or 
 the options are invalid or there was nothing to check, and 130 if you interrupted --program with Ctrl-C.";
 
 pub(crate) fn command() -> Command {
-    let rules = [&BrokenRule::ALL.map(BrokenRule::name)[..], &["list"]].concat();
     let lines_limit = DEFAULT_LINES_LIMIT.as_secs();
     subcommand("soak", "Search for property violations by injecting random faults", DESCRIPTION)
         .override_usage(USAGE)
@@ -68,11 +65,7 @@ pub(crate) fn command() -> Command {
             option("events", "E")
                 .value_parser(number::<u64>)
                 .help(format!("Stop each run after E events. The default is {DEFAULT_EVENTS}.")),
-            repeatable(option("break", "RULE"))
-                .value_parser(suggesting(rules, parse_rule))
-                .hide_possible_values(true)
-                .help("Make every node break this rule. You can repeat the option, and `--break list' lists the \
-                       rules."),
+            ToBreak::option(),
         ])
         .next_help_heading("Testing your own program")
         .arg(
@@ -101,24 +94,16 @@ fn parse_seeds(text: &str) -> anyhow::Result<Range<u64>> {
     seeds.with_context(|| format!("`{text}' is not a range such as `0..1000'"))
 }
 
-/// A rule, or `None` for `list`.
-fn parse_rule(name: &str) -> anyhow::Result<Option<BrokenRule>> {
-    let rule = BrokenRule::from_name(name);
-    ensure!(
-        rule.is_some() || name == "list",
-        "there is no rule `{name}'; `--break list' lists them"
-    );
-    Ok(rule)
-}
-
 /// What a command line asks for.
 pub(super) enum Request {
-    ListRules,
+    /// The names to print.
+    ListRules(String),
     /// Random runs of a simulated system.
     Simulation {
         seeds: Range<u64>,
         jobs: usize,
         options: SoakOptions,
+        changes: RuleChanges,
     },
     Program(Box<ProgramSoak>),
 }
@@ -129,13 +114,12 @@ impl Request {
     /// # Errors
     /// An option is missing or out of bounds, or does not go with another.
     pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<Self> {
-        let typed: Vec<Option<BrokenRule>> = values(matches, "break");
-        let Some(rules) = typed.into_iter().collect::<Option<Vec<_>>>() else {
-            return Ok(Self::ListRules);
-        };
+        let system = value(matches, "system").unwrap_or(SystemKind::Etcd);
+        if let Some(names) = ToBreak::list(matches, system)? {
+            return Ok(Self::ListRules(names));
+        }
         let (seeds, jobs) = (value(matches, "seeds"), value(matches, "jobs"));
         let nodes: Option<u8> = value(matches, "nodes");
-        let system = value(matches, "system").unwrap_or(SystemKind::Etcd);
         let events = value(matches, "events");
         let file: Option<OsString> = value(matches, "file");
         let plays_all = matches.get_flag("all");
@@ -145,7 +129,7 @@ impl Request {
         ensure!(jobs != Some(0), "--jobs must be at least 1");
         if let Some(program) = value(matches, "program") {
             ensure!(
-                system == SystemKind::Etcd && rules.is_empty() && events.is_none(),
+                system == SystemKind::Etcd && !ToBreak::is_given(matches) && events.is_none(),
                 "--program cannot be combined with --system, --events or --break, which apply only to simulated \
                  systems"
             );
@@ -181,11 +165,7 @@ impl Request {
             nodes.is_none_or(|count| (1..=MAX_NODES).contains(&count)),
             "--nodes must be between 1 and 15"
         );
-        let broken_rules: BrokenRules = rules.into();
-        ensure!(
-            system == SystemKind::Etcd || broken_rules == BrokenRules::default(),
-            "--break can only be used with --system etcd"
-        );
+        let broken = ToBreak::read(matches, system)?;
         Ok(Self::Simulation {
             seeds: seeds.context("--seeds is missing; give a range, as in `--seeds 0..1000'")?,
             jobs: jobs.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get)),
@@ -193,9 +173,10 @@ impl Request {
                 system: system.to_system_id(),
                 nodes,
                 events: events.unwrap_or(DEFAULT_EVENTS),
-                broken_rules,
+                broken_rules: broken.of_etcd,
             }
             .with_system(system),
+            changes: broken.of_raft,
         })
     }
 }

@@ -1,0 +1,115 @@
+//! The option `--break`, which names rules of etcd or of the paper's Raft.
+
+use anyhow::{Context as _, bail, ensure};
+use clap::{Arg, ArgMatches};
+use glassraft_core::base::{BrokenRule, BrokenRules};
+use glassraft_core::harm::Harm;
+use glassraft_core::systems::raft::{RuleChange, RuleChanges};
+use glassraft_core::world::SystemKind;
+
+use super::declare::{option, repeatable};
+use super::values::{suggesting, values};
+
+/// The value that asks for the names.
+const LIST: &str = "list";
+
+const HELP: &str = "\
+Make every node break this rule, with --system etcd or raft. You can repeat the option or separate several rules with \
+commas, and `--break list' lists the rules of the system.";
+
+/// The rules to break. Only those of the chosen system are set.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ToBreak {
+    pub(crate) of_etcd: BrokenRules,
+    pub(crate) of_raft: RuleChanges,
+}
+
+/// The names of the rules that a system can break.
+fn names(system: SystemKind) -> Vec<&'static str> {
+    match system {
+        SystemKind::Etcd => BrokenRule::ALL.map(BrokenRule::name).into(),
+        SystemKind::Raft => RuleChange::ALL.iter().map(|it| it.name()).collect(),
+        _ => Vec::new(),
+    }
+}
+
+fn all_values() -> Vec<&'static str> {
+    let mut all = [names(SystemKind::Etcd), names(SystemKind::Raft), vec![LIST]].concat();
+    all.sort_unstable();
+    all.dedup();
+    all
+}
+
+fn parse(text: &str) -> anyhow::Result<&'static str> {
+    let known = all_values().into_iter().find(|name| *name == text.trim());
+    known.with_context(|| format!("there is no rule `{text}'; `--break list' lists them"))
+}
+
+impl ToBreak {
+    pub(crate) fn option() -> Arg {
+        repeatable(option("break", "RULE"))
+            .value_delimiter(',')
+            .value_parser(suggesting(all_values(), parse))
+            .hide_possible_values(true)
+            .help(HELP)
+    }
+
+    pub(crate) fn is_given(matches: &ArgMatches) -> bool {
+        matches.contains_id("break")
+    }
+
+    /// The text for `--break list`, with one name a line, and for the paper's Raft its verdict; `None` if the command
+    /// line does not ask for it.
+    ///
+    /// # Errors
+    /// The system has no rules to break.
+    pub(crate) fn list(matches: &ArgMatches, system: SystemKind) -> anyhow::Result<Option<String>> {
+        if !values::<&str>(matches, "break").contains(&LIST) {
+            return Ok(None);
+        }
+        let all = checked_names(system)?;
+        let width = all.iter().map(|name| name.len()).max().unwrap_or(0);
+        let line = |name: &&str| match RuleChange::from_name(name) {
+            Some(change) if system == SystemKind::Raft => {
+                format!("{name:width$}  {}\n", Harm::of(change))
+            }
+            _ => format!("{name}\n"),
+        };
+        Ok(Some(all.iter().map(line).collect()))
+    }
+
+    /// Reads the names.
+    ///
+    /// # Errors
+    /// One of them belongs to another system.
+    pub(crate) fn read(matches: &ArgMatches, system: SystemKind) -> anyhow::Result<Self> {
+        let typed: Vec<&str> = values(matches, "break");
+        let is_etcd = system == SystemKind::Etcd;
+        for name in &typed {
+            if !checked_names(system)?.contains(name) {
+                let other = if is_etcd { "raft" } else { "etcd" };
+                bail!("`{name}' can be broken only with --system {other}");
+            }
+        }
+        let (of_etcd, of_raft): (Vec<&str>, Vec<&str>) = typed.iter().partition(|_| is_etcd);
+        Ok(Self {
+            of_etcd: of_etcd
+                .into_iter()
+                .filter_map(BrokenRule::from_name)
+                .collect(),
+            of_raft: of_raft
+                .into_iter()
+                .filter_map(RuleChange::from_name)
+                .collect(),
+        })
+    }
+}
+
+fn checked_names(system: SystemKind) -> anyhow::Result<Vec<&'static str>> {
+    let all = names(system);
+    ensure!(
+        !all.is_empty(),
+        "--break can only be used with --system etcd or --system raft"
+    );
+    Ok(all)
+}

@@ -51,7 +51,7 @@ fn check_sheets(page: &Page, name: &str, words: &[&str]) -> Result<()> {
     Ok(())
 }
 
-fn print(page: &Page, name: &str, width: f64, height: f64) -> Result<PathBuf> {
+pub(crate) fn print(page: &Page, name: &str, width: f64, height: f64) -> Result<PathBuf> {
     let paper = json!({ "paperWidth": width, "paperHeight": height });
     let printed = page.session().developer_tools("Page.printToPDF", &paper)?;
     let content = printed["data"].as_str().context("a file")?;

@@ -6,6 +6,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod accessibility;
+mod changes;
 mod class;
 mod console;
 mod dialogs;
@@ -25,6 +26,7 @@ mod one_file;
 mod opening;
 mod page;
 mod paper_raft;
+mod practice;
 mod program;
 mod rules;
 mod scenes;

@@ -45,6 +45,10 @@ pub(crate) fn scroll_to_named_once_drawn(test_id: &'static str) {
     Timeout::new(0, scroll).forget();
 }
 
+pub(crate) fn scroll_to_top() {
+    gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+}
+
 /// Removes the focus from the focused element.
 pub(crate) fn blur() {
     let Some(focused) = document().active_element() else {

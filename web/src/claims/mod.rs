@@ -14,6 +14,7 @@
 //! - `rules`: the claims about steps of Raft and their rules;
 //! - `sequence`: the claims of the Sequence view;
 //! - `what_if`: the answers about a table of logs, its storyboards and its lessons;
+//! - `changes`: the stories, lessons and tasks of changed rules, and the stage in their runs;
 //! - `logs_view`: the runs and the moments in which the Logs view is checked;
 //! - `in_sight`: that a picture shows what its lesson names;
 //! - `played`: the runs and the moments in them;
@@ -24,6 +25,7 @@
 //!
 //! `cargo xtask claims --seeds A..B` plays more runs.
 
+mod changes;
 mod claim;
 mod in_sight;
 mod kubernetes;

@@ -3,7 +3,7 @@
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::logs::Table;
 use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::{Order, Request, Setting};
+use glassraft_core::systems::raft::{Order, Request, RuleChange, Setting};
 use glassraft_core::trace::{Frame, Run};
 use glassraft_core::world::{Action, Setup, SystemKind, Workload};
 use rand::Rng as _;
@@ -29,6 +29,11 @@ pub(super) fn start(table: &Table, settings: &[Setting], seed: u64) -> Run {
 
 /// The lowest bits of the seed choose the variants, so any eight seeds in a row have all combinations.
 pub(super) fn run(seed: u64) -> Run {
+    changed_run(seed, &[])
+}
+
+/// The same with changed rules.
+pub(super) fn changed_run(seed: u64, changes: &[RuleChange]) -> Run {
     let mut random = Pcg32::new(seed, RANDOM_STREAM);
     let nodes: u8 = [3, 5, 7][random.gen_range(0..3)];
     let settings = [
@@ -37,6 +42,11 @@ pub(super) fn run(seed: u64) -> Run {
         Setting::MaxEntries((seed & 4 != 0).then_some(1)),
     ];
     let mut run = start(&Table::random(seed, nodes.into(), 10), &settings, seed);
+    for change in changes {
+        let order = Order::Set(Setting::Break(*change));
+        run.act(order.action())
+            .expect("a rule can always be changed");
+    }
     for _ in 0..ACTIONS {
         run.advance(run.now() + random.gen_range(0..MAX_GAP_US));
         let action = action(run.frame(), nodes, &mut random);

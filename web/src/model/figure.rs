@@ -2,6 +2,9 @@
 
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::logs::{Cell, Fate, Possibility, Row, Verdict};
+use glassraft_core::practice::{Question, ShownNode};
+use glassraft_core::raft_log::LogEntry;
+use glassraft_core::trace::{Frame, NodeFrame};
 
 use super::node::DisplayState;
 use super::table_draft::{Answered, TableTopic};
@@ -42,7 +45,37 @@ pub(crate) enum Ring {
     Offending,
 }
 
+impl FigureRow {
+    /// A node of a practice question with this log.
+    pub(crate) fn of_shown(shown: &ShownNode, log: &[u64]) -> Self {
+        let entry = |(index, term): (u64, &u64)| FigureEntry {
+            index,
+            term: *term,
+            is_committed: shown.commit().is_some_and(|commit| index <= commit),
+            fate: None,
+            ring: None,
+        };
+        Self {
+            node: shown.node(),
+            state: state_of(shown.is_leader(), false),
+            entries: Some((1..).zip(log).map(entry).collect()),
+            can_win: None,
+        }
+    }
+}
+
 impl Figure {
+    /// The logs that a practice question shows.
+    pub(crate) fn of_question(question: &Question) -> Self {
+        let rows = question.rows().iter();
+        Self {
+            first_index: 1,
+            rows: rows
+                .map(|row| FigureRow::of_shown(row, row.log()))
+                .collect(),
+        }
+    }
+
     /// A table with the marks of the answers on some topics. All replicas of the entry in `named` stand out.
     pub(crate) fn of(
         answered: &Answered,
@@ -87,6 +120,44 @@ impl Figure {
         Self {
             first_index: table.first_index(),
             rows: table.nodes().zip(table.rows()).map(row).collect(),
+        }
+    }
+
+    /// The logs of a run. As in the Logs view, what conflicts with the leader's log is struck. A committed entry stands
+    /// out if the leader lacks it.
+    pub(crate) fn of_frame(frame: &Frame) -> Self {
+        let leader = frame.leader();
+        let row = |own: &NodeFrame| {
+            let entry = |entry: &LogEntry| {
+                let (index, term) = (entry.index(), entry.term());
+                let leaders = leader.map(|it| it.entry(index).map(LogEntry::term));
+                let is_committed = index <= own.commit;
+                let is_lacking = leaders.is_some_and(|other| other != Some(term));
+                FigureEntry {
+                    index,
+                    term,
+                    is_committed,
+                    fate: leaders
+                        .flatten()
+                        .filter(|_| is_lacking)
+                        .map(|_| Fate::Doomed),
+                    ring: (is_committed
+                        && is_lacking
+                        && leader.is_some_and(|it| it.term >= own.term))
+                    .then_some(Ring::Offending),
+                }
+            };
+            let entries = (1..=own.last_index()).filter_map(|index| own.entry(index));
+            FigureRow {
+                node: own.node,
+                state: own.role().map_or(DisplayState::Crashed, DisplayState::Up),
+                entries: Some(entries.map(entry).collect()),
+                can_win: None,
+            }
+        };
+        Self {
+            first_index: 1,
+            rows: frame.nodes.iter().map(|node| row(node)).collect(),
         }
     }
 

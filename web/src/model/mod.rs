@@ -5,6 +5,7 @@
 
 mod class;
 mod condition;
+mod exercise;
 mod figure;
 mod file_error;
 mod film;
@@ -15,6 +16,7 @@ mod heartbeat;
 mod inspection;
 mod lecture;
 mod menu;
+mod mistake;
 mod node;
 mod notice;
 mod page;
@@ -32,6 +34,7 @@ pub(crate) use class::{
     Pieces, VotePhase,
 };
 pub(crate) use condition::{ConditionPreset, UntilResult};
+pub(crate) use exercise::{Exercise, PracticeLink};
 pub(crate) use figure::{Figure, FigureEntry, FigureRow, Ring, state_of};
 pub(crate) use file_error::{FileError, MAX_FILE_MIB};
 pub(crate) use film::{FilmFormat, FilmSubject, StepName};
@@ -42,6 +45,7 @@ pub(crate) use heartbeat::as_shown;
 pub(crate) use inspection::Inspection;
 pub(crate) use lecture::{Draft, DraftError, Prompt, WhatIf};
 pub(crate) use menu::{MembershipChange, MenuAction, MenuTarget};
+pub(crate) use mistake::Mistake;
 pub(crate) use node::{DisplayState, MessageFlag};
 pub(crate) use notice::{CommandError, Notice};
 pub(crate) use page::{ExportFormat, PageDialog, PageView, Tab};

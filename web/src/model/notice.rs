@@ -1,5 +1,6 @@
 //! Notices for the user, and why a command fails.
 
+use glassraft_core::practice::PracticeError;
 use glassraft_core::promises::Promise;
 use glassraft_core::scene::SceneError;
 use glassraft_core::share::{LinkError, ReadError, StartError};
@@ -17,6 +18,8 @@ pub(crate) enum Notice {
     BadLink(LinkError),
     /// The address changed to one without a valid run; the current run continues.
     IgnoredLink(LinkError),
+    /// The address names no practice question; another one is shown.
+    UnknownQuestion(PracticeError),
     /// The texts of the wanted language could not be loaded.
     LanguageMissing,
     /// The typed seed is invalid.

@@ -1,7 +1,9 @@
 //! What a student has done: finished lessons, solved tasks, and the questions that come back.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
+use glassraft_core::practice::{self, Feedback, Record};
 use glassraft_core::scene::{BuiltInScene, built_in_scenes};
 use glassraft_core::task::BuiltInTask;
 use serde::{Deserialize, Serialize};
@@ -52,6 +54,8 @@ pub(crate) enum Advance {
         question: Question,
         is_right: bool,
     },
+    /// Has answered a generated question.
+    Practised(Rc<practice::Question>, Feedback),
     Solved(&'static BuiltInTask),
     /// Has asked for another hint for the task with this title.
     Hinted(String),
@@ -76,6 +80,9 @@ pub(crate) struct Progress {
     /// The lessons that were played to their ends. They are stored apart from the rest.
     #[serde(skip)]
     pub(crate) finished: BTreeSet<String>,
+    /// The answers to generated questions. They are stored apart, too.
+    #[serde(skip)]
+    pub(crate) practice: Record,
     solved: BTreeSet<String>,
     /// The lessons that were begun and not finished.
     places: BTreeMap<String, Place>,
@@ -102,6 +109,7 @@ impl Progress {
                 self.last = Some(lesson.name.to_owned());
             }
             Advance::Answered { question, is_right } => self.answer(*question, *is_right, today),
+            Advance::Practised(question, feedback) => self.practice.note(question, feedback),
             Advance::Solved(task) => {
                 self.solved.insert(task.name.to_owned());
             }

@@ -5,17 +5,18 @@ use std::rc::Rc;
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::EntryId;
 use glassraft_core::logs::{Table, TableError};
+use glassraft_core::practice::{Kind, LessonForm, Value};
 use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::backup::Backup;
 use glassraft_core::share::{Position, RunStart};
-use glassraft_core::systems::raft::Setting;
+use glassraft_core::systems::raft::{RuleChange, Setting};
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
 
 use crate::model::{
-    Asked, Draft, Inspection, Item, Notice, PageView, Prompt, QuizKind, SessionToOpen, Speed, Tab,
-    TableTopic, TaskToOpen, Theme, Voice,
+    Asked, Draft, Inspection, Item, Mistake, Notice, PageView, Prompt, QuizKind, SessionToOpen,
+    Speed, Tab, TableTopic, TaskToOpen, Theme, Voice,
 };
 
 /// A command of the user.
@@ -86,8 +87,14 @@ pub(crate) enum SessionCommand {
     /// A command about the path, a quiz or a task.
     Learn(LearnCommand),
 
+    /// A command about a generated question.
+    Practice(PracticeCommand),
+
     /// A command about a table of logs.
     Table(TableCommand),
+
+    /// A command about a changed rule.
+    Change(ChangeCommand),
 
     /// A command of the one who stands in front.
     Lecture(LectureCommand),
@@ -172,6 +179,22 @@ pub(crate) enum LearnCommand {
     ReturnToTask(TaskToOpen),
 }
 
+/// A command in the practice, or one that leads there.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum PracticeCommand {
+    /// Ask a new question, from now on only of this kind if one is given.
+    Next(Option<Kind>),
+    /// Ask a new question about the same rule.
+    AnotherLikeThis,
+    /// Answer the part of the question with this index, or take its answer back.
+    Enter(usize, Option<Value>),
+    Check,
+    /// Open the lesson in which real nodes answer the question.
+    Play(LessonForm),
+    /// Return to the run.
+    Close,
+}
+
 /// A command in the editor for a table of logs, or one that leads there.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum TableCommand {
@@ -200,6 +223,22 @@ pub(crate) enum TableCommand {
     AskClass,
     /// Start a run of the paper's Raft from the table.
     Start,
+}
+
+/// A command on the page about a changed rule, or one that leads there.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum ChangeCommand {
+    Show(Mistake),
+    /// Open the lesson that plays the storyboard on real nodes.
+    Play(RuleChange),
+    /// Open the lesson that puts the verdict to a vote.
+    AskClass(RuleChange),
+    /// Open the task of finding the harm.
+    Find(RuleChange),
+    /// Let the nodes make the mistake from now on, or no longer.
+    Switch(Mistake, bool),
+    /// Open the editor for a table, from which the nodes will start with the change.
+    UseInTable(RuleChange),
 }
 
 /// A command of a lecturer.

@@ -34,6 +34,7 @@ mod captions;
 mod command;
 mod completion;
 mod conflict;
+mod covers;
 mod event_list;
 mod events;
 mod explanation;
@@ -43,6 +44,7 @@ mod following;
 mod fresh;
 mod glide;
 mod lesson;
+mod mistakes;
 mod narration;
 mod object_requests;
 mod origin;
@@ -72,7 +74,9 @@ mod wait;
 mod work;
 mod workloads;
 
-pub(crate) use command::{LearnCommand, LectureCommand, SessionCommand, TableCommand};
+pub(crate) use command::{
+    ChangeCommand, LearnCommand, LectureCommand, PracticeCommand, SessionCommand, TableCommand,
+};
 pub(crate) use conflict::Conflict;
 pub(crate) use film::{Film, Shot};
 pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};

@@ -73,7 +73,7 @@ impl Session {
     /// the events of that time are no longer recorded, this is taken for granted.
     fn is_moment(&self, events: u64, at: Micros) -> bool {
         let count = |time| self.run().event_count_at(time);
-        match (count(at.saturating_sub(1)), count(at)) {
+        match (at.checked_sub(1).map_or(Ok(0), count), count(at)) {
             (Ok(before), Ok(after)) => (before..=after).contains(&events),
             _ => true,
         }

@@ -103,7 +103,7 @@ impl Session {
         let pauses: Rc<[Pause]> = played.pauses().into();
         let last = pauses.len() - 1;
         let (current, asked) = match opening {
-            SceneOpening::Start => (0, None),
+            SceneOpening::Start | SceneOpening::SecondPause => (0, None),
             SceneOpening::Pause(pause, _) => (pause.min(last), None),
             SceneOpening::Question { step, order } => {
                 if let Some(question) = &mut played.steps[step].question {
@@ -136,6 +136,10 @@ impl Session {
             SceneOpening::Pause(_, shown) => {
                 self.show_pause()?;
                 self.show_opened(shown)
+            }
+            SceneOpening::SecondPause => {
+                self.show_pause()?;
+                self.next_pause().map(drop)
             }
             SceneOpening::Question { .. } if current > 0 => {
                 self.show_pause_at(current - 1)?;

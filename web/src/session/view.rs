@@ -8,6 +8,7 @@ use glassraft_core::base::{Micros, NodeId, Role};
 use glassraft_core::check::Explanation;
 use glassraft_core::console::{ConsoleEntry, EntryId};
 use glassraft_core::narration::{Sentence, Situation};
+use glassraft_core::practice;
 use glassraft_core::promises::Promise;
 use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene, SceneSource};
 use glassraft_core::share::RunStart;
@@ -19,8 +20,9 @@ use glassraft_core::world::{EventId, Setup};
 
 use crate::browser;
 use crate::model::{
-    ClassReport, Day, Draft, Inspection, Notice, PageView, PictureChoice, Progress, Prompt,
-    Question, Quiz, Speed, Tab, TableDraft, TableMode, TableTopic, Theme, UntilResult, Voice,
+    ClassReport, Day, Draft, Exercise, Inspection, Notice, PageView, PictureChoice, Progress,
+    Prompt, Question, Quiz, Speed, Tab, TableDraft, TableMode, TableTopic, Theme, UntilResult,
+    Voice,
 };
 
 use super::captions::Caption;
@@ -44,6 +46,8 @@ pub(crate) struct View {
     /// The table of logs, once its editor has been opened.
     pub(crate) table: Option<Rc<TableDraft>>,
     pub(crate) table_mode: TableMode,
+    /// The practice question, which covers the run.
+    pub(crate) exercise: Option<Rc<Exercise>>,
     /// The tab that the panel shows.
     pub(crate) tab: Tab,
     /// Whether the screen is blank, so that a class looks elsewhere.
@@ -226,6 +230,26 @@ impl View {
             Rc::clone(draft),
             pause.is_some_and(|pause| pause.answered).then_some(topic),
         ))
+    }
+
+    /// The practice question, unless a lesson has its place.
+    pub(crate) fn open_exercise(&self) -> Option<Rc<Exercise>> {
+        let is_shown = !self.has_practice_lesson() && self.side_by_side.is_none();
+        self.exercise.clone().filter(|_| is_shown)
+    }
+
+    /// Whether the lesson is about a practice question, and leads back to it.
+    pub(crate) fn has_practice_lesson(&self) -> bool {
+        self.exercise.as_ref().is_some_and(|it| it.lesson.is_some())
+    }
+
+    /// The practice question that is drawn in place of the run: on its own, or at the first pause of its lesson.
+    pub(crate) fn posed_question(&self) -> Option<Rc<practice::Question>> {
+        let exercise = self.exercise.as_ref()?;
+        let scene = self.throttled.scene.as_ref();
+        let is_posed =
+            exercise.lesson.is_none() || scene.is_none_or(|it| it.current == 0 && !it.left);
+        is_posed.then(|| Rc::clone(&exercise.question))
     }
 
     /// The key and the value that the user is typing.

@@ -63,6 +63,8 @@ pub(super) struct SceneWork {
 pub(super) enum SceneOpening {
     /// It plays to its first pause.
     Start,
+    /// At its first pause, from which it plays on to the second.
+    SecondPause,
     /// It waits at the pause with this index, or at a moment in its place.
     Pause(usize, Option<Position>),
     /// It plays the step with this index, for a quiz that asks its question. `order` is the seed that shuffles the answers.

@@ -8,19 +8,27 @@ use crate::model::{Advance, Progress};
 /// Its value has one line for each finished lesson.
 const FINISHED_KEY: &str = "glassraft.seen";
 
+/// Its value is the record of practice, in JSON. As a part of the rest, it would be lost whenever a tab with an earlier
+/// release stores that.
+const PRACTICE_KEY: &str = "glassraft.practice";
+
 /// Its value is the rest of a [`Progress`], in JSON.
 const PROGRESS_KEY: &str = "glassraft.progress";
 
 /// What is stored; `None` if nothing is, or the browser stores nothing for this page.
 pub(crate) fn stored_progress() -> Option<Progress> {
     let (finished, rest) = (browser::stored(FINISHED_KEY), browser::stored(PROGRESS_KEY));
-    if finished.is_none() && rest.is_none() {
+    let practice = browser::stored(PRACTICE_KEY);
+    if finished.is_none() && rest.is_none() && practice.is_none() {
         return None;
     }
     let mut progress: Progress = rest
         .and_then(|rest| serde_json::from_str(&rest).ok())
         .unwrap_or_default();
     progress.follow_titles();
+    progress.practice = practice
+        .and_then(|record| serde_json::from_str(&record).ok())
+        .unwrap_or_default();
     progress.finished = finished
         .iter()
         .flat_map(|names| names.lines())
@@ -41,6 +49,10 @@ pub(crate) fn store_advance(known: &Progress, advance: &Advance) -> Progress {
     browser::store(FINISHED_KEY, &lines.concat());
     if let Ok(json) = serde_json::to_string(&progress) {
         browser::store(PROGRESS_KEY, &json);
+    }
+    if let (Advance::Practised(..), Ok(json)) = (advance, serde_json::to_string(&progress.practice))
+    {
+        browser::store(PRACTICE_KEY, &json);
     }
     progress
 }

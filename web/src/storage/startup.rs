@@ -19,7 +19,10 @@ use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
-use crate::model::{Notice, PageView, SessionSummary, SessionToOpen, StorageError, TaskToOpen};
+use crate::model::{
+    Mistake, Notice, PageView, PracticeLink, SessionSummary, SessionToOpen, StorageError,
+    TaskToOpen,
+};
 
 use super::database::Database;
 use super::sessions::SessionStorage;
@@ -99,7 +102,9 @@ async fn find_session(
     let mut session = storage.read(&summary.id).await?;
     let is_covered = SceneSource::from_fragment(fragment)
         .is_some_and(|scene| scene.is_ok_and(|(scene, _)| scene.is_for_several()))
-        || TableStart::text_in(fragment).is_some();
+        || TableStart::text_in(fragment).is_some()
+        || PracticeLink::read(fragment).is_some()
+        || Mistake::from_fragment(fragment).is_some();
     if context.has_link && fragment != summary.fragment && !is_covered {
         // The address and the session are not saved at the same time. Either can have more actions, or they are two
         // different runs.

@@ -13,10 +13,12 @@ use crate::browser;
 use crate::model::{Notice, PageDialog, PageView};
 use crate::session::{LearnCommand, SessionCommand, Store, View, use_store, use_view};
 use crate::texts;
+use crate::ui::changes::{ChangeAlone, ChangePage};
 use crate::ui::class::{ForPhones, Join};
 use crate::ui::console::Console;
 use crate::ui::lecture::write_draft;
 use crate::ui::playback::Playback;
+use crate::ui::practice::Practice;
 use crate::ui::quick_actions::StageWithActions;
 use crate::ui::sessions::Sessions;
 use crate::ui::share::Share;
@@ -103,7 +105,9 @@ fn Page() -> Html {
         (view.shows_code || !class.has_started).then_some(class)
     })
     .and_then(|class| Some((class.address.clone()?, class)));
+    let change = use_view(View::shown_change);
     let table = use_view(View::edited_table);
+    let is_practising = use_view(|view| view.open_exercise().is_some());
     let content = match page {
         _ if joining.is_some() => {
             html! { { for joining.map(|(address, class)| html! { <Join {class} {address} /> }) } }
@@ -116,8 +120,14 @@ fn Page() -> Html {
             html! { <><NoticeBar />{ for systems }</> }
         }
         _ if is_real => html! { <><Header {on_dialog} /><NoticeBar /><Attached /></> },
+        PageView::Embedded | PageView::Presenting if change.is_some() => {
+            html! { <><NoticeBar />{ for change.map(|mistake| html! { <ChangeAlone {mistake} /> }) }</> }
+        }
         PageView::Embedded | PageView::Presenting if table.is_some() => {
             html! { <><NoticeBar />{ for table.map(|draft| html! { <TableWithAnswers {draft} /> }) }</> }
+        }
+        PageView::Embedded | PageView::Presenting if is_practising => {
+            html! { <><NoticeBar /><Practice /></> }
         }
         PageView::Embedded => html! { <><NoticeBar /><Embedded /></> },
         PageView::Presenting => html! {
@@ -132,16 +142,22 @@ fn Page() -> Html {
                 { skip_link() }
                 <Header {on_dialog} />
                 <NoticeBar />
-                <main class={if table.is_some() { "tabled" } else { "whole" }}>
-                    if let Some(draft) = table {
-                        <TableEditor {draft} />
-                    } else {
-                        <StageWithActions />
-                        <Playback />
-                        <Console />
-                    }
-                    <Panel />
-                </main>
+                if is_practising {
+                    <Practice />
+                } else {
+                    <main class={if table.is_some() || change.is_some() { "tabled" } else { "whole" }}>
+                        if let Some(draft) = table {
+                            <TableEditor {draft} />
+                        } else if let Some(mistake) = change {
+                            <ChangePage {mistake} />
+                        } else {
+                            <StageWithActions />
+                            <Playback />
+                            <Console />
+                        }
+                        <Panel />
+                    </main>
+                }
                 <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />
                 <Sessions open={*dialog == Some(PageDialog::Sessions)} on_close={on_close.clone()} />
                 <Dialog open={*dialog == Some(PageDialog::Share)} {on_close} title={texts::header::share()} test_id="share-dialog">

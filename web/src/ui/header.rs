@@ -7,10 +7,10 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Notice, PageDialog, PageView, Theme, Voice};
+use crate::model::{Notice, PageDialog, PageView, TableMode, Theme, Voice};
 use crate::session::{
-    FollowedCluster, LearnCommand, LectureCommand, SessionCommand, Store, TableCommand, View,
-    use_store, use_view,
+    FollowedCluster, LearnCommand, LectureCommand, PracticeCommand, SessionCommand, Store,
+    TableCommand, View, use_store, use_view,
 };
 use crate::texts::{self, Piece, phrase};
 use crate::ui::widgets::{Button, Dropdown, Select, phrase_html};
@@ -40,7 +40,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         texts::header::back_to_live_cluster()
     };
     let has_scene = use_view(|view| {
-        view.throttled.scene.is_some() && view.question().is_none() && view.edited_table().is_none()
+        view.throttled.scene.is_some() && view.question().is_none() && !view.is_covered()
     });
     let may_vote = use_view(|view| view.class.is_some());
     html! {
@@ -78,7 +78,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     }
 }
 
-/// The quiz, scene, task or table that is open.
+/// The quiz, scene, task, table or practice that is open.
 #[derive(Clone, PartialEq)]
 struct Subject {
     kind: &'static str,
@@ -99,16 +99,34 @@ struct Leave {
 
 impl Subject {
     fn of(view: &View) -> Option<Self> {
-        if view.edited_table().is_some() {
+        let cover = match view.table_mode {
+            TableMode::Editing => Some((texts::what_if::tab(), texts::what_if::title())),
+            TableMode::Change(_) => Some((texts::views::rules(), texts::changes::title())),
+            _ => None,
+        };
+        if let Some((kind, title)) = cover {
             return Some(Self {
-                kind: texts::what_if::tab(),
-                title: texts::what_if::title().to_owned(),
+                kind,
+                title: title.to_owned(),
                 place: None,
                 leave: Leave {
                     test_id: "leave-table",
                     label: texts::what_if::leave(),
                     hint: None,
                     command: SessionCommand::Table(TableCommand::Close),
+                },
+            });
+        }
+        if view.open_exercise().is_some() {
+            return Some(Self {
+                kind: texts::panel::learn(),
+                title: texts::practice::title().to_owned(),
+                place: None,
+                leave: Leave {
+                    test_id: "leave-practice",
+                    label: texts::practice::leave(),
+                    hint: None,
+                    command: SessionCommand::Practice(PracticeCommand::Close),
                 },
             });
         }
@@ -150,8 +168,15 @@ impl Subject {
             });
         }
         let step = scene.pauses[scene.current].step + 1;
-        let (kind, leave) = if view.table_mode.is_lesson() {
+        let (kind, leave) = if let TableMode::ChangeLesson(_) = view.table_mode {
+            (texts::changes::title(), leave(texts::changes::back(), None))
+        } else if view.table_mode.is_lesson() {
             (texts::what_if::tab(), leave(texts::what_if::back(), None))
+        } else if view.has_practice_lesson() {
+            (
+                texts::practice::title(),
+                leave(texts::practice::back(), None),
+            )
         } else {
             (
                 texts::header::scenes(),

@@ -14,6 +14,9 @@ pub(crate) fn headline(view: &View) -> Option<Phrase> {
     if let Some((draft, revealed)) = view.voted_table() {
         return Some(words::what_if::vote_headline(&draft.answered, revealed));
     }
+    if let Some(question) = view.posed_question() {
+        return Some(words::practice::prompt(&question));
+    }
     if let Some(report) = view.report() {
         return Some(words::real_cluster::headline(report));
     }

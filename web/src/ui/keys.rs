@@ -11,7 +11,8 @@ use web_sys::{Element, KeyboardEvent};
 use crate::browser;
 use crate::model::{Inspection, PageDialog, PageView, Prompt, WhatIf, next_picture};
 use crate::session::{
-    LearnCommand, LectureCommand, SceneView, SessionCommand, Store, TableCommand, View, WaitStatus,
+    LearnCommand, LectureCommand, PracticeCommand, SceneView, SessionCommand, Store, TableCommand,
+    View, WaitStatus,
 };
 
 use super::actions::{ask_for_value, cut_or_heal, pause_or_wake, try_what_if, write_value};
@@ -212,9 +213,12 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
     })
 }
 
-/// The run waits behind the editor for a table, so no key acts on it.
-fn table_key(key: &str, view: &View) -> Option<SessionCommand> {
+/// The run waits behind the editor for a table or a practice question, so no key acts on it.
+fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
     match (key, view.page) {
+        ("Escape", PageView::Full) if view.exercise.is_some() => {
+            Some(SessionCommand::Practice(PracticeCommand::Close))
+        }
         ("Escape", PageView::Full) => Some(SessionCommand::Table(TableCommand::Close)),
         ("Escape", PageView::Presenting) => Some(SessionCommand::ShowPage(PageView::Full)),
         _ => None,
@@ -226,8 +230,8 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     if let Some(action) = prompt_key(key, &view) {
         return Some(action);
     }
-    if view.edited_table().is_some() {
-        let command = class_key(key, &view).or_else(|| table_key(key, &view));
+    if view.is_covered() {
+        let command = class_key(key, &view).or_else(|| cover_key(key, &view));
         return command.map(KeyAction::Send);
     }
     if view.page == PageView::Presenting && key.eq_ignore_ascii_case("s") {

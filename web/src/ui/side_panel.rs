@@ -5,12 +5,12 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::Tab;
-use crate::session::{SessionCommand, Store, use_store, use_view};
+use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::texts;
 use crate::ui::events::Events;
 use crate::ui::lab::Lab;
 use crate::ui::learn::{Path, PathCover, QuizPanel};
-use crate::ui::rules::RulesPanel;
+use crate::ui::rules::{Catalogue, RulesPanel};
 use crate::ui::scenes::ScenePanel;
 use crate::ui::tables::{CatalogTable, ContentsTable, LogTable, ProgramOutput, Promises};
 use crate::ui::tasks::TaskPanel;
@@ -43,9 +43,9 @@ pub(crate) fn Panel() -> Html {
             quiz,
         )
     });
-    let is_editing = use_view(|view| view.edited_table().is_some());
+    let is_covered = use_view(View::is_covered);
     let content = match (quiz, scene, task) {
-        _ if is_editing => html! { <Tabs /> },
+        _ if is_covered => html! { <Tabs /> },
         (Some(quiz), Some(scene), _) => html! { <QuizPanel {quiz} {scene} /> },
         (None, Some(scene), _) => html! { <ScenePanel {scene} /> },
         (_, None, Some(task)) => html! { <TaskPanel {task} /> },
@@ -64,6 +64,7 @@ fn Tabs() -> Html {
             view.edited_table().map_or(view.tab, |_| Tab::WhatIf),
         )
     });
+    let shows_change = use_view(|view| view.shown_change().is_some());
     let has_result = use_view(|view| view.quiz.is_some());
     let is_covering = use_state_eq(|| has_result && browser::is_phone());
     // A student's program need not report its log.
@@ -77,10 +78,11 @@ fn Tabs() -> Html {
     let has_tab = |tab: Tab| match tab {
         Tab::Streams => is_etcd,
         Tab::Write => has_story,
-        Tab::Rules => system.has_raft_log(),
+        Tab::Rules => system.has_raft_log() || shows_change,
         _ => true,
     };
     let shown = match selected {
+        _ if shows_change => Tab::Rules,
         Tab::Write if !has_story => Tab::Learn,
         Tab::Rules if !system.has_raft_log() => Tab::Learn,
         Tab::Streams if !is_etcd => Tab::Tables,
@@ -128,6 +130,9 @@ fn Tabs() -> Html {
         Tab::Learn => html! { <Path /> },
         Tab::Write => html! { <WriteStory {written} /> },
         Tab::Tables => html! { <><CatalogTable /><Promises /></> },
+        Tab::Rules if shows_change => {
+            html! { <div class="rules" data-testid="rules"><Catalogue /></div> }
+        }
         Tab::Rules => html! { <RulesPanel /> },
         Tab::WhatIf => html! { <AnswersPanel /> },
         Tab::Streams => html! { <Streams /> },
@@ -140,7 +145,7 @@ fn Tabs() -> Html {
     });
     html! {
         <>
-            if shown != Tab::WhatIf { <Explanation /> }
+            if shown != Tab::WhatIf && !shows_change { <Explanation /> }
             { tab_list(&store, "tabs", &all, &on_click) }
             if is_detail { { tab_list(&store, "tabs inner", &inner.collect::<Vec<_>>(), &on_click) } }
             <div class="tab-content" role="tabpanel" aria-label={words::panel::tab(system, shown)}>{ content }</div>

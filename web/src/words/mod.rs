@@ -2,6 +2,7 @@
 
 mod actions;
 pub(crate) mod backup;
+pub(crate) mod changes;
 mod clients;
 mod elections;
 mod events;
@@ -21,6 +22,7 @@ mod notice;
 pub(crate) mod panel;
 pub(crate) mod paper;
 pub(crate) mod playback;
+pub(crate) mod practice;
 mod program;
 pub(crate) mod promises;
 pub(crate) mod raft;

@@ -47,6 +47,7 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
         Notice::Disconnected => texts::notice::disconnected().into(),
         Notice::ClassDisconnected => texts::notice::phones_disconnected().into(),
         Notice::WindowBlocked => texts::speaker::blocked().into(),
+        Notice::UnknownQuestion(error) => texts::practice::unknown(texts::told(error.wording())),
         Notice::Refused(reason) if reason.is_empty() => texts::notice::no_answer().into(),
         Notice::Refused(reason) => texts::notice::problem(reason.trim()),
         Notice::CommandFailed(error) => failure(error),

@@ -6,7 +6,7 @@ use glassraft_core::systems::raft::{Order, Request, Setting, Settings};
 use glassraft_core::world::{Action, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use crate::model::{Call, Voice, as_shown};
-use crate::texts::{Phrase, actions, events, list, messages, paper, phrase, servers};
+use crate::texts::{Phrase, Piece, actions, changes, events, list, messages, paper, phrase};
 
 use super::systems;
 
@@ -23,7 +23,7 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
         Sentence::Halted {
             node,
             reason: HaltReason::LogLost,
-        } => Some(paper::would_lose_committed(*node)),
+        } => Some(changes::halts(*node)),
         Sentence::MessageSent { packet, to } => {
             let (from, to, message) = (packet.from, list(to.iter().copied()), message(packet)?);
             Some(phrase!(events::Sent, voice = VOICE, from, to, message))
@@ -34,10 +34,13 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
         }
         Sentence::Routine(EventKind::Node {
             node,
-            event: NodeEvent::Became {
-                role: Role::Leader, ..
-            },
-        }) => Some(servers::leads(*node)),
+            event:
+                NodeEvent::Became {
+                    role: Role::Leader,
+                    term,
+                    ..
+                },
+        }) => Some(phrase!(changes::Leads, node = *node, term = *term)),
         // etcd keeps its catalog on its disk.
         Sentence::ClusterStarted { .. }
         | Sentence::Quiet(_)
@@ -82,6 +85,14 @@ fn setting(setting: Setting) -> Option<Phrase> {
         Setting::MaxEntries(count) => paper::set_max_entries(count.unwrap_or(0)),
         Setting::Timers(is_on) => paper::set_timers(is_on),
         Setting::Sending(is_on) => paper::set_sending(is_on),
+        Setting::Break(change) | Setting::Keep(change) => {
+            let name = Piece::Code(change.name().to_owned());
+            phrase!(
+                changes::Set,
+                is_on = setting == Setting::Break(change),
+                name
+            )
+        }
         _ => return None,
     })
 }

@@ -85,18 +85,21 @@ pub(crate) fn operation(operation: &ClientOperation) -> String {
         .key()
         .map_or("txn".to_owned(), |key| readable(key, MAX_KEY_CHARS));
     let value = |value: &[u8]| readable(value, MAX_KEY_CHARS);
+    let appends = operation.appended_text().is_some();
     let request = match &*operation.request {
+        Request::Put(put) if appends => format!("append {key} {}", value(&put.value)),
         Request::Put(put) => format!("put {key} {}", value(&put.value)),
         Request::Range(_) => format!("get {key}"),
         Request::DeleteRange(_) => format!("del {key}"),
         _ => key,
     };
-    let text = match (&*operation.request, operation.kvs()) {
+    let has_result = appends || matches!(*operation.request, Request::Range(_));
+    let text = match (has_result, operation.kvs()) {
         (_, None) => phrase!(texts::playback::UnansweredOperation, node, request),
-        (Request::Range(_), Some([])) => {
+        (true, Some([])) => {
             phrase!(texts::playback::OperationWithoutResult, node, request)
         }
-        (Request::Range(_), Some(kvs)) => {
+        (true, Some(kvs)) => {
             let values = texts::list(kvs.iter().map(|kv| value(&kv.value)));
             phrase!(
                 texts::playback::OperationWithResult,

@@ -1,6 +1,6 @@
 //! The names beside the columns, timers, leases, and notes.
 
-use glassraft_core::base::{BrokenRule, Role};
+use glassraft_core::base::Role;
 use glassraft_core::trace::NodeFrame;
 
 use super::element::{attribute, ensure, text, texts};
@@ -12,9 +12,8 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
     check_leases(stage)?;
     check_notes(stage)?;
     for label in stage.read(".modified") {
-        let rules = stage.frame.broken_rules(&stage.view.setup.options);
+        let names = stage.frame.broken_rule_names(&stage.view.setup.options);
         let shown = texts(label, "tspan");
-        let names: Vec<_> = rules.iter().map(BrokenRule::name).collect();
         ensure(
             !names.is_empty() && (shown.is_empty() || shown == names),
             || format!("modified Raft: {shown:?}, but {names:?}"),

@@ -6,11 +6,13 @@
 //! # Modules
 //! - `facts`: what a node got, had and did in a step;
 //! - `checks`: when a node makes each check, and in which order;
+//! - `changed`: what is said where a rule is changed;
 //! - `values`: the comparisons and changes beside the rules;
 //! - `sentences` and `notes`: the claims of the headline, and of the line about the paper;
 //! - `fields`: the fields of messages;
 //! - `runs`: runs that reach the rare rules.
 
+mod changed;
 mod checks;
 mod facts;
 mod fields;
@@ -22,8 +24,10 @@ mod values;
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_core::base::BrokenRule;
+use glassraft_core::harm::Comparison;
 use glassraft_core::narration::Sentence;
 use glassraft_core::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
+use glassraft_core::systems::raft::{RuleChange, RuleChanges};
 use glassraft_core::trace::{Frame, RaftStepTracker, Run};
 use glassraft_core::world::{EventId, SystemKind};
 
@@ -44,6 +48,8 @@ struct Verdicts {
     rules: BTreeSet<Rule>,
     sentences: BTreeSet<&'static str>,
     notes: BTreeSet<String>,
+    /// The changes that have had a say in some step.
+    changes: RuleChanges,
     /// One example for each kind of error.
     wrong: BTreeMap<String, String>,
 }
@@ -85,8 +91,13 @@ impl Verdicts {
 
     fn judge(&mut self, reasoning: &Reasoning, facts: &Facts<'_>) -> Vec<String> {
         self.steps += 1;
+        if !reasoning.changed.is_empty() {
+            self.changes = self.changes.union(reasoning.changed);
+            return changed::judge(reasoning, facts);
+        }
         let rules: Vec<Rule> = reasoning.checks.iter().map(|check| check.rule).collect();
         let mut errors = checks::judge(&rules, reasoning.deciding, facts);
+        errors.extend(changed::judge_unchanged(reasoning, facts));
         for check in &reasoning.checks {
             let values = check.values.iter();
             let false_ones = values.filter(|value| !values::holds(value, check.rule, facts));
@@ -204,6 +215,29 @@ fn each_step_of_a_node_that_breaks_a_rule_is_explained() {
         verdicts.judge_run(&run, &format!("{}, seed {seed}", rule.name()));
     }
     verdicts.conclude("Broken rules");
+}
+
+/// A step that no change is said to have touched must hold by Figure 2, so a change cannot go untold.
+#[test]
+fn each_step_of_a_node_with_a_changed_rule_is_explained() {
+    let mut verdicts = Verdicts::default();
+    let all = RuleChange::ALL;
+    for both in all.iter().filter_map(|change| Comparison::of(*change)) {
+        let run = both.changed.run();
+        verdicts.judge_run(run, &run.frame().changed_rules().to_string());
+    }
+    for seed in seeds(all.len() as u64) {
+        // After each change alone, further seeds bring pairs.
+        let number = usize::try_from(seed).expect("seeds are small");
+        let (round, place) = (number / all.len(), number % all.len());
+        let pair = [all[place], all[place * (round + 1) % all.len()]];
+        verdicts.judge_run(
+            &tables::changed_run(seed, &pair),
+            &format!("{pair:?}, seed {seed}"),
+        );
+    }
+    verdicts.conclude("Changed rules");
+    assert!(verdicts.changes.iter().count() > 40, "{}", verdicts.changes);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use glassraft_core::base::{NodeId, Role, TimerKind};
 use glassraft_core::raft_log::LogEntry;
+use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::trace::{Frame, NodeFrame};
 use glassraft_core::world::{EventKind, MessageKind, NodeEvent, Packet};
 
@@ -47,7 +48,8 @@ pub(super) const CLAIMS: &[Claim] = &[
             let (voter, candidate, term) = (args.node(0), args.node(1), args.number(2));
             let voter = moment.node(voter);
             (voter.vote, voter.term) == (Some(candidate), term)
-                && moment.node(candidate).term >= term
+                && (moment.node(candidate).term >= term
+                    || has_changed(moment, RuleChange::VoteInOldTerm))
         },
     },
     Claim {
@@ -231,7 +233,13 @@ pub(super) const CLAIMS: &[Claim] = &[
 /// Whether a node has just begun a term as a candidate.
 fn stands(moment: &Moment<'_>, node: NodeId, term: u64) -> bool {
     let (was, is) = (moment.was(node), moment.node(node));
-    is.role() == Some(Role::Candidate) && is.term == term && was.term < term
+    is.role() == Some(Role::Candidate)
+        && is.term == term
+        && (was.term < term || has_changed(moment, RuleChange::StandInSameTerm))
+}
+
+fn has_changed(moment: &Moment<'_>, change: RuleChange) -> bool {
+    moment.after.raft_settings().breaks(change)
 }
 
 /// Whether the election timer of a node has expired, without a message from a leader since it was reset.

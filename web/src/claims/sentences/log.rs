@@ -20,7 +20,8 @@ pub(super) const CLAIMS: &[Claim] = &[
             let leader = moment.node(args.node(0));
             let entry = proposed(moment, leader.node);
             entry.is_some_and(|entry| {
-                entry.data().is_empty() && is_first_of_term(moment, leader.node, entry)
+                (entry.data().is_empty() || entry.as_command() == Some("noop"))
+                    && is_first_of_term(moment, leader.node, entry)
             }) && has_others(moment, leader.node)
         },
     },

@@ -10,7 +10,7 @@ use crate::session::command::SessionCommand;
 use crate::session::view::{SceneView, View};
 
 use super::Store;
-use super::tables::table_fragment;
+use super::saving::cover_fragment;
 
 impl Store {
     /// Connects to the process that serves the page, if it lets phones vote.
@@ -91,6 +91,13 @@ impl Store {
         view.shows_code = true;
     }
 
+    /// Lets phones join, if the page is served for a class that is not open yet.
+    pub(super) fn open_class_if_possible(&self, view: &mut View) {
+        if view.class.as_ref().is_some_and(|it| it.address.is_none()) {
+            self.open_class(view);
+        }
+    }
+
     pub(super) fn start_class(&self, view: &mut View) {
         self.order(&ClassOrder::Start);
         view.shows_code = false;
@@ -115,8 +122,8 @@ impl Store {
 
     /// The fragment of an address with the run up to the present pause of the scene, without the rest of it.
     pub(crate) fn run_so_far(&self) -> Option<String> {
-        if let Some(table) = table_fragment(&self.view()) {
-            return Some(table);
+        if let Some(cover) = cover_fragment(&self.view()) {
+            return Some(cover);
         }
         let session = self.0.session.borrow();
         let scene = session.scripted()?;

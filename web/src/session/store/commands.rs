@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::NodeId;
 use glassraft_core::scene::Picture;
+use glassraft_core::scene::SceneSource;
 
 use crate::browser;
 use crate::model::{CommandError, Notice, PageView, Tab, TableMode, Theme, Voice};
@@ -25,6 +26,10 @@ impl Store {
         self.send_remote_requests();
         self.publish(view, true);
         self.schedule_frame();
+    }
+
+    fn start_scene(&self, source: &SceneSource, view: &mut View) -> Result<(), CommandError> {
+        self.open_scene(source.clone(), SceneOpening::Start, view)
     }
 
     fn execute(&self, command: SessionCommand, view: &mut View) -> Result<(), CommandError> {
@@ -72,9 +77,7 @@ impl Store {
             SessionCommand::OpenBackup(backup) => self.open_backup(backup, view)?,
             SessionCommand::OpenSession(saved) => self.open_session(&saved, view)?,
 
-            SessionCommand::OpenScene(source) => {
-                self.open_scene((*source).clone(), SceneOpening::Start, view)?;
-            }
+            SessionCommand::OpenScene(source) => self.start_scene(&source, view)?,
             SessionCommand::CloseSideBySide => close_side_by_side(view),
             SessionCommand::GoOnFrom(recording, at) => self.go_on_from(&recording, at, view)?,
             SessionCommand::NextPause => view.playing = session().next_pause()?,
@@ -83,7 +86,9 @@ impl Store {
             SessionCommand::Guess(answer) => session().lesson.guess(answer),
             SessionCommand::LeaveScene => self.leave_scene(view)?,
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
+            SessionCommand::Practice(practice) => self.practise(practice, view)?,
             SessionCommand::Table(table) => self.table(table, view)?,
+            SessionCommand::Change(change) => self.change(change, view)?,
             SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
             SessionCommand::Lecture(lecture) => self.lecture(lecture, view),
 

@@ -3,7 +3,7 @@
 use crate::model::PictureChoice;
 use crate::session::state::Session;
 
-/// The run behind the editor, while a lesson about the table has its place.
+/// The run behind the editor or a practice question, while a lesson about either has its place.
 pub(super) struct CoveredRun {
     pub(super) session: Session,
     /// The id under which it is saved.

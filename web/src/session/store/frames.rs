@@ -21,8 +21,8 @@ impl Store {
         let view = self.view();
         let session = self.0.session.borrow();
         let needs_frames = session.needs_time() || session.follows();
-        // The run waits behind the editor, unless it is that of a process.
-        let waits = view.edited_table().is_some() && session.remote.is_none();
+        // The run waits behind whatever covers it, unless it is that of a process.
+        let waits = view.is_covered() && session.remote.is_none();
         drop(session);
         let is_hidden = browser::is_hidden() || view.side_by_side.is_some() || waits;
         let is_moving = (view.playing || view.busy || needs_frames) && !is_hidden;

@@ -10,7 +10,9 @@ use glassraft_core::trace::Recording;
 use glassraft_core::world::{Setup, SystemKind};
 
 use crate::browser;
-use crate::model::{CommandError, Notice, PageView, SessionToOpen, Speed, Tab, Theme, Voice};
+use crate::model::{
+    CommandError, Mistake, Notice, PageView, PracticeLink, SessionToOpen, Speed, Tab, Theme, Voice,
+};
 use crate::session::state::Session;
 use crate::session::work::SceneOpening;
 
@@ -34,8 +36,10 @@ pub(super) fn initial_session(
     let address = browser::fragment();
     let (fragment, page) = PageView::split(&address);
     let side_by_side = side_by_side(fragment);
-    let has_table = TableStart::text_in(fragment).is_some();
-    let fragment = if side_by_side.is_some() || served_file().is_some() || has_table {
+    let is_covered = TableStart::text_in(fragment).is_some()
+        || PracticeLink::read(fragment).is_some()
+        || Mistake::from_fragment(fragment).is_some();
+    let fragment = if side_by_side.is_some() || served_file().is_some() || is_covered {
         ""
     } else {
         fragment

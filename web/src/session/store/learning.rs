@@ -8,7 +8,7 @@ use glassraft_core::scene::SceneSource;
 use glassraft_core::task::TaskSource;
 
 use crate::browser;
-use crate::model::{Advance, CommandError, Item, Quiz, QuizKind, Tab};
+use crate::model::{Advance, CommandError, Item, Quiz, QuizKind, Tab, TableMode};
 use crate::session::command::LearnCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
@@ -112,8 +112,16 @@ impl Store {
 
     /// Ends the scene. The result of a quiz is shown in its place.
     pub(super) fn leave_scene(&self, view: &mut View) -> Result<(), CommandError> {
+        if let TableMode::ChangeLesson(mistake) = view.table_mode {
+            self.show_change(mistake, view);
+            return Ok(());
+        }
         if view.table_mode.is_lesson() {
             self.open_editor(view);
+            return Ok(());
+        }
+        if view.has_practice_lesson() {
+            self.return_to_exercise(view);
             return Ok(());
         }
         if view.question().is_some() {

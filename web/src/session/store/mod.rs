@@ -1,9 +1,11 @@
 //! The store: the session behind commands and views, and the loop that drives it.
 
 mod address_bar;
+mod changes;
 mod class;
 mod commands;
 mod covered_run;
+mod covering;
 mod frames;
 mod hooks;
 mod initial;
@@ -12,6 +14,7 @@ mod learning;
 mod lecture;
 mod live;
 mod opening;
+mod practice;
 mod progress;
 mod saving;
 #[cfg(all(test, not(target_family = "wasm")))]
@@ -129,7 +132,9 @@ impl Store {
             autosave,
         );
         store.open_table_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
+        store.open_practice_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
         store.listen_to_page();
+        store.show_change_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
         store.connect_class();
         store.schedule_frame();
         store
@@ -278,6 +283,7 @@ fn first_view(session: &Session) -> View {
         shows_verdicts: false,
         table: None,
         table_mode: TableMode::default(),
+        exercise: None,
         tab: Tab::default(),
         blank: false,
         class: None,

@@ -95,7 +95,11 @@ impl Store {
         let address = browser::fragment();
         let (fragment, page) = PageView::split(&address);
         view.side_by_side = side_by_side(fragment);
-        if view.side_by_side.is_some() || self.open_table_in_address(view) {
+        if view.side_by_side.is_some()
+            || self.open_table_in_address(view)
+            || self.open_practice_in_address(view)
+            || self.show_change_in_address(view)
+        {
             view.page = page;
             return;
         }
@@ -210,6 +214,7 @@ impl Store {
         view.runs += 1;
         view.side_by_side = None;
         view.table_mode = TableMode::Closed;
+        view.exercise = None;
         *self.0.covered_run.borrow_mut() = None;
         view.playing = true;
         view.notice = None;

@@ -10,6 +10,7 @@ use crate::session::state::Session;
 use crate::session::view::View;
 use crate::storage::Fingerprint;
 
+use super::practice::practice_fragment;
 use super::tables::table_fragment;
 use super::{RunLink, Store};
 
@@ -20,15 +21,20 @@ impl Session {
     }
 }
 
+/// The fragment of the table or the practice question that the page shows in place of the run.
+pub(super) fn cover_fragment(view: &View) -> Option<String> {
+    table_fragment(view).or_else(|| practice_fragment(view))
+}
+
 impl Store {
     /// Writes what is shown to the address: the run, or the scene. While it is paused, the link
     /// holds the moment.
     pub(super) fn update_address(&self, session: &Session, view: &View) {
-        if let Some(table) =
-            table_fragment(view).filter(|_| session.remote.is_none() && view.side_by_side.is_none())
+        if let Some(cover) =
+            cover_fragment(view).filter(|_| session.remote.is_none() && view.side_by_side.is_none())
         {
             self.0.exceeds_link.set(false);
-            return self.0.address_bar.set(view.page.add_to(&table));
+            return self.0.address_bar.set(view.page.add_to(&cover));
         }
         // The address of a live page opens the cluster again.
         let scene = view.side_by_side.as_ref();
@@ -66,8 +72,8 @@ impl Store {
     /// The address that opens the shown moment in a view of the page. If it is too long for a link,
     /// this is the last one that was not.
     pub(crate) fn address_of_moment(&self, page: PageView) -> String {
-        if let Some(table) = table_fragment(&self.view()) {
-            return browser::address_with(&page.add_to(&table));
+        if let Some(cover) = cover_fragment(&self.view()) {
+            return browser::address_with(&page.add_to(&cover));
         }
         let session = self.0.session.borrow();
         let moment = if session.is_busy() {
@@ -113,8 +119,8 @@ impl Store {
     pub(crate) fn to_saved(&self, name: &str) -> (SessionSummary, share::Session) {
         let session = self.0.session.borrow().to_saved(name.to_owned());
         let view = self.view();
-        // Systems side by side and a table of logs have an address of their own.
-        let is_covered = view.side_by_side.is_some() || view.edited_table().is_some();
+        // Systems side by side, a table of logs and a practice question have an address of their own.
+        let is_covered = view.side_by_side.is_some() || view.is_covered();
         let run = is_covered
             .then(|| self.moment_fragment(&self.0.session.borrow()))
             .flatten();

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::console::current_table;
-use glassraft_core::scene::{Picture, SceneSource};
+use glassraft_core::scene::Picture;
 use glassraft_core::share::{Position, RunStart, TableStart};
 use glassraft_core::systems::raft::{Setting, Settings};
 
@@ -17,7 +17,6 @@ use crate::texts::told;
 use crate::words::what_if::{example_lesson, repair_lesson, vote_lesson, vote_topics};
 
 use super::Store;
-use super::covered_run::CoveredRun;
 
 /// The key in local storage for the text that was typed last.
 const TEXT_KEY: &str = "glassraft.table";
@@ -70,15 +69,10 @@ impl Store {
 
     /// Shows the editor. If a lesson about the table has the place of the run, the run returns behind it.
     pub(super) fn open_editor(&self, view: &mut View) {
-        if let Some(covered) = self.0.covered_run.take() {
-            self.replace_session(covered.session, covered.id, view);
-            (view.playing, view.picture_choice) = (covered.playing, covered.picture_choice);
-        } else if view.table_mode.is_lesson() {
-            self.0.session.borrow_mut().lesson.leave_scene();
-        }
+        self.uncover_run(view);
         draft_mut(view);
         view.table_mode = TableMode::Editing;
-        (view.side_by_side, view.prompt) = (None, None);
+        (view.side_by_side, view.prompt, view.exercise) = (None, None, None);
     }
 
     /// Opens the editor if the page's address has a table, and returns whether it has.
@@ -121,38 +115,18 @@ impl Store {
         draft.voted = vote_topics(&draft.answered);
         let lesson = vote_lesson(&draft.answered, &draft.voted);
         self.open_table_lesson(lesson, TableMode::Vote, view)?;
-        if view
-            .class
-            .as_ref()
-            .is_some_and(|class| class.address.is_none())
-        {
-            self.open_class(view);
-        }
+        self.open_class_if_possible(view);
         Ok(())
     }
 
-    fn open_table_lesson(
+    pub(super) fn open_table_lesson(
         &self,
         lesson: String,
         mode: TableMode,
         view: &mut View,
     ) -> Result<(), CommandError> {
-        let opened = Session::open_scene(SceneSource::Text(lesson), SceneOpening::Start)?;
         self.keep_editor_in_history();
-        self.save_now();
-        let (id, playing, picture_choice) =
-            (self.0.autosave.own_id(), view.playing, view.picture_choice);
-        let session = self.replace_session(opened, None, view);
-        // The cluster of a process goes on meanwhile, so its session cannot be kept.
-        self.0
-            .covered_run
-            .replace(session.remote.is_none().then_some(CoveredRun {
-                session,
-                id,
-                playing,
-                picture_choice,
-            }));
-        view.picture_choice.choose(None);
+        self.cover_run(lesson, SceneOpening::Start, view)?;
         view.table_mode = mode;
         Ok(())
     }
@@ -203,13 +177,14 @@ fn start_of(draft: &TableDraft) -> TableStart {
     TableStart::new(draft.table().clone(), draft.seed).with_settings(draft.variants)
 }
 
-/// The fragment of the address while the page shows the table. A vote is shared as its table with covered answers.
+/// The fragment of the address while the page shows the table or a changed rule. A vote is shared as its table with
+/// covered answers.
 pub(super) fn table_fragment(view: &View) -> Option<String> {
-    let draft = view.table.as_ref()?;
     let is_covered = match view.table_mode {
-        TableMode::Closed | TableMode::Example => return None,
-        TableMode::Editing => !draft.covered.is_empty(),
+        TableMode::Closed | TableMode::Example | TableMode::ChangeLesson(_) => return None,
+        TableMode::Change(mistake) => return Some(mistake.to_fragment()),
+        TableMode::Editing => !view.table.as_ref()?.covered.is_empty(),
         TableMode::Vote => true,
     };
-    Some(start_of(draft).to_fragment() + if is_covered { COVERED } else { "" })
+    Some(start_of(view.table.as_ref()?).to_fragment() + if is_covered { COVERED } else { "" })
 }

@@ -76,8 +76,13 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
             reason: question.reveal.text.first().map(pieces).unwrap_or_default(),
             run: store.run_so_far(),
         });
+    // The votes are kept by this name, and all practice questions of a kind have the same title.
+    let name = match &view.exercise {
+        Some(exercise) => exercise.question.id().to_string(),
+        None => item.map_or(&*title, |item| item.name()).to_owned(),
+    };
     Some(PhoneScreen {
-        scene: item.map_or(&*title, |item| item.name()).to_owned(),
+        scene: name,
         texts: PhoneTexts {
             title,
             step: phrase!(

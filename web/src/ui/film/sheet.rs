@@ -118,7 +118,7 @@ fn write(film: &Film, drawing: &Drawing, view: &View) -> Content {
         text: html! { <p>{ for drawing.picture(picture).map(|drawn| phrase_html(&drawn.text)) }</p> },
     };
     let steps: Vec<Step> = (1..).zip(film.steps()).map(step).collect();
-    let keeps_rules = view.frame.broken_rules(&view.setup.options).is_empty();
+    let keeps_rules = view.modifications().is_empty();
     let is_known = keeps_rules && system != SystemKind::Maelstrom;
     let first_ok = match system {
         SystemKind::Redis => StepName::Logged,

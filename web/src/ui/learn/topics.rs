@@ -5,8 +5,11 @@ use std::rc::Rc;
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::{Item, Progress, Topic};
-use crate::session::{LearnCommand, SessionCommand, Store, TableCommand, use_store, use_view};
+use crate::model::{Item, Mistake, Progress, Topic};
+use crate::session::{
+    ChangeCommand, LearnCommand, PracticeCommand, SessionCommand, Store, TableCommand, use_store,
+    use_view,
+};
 use crate::texts::{self, phrase};
 use crate::words;
 
@@ -66,7 +69,7 @@ pub(super) fn Topics() -> Html {
     };
     html! {
         <>
-            <ul class="topics">{ for Topic::PATH.map(on_path) }</ul>
+            <ul class="topics">{ for Topic::PATH.map(on_path).into_iter().chain([practice(&store, &progress)]) }</ul>
             <div class={classes!("beside-path", below.is_some().then_some("open"))}>
                 <div class="links">
                     { for Topic::ASIDE.map(aside) }
@@ -75,6 +78,19 @@ pub(super) fn Topics() -> Html {
                 { below }
             </div>
         </>
+    }
+}
+
+/// The last row of the path, with the student's score.
+fn practice(store: &Store, progress: &Progress) -> Html {
+    let score = words::practice::score(&progress.practice);
+    html! {
+        <li key="practice">
+            <button type="button" data-testid="open-practice" onclick={store.on_click(SessionCommand::Practice(PracticeCommand::Next(None)))}>
+                <span class="title">{ texts::practice::title() }</span>
+                <span class="detail">{ score.unwrap_or_else(|| texts::practice::endless().to_owned()) }</span>
+            </button>
+        </li>
     }
 }
 
@@ -129,5 +145,12 @@ fn items(store: &Store, progress: &Progress, topic: Topic) -> Html {
             </button>
         </li>
     });
-    html! { <ol class="path-items"><>{ for topic.items().map(row) }</>{ own_logs }</ol> }
+    let all_rules = (topic == Topic::Rules).then(|| html! {
+        <li>
+            <button type="button" data-kind="table" data-testid="all-changes" onclick={store.on_click(SessionCommand::Change(ChangeCommand::Show(Mistake::FIRST)))}>
+                <span class="title">{ texts::changes::title() }</span><span class="detail">{ texts::views::rules() }</span>
+            </button>
+        </li>
+    });
+    html! { <ol class="path-items">{ all_rules }<>{ for topic.items().map(row) }</>{ own_logs }</ol> }
 }

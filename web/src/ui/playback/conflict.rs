@@ -40,10 +40,7 @@ pub(super) fn Conflict() -> Html {
     let place = use_node_ref();
     let size = use_size(&place);
     let broken = use_view(just_broken);
-    let is_modified = use_view(|view| {
-        let rules = view.frame.broken_rules(&view.setup.options);
-        !rules.is_empty()
-    });
+    let is_modified = use_view(|view| !view.modifications().is_empty());
     let operations = use_memo(broken, |broken| {
         broken.and_then(|at| store.query(|session| session.conflict(at)))
     });

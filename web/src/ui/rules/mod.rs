@@ -1,9 +1,11 @@
 //! The rules of Raft, and which of them has decided the latest step.
 
+mod catalogue;
 mod line;
 mod panel;
 mod shown;
 
+pub(crate) use catalogue::Catalogue;
 pub(crate) use line::{DecidingRule, RuleLine, has_rule_line};
 pub(crate) use panel::RulesPanel;
 pub(crate) use shown::headline;

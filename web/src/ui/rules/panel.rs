@@ -8,6 +8,7 @@ use crate::texts::{paper, raft_rules};
 use crate::ui::widgets::phrase_html;
 use crate::words::raft::{Check, Group, Note, Reasoning, Rule, explain, uncommitted};
 
+use super::catalogue::{Catalogue, InForce};
 use super::shown::{is_question_open, use_step};
 
 #[component]
@@ -25,26 +26,14 @@ pub(crate) fn RulesPanel() -> Html {
     let waiting = step
         .filter(|_| deciding != Some(Rule::OwnTerm))
         .and_then(|step| uncommitted(&step));
-    // Every group keeps its place, so that one that the user has opened stays open from step to step.
-    let groups = Group::ALL.iter().filter_map(|group| {
-        let mut own = group.rules_of(view.setup.system_kind()).peekable();
-        own.peek()?;
-        let rules = own.map(|rule| row(rule, None));
-        Some(html! {
-            <details data-testid="rule-group">
-                <summary>{ group.heading() }</summary>
-                <p class="rules-source">{ group.source().text() }</p>
-                <ul>{ for rules }</ul>
-            </details>
-        })
-    });
     html! {
         <div class="rules" data-testid="rules">
+            <InForce />
             <section class="rules-step" data-testid="rules-step" data-rule={deciding.map(Rule::id)}>
                 { current }
                 if let Some(waiting) = waiting { <p class="rules-note">{ phrase_html(&waiting) }</p> }
             </section>
-            <div class="rules-groups">{ for groups }</div>
+            <Catalogue />
         </div>
     }
 }
@@ -54,16 +43,21 @@ fn current(reasoning: &Reasoning, system: SystemKind) -> Html {
     let Some(deciding) = reasoning.deciding else {
         return html! { <>{ title }<p class="rules-empty">{ reasoning.sentence.text() }</p></> };
     };
-    let rows = in_order(reasoning, deciding.group())
-        .into_iter()
-        .map(|rule| {
-            let state = match reasoning.check(rule) {
-                Some(check) if rule == deciding => State::Decides(check),
-                Some(check) => State::Checked(check),
-                None => State::Unchecked,
-            };
-            row(rule, Some(state))
-        });
+    let is_changed = !reasoning.changed.is_empty();
+    let rules = if is_changed {
+        vec![deciding]
+    } else {
+        in_order(reasoning, deciding.group())
+    };
+    let rows = rules.into_iter().map(|rule| {
+        let state = match reasoning.check(rule) {
+            Some(check) if is_changed => State::Changed(check),
+            Some(check) if rule == deciding => State::Decides(check),
+            Some(check) => State::Checked(check),
+            None => State::Unchecked,
+        };
+        row(rule, state)
+    });
     let note = reasoning.note.as_ref().map(|note| {
         let (class, label, text) = match note {
             Note::Departure(text) if system == SystemKind::Raft => {
@@ -107,22 +101,23 @@ enum State<'a> {
     Unchecked,
     Checked(&'a Check),
     Decides(&'a Check),
+    /// The node has come to the rule, and done something else.
+    Changed(&'a Check),
 }
 
-/// `state` is `None` in the lists of all rules.
-fn row(rule: Rule, state: Option<State<'_>>) -> Html {
+fn row(rule: Rule, state: State<'_>) -> Html {
     let (class, mark, said, values) = match state {
-        None => (None, "·", "", &[][..]),
-        Some(State::Unchecked) => (Some("unchecked"), "·", raft_rules::not_checked(), &[][..]),
-        Some(State::Checked(it)) => (Some("checked"), "✓", raft_rules::checked(), &it.values[..]),
-        Some(State::Decides(it)) => (Some("decides"), "▶", raft_rules::deciding(), &it.values[..]),
+        State::Unchecked => ("unchecked", "·", raft_rules::not_checked(), &[][..]),
+        State::Checked(it) => ("checked", "✓", raft_rules::checked(), &it.values[..]),
+        State::Changed(it) => ("changed", "✎", raft_rules::broken(), &it.values[..]),
+        State::Decides(it) => ("decides", "▶", raft_rules::deciding(), &it.values[..]),
     };
     html! {
         <li class={classes!("rule", class)} data-rule={rule.id()}>
             <i aria-hidden="true">{ mark }</i>
             <span>
-                if !said.is_empty() { <span class="unseen">{ said }{ " " }</span> }
-                { rule.text() }
+                <span class="unseen">{ said }{ " " }</span>
+                if matches!(state, State::Changed(_)) { <s>{ rule.text() }</s> } else { { rule.text() } }
                 if !rule.is_basic() { { " " }<small>{ raft_rules::extension() }</small> }
             </span>
             { for values.iter().map(|value| html! { <code>{ value }</code> }) }

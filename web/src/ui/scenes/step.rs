@@ -8,6 +8,7 @@ use glassraft_core::console::ConsoleEntry;
 use glassraft_core::scene::{PlayedPart, Text};
 use yew::prelude::*;
 
+use crate::model::TableMode;
 use crate::model::{Item, Question};
 use crate::session::{LearnCommand, SceneView, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
@@ -160,8 +161,16 @@ fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) 
                 words::learn::next(next).to_owned(),
                 SessionCommand::Learn(LearnCommand::Open(next)),
             ),
+            None if matches!(store.view().table_mode, TableMode::ChangeLesson(_)) => (
+                texts::changes::back().to_owned(),
+                SessionCommand::LeaveScene,
+            ),
             None if store.view().table_mode.is_lesson() => (
                 texts::what_if::back().to_owned(),
+                SessionCommand::LeaveScene,
+            ),
+            None if store.view().has_practice_lesson() => (
+                texts::practice::back().to_owned(),
                 SessionCommand::LeaveScene,
             ),
             None => (

@@ -8,6 +8,7 @@ pub(crate) use pictures::save_as_svg;
 
 use yew::prelude::*;
 
+use crate::session::use_view;
 use crate::texts::{film, handout, share};
 use crate::ui::branches::Hash;
 use crate::ui::film::{FilmMaker, Handout};
@@ -39,7 +40,12 @@ pub(crate) fn Share() -> Html {
         (Part::File, "file", share::files()),
         (Part::More, "more", share::more()),
     ];
-    let buttons = parts.map(|(part, id, label)| {
+    // The other parts are about the run, which waits out of sight during practice.
+    let is_practising = use_view(|view| view.open_exercise().is_some());
+    let offered = parts
+        .into_iter()
+        .filter(|(part, ..)| !is_practising || matches!(part, Part::Link | Part::Picture));
+    let buttons = offered.map(|(part, id, label)| {
         let set = shown.setter();
         html! {
             <button key={id} type="button" data-testid={format!("share-{id}")} aria-pressed={(part == *shown).to_string()}

@@ -7,15 +7,15 @@ use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::session::{View, use_view};
+use crate::session::use_view;
 
 use super::ClusterPicture;
-use super::figure::voted_figure;
 use super::layout::Layout;
 use super::logs::LogsPicture;
 use super::measures::StageKind;
 use super::sequence::SequencePicture;
 use super::sides::Sides;
+use super::voted::Voted;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct BarePictureProps {
@@ -39,9 +39,9 @@ pub(crate) fn BarePicture(props: &BarePictureProps) -> Html {
         Layout::new(view.frame.nodes.len(), &sides, size, kind, has_catalogs)
     });
     let picture = use_view(|view| view.picture);
-    let voted = use_view(View::voted_table);
-    if let Some((draft, revealed)) = voted {
-        return voted_figure(&draft, revealed, size);
+    let voted = use_view(Voted::of);
+    if let Some(figure) = voted {
+        return figure.draw(size);
     }
     match picture {
         Picture::Logs => html! { <LogsPicture {size} {kind} /> },

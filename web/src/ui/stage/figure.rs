@@ -5,7 +5,7 @@ use glassraft_core::logs::{Fate, Verdict};
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::model::{DisplayState, Figure, FigureEntry, FigureRow, Ring, TableDraft, TableTopic};
+use crate::model::{DisplayState, Figure, FigureEntry, FigureRow, Ring};
 use crate::ui::widgets::px;
 
 use super::geometry::Area;
@@ -13,11 +13,11 @@ use super::logs::{cell_body, cell_rect};
 use super::shapes::node_shape;
 
 /// The distance between two cells. The figure is drawn in these units, and then scaled to its place.
-const PITCH: f64 = 50.0;
+pub(super) const PITCH: f64 = 50.0;
 
 /// The room for the indexes above the cells, and for the badges to their left.
-const TOP: f64 = 28.0;
-const LEFT: f64 = 64.0;
+pub(super) const TOP: f64 = 28.0;
+pub(super) const LEFT: f64 = 64.0;
 
 /// How much a small table is enlarged at most.
 const MAX_SCALE: f64 = 1.7;
@@ -29,6 +29,17 @@ pub(crate) fn figure_svg(figure: &Figure, columns: usize, size: Option<Size>, la
     let has_verdicts = figure.rows.iter().any(|row| row.can_win.is_some());
     let width = right + if has_verdicts { PITCH } else { 4.0 };
     let height = TOP + PITCH * figure.rows.len() as f64 + 4.0;
+    let rows = figure.rows.iter().enumerate().map(|(place, row)| {
+        let y = TOP + PITCH * (place as f64 + 0.5);
+        html! { <g transform={format!("translate(0 {y})")}>{ draw_row(row, right) }</g> }
+    });
+    let content = html! { <>{ draw_indexes(figure.first_index, shown) }<g font-size="26">{ for rows }</g></> };
+    framed(content, Size { width, height }, size, label)
+}
+
+/// The picture around a drawing of the size `drawn`, which is scaled to `size` and centred there.
+pub(super) fn framed(content: Html, drawn: Size, size: Option<Size>, label: &str) -> Html {
+    let Size { width, height } = drawn;
     let (outer, frame) = match size {
         Some(size) => {
             let scale = (size.width / (width + 16.0))
@@ -43,37 +54,25 @@ pub(crate) fn figure_svg(figure: &Figure, columns: usize, size: Option<Size>, la
             ([em(width), em(height)], [0.0, 0.0, width, height])
         }
     };
-    let indexes = (figure.first_index..)
-        .take(shown)
-        .enumerate()
-        .map(|(column, index)| {
-            html! { <text x={px(middle_of(column))} y={px(TOP - 7.0)}>{ index }</text> }
-        });
-    let rows = figure.rows.iter().enumerate().map(|(place, row)| {
-        let y = TOP + PITCH * (place as f64 + 0.5);
-        html! { <g transform={format!("translate(0 {y})")}>{ draw_row(row, right) }</g> }
-    });
     let [outer_width, outer_height] = outer;
     html! {
         <svg class="logs-view table-figure" data-testid="table-figure" width={outer_width} height={outer_height}
-            viewBox={frame.map(px).join(" ")} role="img" aria-label={label.to_owned()}>
-            <g class="header" font-size="20">{ for indexes }</g>
-            <g font-size="26">{ for rows }</g>
-        </svg>
+            viewBox={frame.map(px).join(" ")} role="img" aria-label={label.to_owned()}>{ content }</svg>
     }
 }
 
-/// The table that a class votes on, with the marks of the answer that has been revealed.
-pub(super) fn voted_figure(draft: &TableDraft, revealed: Option<TableTopic>, size: Size) -> Html {
-    let figure = Figure::of(&draft.answered, |topic| Some(topic) == revealed, None);
-    figure_svg(&figure, 0, Some(size), &draft.table().to_string())
+pub(super) fn draw_indexes(first: u64, count: usize) -> Html {
+    let indexes = (0..count).zip(first..).map(|(column, index)| {
+        html! { <text x={px(middle_of(column))} y={px(TOP - 7.0)}>{ index }</text> }
+    });
+    html! { <g class="header" font-size="20">{ for indexes }</g> }
 }
 
 fn middle_of(column: usize) -> f64 {
     LEFT + PITCH * (column as f64 + 0.5)
 }
 
-fn draw_row(row: &FigureRow, right: f64) -> Html {
+pub(super) fn draw_row(row: &FigureRow, right: f64) -> Html {
     let log = match &row.entries {
         Some(entries) => entries.iter().enumerate().map(draw_entry).collect(),
         None => html! { <text x={px(middle_of(0))} dy="0.36em">{ "?" }</text> },
@@ -89,7 +88,7 @@ fn draw_row(row: &FigureRow, right: f64) -> Html {
     }
 }
 
-fn draw_entry((column, entry): (usize, &FigureEntry)) -> Html {
+pub(super) fn draw_entry((column, entry): (usize, &FigureEntry)) -> Html {
     let x = middle_of(column);
     let square = |side: f64| Area {
         x: x - side / 2.0,

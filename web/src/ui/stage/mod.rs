@@ -28,6 +28,7 @@ mod node;
 mod note;
 mod partition;
 mod paths;
+mod posed;
 mod queues;
 mod sequence;
 mod shapes;
@@ -39,18 +40,20 @@ mod switch;
 mod text_width;
 mod timer;
 mod vitals;
+mod voted;
 
 pub(crate) use bare::BarePicture;
 pub(crate) use figure::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
 pub(crate) use measures::StageKind;
 pub(crate) use mesh::is_mesh;
 pub(crate) use messages::hidden_messages;
+pub(crate) use posed::question_svg;
 pub(crate) use shapes::{flag_shape, hatch, message_shape, node_shape};
 pub(crate) use text_width::text_em;
 
 use std::rc::Rc;
 
-use glassraft_core::base::{BrokenRule, NodeId};
+use glassraft_core::base::NodeId;
 use glassraft_core::etcd_api::Key;
 use glassraft_core::scene::Picture;
 use glassraft_core::world::{EventId, SystemKind};
@@ -59,7 +62,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::{Size, use_size};
 use crate::model::{MenuTarget, PageView};
-use crate::session::{View, use_store, use_view};
+use crate::session::{use_store, use_view};
 use crate::texts;
 use crate::ui::entries::{EntryId, EntryStatus};
 use crate::ui::menu::{Menu, OpenMenu};
@@ -73,7 +76,6 @@ use client::Clients;
 use column::{Columns, entry_below};
 use content::{Content, Fingerprint, lift};
 use ends::Ends;
-use figure::voted_figure;
 use front::Fronts;
 use inspector::Inspector;
 use labels::Labels;
@@ -93,6 +95,7 @@ use strays::Strays;
 use switch::PictureSwitch;
 use timer::Timer;
 use vitals::Vitals;
+use voted::Voted;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct StageProps {
@@ -186,7 +189,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         })
     };
     let (of, is_open) = (*opened).clone();
-    let voted = use_view(View::voted_table);
+    let voted = use_view(Voted::of);
     let is_drawn = size.width > 0.0 && size.height > 0.0 && nodes > 0;
     html! {
         <section class="card stage" aria-label={texts::stage::label()}>
@@ -194,8 +197,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             if voted.is_none() { <Causes /> }
             if !inert && voted.is_none() { <PictureSwitch place={switch} /> }
             <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture} {inert} {onpointermove}>
-                if let Some((draft, revealed)) = voted.filter(|_| is_drawn) {
-                    { voted_figure(&draft, revealed, size) }
+                if let Some(figure) = voted.filter(|_| is_drawn) {
+                    { figure.draw(size) }
                 } else if is_drawn && shown == Picture::Logs {
                     <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
                 } else if is_drawn && shown == Picture::Sequence {
@@ -314,19 +317,17 @@ struct ModifiedLabelProps {
 /// Says that nodes break rules. It is a part of every exported picture.
 #[component]
 fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
-    let rules = use_view(|view| view.frame.broken_rules(&view.setup.options));
+    let (names, system) = use_view(|view| (view.modifications(), view.setup.system_kind()));
     let Layout {
         size,
         measures,
         rows,
         ..
     } = &*props.layout;
-    let Some(row) = rows.first().filter(|_| !rules.is_empty()) else {
+    let Some(row) = rows.first().filter(|_| !names.is_empty()) else {
         return html! {};
     };
-    let names: Vec<_> = rules.iter().map(BrokenRule::name).collect();
-    let protects = rules.iter().map(words::promises::rule);
-    let title = protects.collect::<Vec<_>>().join("\n");
+    let title = words::changes::about(&names, system);
     let modified = texts::stage::modified();
     let x = if props.layout.kind == StageKind::Page {
         12.0
@@ -341,13 +342,13 @@ fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
         .small
         .max(13.0)
         .min((props.layout.labels - x) / longest);
-    if props.layout.is_narrow() || font < SMALLEST_NAME_PX {
+    let first = row.log - font * (1.3 * names.len() as f64 + 1.6);
+    if props.layout.is_narrow() || font < SMALLEST_NAME_PX || first < font {
         return html! {
             <text class="modified end" x={px(size.width - 8.0)} y="13" data-testid="modified"><title>{ title }</title>{ modified }</text>
         };
     }
     // The names of the rules stand one below the other, above that of the logs.
-    let first = row.log - font * (1.3 * names.len() as f64 + 1.6);
     let lines = names
         .iter()
         .map(|name| html! { <tspan x={px(x)} dy="1.3em">{ *name }</tspan> });

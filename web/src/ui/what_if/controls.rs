@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use glassraft_core::logs::{MAX_ROWS, Table};
-use glassraft_core::systems::raft::Setting;
+use glassraft_core::systems::raft::{RuleChange, Setting};
 use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{TableDraft, TableTopic};
 use crate::session::{SessionCommand, TableCommand, use_store};
-use crate::texts::{told, what_if};
-use crate::ui::widgets::{Button, Dropdown};
-use crate::words;
+use crate::texts::{changes, series, told, what_if};
+use crate::ui::widgets::{Button, Dropdown, Select};
+use crate::words::{self, changes::label};
 
 use super::tools::check;
 
@@ -71,7 +71,40 @@ pub(super) fn Actions(props: &ActionsProps) -> Html {
             what_if::no_start().to_owned()
         }
         Some(error) if may_tell => told(error.wording()),
+        _ if !variants.broken().is_empty() => {
+            changes::in_table(series(variants.broken().iter().map(RuleChange::name))).text()
+        }
         _ => what_if::hint().to_owned(),
+    };
+    let broken = variants.broken().iter().map(|change| {
+        check(
+            "variant-change",
+            &label(change.into()),
+            true,
+            toggle(Setting::Keep(change)),
+        )
+    });
+    let others: Vec<RuleChange> = RuleChange::ALL
+        .iter()
+        .copied()
+        .filter(|it| !variants.breaks(*it))
+        .collect();
+    let named = others
+        .iter()
+        .map(|it| (it.name().to_owned(), label((*it).into())));
+    let options: Vec<_> = [(String::new(), changes::title().to_owned())]
+        .into_iter()
+        .chain(named)
+        .collect();
+    let on_select = {
+        let store = store.clone();
+        Callback::from(move |chosen: usize| {
+            if let Some(change) = chosen.checked_sub(1).and_then(|place| others.get(place)) {
+                store.send(SessionCommand::Table(TableCommand::Vary(Setting::Break(
+                    *change,
+                ))));
+            }
+        })
     };
     html! {
         <div class="table-actions">
@@ -81,6 +114,8 @@ pub(super) fn Actions(props: &ActionsProps) -> Html {
                 <Dropdown test_id="table-variants" label={what_if::variants()}>
                     { check("variant-no-op", what_if::no_op(), variants.no_op(), toggle(Setting::NoOp(!variants.no_op()))) }
                     { check("variant-fast-back-up", what_if::fast_back_up(), variants.fast_back_up(), toggle(Setting::FastBackUp(!variants.fast_back_up()))) }
+                    <>{ for broken }</>
+                    <Select test_id="variant-changes" label={changes::title()} {options} selected={Some(0)} {on_select} />
                 </Dropdown>
             }
             <button type="button" data-testid="add-row" disabled={draft.table().rows().len() == MAX_ROWS}

@@ -16,3 +16,4 @@ mod tools;
 
 pub(crate) use answers::AnswersPanel;
 pub(crate) use editor::{TableEditor, TableWithAnswers};
+pub(crate) use storyboard::Storyboard;

@@ -8,8 +8,10 @@
 //! - `reasoning`: the result, and the record of checks from which it is made;
 //! - `step`: what a step begins with, and the comparison of terms that every message passes;
 //! - `follower`, `election` and `leader`: the rules of each role;
+//! - `changed`: steps in which a node comes to a rule that the user has changed;
 //! - `state`: crashes, starts, applied entries and configurations.
 
+mod changed;
 mod election;
 mod follower;
 mod leader;
@@ -19,6 +21,6 @@ mod state;
 mod step;
 
 pub(crate) use leader::uncommitted;
-pub(crate) use reasoning::{Check, Note, Reasoning};
+pub(crate) use reasoning::{Check, Note, Reasoning, entries};
 pub(crate) use rule::{Group, Rule};
 pub(crate) use step::explain;

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use glassraft_core::base::{BrokenRule, NodeId};
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
+use glassraft_core::systems::raft::RuleChanges;
 use glassraft_core::trace::{NodeFrame, RaftStep};
 use glassraft_core::world::{MessageKind, Packet, Setup, SystemKind};
 
@@ -30,6 +31,9 @@ pub(crate) struct Reasoning {
     /// The outcome with its reason.
     pub(crate) sentence: Phrase,
     pub(crate) note: Option<Note>,
+    /// The changes that have had a say. If there are any, the only check names a changed rule, and nothing is claimed
+    /// about the other rules.
+    pub(crate) changed: RuleChanges,
 }
 
 /// A rule that a node has checked or carried out.
@@ -181,7 +185,7 @@ pub(super) fn electorates(node: &NodeFrame) -> Vec<(&'static str, &[NodeId])> {
 }
 
 /// “entries 6 to 10”.
-pub(super) fn entries(indexes: &RangeInclusive<u64>) -> Phrase {
+pub(crate) fn entries(indexes: &RangeInclusive<u64>) -> Phrase {
     let (first, last) = (*indexes.start(), *indexes.end());
     let count = (last + 1).saturating_sub(first);
     phrase!(raft_rules::Entries, count, first, last)

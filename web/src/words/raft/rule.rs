@@ -1,5 +1,6 @@
 //! The rules of Raft: those of the paper's Figure 2, snapshots, joint consensus, and what the raft crate adds.
 
+use glassraft_core::systems::raft::PaperRule;
 use glassraft_core::world::SystemKind;
 
 use crate::texts::{Phrase, phrase, raft_rules};
@@ -138,6 +139,37 @@ impl Group {
 }
 
 impl Rule {
+    /// `None` for a rule about clients, which Figure 2 lacks.
+    pub(crate) fn of_paper(rule: PaperRule) -> Option<Self> {
+        Some(match rule {
+            PaperRule::AppendTerm => Self::AppendTerm,
+            PaperRule::LogMatch => Self::LogMatch,
+            PaperRule::Conflict => Self::Conflict,
+            PaperRule::AppendNew => Self::AppendNew,
+            PaperRule::FollowCommit => Self::FollowCommit,
+            PaperRule::VoteTerm => Self::VoteTerm,
+            PaperRule::OneVote => Self::OneVote,
+            PaperRule::UpToDate => Self::UpToDate,
+            PaperRule::NewerTerm => Self::NewerTerm,
+            PaperRule::Apply => Self::Apply,
+            PaperRule::Persist => Self::Persist,
+            PaperRule::Start => Self::Start,
+            PaperRule::Timeout => Self::Timeout,
+            PaperRule::Retry => Self::Retry,
+            PaperRule::Campaign => Self::Campaign,
+            PaperRule::CountVotes => Self::CountVotes,
+            PaperRule::Concede => Self::Concede,
+            PaperRule::TakeOffice => Self::TakeOffice,
+            PaperRule::Propose => Self::Propose,
+            PaperRule::Send => Self::Send,
+            PaperRule::Acknowledged => Self::Acknowledged,
+            PaperRule::BackUp => Self::BackUp,
+            PaperRule::Majority => Self::Majority,
+            PaperRule::OwnTerm => Self::OwnTerm,
+            _ => return None,
+        })
+    }
+
     /// Whether a system has this rule. The paper's Raft has only those of Figure 2.
     pub(crate) fn is_of(self, system: SystemKind) -> bool {
         let is_in_figure_2 = !matches!(self.group(), Group::Snapshots | Group::Members);

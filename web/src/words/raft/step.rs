@@ -1,6 +1,7 @@
 //! What a step begins with, and the comparison of terms that every message passes.
 
 use glassraft_core::base::{Role, TimerKind};
+use glassraft_core::systems::raft::RuleChanges;
 use glassraft_core::trace::{RaftStep, RaftTrigger};
 use glassraft_core::world::{MessageKind, Packet, RaftMessage, Setup};
 
@@ -9,11 +10,15 @@ use crate::words::fields;
 
 use super::reasoning::{Reasoning, Walk};
 use super::rule::Rule;
-use super::{election, follower, leader, state};
+use super::{changed, election, follower, leader, state};
 
 /// Explains a step of a run with this setup.
 pub(crate) fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
     let mut walk = Walk::new(step, setup);
+    let title = title(&walk);
+    if let Some(reasoning) = changed::explain(step, &title) {
+        return reasoning;
+    }
     let sentence = state::stop_or_start(&mut walk).unwrap_or_else(|| {
         let outcome = match step.received() {
             Some(message) => receive(&mut walk, message),
@@ -27,8 +32,11 @@ pub(crate) fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
         .retain(|check| check.rule.is_of(setup.system_kind()));
     walk.deciding
         .take_if(|rule| !rule.is_of(setup.system_kind()));
+    let is_skipped = |rule| Some(rule) != walk.deciding && changed::skips(step.changes, rule);
+    walk.checks.retain(|check| !is_skipped(check.rule));
     Reasoning {
-        title: title(&walk),
+        title,
+        changed: RuleChanges::default(),
         checks: walk.checks,
         deciding: walk.deciding,
         sentence,

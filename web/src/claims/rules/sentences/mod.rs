@@ -15,7 +15,7 @@ use elections::{OF_CANDIDATES, OF_VOTERS};
 use leaders::OF_LEADERS;
 use nodes::{OF_ALL, OF_FOLLOWERS, OF_TERMS};
 use reading::Claim;
-pub(super) use reading::{names_message, with_parts};
+pub(super) use reading::{names, names_message, with_parts};
 
 static CLAIMS: LazyLock<Vec<(Pattern, Claim)>> = LazyLock::new(|| {
     let all = [

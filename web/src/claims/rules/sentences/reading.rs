@@ -34,7 +34,11 @@ pub(super) fn items(list: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Whether a text such as “entries 6 and 7 (emma and ubik)” names exactly these entries of a log.
-pub(super) fn names(text: &str, (first, last): (u64, u64), log: &NodeFrame) -> bool {
+pub(in crate::claims::rules) fn names(
+    text: &str,
+    (first, last): (u64, u64),
+    log: &NodeFrame,
+) -> bool {
     let indexes = match last.checked_sub(first) {
         None => return false,
         Some(0) => format!("entry {first}"),

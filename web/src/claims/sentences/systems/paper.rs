@@ -1,7 +1,7 @@
 //! The orders to the paper's Raft.
 
-use glassraft_core::base::HaltReason;
-use glassraft_core::systems::raft::{Order, Request, Settings};
+use glassraft_core::base::{HaltReason, Role};
+use glassraft_core::systems::raft::{Order, Request, RuleChange, Settings};
 use glassraft_core::world::{EventKind, MessageKind, NodeEvent};
 
 use crate::claims::claim::{Args, Claim};
@@ -32,11 +32,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| {
             let mut later = moment.at_once();
             let node = args.node(0);
+            // A candidate that stands again in its term has its own vote already.
+            let repeats = settings(moment).breaks(RuleChange::StandInSameTerm)
+                && moment.node(node).vote == Some(node);
             moment.action().is_some()
-                && later.any(|event| {
+                && (repeats || later.any(|event| {
                     matches!(event.kind, EventKind::Node { node: voter, event: NodeEvent::Voted { candidate, .. } }
                         if [voter, candidate] == [node; 2])
-                })
+                }))
         },
     },
     Claim {
@@ -82,6 +85,20 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| settings(moment).max_entries().map(u64::from) == Some(args.number(0)),
     },
     Claim {
+        says: &["{node} leads term {number}."],
+        holds: |moment, args| {
+            let node = moment.node(args.node(0));
+            (node.role(), node.term) == (Some(Role::Leader), args.number(1))
+        },
+    },
+    Claim {
+        says: &["{node} advances its commit index to {number}."],
+        holds: |moment, args| {
+            let (node, index) = (args.node(0), args.number(1));
+            moment.was(node).commit < index && moment.node(node).commit == index
+        },
+    },
+    Claim {
         says: &["The election timers are running."],
         holds: |moment, _| settings(moment).timers(),
     },
@@ -103,16 +120,29 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, _| !settings(moment).sending(),
     },
     Claim {
+        says: &["From now on, the nodes run with the change {text}."],
+        holds: |moment, args| {
+            RuleChange::from_name(args.text(0)).is_some_and(|it| settings(moment).breaks(it))
+        },
+    },
+    Claim {
+        says: &["From now on, the nodes run without the change {text}."],
+        holds: |moment, args| {
+            RuleChange::from_name(args.text(0)).is_some_and(|it| !settings(moment).breaks(it))
+        },
+    },
+    Claim {
         says: &[
-            "{node} stops because the AppendEntries would delete entries that it has committed.",
+            "{node} halts because its log would have a gap, or would end before its commitIndex.",
         ],
         holds: |moment, args| {
             let reason = HaltReason::LogLost;
             let last = moment.arrived().next();
             moment.node_event() == Some((args.node(0), &NodeEvent::Halted { reason }))
                 && last.is_some_and(|(.., packet)| {
+                    let is_changed = !settings(moment).broken().is_empty();
                     packet.kind == MessageKind::Append
-                        && u64::from(packet.index) < moment.was(args.node(0)).commit
+                        && (is_changed || u64::from(packet.index) < moment.was(args.node(0)).commit)
                 })
         },
     },

@@ -84,9 +84,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| {
             let node = |place| moment.shown.node(args.node(place)).expect("it exists");
             let (old, new) = (node(0), node(1));
+            // With a changed rule, a term can have two leaders.
+            let may_share = !moment.shown.changed_rules().is_empty();
             old.role() == Some(Role::Leader)
                 && new.role() == Some(Role::Leader)
-                && old.term < new.term
+                && (old.term < new.term || may_share && old.term == new.term)
         },
     },
     Claim {

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{BrokenRules, NodeId};
+use glassraft_core::base::NodeId;
 use glassraft_core::trace::{Frame, RaftStep};
 use glassraft_core::world::SystemKind;
 
 use crate::browser::Size;
 use crate::model::Voice;
 use crate::session::View;
+use crate::words::changes::about;
 
 use super::super::content::{Fingerprint, KeyValues, MAX_KEYS, WantedKeys};
 use super::super::geometry::Point;
@@ -40,7 +41,9 @@ pub(super) struct Sheet {
     pub(super) frame: Frame,
     pub(super) system: SystemKind,
     pub(super) voice: Voice,
-    pub(super) broken_rules: BrokenRules,
+    pub(super) broken_rules: Vec<&'static str>,
+    /// What these rules protect, or what the changed nodes do.
+    pub(super) about_broken_rules: String,
     pub(super) step: Option<Rc<RaftStep>>,
     pub(super) focus: Focus,
     pub(super) sides: Sides,
@@ -68,7 +71,7 @@ impl Sheet {
         // A phone, or the picture beside a vote, has room only for the logs.
         let is_vote = is_asking && size.width < NARROW_PX;
         let step = view.throttled.step.clone().filter(|_| !is_vote);
-        let broken_rules = frame.broken_rules(&view.setup.options);
+        let broken_rules = frame.broken_rule_names(&view.setup.options);
         let heights = Heights::new(
             (size, kind),
             frame.nodes.len(),
@@ -133,6 +136,7 @@ impl Sheet {
             frame: frame.clone(),
             system: view.setup.system_kind(),
             voice: view.voice,
+            about_broken_rules: about(&broken_rules, view.setup.system_kind()),
             broken_rules,
             step,
             focus,

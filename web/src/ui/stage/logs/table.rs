@@ -1,6 +1,6 @@
 //! The header and the rows, apart from the badges.
 
-use glassraft_core::base::{BrokenRule, NodeId, Role};
+use glassraft_core::base::{NodeId, Role};
 use glassraft_core::etcd_api::Key;
 use glassraft_core::trace::NodeFrame;
 use glassraft_core::world::SystemKind;
@@ -10,7 +10,7 @@ use crate::model::DisplayState;
 use crate::texts;
 use crate::ui::entries::EntryId;
 use crate::ui::widgets::px;
-use crate::words::{self, ending, readable};
+use crate::words::{ending, readable};
 
 use super::super::appearance::{NodeAppearance, is_outdated};
 use super::super::column::state_class;
@@ -146,23 +146,17 @@ fn modified(sheet: &Sheet) -> Option<Html> {
         return None;
     }
     let (heights, short) = (&sheet.heights, texts::stage::modified());
-    let names: Vec<_> = sheet.broken_rules.iter().map(BrokenRule::name).collect();
     let whole = format!(
         "{} {}",
         texts::stage::modified_by(short).text(),
-        names.join(", ")
+        sheet.broken_rules.join(", ")
     );
     let room = sheet.log_right - sheet.log_left;
     let fits = text_em(&whole) * BOLD * heights.small <= room;
-    let protects: Vec<_> = sheet
-        .broken_rules
-        .iter()
-        .map(words::promises::rule)
-        .collect();
     Some(html! {
         <text class="modified" x={px(sheet.log_left)} y={px(heights.header_line(true))} dy="0.36em"
             font-size={px(heights.small)} data-testid="modified">
-            <title>{ protects.join("\n") }</title>{ if fits { &whole } else { short } }
+            <title>{ sheet.about_broken_rules.clone() }</title>{ if fits { &whole } else { short } }
         </text>
     })
 }

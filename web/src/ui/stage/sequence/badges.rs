@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{BrokenRules, NodeId};
+use glassraft_core::base::NodeId;
 use glassraft_core::narration::recent_keys;
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
-use crate::session::{Party, SessionCommand, use_store, use_view};
+use crate::session::{Party, SessionCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::stage::appearance::is_outdated;
 use crate::ui::stage::geometry::Point;
@@ -35,7 +35,7 @@ pub(super) struct BadgesProps {
 pub(super) fn Badges(props: &BadgesProps) -> Html {
     let BadgesProps { sheet, terms } = props;
     let (voice, _) = use_view(|view| (view.voice, view.language));
-    let broken_rules = use_view(|view| view.frame.broken_rules(&view.setup.options));
+    let broken_rules = use_view(View::modifications);
     let badges = sheet.lanes.iter().filter_map(|party| {
         let (y, key) = (sheet.y(*party)?, format!("{party:?}"));
         if let Party::Node(node) = *party {
@@ -56,16 +56,16 @@ pub(super) fn Badges(props: &BadgesProps) -> Html {
     });
     html! { <><g>{ for badges }</g><g class="first-terms" aria-hidden="true">{ for chips }</g>
         if sheet.shows_values() { <Values sheet={Rc::clone(sheet)} /> }
-        { modified(sheet, broken_rules) }
+        { modified(sheet, &broken_rules) }
     </> }
 }
 
 /// The notice in the corner above the names that the nodes break rules.
-fn modified(sheet: &Sheet, rules: BrokenRules) -> Option<Html> {
-    let more = if rules.iter().count() > 1 { " …" } else { "" };
+fn modified(sheet: &Sheet, names: &[&str]) -> Option<Html> {
+    let more = if names.len() > 1 { " …" } else { "" };
     let lines = [
         format!("{}:", texts::stage::modified()),
-        format!("{}{more}", rules.iter().next()?.name()),
+        format!("{}{more}", names.first()?),
     ];
     let widest = lines.iter().map(|line| text_em(line)).fold(0.0, f64::max);
     let font = (sheet.em * 0.75).min((sheet.left - sheet.em * 0.6) / (widest * 1.1));

@@ -1,0 +1,76 @@
+//! Changing a rule: its verdict and its storyboard, and the lesson, the task, the vote and the cluster that follow.
+
+use anyhow::Result;
+
+use crate::keyboard::press;
+use crate::page::with_page;
+use crate::viewports::{PHONE, resize};
+
+#[test]
+fn a_change_shows_its_harm_and_opens_a_lesson_a_vote_and_a_task() -> Result<()> {
+    with_page("change", "#seed=7", |page| {
+        page.open("#change=vote-for-longest-log")?;
+        page.wait_for_text("verdict", "can violate Leader Completeness")?;
+        page.wait_for_text("storyboard", "n1 wins term 3 with the vote of n3")?;
+        page.wait_for_text("with-change", "n3 gives n1 its vote")?;
+        page.wait_for_text("with-rule", "n3 refuses n1 its vote")?;
+        page.check_accessibility()?;
+
+        page.click("change-vote-for-better-log-only")?;
+        page.wait_for_text("with-change", "No write has succeeded")?;
+        page.wait_for(
+            "the address",
+            "location.hash === '#change=vote-for-better-log-only'",
+        )?;
+        page.click("ask-class")?;
+        page.wait_for_text("panel", "What is the worst that this change can do?")?;
+        press(page, "Escape")?;
+
+        page.click("change-vote-for-any-log")?;
+        page.click("play-change")?;
+        page.wait_for_text("modified", "modified Raft")?;
+        page.click("leave-scene")?;
+
+        resize(page, PHONE)?;
+        page.wait_for_text("verdict", "can violate")?;
+        page.check_accessibility()?;
+        page.click("find-harm")?;
+        page.wait_for_text("panel", "A property is violated")
+    })
+}
+
+#[test]
+fn changes_are_switched_on_for_a_cluster_and_for_a_table() -> Result<()> {
+    with_page("changed-cluster", "#seed=7", |page| {
+        page.open("#change=read-by-lease")?;
+        page.wait_for_text("verdict", "can violate Linearizability")?;
+        page.click("switch-change")?;
+        page.wait_for_text("modified", "read-by-lease")?;
+
+        // etcd lacks these two, so the first starts the paper's Raft.
+        for name in ["vote-twice", "never-back-up"] {
+            let open = format!("location.hash = '#change={name}'");
+            page.session().run(&open, &[])?;
+            page.wait_for(
+                name,
+                &format!("!!document.querySelector('[data-change={name}]')"),
+            )?;
+            page.click("switch-change")?;
+            page.wait_for_text("modified", name)?;
+        }
+        page.wait_for_text("modified", "vote-twice")?;
+        page.check_accessibility()?;
+        page.click("restore-vote-twice")?;
+        page.wait_for(
+            "one change",
+            "document.querySelectorAll('[data-testid=in-force] li').length === 1",
+        )?;
+
+        page.session()
+            .run("location.hash = '#change=keep-tail'", &[])?;
+        page.click("change-table")?;
+        page.wait_for_text("table-note", "modified Raft (keep-tail)")?;
+        page.click("start-table")?;
+        page.wait_for_text("modified", "keep-tail")
+    })
+}

@@ -1,0 +1,148 @@
+//! The stories, lessons and tasks of changed rules, and what the stage says in runs with such rules.
+
+use glassraft_core::check::RunObserver;
+use glassraft_core::harm::Harm;
+use glassraft_core::scene::{Scene, ScenePlayer};
+use glassraft_core::systems::raft::RuleChange;
+use glassraft_core::task::Task;
+use glassraft_core::trace::Run;
+
+use crate::model::{Item, Mistake, parsed};
+use crate::words::changes::{HarmStory, harm_lesson, harm_task, vote_lesson};
+
+use super::played::{Findings, Scope, check_run};
+use super::{conclude, seeds, tables};
+
+/// How long a lesson of etcd goes on after its last step, in µs.
+const REST_US: u64 = 20_000_000;
+
+fn play(scene: Scene, name: &str) -> ScenePlayer {
+    let mut player = ScenePlayer::new(scene).expect("the lesson has a valid setup");
+    while !player
+        .advance(|| false)
+        .unwrap_or_else(|error| panic!("{name}: {error}"))
+    {}
+    player
+}
+
+/// The lessons check their logs against the storyboard, so this also shows that both are the same run.
+#[test]
+fn each_change_plays_as_a_lesson_and_as_a_vote() {
+    for &change in RuleChange::ALL {
+        let (harm, vote) = (Harm::of(change), vote_lesson(change));
+        let parse =
+            |text: &str| Scene::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        let (_, played) = play(parse(&vote), &vote).into_runs();
+        let question = played.steps[0]
+            .question
+            .as_ref()
+            .expect("the vote comes first");
+        let expected = match harm {
+            Harm::Safety(_) => "violate",
+            Harm::Progress => "stop",
+            Harm::Time => "slower",
+            _ => "no real difference",
+        };
+        assert!(
+            question.answers[question.right]
+                .to_string()
+                .contains(expected),
+            "{change}"
+        );
+        let lesson = harm_lesson(change);
+        assert_eq!(lesson.is_none(), harm == Harm::NotFound, "{change}");
+        if let Some(text) = lesson {
+            assert!(
+                vote.ends_with(&text[text.find("\n## ").unwrap()..]),
+                "{change}"
+            );
+            parse(&text);
+        }
+    }
+}
+
+#[test]
+fn each_task_is_solved_by_its_script_and_only_with_its_change() {
+    let tasks = RuleChange::ALL
+        .iter()
+        .filter_map(|it| Some((it, harm_task(*it)?)));
+    for (change, text) in tasks {
+        let check = |source: &str| Task::parse(source).and_then(|task| task.check()).map(drop);
+        assert_eq!(check(&text), Ok(()), "{text}");
+        let correct = text.replace(&format!("break {change}"), "no-op off");
+        assert!(
+            Task::parse(&correct).is_ok() && check(&correct).is_err(),
+            "{correct}"
+        );
+    }
+}
+
+#[test]
+fn each_story_tells_every_step_and_a_difference() {
+    for (change, story) in RuleChange::ALL
+        .iter()
+        .filter_map(|it| Some((it, HarmStory::of(*it)?)))
+    {
+        let captions: Vec<String> = story.panels.iter().map(|it| it.caption.text()).collect();
+        let [changed, correct] = story
+            .outcomes
+            .map(|it| (it.decision.text(), it.values, it.ending.text()));
+        println!(
+            "{change}, step {}: {captions:#?}\n{changed:?}\n{correct:?}",
+            story.runs.decisive + 1
+        );
+        assert!(captions.iter().all(|it| it.ends_with('.')), "{change}");
+        assert_ne!(changed.2, correct.2, "{change}");
+        if let Harm::Safety(promise) = Harm::of(*change) {
+            assert!(
+                changed.2.contains(&format!("end, {} is", promise.name())),
+                "{change}"
+            );
+            assert_ne!((changed.0, changed.1), (correct.0, correct.1), "{change}");
+        }
+    }
+}
+
+#[test]
+fn each_mistake_has_an_address_and_those_of_etcd_do_their_harm() {
+    for mistake in Mistake::all() {
+        assert_eq!(
+            Mistake::from_fragment(&mistake.to_fragment()),
+            Some(mistake)
+        );
+        assert_eq!(mistake.etcd_lesson().is_some(), mistake.in_etcd().is_some());
+        if let (Mistake::EtcdOnly(_), Some(Item::Lesson(lesson)), Harm::Safety(promise)) =
+            (mistake, mistake.etcd_lesson(), mistake.harm())
+        {
+            let (mut run, _) = play(parsed(lesson), lesson.name).into_played();
+            let mut observer = RunObserver::new();
+            run.advance(run.now() + REST_US);
+            assert_eq!(observer.catch_up(run.trace()), Ok(()));
+            assert!(!observer.verdict(promise).is_held(), "{mistake:?}");
+        }
+    }
+    assert_eq!(Mistake::from_fragment("change=nothing"), None);
+}
+
+#[test]
+fn sentences_under_changed_rules_are_true() {
+    let mut findings = Findings::default();
+    let mut check = |run: Run, name: String| {
+        let end = run.now();
+        check_run(run, &[end], Scope::Headline, &name, &mut findings);
+    };
+    let all = RuleChange::ALL;
+    for story in all.iter().filter_map(|change| HarmStory::of(*change)) {
+        let run = Run::replay(story.runs.changed.run().recording()).expect("it was played");
+        let name = run.frame().changed_rules().to_string();
+        check(run, name);
+    }
+    for seed in seeds(all.len() as u64) {
+        let change = all[usize::try_from(seed).expect("seeds are small") % all.len()];
+        check(
+            tables::changed_run(seed, &[change]),
+            format!("{change}, seed {seed}"),
+        );
+    }
+    conclude("Changed rules", findings);
+}

@@ -1,0 +1,31 @@
+//! What the view says about changed rules.
+
+use crate::model::Mistake;
+
+use super::view::View;
+
+impl View {
+    /// Whether a mistake can be switched on and off in the run. A lesson or a task has its own rules.
+    pub(crate) fn can_switch(&self, mistake: Mistake) -> bool {
+        let is_free = self.throttled.scene.is_none() && self.throttled.task.is_none();
+        is_free && mistake.is_of(self.setup.system_kind())
+    }
+
+    /// Whether the nodes have been told to make a mistake. Members of etcd obey from their next start on.
+    pub(crate) fn makes(&self, mistake: Mistake) -> bool {
+        let frame = &self.throttled.frame;
+        let nodes = frame.nodes.iter();
+        let mut options = nodes.map(|it| it.next_options.as_deref().unwrap_or(&self.setup.options));
+        mistake
+            .in_paper()
+            .is_some_and(|it| frame.raft_settings().breaks(it))
+            || mistake
+                .in_etcd()
+                .is_some_and(|rule| options.any(|it| it.breaks(rule)))
+    }
+
+    /// The names of the rules that were broken or changed up to the shown moment, for the mark "modified Raft".
+    pub(crate) fn modifications(&self) -> Vec<&'static str> {
+        self.frame.broken_rule_names(&self.setup.options)
+    }
+}

@@ -1,0 +1,120 @@
+//! The verdict, the storyboard, the decisive step with both rules, and the buttons.
+
+use std::rc::Rc;
+
+use glassraft_core::harm::Harm;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::{Mistake, PageView};
+use crate::session::{ChangeCommand, LearnCommand, SessionCommand, Store, use_store, use_view};
+use crate::texts::{self, changes, what_if};
+use crate::ui::what_if::Storyboard;
+use crate::ui::widgets::{Button, phrase_html};
+use crate::words::changes::{HarmStory, Outcome, description, label, size, verdict};
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct ChangeProps {
+    pub(crate) mistake: Mistake,
+}
+
+/// The page without the panel, for a projector or a frame in another page.
+#[component]
+pub(crate) fn ChangeAlone(props: &ChangeProps) -> Html {
+    let store = use_store();
+    let is_presenting = use_view(|view| view.page == PageView::Presenting);
+    let stop = texts::header::stop_presenting();
+    html! {
+        <main class={classes!("tabled", "change-alone", is_presenting.then_some("projected-table"))}>
+            <h1 class="unseen">{ texts::header::name() }</h1>
+            <ChangePage mistake={props.mistake} />
+            if is_presenting {
+                <button type="button" class="leave" data-testid="stop-presenting" title={stop} aria-label={stop}
+                    onclick={store.on_click(SessionCommand::ShowPage(PageView::Full))}>{ "✕" }</button>
+            }
+        </main>
+    }
+}
+
+#[component]
+pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
+    let (store, mistake) = (use_store(), props.mistake);
+    let language = use_view(|view| view.language);
+    let remembered = use_memo((mistake, language), |_| {
+        mistake.in_paper().and_then(HarmStory::of)
+    });
+    let story = remembered.as_ref().as_ref();
+    // In a single column, the page is far above the button that has chosen the change.
+    use_effect_with(mistake, |_| {
+        if browser::is_single_column() {
+            browser::focus_named("change-title");
+        }
+    });
+    html! {
+        <section class="card change-page" data-testid="change" data-change={mistake.name()} aria-labelledby="change-title">
+            <header>
+                <h2 id="change-title" data-testid="change-title" tabindex="-1">{ label(mistake) }</h2>
+                <p class="table-headline" data-testid="verdict" role="status">{ phrase_html(&verdict(mistake.harm())) }</p>
+                <p>{ story.map_or_else(|| description(mistake), |it| size(&it.runs.script).text()) }</p>
+            </header>
+            if let Some(HarmStory { runs, panels, outcomes: [changed, correct] }) = story {
+                <Storyboard key={mistake.name()} panels={Rc::clone(panels)} first={0} marked={runs.decisive + 1} />
+                <div class="outcomes">
+                    { outcome("with-change", &changes::with_change(runs.decisive + 1).text(), changed) }
+                    { outcome("with-rule", changes::with_rule(), correct) }
+                </div>
+            }
+            { buttons(&store, mistake) }
+        </section>
+    }
+}
+
+fn outcome(id: &'static str, heading: &str, outcome: &Outcome) -> Html {
+    html! {
+        <section class={id} data-testid={id}>
+            <h3>{ heading }</h3>
+            if let Some(rule) = &outcome.rule { <p class="followed">{ rule }</p> }
+            if !outcome.decision.0.is_empty() { <p>{ phrase_html(&outcome.decision) }</p> }
+            <p>{ for outcome.values.iter().map(|value| html! { <code>{ value }</code> }) }</p>
+            <p>{ phrase_html(&outcome.ending) }</p>
+        </section>
+    }
+}
+
+fn buttons(store: &Store, mistake: Mistake) -> Html {
+    let send = |command| store.on_click(SessionCommand::Change(command));
+    let (view, harm) = (store.view(), mistake.harm());
+    let switch = match (view.makes(mistake), view.can_switch(mistake)) {
+        (true, true) => changes::restore(),
+        (_, true) => changes::switch_on(),
+        (_, false) => changes::start(),
+    };
+    let is_on = !(view.makes(mistake) && view.can_switch(mistake));
+    let on_etcd = mistake.etcd_lesson().map(|lesson| {
+        let onclick = store.on_click(SessionCommand::Learn(LearnCommand::Open(lesson)));
+        let class = mistake.in_paper().is_none().then_some("primary");
+        html! { <button type="button" {class} data-testid="play-etcd" {onclick}>{ changes::play_etcd() }</button> }
+    });
+    html! {
+        <div class="change-buttons">
+            if let Some(change) = mistake.in_paper() {
+                <div>
+                    if harm != Harm::NotFound {
+                        <button type="button" class="primary" data-testid="play-change" onclick={send(ChangeCommand::Play(change))}>{ what_if::play() }</button>
+                    }
+                    if matches!(harm, Harm::Safety(_) | Harm::Progress) {
+                        <Button test_id="find-harm" label={changes::find()} onclick={send(ChangeCommand::Find(change))} />
+                    }
+                    <Button test_id="ask-class" label={changes::ask()} onclick={send(ChangeCommand::AskClass(change))} />
+                </div>
+            }
+            <div>
+                { on_etcd }
+                <Button test_id="switch-change" label={switch} onclick={send(ChangeCommand::Switch(mistake, is_on))} />
+                if let Some(change) = mistake.in_paper() {
+                    <Button test_id="change-table" label={changes::to_table()} onclick={send(ChangeCommand::UseInTable(change))} />
+                }
+            </div>
+        </div>
+    }
+}

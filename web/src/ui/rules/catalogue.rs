@@ -1,0 +1,136 @@
+//! The lists of all rules, each with the ways to get it wrong.
+
+use glassraft_core::world::SystemKind;
+use yew::prelude::*;
+
+use crate::model::Mistake;
+use crate::session::{ChangeCommand, SessionCommand, Store, View, use_store, use_view};
+use crate::texts::{changes, raft_rules};
+use crate::words::changes::{client_rule, label, rule_of};
+use crate::words::raft::{Group, Rule};
+
+/// What the lists show of the view.
+#[derive(Clone, PartialEq)]
+struct Choice {
+    system: SystemKind,
+    /// The mistake of the page, or else those that the nodes make.
+    marked: Vec<Mistake>,
+    shown: Option<Mistake>,
+    /// Another change would lead out of a lesson or a task.
+    offers: bool,
+}
+
+impl Choice {
+    fn of(view: &View) -> Self {
+        let (shown, throttled) = (view.shown_change(), &view.throttled);
+        let is_marked = |it: &Mistake| shown.map_or_else(|| view.makes(*it), |own| own == *it);
+        Self {
+            system: shown.map_or(view.setup.system_kind(), Mistake::system),
+            marked: Mistake::all().filter(is_marked).collect(),
+            shown,
+            offers: shown.is_some() || throttled.scene.is_none() && throttled.task.is_none(),
+        }
+    }
+}
+
+#[component]
+pub(crate) fn Catalogue() -> Html {
+    let store = use_store();
+    let (choice, _) = use_view(|view| (Choice::of(view), view.language));
+    let lists = Lists {
+        store: &store,
+        choice: &choice,
+    };
+    // Every group keeps its place, so that one that the user has opened stays open from step to step.
+    let groups = Group::ALL.iter().filter_map(|group| lists.group(*group));
+    html! { <div class="rules-groups"><>{ for groups }</>{ lists.clients() }</div> }
+}
+
+/// The changes that are in force, each with a button that ends it.
+#[component]
+pub(super) fn InForce() -> Html {
+    let store = use_store();
+    let (choice, _) = use_view(|view| (Choice::of(view), view.language));
+    let row = |mistake: &Mistake| {
+        let onclick = store.on_click(SessionCommand::Change(ChangeCommand::Switch(
+            *mistake, false,
+        )));
+        html! {
+            <li key={mistake.name()}>
+                <b>{ label(*mistake) }</b>
+                if choice.offers {
+                    <button type="button" data-testid={format!("restore-{}", mistake.name())} {onclick}>{ changes::restore() }</button>
+                }
+            </li>
+        }
+    };
+    html! { if !choice.marked.is_empty() { <ul class="in-force" data-testid="in-force">{ for choice.marked.iter().map(row) }</ul> } }
+}
+
+struct Lists<'a> {
+    store: &'a Store,
+    choice: &'a Choice,
+}
+
+impl Lists<'_> {
+    fn group(&self, group: Group) -> Option<Html> {
+        let mut own = group.rules_of(self.choice.system).peekable();
+        own.peek()?;
+        let rules = own.map(|rule| {
+            let mistakes = Mistake::all().filter(|it| rule_of(*it) == Some(rule));
+            self.rule(Some(rule), rule.text(), &mistakes.collect::<Vec<_>>())
+        });
+        let is_open = self.choice.shown.and_then(rule_of).map(Rule::group) == Some(group);
+        Some(html! {
+            <details key={format!("{group:?}")} data-testid="rule-group" open={is_open}>
+                <summary>{ group.heading() }</summary>
+                <p class="rules-source">{ group.source().text() }</p>
+                <ul>{ for rules }</ul>
+            </details>
+        })
+    }
+
+    fn clients(&self) -> Option<Html> {
+        let all: Vec<Mistake> = Mistake::all().filter(|it| rule_of(*it).is_none()).collect();
+        let by_rule = all.chunk_by(|one, next| client_rule(*one) == client_rule(*next));
+        let rules = by_rule.map(|mistakes| self.rule(None, client_rule(mistakes[0]), mistakes));
+        let is_open = self.choice.shown.is_some_and(|it| all.contains(&it));
+        self.choice.offers.then(|| {
+            html! {
+                <details data-testid="client-rules" open={is_open}>
+                    <summary>{ changes::clients() }</summary>
+                    <ul>{ for rules }</ul>
+                </details>
+            }
+        })
+    }
+
+    fn rule(&self, rule: Option<Rule>, text: &'static str, mistakes: &[Mistake]) -> Html {
+        let is_marked = |mistake: &Mistake| self.choice.marked.contains(mistake);
+        let is_changed = mistakes.iter().any(is_marked);
+        let offer = |mistake: &Mistake| {
+            let onclick = self
+                .store
+                .on_click(SessionCommand::Change(ChangeCommand::Show(*mistake)));
+            html! {
+                <button key={mistake.name()} type="button" data-testid={format!("change-{}", mistake.name())}
+                    aria-current={is_marked(mistake).then_some("true")} {onclick}>{ label(*mistake) }</button>
+            }
+        };
+        html! {
+            <li class={classes!("rule", is_changed.then_some("changed"))} data-rule={rule.map(Rule::id)}>
+                <i aria-hidden="true">{ if is_changed { "✎" } else { "·" } }</i>
+                <span>
+                    if is_changed { <span class="unseen">{ raft_rules::broken() }{ " " }</span><s>{ text }</s> } else { { text } }
+                    if rule.is_some_and(|it| !it.is_basic()) { { " " }<small>{ raft_rules::extension() }</small> }
+                </span>
+                if self.choice.offers && !mistakes.is_empty() {
+                    <div class="offers" role="group" aria-label={changes::offered()}>
+                        <span aria-hidden="true">{ changes::offered() }</span>
+                        <>{ for mistakes.iter().map(offer) }</>
+                    </div>
+                }
+            </li>
+        }
+    }
+}

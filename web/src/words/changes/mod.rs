@@ -1,0 +1,9 @@
+//! A changed rule in words: its verdict, the story of its harm, and the lessons and the task that are made of both.
+
+mod lesson;
+mod story;
+mod verdict;
+
+pub(crate) use lesson::{harm_lesson, harm_task, vote_lesson};
+pub(crate) use story::{HarmStory, Outcome};
+pub(crate) use verdict::{about, client_rule, description, label, rule_of, size, verdict};

@@ -1,0 +1,274 @@
+//! The harm of a change as a storyboard. Its tables are frames of the run, and its captions are read from the events.
+
+use std::rc::Rc;
+
+use glassraft_core::base::{NodeId, Role};
+use glassraft_core::harm::{Comparison, Harm, PlayedScript, Script, ScriptStep};
+use glassraft_core::narration::Sentence;
+use glassraft_core::systems::raft::{Order, RuleChange};
+use glassraft_core::trace::Frame;
+use glassraft_core::world::{
+    Action, EventId, EventKind, MessageKind, NodeEvent, ProgramEvent, SystemKind,
+};
+
+use crate::model::{Figure, Voice};
+use crate::texts::{Phrase, Piece, changes, duration, events, list, phrase, raft_rules, what_if};
+use crate::words::raft::{Rule, entries, explain};
+use crate::words::what_if::StoryPanel;
+use crate::words::{self, promises};
+
+use super::verdict::{client_rule, description, rule_of};
+
+/// A harmful run, and the correct one beside it.
+pub(crate) struct HarmStory {
+    pub(crate) runs: Comparison,
+    /// The table at the start, and then one for each step.
+    pub(crate) panels: Rc<[StoryPanel]>,
+    /// With the change, and without it.
+    pub(crate) outcomes: [Outcome; 2],
+}
+
+/// How one of the two runs goes.
+pub(crate) struct Outcome {
+    /// The rule that the nodes follow, unless the decision tells it.
+    pub(crate) rule: Option<String>,
+    /// What happens in the decisive step. It is empty if that is the client's write.
+    pub(crate) decision: Phrase,
+    /// What the node has compared or changed there.
+    pub(crate) values: Vec<String>,
+    pub(crate) ending: Phrase,
+}
+
+impl HarmStory {
+    /// `None` if no harm was found.
+    pub(crate) fn of(change: RuleChange) -> Option<Self> {
+        let runs = Comparison::of(change)?;
+        let start = StoryPanel {
+            caption: opening(&runs),
+            figure: Figure::of_frame(runs.changed.start()),
+        };
+        let steps = runs
+            .changed
+            .steps()
+            .iter()
+            .enumerate()
+            .map(|(index, step)| StoryPanel {
+                caption: caption(&runs.script, &runs.changed, index),
+                figure: Figure::of_frame(&step.frame),
+            });
+        Some(Self {
+            panels: [start].into_iter().chain(steps).collect(),
+            outcomes: [0, 1].map(|side| outcome(&runs, side, change)),
+            runs,
+        })
+    }
+}
+
+fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {
+    let played = [&runs.changed, &runs.correct][side];
+    let explained = runs.decisions.as_ref().map(|steps| {
+        steps
+            .each_ref()
+            .map(|step| explain(step, played.run().setup()))
+    });
+    // A change of the state machine makes no difference to the rules of Raft.
+    let telling = explained.filter(|[changed, correct]| changed.sentence != correct.sentence);
+    let (event, values) = match &telling {
+        Some(both) => {
+            let check = both[side].deciding.and_then(|rule| both[side].check(rule));
+            let values = check.map(|it| it.values.clone()).unwrap_or_default();
+            (Some(both[side].sentence.clone()), values)
+        }
+        None if runs.script.steps()[runs.decisive] == Script::WRITE => Default::default(),
+        None => (
+            Some(caption(&runs.script, played, runs.decisive)),
+            Vec::new(),
+        ),
+    };
+    // Only the sentence about a correct step gives its own reason.
+    let rule = match (side, &telling) {
+        (0, _) => Some(description(change.into())),
+        (_, Some(_)) => None,
+        (_, None) => Some(
+            rule_of(change.into())
+                .map_or_else(|| client_rule(change.into()), Rule::text)
+                .to_owned(),
+        ),
+    };
+    let ending = match Harm::of(change) {
+        Harm::Safety(_) if played.observer().violations() == 0 => changes::not_violated().into(),
+        Harm::Safety(promise) => {
+            changes::violated(Piece::Strong(promises::name(promise).to_owned()))
+                .then(promises::statement(promise))
+        }
+        _ => played.steps().last().map(write_result).unwrap_or_default(),
+    };
+    Outcome {
+        rule,
+        decision: event.unwrap_or_default(),
+        values,
+        ending,
+    }
+}
+
+fn write_result(step: &ScriptStep) -> Phrase {
+    let time = duration(step.duration_us);
+    if step.is_successful {
+        changes::written(time)
+    } else {
+        changes::not_written(time)
+    }
+}
+
+/// What the figure of the start does not show.
+fn opening(runs: &Comparison) -> Phrase {
+    let facts = runs.changed.start().nodes.iter().flat_map(|own| {
+        let (node, term) = (own.node, own.term);
+        let named_vote = runs.script.start().row(node).and_then(|row| row.vote()?);
+        let known = entries(&(1..=own.commit));
+        [
+            (own.role() == Some(Role::Leader)).then(|| phrase!(changes::Leads, node, term)),
+            named_vote.map(|candidate| {
+                if candidate == node {
+                    phrase!(events::VotedForItself, voice = Voice::Technical, node, term)
+                } else {
+                    phrase!(changes::Votes, node, candidate, term)
+                }
+            }),
+            (own.commit > 0).then(|| phrase!(changes::Knows, node, entries = known)),
+        ]
+    });
+    facts
+        .flatten()
+        .fold(what_if::possible().text().into(), Phrase::then)
+}
+
+fn caption(script: &Script, played: &PlayedScript, index: usize) -> Phrase {
+    let step = &played.steps()[index];
+    if script.steps()[index] == Script::WRITE {
+        return Phrase::from(changes::let_run()).then(write_result(step));
+    }
+    let earlier = index.checked_sub(1).map(|last| &played.steps()[last].frame);
+    let told = Told {
+        before: earlier.unwrap_or(played.start()),
+        after: &step.frame,
+        events: (step.events.clone())
+            .filter_map(|id| Some(&played.run().trace().get(EventId(id))?.kind))
+            .collect(),
+    };
+    let mut sentences: Vec<Phrase> = told.events.iter().filter_map(|it| told.deed(it)).collect();
+    sentences.extend(told.results());
+    sentences.extend(told.events.iter().filter_map(|it| response(it)));
+    sentences.dedup();
+    sentences
+        .into_iter()
+        .reduce(Phrase::then)
+        .unwrap_or_default()
+}
+
+/// A step of a script.
+struct Told<'a> {
+    before: &'a Frame,
+    after: &'a Frame,
+    events: Vec<&'a EventKind>,
+}
+
+impl Told<'_> {
+    /// What the script has done with an event.
+    fn deed(&self, event: &EventKind) -> Option<Phrase> {
+        let (node, action) = match event {
+            EventKind::Acted { node, action } => (*node, action),
+            EventKind::Program {
+                event: ProgramEvent::Typed(words),
+                ..
+            } => return Some(changes::requests(Piece::Code(words.join(" ")))),
+            EventKind::Node {
+                node,
+                event: NodeEvent::Halted { .. },
+            } => return Some(changes::halts(*node)),
+            _ => return None,
+        };
+        Some(match (&**action, Order::of(action)) {
+            (Action::Crash { .. }, _) => return None,
+            (Action::Restart { .. }, _) => changes::restarts(node),
+            (_, Some(Order::Stand { term, .. })) => self.election(node, term)?,
+            (_, Some(Order::Propose { count })) => phrase!(what_if::Appends, leader = node, count),
+            (_, Some(Order::Replicate { to, through, .. })) => {
+                phrase!(changes::Sends, node, to, is_empty = through == Some(0))
+            }
+            _ => {
+                let action = Rc::clone(action);
+                words::sentence(
+                    Voice::Technical,
+                    SystemKind::Raft,
+                    &Sentence::Acted { action },
+                )
+            }
+        })
+    }
+
+    /// `None` if the node has won, which is told among the results.
+    fn election(&self, node: NodeId, term: u64) -> Option<Phrase> {
+        let own = self.after.node(node)?;
+        match own.role()? {
+            Role::Leader => None,
+            Role::Follower => Some(phrase!(changes::Loses, node, term, later = own.term)),
+            _ => Some(phrase!(changes::Stands, node, term = own.term)),
+        }
+    }
+
+    /// Who has been elected, and what the nodes have lost, committed and applied.
+    fn results(&self) -> impl Iterator<Item = Phrase> {
+        let nodes = self.before.nodes.iter().zip(&self.after.nodes);
+        nodes.filter_map(|(was, is)| {
+            let (node, term) = (is.node, is.term);
+            let [led, leads] = [was, is].map(|it| it.role() == Some(Role::Leader));
+            if leads && !led {
+                let voters = self.voters(node);
+                let count = voters.len();
+                Some(phrase!(
+                    what_if::Elected,
+                    leader = node,
+                    term,
+                    count,
+                    voters = list(voters)
+                ))
+            } else if leads && term > was.term {
+                Some(phrase!(changes::Leads, node, term))
+            } else if is.last_index() < was.last_index()
+                && is.entry(is.last_index()) == was.entry(is.last_index())
+            {
+                let entries = entries(&(is.last_index() + 1..=was.last_index()));
+                Some(phrase!(changes::Deletes, node, entries))
+            } else if is.commit > was.commit {
+                let entries = entries(&(was.commit + 1..=is.commit));
+                Some(phrase!(changes::Commits, node, entries))
+            } else {
+                let entries = entries(&(was.applied + 1..=is.applied));
+                (is.applied > was.applied).then(|| phrase!(raft_rules::Applies, node, entries))
+            }
+        })
+    }
+
+    fn voters(&self, candidate: NodeId) -> Vec<NodeId> {
+        let votes = self.events.iter().filter_map(|event| match event {
+            EventKind::Delivered { packet, .. } if packet.kind == MessageKind::VoteResponse => {
+                (packet.to == candidate && !packet.reject).then_some(packet.from)
+            }
+            _ => None,
+        });
+        votes.collect()
+    }
+}
+
+fn response(event: &EventKind) -> Option<Phrase> {
+    match event {
+        EventKind::Program {
+            event: ProgramEvent::Printed(output),
+            ..
+        } if output.outcome.is_some_and(|outcome| !outcome.is_failure()) => {
+            Some(changes::responds(Piece::Code(output.text.clone())))
+        }
+        _ => None,
+    }
+}

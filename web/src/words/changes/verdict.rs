@@ -1,0 +1,86 @@
+//! What a mistake is called, which rule it is about, and what it does.
+
+use glassraft_core::base::BrokenRule;
+use glassraft_core::harm::{Harm, Script};
+use glassraft_core::systems::raft::PaperRule;
+use glassraft_core::world::SystemKind;
+
+use crate::model::Mistake;
+use crate::texts::{self, Argument, Phrase, Piece, changes, phrase, told};
+use crate::words::promises;
+use crate::words::raft::Rule;
+
+pub(crate) fn label(mistake: Mistake) -> String {
+    match mistake {
+        Mistake::Paper(change) => told(&change.label()),
+        Mistake::EtcdOnly(_) => mistake
+            .etcd_lesson()
+            .map(texts::lessons::title)
+            .unwrap_or_default(),
+    }
+}
+
+/// What the changed node does, or what etcd's rule protects.
+pub(crate) fn description(mistake: Mistake) -> String {
+    match mistake {
+        Mistake::Paper(change) => told(&change.description()),
+        Mistake::EtcdOnly(rule) => promises::rule(rule).to_owned(),
+    }
+}
+
+/// The same for each of these names, line by line.
+pub(crate) fn about(names: &[&str], system: SystemKind) -> String {
+    let named = Mistake::all().filter(|mistake| names.contains(&mistake.name()));
+    let lines =
+        named.map(
+            |mistake| match mistake.in_etcd().filter(|_| system == SystemKind::Etcd) {
+                Some(rule) => promises::rule(rule).to_owned(),
+                None => description(mistake),
+            },
+        );
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+/// `None` if it is about clients, for which Figure 2 has no rules.
+pub(crate) fn rule_of(mistake: Mistake) -> Option<Rule> {
+    match mistake {
+        Mistake::Paper(change) => Rule::of_paper(change.rule()),
+        Mistake::EtcdOnly(rule) => (rule == BrokenRule::ChangeAtOnce).then_some(Rule::EnterJoint),
+    }
+}
+
+/// The rule of a mistake that is about clients.
+pub(crate) fn client_rule(mistake: Mistake) -> &'static str {
+    match mistake {
+        Mistake::Paper(change) if change.rule() == PaperRule::Duplicates => changes::duplicates(),
+        Mistake::Paper(_) => changes::reads(),
+        Mistake::EtcdOnly(rule) => promises::rule(rule),
+    }
+}
+
+/// The variant of a message for a kind of harm.
+pub(super) fn kind(harm: Harm) -> &'static str {
+    match harm {
+        Harm::Safety(_) => "safety",
+        Harm::Progress => "progress",
+        Harm::Time => "time",
+        _ => "none",
+    }
+}
+
+pub(crate) fn verdict(harm: Harm) -> Phrase {
+    let property = match harm {
+        Harm::Safety(promise) => promises::name(promise),
+        _ => "",
+    };
+    phrase!(
+        changes::Verdict,
+        harm = Argument::Choice(kind(harm)),
+        property = Piece::Strong(property.to_owned())
+    )
+}
+
+pub(crate) fn size(script: &Script) -> Phrase {
+    let (nodes, steps) = (script.start().rows().len(), script.steps().len());
+    phrase!(changes::Size, nodes, steps)
+}

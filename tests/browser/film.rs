@@ -154,6 +154,12 @@ fn a_long_film_can_be_cancelled_and_its_steps_looked_at() -> Result<()> {
                 .click(".film-preview li:nth-child(4) button")?;
             let text = "document.querySelector('[data-testid=\"film-preview\"] img').alt";
             page.wait_for(
+                "the question",
+                &format!("{text}.startsWith('What will the client get?')"),
+            )?;
+            page.session()
+                .click(".film-preview li:nth-child(5) button")?;
+            page.wait_for(
                 "the answer",
                 &format!("{text}.startsWith('✓ A timeout, once')"),
             )?;
@@ -172,7 +178,7 @@ fn a_film_of_the_logs_view_states_the_rule_after_the_question() -> Result<()> {
         page.click("film-of-lesson")?;
         page.wait_for(
             "the steps",
-            "document.querySelectorAll('[data-testid=\"film-step\"] img').length == 9",
+            "document.querySelectorAll('[data-testid=\"film-step\"] img').length == 12",
         )?;
         let step = |number: usize| {
             let image =
@@ -182,7 +188,7 @@ fn a_film_of_the_logs_view_states_the_rule_after_the_question() -> Result<()> {
                 .eval(&format!("decodeURIComponent({image}.src)"))?;
             anyhow::Ok(file.as_str().unwrap_or_default().to_owned())
         };
-        let (question, answer) = (step(2)?, step(3)?);
+        let (question, answer) = (step(3)?, step(4)?);
         ensure!(question.contains("class=\"logs-view") && !question.contains("class=\"decided"));
         ensure!(answer.contains("class=\"decided") && answer.contains(MISMATCH));
         Ok(())

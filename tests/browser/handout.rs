@@ -82,6 +82,15 @@ fn a_lesson_is_one_sheet_whose_code_opens_its_question() -> Result<()> {
             let address = open_handout(page)?;
             ensure!(address == "https://example.org/raft/#scene=minority-cannot-write&pause=3");
             page.check_accessibility()?;
+            // Each question precedes the steps that answer it.
+            let order = page.session().eval(
+                "[...document.querySelectorAll('.printed .pictures > li')]
+                    .map(it => it.dataset.testid.replace('handout-', '') + it.querySelector('h4 b').textContent).join(' ')",
+            )?;
+            ensure!(
+                order == "step1 step2 step3 question3 step4 step5 question5",
+                "{order}"
+            );
             let words = [
                 "The majority moves on",
                 "A different value on each side",
@@ -134,7 +143,7 @@ fn a_handout_states_the_rules_that_it_does_not_ask_about() -> Result<()> {
         let sheet = page.text("handout")?.unwrap_or_default();
         ensure!(sheet.contains("log[4].term 3 ≠ prevLogTerm 2"), "{sheet}");
         ensure!(!sheet.contains(MISMATCH), "{sheet}");
-        let steps = "[...document.querySelectorAll('.printed .pictures > li')]";
+        let steps = "[...document.querySelectorAll('.printed [data-testid=handout-step]')]";
         let ruled = page.session().eval(&format!(
             "{steps}.map(it => it.querySelector('.decided') !== null)"
         ))?;

@@ -44,7 +44,7 @@ pub(crate) enum StepName {
     Applied(usize),
     /// Its client has heard no OK.
     Failed,
-    /// What leads to an election.
+    /// What leads to an election, or interrupts a write.
     Fault,
     Asks(NodeId),
     Votes(NodeId),
@@ -52,8 +52,12 @@ pub(crate) enum StepName {
     Leads(NodeId),
     /// Any other moment.
     Time(Micros),
-    /// The step of a lesson with this index.
+    /// A pause in the step of a lesson with this index.
     Lesson(usize),
+    /// The question of the step before, which the next one answers.
+    Question,
+    /// The sentence with which a lesson ends.
+    Remember,
 }
 
 /// The kind of a film's file.

@@ -53,6 +53,8 @@ pub(crate) fn step(system: SystemKind, name: StepName) -> Phrase {
         StepName::Leads(node) => film::leads(node),
         StepName::Time(at) => film::time(seconds(at, 1)),
         StepName::Lesson(step) => film::step(step + 1),
+        StepName::Question => film::question().into(),
+        StepName::Remember => texts::scenes::remember().into(),
     }
 }
 

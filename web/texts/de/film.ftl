@@ -100,6 +100,9 @@ time = bei { $seconds } s
 # step = step { $step }
 step = Schritt { $step }
 
+# question = question
+question = Frage
+
 # right-answer = ✓ { $answer }
 right-answer = ✓ { $answer }
 

@@ -44,6 +44,7 @@ refuses = { $node } refuses
 leads = { $node } leads
 time = at { $seconds } s
 step = step { $step }
+question = question
 
 # In the video of a lesson, above the explanation.
 right-answer = ✓ { $answer }

@@ -97,6 +97,9 @@ time = a los { $seconds } s
 # step = step { $step }
 step = paso { $step }
 
+# question = question
+question = pregunta
+
 # right-answer = ✓ { $answer }
 right-answer = ✓ { $answer }
 

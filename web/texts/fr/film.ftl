@@ -103,6 +103,9 @@ time = à { $seconds } s
 # step = step { $step }
 step = étape { $step }
 
+# question = question
+question = question
+
 # right-answer = ✓ { $answer }
 right-answer = ✓ { $answer }
 

@@ -94,6 +94,9 @@ time = { $seconds }秒
 # step = step { $step }
 step = ステップ{ $step }
 
+# question = question
+question = 問題
+
 # right-answer = ✓ { $answer }
 right-answer = ✓ { $answer }
 

@@ -103,6 +103,9 @@ time = aos { $seconds } s
 # step = step { $step }
 step = passo { $step }
 
+# question = question
+question = pergunta
+
 # right-answer = ✓ { $answer }
 right-answer = ✓ { $answer }
 

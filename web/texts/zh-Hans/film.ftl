@@ -94,6 +94,9 @@ time = { $seconds } 秒时
 # step = step { $step }
 step = 第 { $step } 步
 
+# question = question
+question = 问题
+
 # right-answer = ✓ { $answer }
 right-answer = ✓ { $answer }
 

@@ -32,14 +32,19 @@ pub(in crate::session) fn of_lesson(session: &mut Session) -> Option<Film> {
             shots.push(read(from, words::film::opening(&scene.played)));
         }
         shots.extend(motion(run, &Pace::of(run.trace(), run.setup()), from, to));
-        let mut texts = words::film::pause(&scene.played, *pause).into_iter();
-        shots.extend(texts.next().map(|text| Shot {
-            step: Some(StepName::Lesson(pause.step)),
+        let step = |(name, text)| Shot {
+            step: Some(name),
             ..read(to, text)
-        }));
-        shots.extend(texts.map(|text| read(to, text)));
+        };
+        let names = [StepName::Lesson(pause.step), StepName::Question].into_iter();
+        shots.extend(
+            names
+                .zip(words::film::pause(&scene.played, *pause))
+                .map(step),
+        );
         if index + 1 == scene.pauses.len() {
-            shots.extend(words::film::closing(&scene.played).map(|text| read(to, text)));
+            let closing = words::film::closing(&scene.played);
+            shots.extend(closing.map(|text| step((StepName::Remember, text))));
         }
         for shot in &mut shots[first..] {
             shot.pause = Some(index);

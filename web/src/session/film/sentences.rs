@@ -1,5 +1,7 @@
 //! The narrator's sentences around a moment.
 
+use std::mem::discriminant;
+
 use glassraft_core::base::Micros;
 use glassraft_core::narration::Sentence;
 use glassraft_core::share::Position;
@@ -59,4 +61,23 @@ pub(super) fn told_between(run: &Run, from: Micros, to: Micros) -> Vec<TimedSent
     let first = before.and_then(|before| run.event_count_at(before).ok());
     let end = run.event_count_at(to).unwrap_or(run.trace().len());
     told(run, first.unwrap_or(0), end)
+}
+
+/// The moments between two others at which the cluster is changed from outside, as by a crash or a partition. Several
+/// changes of one kind at the same instant count as one.
+pub(super) fn causes(run: &Run, from: Position, to: Position) -> Vec<Position> {
+    let with_kind = |(moment, sentence): TimedSentence| {
+        let action = match &sentence {
+            Sentence::Acted { action } => Some(discriminant(&**action)),
+            Sentence::Crashed { .. } | Sentence::Restarted { .. } => None,
+            _ => return None,
+        };
+        Some((moment, (moment.at, discriminant(&sentence), action)))
+    };
+    let between = told(run, from.events, to.events).into_iter();
+    let all: Vec<_> = between.filter_map(with_kind).collect();
+    all.chunk_by(|one, next| one.1 == next.1)
+        .filter_map(|alike| Some(alike.last()?.0))
+        .filter(|moment| *moment != to)
+        .collect()
 }

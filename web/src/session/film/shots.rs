@@ -8,6 +8,8 @@ use crate::model::{FilmSubject, StepName};
 use crate::session::pace::Pace;
 use crate::texts::Phrase;
 
+use super::sentences::causes;
+
 /// How long a picture of the motion is shown, in ms. GIF counts in hundredths of a second.
 pub(super) const PICTURE_MS: u32 = 50;
 
@@ -16,6 +18,12 @@ const FLIGHT_MS: f64 = 900.0;
 
 /// The maximum number of pictures that move: 35 s. A film that would have more moves faster.
 pub(super) const MAX_MOVING: usize = 700;
+
+/// How long a film stands still at a fault or a repair, in ms.
+pub(super) const CAUSE_MS: u32 = 1_200;
+
+/// The maximum time for all of them, in ms. A film that has more shows each one more briefly.
+const MAX_CAUSES_MS: u32 = 30_000;
 
 /// A picture of a film.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,6 +37,8 @@ pub(crate) struct Shot {
     pub(crate) ms: u32,
     /// Its name, if it is a step.
     pub(crate) step: Option<StepName>,
+    /// Whether it shows a fault or a repair between two steps, which explains the pictures after it.
+    pub(super) is_cause: bool,
 }
 
 impl Shot {
@@ -40,6 +50,7 @@ impl Shot {
             text: None,
             ms: PICTURE_MS,
             step: None,
+            is_cause: false,
         }
     }
 
@@ -65,6 +76,10 @@ pub(crate) struct Film {
 impl Film {
     /// Leaves out pictures of the motion until `max_moving` are left.
     pub(super) fn new(subject: FilmSubject, mut shots: Vec<Shot>, max_moving: usize) -> Self {
+        let held: u32 = shots.iter().map(|shot| u32::from(shot.is_cause)).sum();
+        for shot in shots.iter_mut().filter(|shot| shot.is_cause) {
+            shot.ms = (MAX_CAUSES_MS / held).clamp(PICTURE_MS, CAUSE_MS);
+        }
         let moving = shots.iter().filter(|shot| shot.moves()).count();
         let faster = moving.div_ceil(max_moving).max(1);
         let mut places = (0..faster).cycle();
@@ -88,12 +103,20 @@ impl Film {
     }
 }
 
-/// The pictures between two moments, without these.
+/// The pictures between two moments, without these. Each fault gets a picture of its own, because a node that crashes
+/// and restarts at once would otherwise fall between two pictures.
 pub(super) fn motion(run: &Run, pace: &Pace, from: Position, to: Position) -> Vec<Shot> {
     let times = pace.times((from.at, to.at), FLIGHT_MS, PICTURE_MS.into());
     let shot = |at| {
         let events = run.event_count_at(at).ok()?;
         Some(Shot::at(Position { events, at }))
     };
-    times.into_iter().filter_map(shot).collect()
+    let cause = |moment| Shot {
+        is_cause: true,
+        ..Shot::at(moment)
+    };
+    let mut shots: Vec<Shot> = causes(run, from, to).into_iter().map(cause).collect();
+    shots.extend(times.into_iter().filter_map(shot));
+    shots.sort_by_key(|each| (each.moment.events, each.moment.at));
+    shots
 }

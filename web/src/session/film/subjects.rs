@@ -145,7 +145,23 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
     // The first catalog changes with the commit.
     let later = applied.iter().flatten().skip(1);
     steps.extend(later.clone().next().into_iter().chain(later.last()));
+    // Slides and handouts have only the steps, so these include a fault that comes between two of them.
+    steps.sort_by_key(|(moment, _)| moment.events);
+    let faults: Vec<Step> = steps
+        .windows(2)
+        .filter_map(|pair| last_fault(&around, pair[0].0, pair[1].0))
+        .collect();
+    steps.extend(faults);
     Some((written, around[first].0, steps))
+}
+
+fn last_fault(told: &[TimedSentence], from: Position, to: Position) -> Option<Step> {
+    let (found, _) = told.iter().rfind(|(moment, sentence)| {
+        let is_fault = matches!(sentence, Sentence::Crashed { .. })
+            || part_in_election(sentence) == Some(StepName::Fault);
+        is_fault && (from.events + 1..to.events).contains(&moment.events)
+    })?;
+    Some((*found, StepName::Fault))
 }
 
 /// The moments at which one more node has applied a write that was just committed.

@@ -13,7 +13,7 @@ use crate::session::state::Session;
 use crate::session::work::SceneOpening;
 use crate::words;
 
-use super::shots::{MAX_MOVING, PICTURE_MS};
+use super::shots::{CAUSE_MS, MAX_MOVING, PICTURE_MS};
 use super::{AHEAD_US, Film, of_lesson, of_run};
 
 /// Types lines at the leader, and returns a film about the moment at which the last one has ended or is begun.
@@ -120,6 +120,33 @@ fn an_election_goes_from_the_crash_to_the_new_leader() {
     }
 }
 
+/// No time passes between the crash and the restart.
+#[test]
+fn a_film_stands_still_at_a_power_failure() {
+    let lines = [
+        "etcdctl put a 1",
+        "kill n1 n2 n3 n4 n5",
+        "restart n1 n2 n3 n4 n5",
+        "sleep 5",
+    ];
+    for subject in [
+        FilmSubject::Write,
+        FilmSubject::Election,
+        FilmSubject::Recent,
+    ] {
+        let (run, film) = film(SystemKind::Etcd, 7, &lines, subject);
+        let dark = film.shots.iter().find(|shot| {
+            let frame = run.frame_after(shot.moment.events).expect("it is recorded");
+            frame.nodes.iter().all(|node| node.role().is_none())
+        });
+        let held = dark.unwrap_or_else(|| panic!("{subject:?} leaves out the crash"));
+        assert!(held.ms == CAUSE_MS || held.step.is_some(), "{subject:?}");
+        if subject == FilmSubject::Write {
+            assert_eq!(held.step, Some(StepName::Fault));
+        }
+    }
+}
+
 #[test]
 fn a_busy_run_makes_no_longer_film() {
     let lines = ["clients 8", "sleep 15"];
@@ -130,7 +157,7 @@ fn a_busy_run_makes_no_longer_film() {
 }
 
 #[test]
-fn each_lesson_has_a_film_with_all_its_pauses() {
+fn each_lesson_has_a_film_with_all_its_pauses_and_each_question_before_its_answer() {
     let sources = built_in_scenes().map(SceneSource::BuiltIn);
     for source in sources.filter(|source| !source.is_for_several()) {
         let mut session = Session::open_scene(source, SceneOpening::Start).expect("it plays");
@@ -139,7 +166,18 @@ fn each_lesson_has_a_film_with_all_its_pauses() {
             .expect("without a clock, it is played at once");
         let (film, title) = (of_lesson(&mut session), &scene.played.title);
         let shots = film.expect("there is a scene").shots;
-        let steps = shots.iter().filter(|shot| shot.step.is_some());
+        let slides: Vec<_> = shots.iter().filter(|shot| shot.step.is_some()).collect();
+        for pair in slides.windows(2) {
+            let is_answer = pair[0].pause != pair[1].pause
+                && pair[1]
+                    .pause
+                    .is_some_and(|index| scene.pauses[index].answered);
+            let is_asked = pair[0].step == Some(StepName::Question);
+            assert_eq!(is_asked, is_answer, "{title}");
+        }
+        let steps = slides
+            .iter()
+            .filter(|shot| matches!(shot.step, Some(StepName::Lesson(_))));
         let pauses = scene.pauses.iter().map(|pause| pause.position.events);
         assert!(steps.map(|shot| shot.moment.events).eq(pauses), "{title}");
         let moving = shots.iter().filter(|shot| shot.ms == PICTURE_MS);

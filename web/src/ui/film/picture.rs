@@ -1,6 +1,7 @@
 //! A picture of a film or of a handout, as an SVG file with the style rules of the stage in it.
 
 use glassraft_core::scene;
+use glassraft_core::world::SystemKind;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -53,8 +54,8 @@ pub(super) struct Picture {
     look: Look,
     pub(super) text: Phrase,
     pub(super) rule: Option<DecidingRule>,
-    /// Whether it shows the Cluster view, which has no legend of its own.
-    pub(super) needs_legend: bool,
+    pub(super) view: scene::Picture,
+    pub(super) system: SystemKind,
 }
 
 /// The size of a film of this width.
@@ -83,7 +84,8 @@ impl Picture {
             look,
             text,
             rule,
-            needs_legend: view.picture == scene::Picture::Cluster,
+            view: view.picture,
+            system: view.setup.system_kind(),
         })
     }
 

@@ -1,6 +1,8 @@
 //! A handout: a picture and a text for each step, questions, the sentence to remember, and the way to the page.
+//!
+//! A question stands where the lesson asks it, because the steps after it give its answer away.
 
-use glassraft_core::scene::PlayedScene;
+use glassraft_core::scene::{Picture, PlayedScene};
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
@@ -48,7 +50,7 @@ struct Question {
     right: usize,
 }
 
-fn lesson(film: &Film, scene: &SceneView) -> Content {
+fn lesson(film: &Film, drawing: &Drawing, scene: &SceneView) -> Content {
     let PlayedScene {
         intro,
         steps,
@@ -70,13 +72,18 @@ fn lesson(film: &Film, scene: &SceneView) -> Content {
         .map(|pause| Some((pause.run, pause.position)))
         .collect();
     let mut before = None;
-    for ((picture, _), pause) in film.steps().zip(scene.pauses.iter()) {
+    let paused = film
+        .steps()
+        .filter(|(_, name)| matches!(name, StepName::Lesson(_)));
+    for ((picture, _), pause) in paused.zip(scene.pauses.iter()) {
         let (step, number) = (&steps[pause.step], pause.step + 1);
         let place = Some((pause.run, pause.position));
-        let is_repeated = std::mem::replace(&mut before, place) == place && step.question.is_some();
         if pause.answered {
             continue;
         }
+        // A question needs no picture of its own if the last one shows the same moment in the same view.
+        let shown = (place, drawing.picture(picture).map(|drawn| drawn.view));
+        let is_repeated = before.replace(shown) == Some(shown) && step.question.is_some();
         let text = paragraphs(&step.part.text);
         if let Some(question) = &step.question {
             if content.questions.is_empty() {
@@ -154,6 +161,7 @@ pub(super) struct SheetProps {
     pub(super) page: Option<String>,
 }
 
+/// The sheet of a lesson depends only on its studio, so several lessons can be printed one after the other.
 #[component]
 pub(super) fn Sheet(props: &SheetProps) -> Html {
     let SheetProps {
@@ -165,7 +173,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
     } = props;
     let view = use_store().view();
     let content = match studio.scene().filter(|_| film.written.is_none()) {
-        Some(scene) => lesson(film, &scene),
+        Some(scene) => lesson(film, drawing, &scene),
         None => write(film, drawing, &view),
     };
     let (opened, picture) = content.opens;
@@ -179,7 +187,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
             .and_then(|drawn| drawn.rule.clone())
             .filter(|_| !step.is_asked);
         html! {
-            <li key={step.number}>
+            <li data-testid="handout-step">
                 <Image picture={drawn.map(PtrEq)} />
                 if let Some(rule) = rule { <p class="decided" data-testid="handout-rule">{ rule.html() }</p> }
                 <h4><b class="number">{ step.number }</b><span>{ step.heading }</span></h4>
@@ -187,26 +195,36 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
             </li>
         }
     };
-    let needs_legend = drawing
+    let told = content
+        .steps
+        .into_iter()
+        .map(|each| (each.number, step(each)));
+    let asked = content
+        .questions
+        .iter()
+        .map(|each| (each.number.unwrap_or(usize::MAX), question(each)));
+    let mut cells: Vec<_> = told.chain(asked).collect();
+    cells.sort_by_key(|(number, _)| *number);
+    // The other views have their legends in the picture.
+    let legend = drawing
         .pictures
         .borrow()
         .iter()
-        .any(|(_, drawn)| drawn.needs_legend);
+        .find_map(|(_, drawn)| (drawn.view == Picture::Cluster).then_some(drawn.system));
     let key =
         |class: &'static str, name: &'static str| html! { <span><i {class} />{ name }</span> };
     html! {
         <article class="handout">
             <header><h3>{ phrase_html(&title(studio, film)) }</h3>{ content.intro }</header>
-            <ol class="pictures">{ for content.steps.into_iter().map(step) }</ol>
-            if needs_legend {
+            <ol class="pictures">{ for cells.into_iter().map(|(_, cell)| cell) }</ol>
+            if let Some(system) = legend {
                 <p class="legend">
                     <span>{ handout::legend() }</span>
-                    { key("committed", if view.setup.system_kind() == SystemKind::Redis { handout::executed() } else { handout::committed() }) }
+                    { key("committed", if system == SystemKind::Redis { handout::executed() } else { handout::committed() }) }
                     { key("uncommitted", handout::uncommitted()) }
                     { key("missing", handout::missing()) }
                 </p>
             }
-            <div class="asks">{ for content.questions.iter().map(question) }</div>
             <footer>
                 if let Some(remember) = &content.remember { <p class="to-remember">{ phrase_html(remember) }</p> }
                 { for address.map(|address| way_to_page(address, opened)) }
@@ -219,11 +237,11 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
 fn question(question: &Question) -> Html {
     let answer = |answer: &Phrase| html! { <li>{ phrase_html(answer) }</li> };
     html! {
-        <section class={classes!(question.number.is_none().then_some("wide"))}>
+        <li class={classes!("asks", question.number.is_none().then_some("wide"))} data-testid="handout-question">
             { question.context.clone() }
             <h4>{ for question.number.map(|number| html! { <b class="number">{ number }</b> }) }<span>{ phrase_html(&question.text) }</span></h4>
             <ul>{ for question.answers.iter().map(answer) }</ul>
-        </section>
+        </li>
     }
 }
 

@@ -1,13 +1,19 @@
 //! Which sentence is shown above the stage, and for how long.
 //!
-//! Events happen faster than a user can read. So an important sentence stays for a while, and less
-//! important ones do not replace it. While the user steps, every sentence is shown.
+//! Events happen faster than anyone can read, so while the run plays, each sentence stays for its reading time. It is then
+//! followed by the most important one that has come meanwhile. While the user steps, every sentence is shown.
 
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::narration::Sentence;
 use glassraft_core::world::{Action, LinkChange};
+
+/// How long a sentence stays while the run plays, in ms of real time.
+pub(crate) const READING_MS: f64 = 1_400.0;
+
+/// How long a sentence of high priority is protected from less important ones, in ms of real time.
+const IMPORTANT_MS: f64 = 1_800.0;
 
 /// The importance of a sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,15 +50,6 @@ impl Priority {
             _ => Self::Normal,
         }
     }
-
-    /// How long it is protected from sentences of lower priority, in ms of real time.
-    fn min_display_ms(self) -> f64 {
-        match self {
-            Self::Low => 250.0,
-            Self::Normal => 900.0,
-            Self::High => 1_800.0,
-        }
-    }
 }
 
 fn is_setting(action: &Action) -> bool {
@@ -82,6 +79,43 @@ impl Caption {
             && !matches!(self.sentence, Sentence::Committed { .. })
             && Priority::of(&self.sentence) > Priority::of(&next.sentence)
     }
+
+    /// How long it stays before the next one may replace it, in ms of real time.
+    fn time_before(&self, next: &Self) -> f64 {
+        let is_answer_to_user = matches!(
+            next.sentence,
+            Sentence::Acted { .. } | Sentence::Crashed { .. } | Sentence::Restarted { .. }
+        );
+        let (own, other) = (Priority::of(&self.sentence), Priority::of(&next.sentence));
+        // A quiet sentence has the time of the one before it. Any other of the same instant comes before that is drawn.
+        let is_unseen = self.at == next.at && !next.is_quiet() && other >= own;
+        // A description of the whole cluster stops being true when something happens.
+        if is_answer_to_user || is_unseen || self.is_quiet() {
+            0.0
+        } else if own == Priority::High && other < own {
+            IMPORTANT_MS
+        } else {
+            READING_MS
+        }
+    }
+
+    fn is_quiet(&self) -> bool {
+        matches!(self.sentence, Sentence::Quiet(_))
+    }
+
+    /// The same without the number of disks, which would be out of date before it is read. The picture counts them.
+    fn lasting(&self) -> Self {
+        let mut lasting = self.clone();
+        if let Sentence::Persisted {
+            is_counted,
+            unaware,
+            ..
+        } = &mut lasting.sentence
+        {
+            (*is_counted, *unaware) = (false, None);
+        }
+        lasting
+    }
 }
 
 /// Selects the caption.
@@ -89,14 +123,15 @@ impl Caption {
 pub(crate) struct CaptionScheduler {
     /// The shown caption, and the real time at which it appeared, in ms.
     shown: Option<(Rc<Caption>, f64)>,
+    /// The most important caption after the shown one.
+    waiting: Option<Rc<Caption>>,
     newest: Option<Rc<Caption>>,
     /// The newest sentence for screen readers.
     announced: Option<Rc<Caption>>,
 }
 
 impl CaptionScheduler {
-    /// Adds the newest caption. It replaces the shown one at once if `force` is set, if it is at
-    /// least as important, or if the shown one was shown long enough.
+    /// Adds the newest caption. It waits until the shown one has been read, unless `force` is set.
     pub(crate) fn push(&mut self, caption: Caption, now_ms: f64, force: bool) {
         if !force
             && self
@@ -112,42 +147,40 @@ impl CaptionScheduler {
         if priority == Priority::High || force {
             self.announced = Some(Rc::clone(&caption));
         }
-        let gives_way = self.shown.as_ref().is_none_or(|(shown, since)| {
-            let shown = Priority::of(&shown.sentence);
-            priority >= shown || now_ms - since >= shown.min_display_ms()
-        });
-        if gives_way || force {
-            self.shown = Some((caption, now_ms));
+        if force {
+            return self.show_newest();
         }
+        let rival = self.waiting.take();
+        self.waiting = rival
+            .filter(|earlier| Priority::of(&earlier.sentence) > priority)
+            .or(Some(caption));
+        self.update(now_ms);
     }
 
-    /// Shows the newest caption once the current one has been shown long enough.
+    /// Shows the waiting caption once the current one has been shown long enough.
     pub(crate) fn update(&mut self, now_ms: f64) {
-        let is_old_enough = self.shown.as_ref().is_none_or(|(shown, since)| {
-            now_ms - since >= Priority::of(&shown.sentence).min_display_ms()
-        });
-        let is_newest = match (&self.shown, &self.newest) {
-            (Some((shown, _)), Some(newest)) => Rc::ptr_eq(shown, newest),
-            (_, newest) => newest.is_none(),
+        let is_due = |next: &mut Rc<Caption>| {
+            self.shown
+                .as_ref()
+                .is_none_or(|(shown, since)| now_ms - since >= shown.time_before(next))
         };
-        if is_old_enough && !is_newest {
-            self.show_newest(now_ms);
+        if let Some(next) = self.waiting.take_if(is_due) {
+            self.waiting = self.newest.clone().filter(|last| !Rc::ptr_eq(last, &next));
+            self.shown = Some((Rc::new(next.lasting()), now_ms));
         }
     }
 
-    /// Shows the newest caption, because the run is paused.
-    pub(crate) fn show_newest(&mut self, now_ms: f64) {
-        if let Some(newest) = &self.newest {
-            self.shown = Some((Rc::clone(newest), now_ms));
-        }
+    /// Shows the newest caption, because the run stands still. The next one may replace it at once.
+    pub(crate) fn show_newest(&mut self) {
+        self.waiting = None;
+        self.shown = self.newest.clone().map(|last| (last, f64::NEG_INFINITY));
     }
 
-    /// Shows the caption of another moment. The next one may replace it at once.
+    /// Shows the caption of another moment.
     pub(crate) fn replace(&mut self, caption: Option<Caption>) {
-        let caption = caption.map(Rc::new);
-        self.newest.clone_from(&caption);
-        self.announced.clone_from(&caption);
-        self.shown = caption.map(|caption| (caption, f64::NEG_INFINITY));
+        self.newest = caption.map(Rc::new);
+        self.announced.clone_from(&self.newest);
+        self.show_newest();
     }
 
     /// The caption to show.

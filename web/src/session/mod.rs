@@ -74,6 +74,7 @@ mod wait;
 mod work;
 mod workloads;
 
+pub(crate) use captions::READING_MS;
 pub(crate) use command::{
     ChangeCommand, LearnCommand, LectureCommand, PracticeCommand, SessionCommand, TableCommand,
 };

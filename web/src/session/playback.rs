@@ -79,7 +79,7 @@ impl Playback {
 
     /// Shows the newest caption, because the user has time to read it.
     pub(super) fn pause(&mut self) {
-        self.picture.captions.show_newest(browser::now_ms());
+        self.picture.captions.show_newest();
     }
 
     /// Shows the next caption, if the present one was shown long enough.

@@ -145,7 +145,6 @@ impl Store {
 fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandError> {
     if view.playing {
         view.playing = false;
-        session.playback.pause();
     } else if session.scene_waits() {
         view.playing = session.next_pause()?;
     } else if !session.scene_has_ended() {

@@ -198,6 +198,8 @@ impl Store {
             if session.playback.wait_mut().take_pause_request() {
                 view.playing = false;
                 renew_throttled = true;
+            }
+            if !view.playing && !session.needs_time() {
                 session.playback.pause();
             }
             update(&mut view, &mut session, renew_throttled);

@@ -10,6 +10,7 @@ use crate::ui::widgets::phrase_html;
 use crate::words::{self, Phrase};
 
 use super::mesh::is_mesh;
+use super::readable::use_readable;
 use super::text_width::text_em;
 
 /// The number of characters in two lines on a phone, and on a small projector. Longer sentences
@@ -46,7 +47,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             )
         })
     });
-    let sentence = slowest.flatten().or(told);
+    let sentence = use_readable(slowest.flatten().or(told));
     let length = sentence
         .as_ref()
         .map_or(0, |sentence: &Phrase| texts::width(&sentence.text()));

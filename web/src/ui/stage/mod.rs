@@ -30,6 +30,7 @@ mod partition;
 mod paths;
 mod posed;
 mod queues;
+mod readable;
 mod sequence;
 mod shapes;
 mod sides;

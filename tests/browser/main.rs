@@ -39,6 +39,7 @@ mod stage;
 mod systems;
 mod tasks;
 mod time;
+mod undisturbed;
 mod viewports;
 mod what_if;
 

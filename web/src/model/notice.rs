@@ -41,6 +41,8 @@ pub(crate) enum Notice {
         at: EventId,
         evidence: String,
     },
+    /// A lesson or a task has replaced a run that the user had changed.
+    RunReplaced,
     /// The user has left this task after trying something.
     TaskLeft(TaskToOpen),
     /// The connection to the process that runs the cluster was lost.
@@ -70,6 +72,7 @@ impl Notice {
             self,
             Self::Restored(_)
                 | Self::OlderRun
+                | Self::RunReplaced
                 | Self::TaskLeft(_)
                 | Self::BranchStarted { .. }
                 | Self::PromiseBroken { .. }

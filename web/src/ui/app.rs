@@ -11,7 +11,9 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Notice, PageDialog, PageView};
-use crate::session::{LearnCommand, SessionCommand, Store, View, use_store, use_view};
+use crate::session::{
+    LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
+};
 use crate::texts;
 use crate::ui::changes::{ChangeAlone, ChangePage};
 use crate::ui::class::{ForPhones, Join};
@@ -250,10 +252,10 @@ fn NoticeBar() -> Html {
     let notice = use_view(|view| {
         let notice = view.notice.clone();
         notice.filter(|notice| {
-            // A class needs neither, and they would cover the keys.
+            // A class needs none of these, and they would cover the keys.
             let is_minor = matches!(
                 &**notice,
-                Notice::BranchStarted { .. } | Notice::Restored(_)
+                Notice::BranchStarted { .. } | Notice::Restored(_) | Notice::RunReplaced
             );
             view.page != PageView::Presenting || !is_minor
         })
@@ -269,6 +271,10 @@ fn NoticeBar() -> Html {
                 let onclick = store.on_click(SessionCommand::SwitchBranch(*id));
                 let label = texts::branches::back_to(name).text();
                 html! { <button type="button" data-testid="back-to-branch" {onclick}>{ label }</button> }
+            }
+            Notice::RunReplaced => {
+                let onclick = store.on_click(SessionCommand::Lecture(LectureCommand::SwapRuns));
+                html! { <Button test_id="back-to-run" label={texts::header::run_before()} {onclick} /> }
             }
             Notice::TaskLeft(task) => {
                 let onclick = store.on_click(SessionCommand::Learn(LearnCommand::ReturnToTask(task.clone())));

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::session::use_store;
 use crate::texts::numbers::grouped;
 use crate::texts::{backup, phrase};
+use crate::ui::kept::use_kept_state;
 use crate::ui::widgets::{PtrEq, inspection_head, phrase_html};
 use crate::words::backup::{notes, title};
 use crate::words::size;
@@ -25,7 +26,8 @@ pub(super) struct BackupViewProps {
 pub(super) fn BackupView(props: &BackupViewProps) -> Html {
     let store = use_store();
     let shown: &Rc<Backup> = &props.backup.0;
-    let (folder, search) = (use_state_eq(|| None::<String>), use_state_eq(String::new));
+    let folder = use_kept_state("backup folder", None::<String>);
+    let search = use_kept_state("backup search", String::new());
     let outline = &shown.outline;
     let largest = outline
         .groups
@@ -68,7 +70,7 @@ pub(super) fn BackupView(props: &BackupViewProps) -> Html {
             { inspection_head(&store, phrase_html(&title(shown)), &notes(shown)) }
             <div class="backup" data-testid="backup">
                 <div class="scroller"><ol aria-label={backup::folders()}>{ for outline.groups.iter().map(group) }</ol></div>
-                <input type="search" data-testid="backup-search" aria-label={backup::search()} placeholder={backup::search()} {oninput} />
+                <input type="search" data-testid="backup-search" aria-label={backup::search()} placeholder={backup::search()} value={(*search).clone()} {oninput} />
                 <div class="scroller" tabindex="0" role="region" aria-label={backup::keys()} data-testid="backup-keys">
                     <table>
                         <thead><tr>{ for columns.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>

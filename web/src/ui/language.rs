@@ -1,5 +1,7 @@
 //! The choice of the language, and the parts of the page that follow it.
 
+use std::collections::BTreeMap;
+
 use wasm_bindgen_futures::spawn_local;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
@@ -8,7 +10,8 @@ use crate::browser;
 use crate::model::Notice;
 use crate::session::{SessionCommand, load_language, use_store, use_view};
 use crate::texts;
-use crate::ui::widgets::Select;
+use crate::ui::kept::Kept;
+use crate::ui::widgets::{PtrEq, Select};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LanguageFieldProps {
@@ -59,7 +62,10 @@ pub(super) fn LanguageField(props: &LanguageFieldProps) -> Html {
 #[component]
 pub(super) fn InLanguage(props: &ChildrenProps) -> Html {
     let language = use_view(|view| view.language);
-    html! { <Keyed key={language}>{ props.children.clone() }</Keyed> }
+    let context: Kept = PtrEq(use_mut_ref(BTreeMap::new));
+    html! {
+        <ContextProvider<Kept> {context}><Keyed key={language}>{ props.children.clone() }</Keyed></ContextProvider<Kept>>
+    }
 }
 
 /// Yew replaces a component whose key has changed, but no such fragment.

@@ -26,6 +26,7 @@ mod header;
 mod headline;
 mod help;
 mod inspected;
+mod kept;
 mod key_line;
 mod keys;
 mod lab;

@@ -9,6 +9,7 @@ use crate::session::{LectureCommand, SessionCommand, TableCommand, View, use_sto
 use crate::texts;
 use crate::ui::actions::{ask_for_value, cut_or_heal, is_cut, kill_leader, write_value};
 use crate::ui::inspected::{InspectionButtons, inspected, use_inspection};
+use crate::ui::kept::use_kept_state;
 use crate::ui::lecture::Prompted;
 use crate::ui::paper::ask_for_message;
 use crate::ui::share::save_as_svg;
@@ -20,7 +21,7 @@ const FIRST_NUMBER: u64 = 10_000_000;
 /// The stage of the whole page, with the buttons below it.
 #[component]
 pub(crate) fn StageWithActions() -> Html {
-    let shows_all = use_state_eq(|| false);
+    let shows_all = use_kept_state("all messages", false);
     let set = shows_all.setter();
     let on_show = use_callback((), move |all: bool, ()| set.set(all));
     let has_scene = use_view(|view| view.throttled.scene.is_some());
@@ -149,5 +150,5 @@ fn Hidden(props: &QuickActionsProps) -> Html {
     let button = action.map(|(label, onclick)| {
         html! { <button type="button" class="plain" data-testid="show-messages" {onclick}>{ label }</button> }
     });
-    html! { <p>{ text }{ " " }{ for button }</p> }
+    html! { <p><span>{ text }</span>{ " " }{ for button }</p> }
 }

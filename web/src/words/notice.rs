@@ -22,6 +22,7 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
             texts::notice::not_a_text(error.to_string())
         }
         Notice::Restored(saved_at) => texts::notice::restored(when(*saved_at)),
+        Notice::RunReplaced => texts::notice::run_replaced().into(),
         Notice::OlderRun => texts::notice::older_run().into(),
         Notice::RestoreFailed(error) => texts::notice::not_restored(storage_error(error)),
         Notice::SaveFailed(error) => texts::notice::not_saved(storage_error(error)),

@@ -25,6 +25,9 @@ bad-task = Diese Aufgabe lässt sich nicht öffnen. Zeile { $line }: { $reason }
 # restored = Your last session, from { $saved }, has been restored.
 restored = Deine letzte Sitzung ({ $saved }) wurde wiederhergestellt.
 
+# run-replaced = Your run has been set aside.
+run-replaced = Dein Lauf wurde beiseitegelegt.
+
 # not-restored = Your last session could not be restored. { $reason }
 not-restored = Deine letzte Sitzung ließ sich nicht wiederherstellen. { $reason }
 

@@ -14,6 +14,7 @@ bad-task = This task cannot be opened. Line { $line }: { $reason }.
 
 # The last session
 restored = Your last session, from { $saved }, has been restored.
+run-replaced = Your run has been set aside.
 not-restored = Your last session could not be restored. { $reason }
 not-saved = This session cannot be saved automatically. { $reason }
 

@@ -25,6 +25,9 @@ bad-task = No se puede abrir esta tarea. Línea { $line }: { $reason }.
 # restored = Your last session, from { $saved }, has been restored.
 restored = Se ha restaurado tu última sesión ({ $saved }).
 
+# run-replaced = Your run has been set aside.
+run-replaced = Tu ejecución se ha guardado aparte.
+
 # not-restored = Your last session could not be restored. { $reason }
 not-restored = No se pudo restaurar tu última sesión. { $reason }
 

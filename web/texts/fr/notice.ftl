@@ -25,6 +25,9 @@ bad-task = Impossible d’ouvrir cet exercice. Ligne { $line } : { $reason }.
 # restored = Your last session, from { $saved }, has been restored.
 restored = Votre dernière session ({ $saved }) a été restaurée.
 
+# run-replaced = Your run has been set aside.
+run-replaced = Votre exécution a été mise de côté.
+
 # not-restored = Your last session could not be restored. { $reason }
 not-restored = Votre dernière session n’a pas pu être restaurée. { $reason }
 

@@ -25,6 +25,9 @@ bad-task = この課題は開けません。{ $line }行目：{ $reason }。
 # restored = Your last session, from { $saved }, has been restored.
 restored = 前回のセッション（{ $saved }）を復元しました。
 
+# run-replaced = Your run has been set aside.
+run-replaced = それまでの実行は残してあります。
+
 # not-restored = Your last session could not be restored. { $reason }
 not-restored = 前回のセッションを復元できませんでした。{ $reason }
 

@@ -25,6 +25,9 @@ bad-task = Não é possível abrir esta tarefa. Linha { $line }: { $reason }.
 # restored = Your last session, from { $saved }, has been restored.
 restored = Sua última sessão, de { $saved }, foi restaurada.
 
+# run-replaced = Your run has been set aside.
+run-replaced = Sua execução foi guardada à parte.
+
 # not-restored = Your last session could not be restored. { $reason }
 not-restored = Não foi possível restaurar sua última sessão. { $reason }
 

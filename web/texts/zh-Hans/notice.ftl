@@ -25,6 +25,9 @@ bad-task = 无法打开此任务。第 { $line } 行：{ $reason }。
 # restored = Your last session, from { $saved }, has been restored.
 restored = 已恢复你上次的会话（{ $saved }）。
 
+# run-replaced = Your run has been set aside.
+run-replaced = 你之前的运行已暂存。
+
 # not-restored = Your last session could not be restored. { $reason }
 not-restored = 无法恢复你上次的会话。{ $reason }
 

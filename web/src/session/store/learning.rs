@@ -129,13 +129,15 @@ impl Store {
             view.end_quiz();
         }
         view.playing = false;
-        self.0.session.borrow_mut().leave_scene()
+        self.0.session.borrow_mut().leave_scene()?;
+        self.note_left_lesson(view);
+        Ok(())
     }
 
     fn ask(&self, quiz: Quiz, view: &mut View) -> Result<(), CommandError> {
         if let Some(question) = quiz.question() {
             let session = Session::open_question(question, browser::random())?;
-            self.replace_session(session, None, view);
+            self.open_guided(session, view);
             view.picture_choice.choose(None);
             view.quiz = Some(Rc::new(quiz));
         }

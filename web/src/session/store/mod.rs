@@ -17,6 +17,7 @@ mod opening;
 mod practice;
 mod progress;
 mod saving;
+mod setting_aside;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod still;
 mod studio;
@@ -83,7 +84,9 @@ struct Inner {
     page_listeners: RefCell<Vec<EventListener>>,
     /// The connection to the process that lets phones vote.
     class: RefCell<Option<Connection>>,
-    /// The session before the last clean start, and the id under which it is saved.
+    /// The number of the run in which a lesson was last left, and how many actions it had then.
+    left_lesson: Cell<Option<(u64, usize)>>,
+    /// The session before the last clean start or lesson, and the id under which it is saved.
     former: RefCell<Option<(Session, Option<String>)>>,
     covered_run: RefCell<Option<CoveredRun>>,
 }
@@ -155,6 +158,7 @@ impl Store {
             autosave,
             page_listeners: RefCell::default(),
             class: RefCell::default(),
+            left_lesson: Cell::default(),
             former: RefCell::default(),
             covered_run: RefCell::default(),
         }))

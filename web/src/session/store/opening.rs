@@ -38,7 +38,7 @@ impl Store {
             view.prompt = None;
             return Ok(());
         }
-        self.replace_session(Session::open_scene(source, opening)?, None, view);
+        self.open_guided(Session::open_scene(source, opening)?, view);
         view.picture_choice.choose(None);
         Ok(())
     }
@@ -48,7 +48,7 @@ impl Store {
         source: TaskSource,
         view: &mut View,
     ) -> Result<(), CommandError> {
-        self.replace_session(Session::open_task(source)?, None, view);
+        self.open_guided(Session::open_task(source)?, view);
         view.picture_choice.choose(None);
         Ok(())
     }
@@ -105,7 +105,7 @@ impl Store {
         }
         match open_fragment(fragment, default_start()) {
             Ok(opened) => {
-                self.show_opened(opened, view);
+                self.show_opened(opened, fragment, view);
                 view.picture_choice.choose(browser::picture_in_address());
                 view.page = page;
             }
@@ -116,10 +116,14 @@ impl Store {
         }
     }
 
-    fn show_opened(&self, opened: Opened, view: &mut View) {
-        self.replace_session(opened.session, None, view);
+    fn show_opened(&self, opened: Opened, fragment: &str, view: &mut View) {
+        if is_guided(fragment) {
+            self.open_guided(opened.session, view);
+        } else {
+            self.replace_session(opened.session, None, view);
+        }
         view.playing = opened.playing;
-        view.notice = opened.notice.map(Rc::new);
+        view.notice = opened.notice.map(Rc::new).or(view.notice.take());
     }
 
     pub(super) fn open_backup(
@@ -166,7 +170,7 @@ impl Store {
         }
         if let Some(fragment) = lesson_link(text) {
             match open_fragment(&fragment, default_start()) {
-                Ok(opened) => self.show_opened(opened, view),
+                Ok(opened) => self.show_opened(opened, &fragment, view),
                 Err(error) => view.notice = Some(Rc::new(error.ignored())),
             }
             return Ok(());
@@ -237,7 +241,10 @@ fn lesson_link(text: &str) -> Option<String> {
     let address = Some(text.trim()).filter(|line| !line.contains('{'))?;
     let whole = link::fragment_of(address);
     let fragment = link::without_view(&whole);
-    let is_lesson = TaskSource::from_fragment(fragment).is_some()
-        || SceneSource::from_fragment(fragment).is_some();
-    is_lesson.then(|| fragment.to_owned())
+    is_guided(fragment).then(|| fragment.to_owned())
+}
+
+/// Whether a fragment names a task or a scene.
+fn is_guided(fragment: &str) -> bool {
+    TaskSource::from_fragment(fragment).is_some() || SceneSource::from_fragment(fragment).is_some()
 }

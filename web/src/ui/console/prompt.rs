@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{Session, SessionCommand, Store, use_store, use_view};
 use crate::texts;
+use crate::ui::kept::{exchange, use_kept, use_kept_state};
 use crate::ui::widgets::Select;
 use crate::words;
 
@@ -24,10 +25,10 @@ pub(super) fn Prompt() -> Html {
     let store = use_store();
     let (nodes, reader, system) =
         use_view(|view| (view.nodes(), view.input_reader, view.setup.system_kind()));
-    let node = use_state_eq(|| 1_u8);
+    let node = use_kept_state("console node", 1_u8);
     // A new run may have fewer nodes.
     let chosen = (*node).min(nodes);
-    let input = use_node_ref();
+    let input = use_input();
     let recalled = use_mut_ref(Recalled::default);
     let on_choose = {
         let set = node.setter();
@@ -77,6 +78,21 @@ pub(super) fn Prompt() -> Html {
                 spellcheck="false" enterkeyhint="send" {onkeydown} {oninput} />
         </>
     }
+}
+
+/// The reference for the input, which takes over the unfinished line of the input that it replaces.
+#[hook]
+fn use_input() -> NodeRef {
+    let (input, kept) = (use_node_ref(), use_kept());
+    use_effect_with(input.clone(), move |mounted| {
+        if let Some(new) = mounted.cast::<HtmlTextAreaElement>()
+            && let Some(old) = exchange(&kept, INPUT, new.clone())
+        {
+            new.set_value(&old.value());
+            fit(&new);
+        }
+    });
+    input
 }
 
 /// Gives the input as many rows as its text has lines.

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::session::{EventRow, SessionCommand, use_store, use_view};
 use crate::texts::{self, numbers::seconds, phrase};
+use crate::ui::kept::use_kept_state;
 use crate::ui::widgets::{VisibleRows, phrase_html, use_rows_with};
 use crate::words;
 
@@ -16,13 +17,15 @@ use filters::{filters, sign_and_name};
 
 #[component]
 pub(crate) fn Events() -> Html {
-    let filter = use_state_eq(EventFilter::default);
+    let filter = use_kept_state("event filter", EventFilter::default());
     let context = use_view(EventContext::of);
     let store = use_store();
     {
         // The next run may have fewer nodes.
         let set = filter.setter();
-        use_effect_with(context.run, move |_| set.set(EventFilter::default()));
+        use_effect_with(context.run, move |_| {
+            move || set.set(EventFilter::default())
+        });
     }
     let listed = store.query(|session| session.filter_events(&filter));
     let rows = use_rows_with(listed.total, listed.shown_index);

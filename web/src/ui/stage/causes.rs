@@ -1,6 +1,9 @@
 //! Why the event of the caption happened: the chain of its causes, back to an action or a timer.
 
 use glassraft_core::trace::ChainEnd;
+use gloo::events::EventListener;
+use gloo::utils::window;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser;
@@ -28,10 +31,23 @@ fn captioned(view: &View) -> u64 {
     caption.map_or(view.throttled.frame.events, |caption| caption.events)
 }
 
+/// The list lies over the panel, so it closes when the user turns to that.
+fn close_for_panel(set: &UseStateSetter<Option<Open>>) -> impl FnOnce() + use<> {
+    let set = set.clone();
+    let listener = EventListener::new(&window(), "focusin", move |event| {
+        let target = event.target_dyn_into::<Element>();
+        if target.is_some_and(|focused| matches!(focused.closest(".panel"), Ok(Some(_)))) {
+            set.set(None);
+        }
+    });
+    move || drop(listener)
+}
+
 #[component]
 pub(super) fn Causes() -> Html {
     let store = use_store();
     let open = use_state_eq(|| None::<Open>);
+    use_effect_with(open.setter(), close_for_panel);
     let (events, captioned, playing, voice) = use_view(|view| {
         let events = view.throttled.frame.events;
         (

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::model::DisplayState;
 use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
+use crate::ui::kept::use_kept_state;
 use crate::ui::widgets::{VisibleRows, density_class, use_rows};
 use crate::words::{self, ending, readable, shortened};
 
@@ -126,7 +127,7 @@ pub(crate) fn CatalogTable() -> Html {
         without_background(&all)
     };
     let background = all.len() - own.len();
-    let shows_background = use_state_eq(|| false);
+    let shows_background = use_kept_state("background keys", false);
     let keys = if *shows_background { all } else { own };
     let total = keys.len().min(MAX_KEYS);
     let rows = use_rows(total, false);

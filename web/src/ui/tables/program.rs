@@ -6,12 +6,13 @@ use yew::prelude::*;
 
 use crate::session::{ProgramLine, SessionCommand, use_store, use_view};
 use crate::texts::{self, numbers::seconds};
+use crate::ui::kept::use_kept_state;
 
 #[component]
 pub(crate) fn ProgramOutput() -> Html {
     let store = use_store();
     let _shown = use_view(|view| view.throttled.frame.events);
-    let hidden = use_state(String::new);
+    let hidden = use_kept_state("hidden lines", String::new());
     let lines = {
         let hidden: Vec<&str> = hidden
             .split([',', '，', '、'])

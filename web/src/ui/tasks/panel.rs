@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use glassraft_core::scene::Text;
+use web_sys::Element;
 use yew::prelude::*;
 
+use crate::browser;
 use crate::model::{Item, TaskOwner};
 use crate::session::{
     EarlierAttempt, LearnCommand, SessionCommand, Store, TaskView, use_store, use_view,
@@ -45,8 +47,20 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
         None => prepared.title.to_string(),
     };
     let learn = |command| store.on_click(SessionCommand::Learn(command));
+    // In a small window the buttons move when the console loses the focus, so it keeps it until the click is complete.
+    let stay_in_console = |event: MouseEvent| {
+        if is_while_typing(&event) {
+            event.prevent_default();
+        }
+    };
+    let leave_console = |event: MouseEvent| {
+        if is_while_typing(&event) {
+            browser::blur();
+        }
+    };
     html! {
-        <section class="scene task" data-testid="task" data-solved={task.solved.is_some().to_string()} ref={place} tabindex="-1">
+        <section class="scene task" data-testid="task" data-solved={task.solved.is_some().to_string()} ref={place} tabindex="-1"
+            onmousedown={stay_in_console} onclick={leave_console}>
             <header>
                 <p>{ kind }</p>
                 <span>{ phrase!(texts::tasks::Holding, goals = task.goals.len(), count = holding).text() }</span>
@@ -79,6 +93,13 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
             }
         </section>
     }
+}
+
+/// Whether the event is on one of the task's buttons while the console has the focus.
+fn is_while_typing(event: &MouseEvent) -> bool {
+    let buttons = ".whole:has(> .console:focus-within) .scene-buttons";
+    let target = event.target_dyn_into::<Element>();
+    target.is_some_and(|pressed| matches!(pressed.closest(buttons), Ok(Some(_))))
 }
 
 fn hint(text: &Text) -> Html {

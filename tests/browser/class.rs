@@ -1,15 +1,16 @@
 //! A class votes: the page on the projector, and phones in browsers of their own.
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::scene::{Scene, ScenePlayer, SceneSource};
+use glassraft_core::scene::{Scene, ScenePlayer, SceneSource, Text, Translation, built_in_scenes};
 use glassraft_tests::class_process::ClassProcess;
-use glassraft_webdriver::{Driver, Programs, Session, capabilities};
-use serde_json::json;
+use glassraft_webdriver::{Driver, Programs, Session, View, capabilities};
+use serde_json::{Value, json};
 
 use crate::languages::{message, prefer, translated, wait_for_language};
 use crate::live::program;
-use crate::page::{LIMIT, Page, with_page_at};
+use crate::page::{LIMIT, Page, screenshots, with_page_at};
 use crate::rules::MISMATCH;
+use crate::viewports::PHONE;
 
 const SCENE: &str = "minority-cannot-write";
 
@@ -318,5 +319,83 @@ fn a_class_votes_on_an_impossible_table() -> Result<()> {
         phone.answer(2)?;
         wait_for_count(page, 1, 1)?;
         page.wait_for_attribute("table-figure", "aria-label", "1123 1223 11")
+    })
+}
+
+/// The questions of all lessons on a single system in all languages, as phones get them.
+fn all_votes() -> Result<Vec<Value>> {
+    let languages = glassraft_languages::all()?;
+    let pieces = |text: &Text| json!([[text.to_string(), ""]]);
+    let mut screens = Vec::new();
+    for lesson in built_in_scenes().filter(|each| !SceneSource::BuiltIn(*each).is_for_several()) {
+        let mut player = ScenePlayer::new(Scene::parse(lesson.source)?)?;
+        while !player.advance(|| false)? {}
+        let mut played = player.into_played().1;
+        for language in &languages {
+            let file = language.po_files.get(&format!("scenes/{}", lesson.name));
+            let pairs = file
+                .into_iter()
+                .flatten()
+                .map(|(english, own)| (english.as_str(), own.as_str()));
+            played.translate(&Translation::new(pairs, |words| words.join(", ")));
+            screens.extend(played.steps.iter().filter_map(|step| {
+                let question = step.question.as_ref()?;
+                Some(json!({
+                    "title": played.title.to_string(),
+                    "sentence": pieces(&step.heading),
+                    "question": pieces(&question.text),
+                    "answers": Vec::from_iter(question.answers.iter().map(pieces)),
+                }))
+            }));
+        }
+    }
+    Ok(screens)
+}
+
+/// The second vote needs the most room. After a real one, the phone is handed the texts of all the others.
+#[test]
+fn a_low_phone_shows_all_answers_of_every_vote_and_the_projector_the_whole_question() -> Result<()>
+{
+    let class = start(SCENE)?;
+    let driver = Driver::start(&Programs::find()?.chromedriver)?;
+    with_page_at(&format!("{}&pause=6", class.screen), "class-low", |page| {
+        let phone = Phone::open(&driver, &class.phones)?;
+        let other = Phone::open(&driver, &class.phones)?;
+        phone.0.set_size(View {
+            height: 664,
+            ..PHONE
+        })?;
+        let keep_socket = "const send = WebSocket.prototype.send;
+            WebSocket.prototype.send = function (data) { window.used = this; send.call(this, data); };";
+        phone.0.run(keep_socket, &[])?;
+        page.wait_for_attribute("join", "data-phones", "2")?;
+        press(page, "PageDown")?;
+        phone.answer(1)?;
+        other.answer(2)?;
+        wait_for_count(page, 2, 2)?;
+        press(page, "PageDown")?;
+        wait_for_count(page, 0, 2)?;
+        phone.answer_again(3)?;
+        phone.wait_for(
+            "the picture",
+            "document.getElementById('picture').naturalWidth > 0",
+        )?;
+        phone.0.screenshot(&screenshots().join("vote-phone.png"))?;
+        page.session()
+            .screenshot(&screenshots().join("vote-projector.png"))?;
+
+        let is_whole = "[...document.querySelectorAll('.ask-head .lead > *')].every(it => it.scrollWidth <= it.clientWidth)";
+        ensure!(page.session().eval(is_whole)? == true);
+        let is_even = "(word => ['color', 'fontSize', 'fontWeight'].every(
+            name => getComputedStyle(word)[name] === getComputedStyle(word.parentElement)[name]
+        ))(document.querySelector('#answers span b'))";
+        ensure!(phone.0.eval(is_even)? == true, "an answer stands out");
+        let find_cut = "return arguments[0].filter(screen => {
+            used.onmessage({ data: JSON.stringify({ screen, ballot: 1, open: 1, yours: [0, 1], answered: 1, of: 2 }) });
+            return scrollY + document.getElementById('answers').getBoundingClientRect().bottom > 664;
+        })";
+        let cut = phone.0.run(find_cut, &[all_votes()?.into()])?;
+        ensure!(cut == json!([]), "{cut:#}");
+        Ok(())
     })
 }

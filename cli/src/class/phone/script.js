@@ -136,12 +136,13 @@
   function show() {
     var is_open = typeof now.open === "number", result = now.result, again = now.open === 1;
     document.documentElement.className = texts.dark ? "dark" : "";
+    document.body.className = is_open ? "voting" : "";
     $("title").textContent = texts.title || "Glassraft";
     $("step").textContent = texts.step || "";
     write($("sentence"), texts.sentence || [[word(now.of === undefined ? "connecting" : "joined")]]);
     $("ask").hidden = !texts.question;
-    write($("topic"), again ? texts.question : null);
-    write($("question"), again ? [[word("convince")]] : texts.question);
+    write($("topic"), again ? [[word("convince")]] : null);
+    write($("question"), texts.question);
     showAnswers(is_open, result);
     write($("reason"), result && result.reason);
     $("explore").hidden = !(result && result.run);

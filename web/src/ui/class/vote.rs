@@ -61,9 +61,9 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
         ),
         VotePhase::Agreed => (text, texts::class::agree().into()),
     };
+    // In the second vote, the question takes further lines above the title.
     let is_long = !pause.answered
-        && phase != VotePhase::Second
-        && texts::width(&question.text.to_string()) > LONG_QUESTION;
+        && (phase == VotePhase::Second || texts::width(&question.text.to_string()) > LONG_QUESTION);
     let votes = class
         .votes_on(&name)
         .filter(|_| pause.answered && scene.arrived);

@@ -21,6 +21,7 @@ mod languages;
 mod learn;
 mod lecture;
 mod live;
+mod loading;
 mod logs;
 mod one_file;
 mod opening;

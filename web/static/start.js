@@ -1,11 +1,56 @@
-// Loads the program and the texts of its language, and shows errors that happen before it runs.
+// Loads the program and the texts of its language, and shows the progress and any error until it runs.
 const tag = document.querySelector("script[data-js]");
 const address = (path) => new URL(path, document.baseURI).href;
+const startScreen = document.getElementById("start");
+const progress = document.getElementById("start-progress");
+
+const stored = (key) => {
+  try {
+    return localStorage.getItem(key);
+  } catch {
+    // A frame may have no storage.
+    return null;
+  }
+};
+
+// The sketch shows five nodes in the whole app, so it would mislead before a lesson, a shared run or a live cluster.
+const opensPlainCluster = () => document.querySelector('meta[name="glassraft-live"]') === null
+  && location.hash.slice(1).split("&").every((part) => /^(|nodes=5|seed=\d+|lang=[\w-]+)$/.test(part));
+
+// Counts the bytes after decompression. If the page does not name their total, the bar only shows activity.
+const showProgress = async (response) => {
+  const total = Number(document.querySelector('meta[name="glassraft-bytes"]')?.content);
+  if (!total) return;
+  progress.max = total;
+  progress.value = 0;
+  const reader = response.clone().body.getReader();
+  for (let part = await reader.read(); !part.done; part = await reader.read()) progress.value += part.value.length;
+};
+
+// The sketch cannot know which node leads, so its nodes glide to the places of the real ones before it fades.
+const handOver = async () => {
+  if (!startScreen.classList.contains("sketched") || matchMedia("(prefers-reduced-motion)").matches) return;
+  // The app measures its stage before it draws on it.
+  await new Promise(requestAnimationFrame);
+  await new Promise(requestAnimationFrame);
+  const timing = { duration: 250, easing: "ease-in-out", fill: "forwards" };
+  startScreen.querySelectorAll("li b").forEach((sketched, index) => {
+    const to = document.querySelector(`[data-testid="node-${index + 1}"] .body`)?.getBoundingClientRect();
+    if (to === undefined) return;
+    const from = sketched.getBoundingClientRect();
+    const x = (to.left + to.right - from.left - from.right) / 2;
+    const y = (to.top + to.bottom - from.top - from.bottom) / 2;
+    sketched.animate({ translate: `${x}px ${y}px`, scale: to.width / from.width }, timing);
+  });
+  await startScreen.animate({ opacity: 0 }, { ...timing, delay: 150 }).finished;
+};
 
 const fail = (error) => {
   console.error(error);
   const words = document.getElementById("start-words");
   if (words === null) return;
+  startScreen.classList.remove("sketched");
+  progress.remove();
   words.parentElement.setAttribute("role", "alert");
   words.textContent = `Glassraft could not start: ${error?.message ?? error}. `
     + "Try reloading the page, and check that your browser supports WebAssembly.";
@@ -36,12 +81,7 @@ const get = async (file, type) => {
 const LANGUAGE_KEY = "glassraft.language";
 const languages = [...document.querySelectorAll('meta[name="glassraft-language"]')];
 const loading = new Map();
-let chosen = null;
-try {
-  chosen = localStorage.getItem(LANGUAGE_KEY);
-} catch {
-  // A frame may have no storage.
-}
+let chosen = stored(LANGUAGE_KEY);
 
 // `pt-PT` gets `pt-BR`, unless the page has both.
 const findLanguage = (wish) => {
@@ -85,6 +125,15 @@ globalThis.glassraftLanguages = {
   },
 };
 
+document.documentElement.dataset.theme = stored("glassraft.theme") ?? "";
+startScreen.classList.toggle("sketched", opensPlainCluster());
+new MutationObserver((_, observer) => {
+  if (document.querySelector("#app > *") === null) return;
+  observer.disconnect();
+  startScreen.inert = true;
+  handOver().finally(() => startScreen.remove());
+}).observe(document.getElementById("app"), { childList: true });
+
 try {
   const { lang, dataset } = wantedLanguage();
   if (dataset.texts) {
@@ -92,8 +141,13 @@ try {
     // The texts come while the program does. If they do not, the program says so.
     loading.set(lang, loadTexts(lang).catch(() => null));
   }
-  const { default: start } = await import(address(tag.dataset.js));
-  await start({ module_or_path: await get(address(tag.dataset.wasm), "application/wasm") });
+  const [{ default: start }, module] = await Promise.all([
+    import(address(tag.dataset.js)),
+    get(address(tag.dataset.wasm), "application/wasm"),
+  ]);
+  // If the download breaks off, `start` reports it.
+  showProgress(module).catch(console.warn);
+  await start({ module_or_path: module });
   // A frame may not be allowed to keep files.
   keepOffline().catch(console.warn);
 } catch (error) {

@@ -1,6 +1,7 @@
 //! `cargo xtask bench`: the measurements that the project's figures come from.
 
 mod frames;
+mod loading;
 mod views;
 
 use crate::page;
@@ -14,8 +15,8 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 9] = [
-    "world", "catalog", "memory", "tasks", "harm", "live", "class", "wasm", "frames",
+const PARTS: [&str; 10] = [
+    "world", "catalog", "memory", "tasks", "harm", "live", "class", "wasm", "loading", "frames",
 ];
 
 const TESTS: &str = "glassraft-tests";
@@ -100,6 +101,9 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
                 .args(["--package", "glassraft-tests"])
                 .args(["--test", "wasm_benchmarks", "--", "--nocapture"]),
         )?;
+    }
+    if is_wanted("loading") {
+        loading::measure(&tools)?;
     }
     if is_wanted("frames") {
         if url.is_none() {

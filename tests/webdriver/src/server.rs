@@ -1,6 +1,8 @@
 //! A minimal static file server for the built page.
 
 use anyhow::{Context, Result};
+use flate2::{Compression, write::GzEncoder};
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
@@ -8,6 +10,9 @@ use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
+
+/// Files that are sent with gzip, and what is sent for each.
+type Compressed = BTreeMap<PathBuf, Vec<u8>>;
 
 /// Serves a folder below a sub-path of `127.0.0.1` until it is stopped, or the process exits.
 pub struct Server {
@@ -24,6 +29,35 @@ impl Server {
 
     /// The same, at this address.
     pub fn start_at(at: SocketAddr, folder: &Path, mount: &str) -> Result<Self> {
+        Self::listen(at, folder, mount, Arc::default())
+    }
+
+    /// Like [`Self::start`], but compresses the app's files as most web hosts do. It does so in advance, so that no
+    /// response is delayed.
+    pub fn start_with_gzip(folder: &Path, mount: &str) -> Result<Self> {
+        let mut compressed = Compressed::new();
+        for entry in fs::read_dir(folder.canonicalize()?)? {
+            let file = entry?.path();
+            if file.is_file() {
+                let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+                encoder.write_all(&fs::read(&file)?)?;
+                compressed.insert(file, encoder.finish()?);
+            }
+        }
+        Self::listen(
+            (Ipv4Addr::LOCALHOST, 0).into(),
+            folder,
+            mount,
+            compressed.into(),
+        )
+    }
+
+    fn listen(
+        at: SocketAddr,
+        folder: &Path,
+        mount: &str,
+        compressed: Arc<Compressed>,
+    ) -> Result<Self> {
         assert!(mount.starts_with('/') && mount.ends_with('/'));
         let folder = folder
             .canonicalize()
@@ -40,8 +74,9 @@ impl Server {
                     return;
                 }
                 let (folder, mount) = (folder.clone(), mount.clone());
+                let compressed = Arc::clone(&compressed);
                 // An error means that the browser closed the connection.
-                thread::spawn(move || respond(stream, &folder, &mount).ok());
+                thread::spawn(move || respond(stream, &folder, &mount, &compressed).ok());
             }
         });
         Ok(Self {
@@ -64,7 +99,12 @@ impl Server {
     }
 }
 
-fn respond(mut stream: TcpStream, folder: &Path, mount: &str) -> Result<()> {
+fn respond(
+    mut stream: TcpStream,
+    folder: &Path,
+    mount: &str,
+    compressed: &Compressed,
+) -> Result<()> {
     let mut request = BufReader::new(stream.try_clone()?);
     let mut first = String::new();
     request.read_line(&mut first)?;
@@ -74,15 +114,17 @@ fn respond(mut stream: TcpStream, folder: &Path, mount: &str) -> Result<()> {
     }
     let target = first.split(' ').nth(1).unwrap_or_default();
     let file = locate(target, folder, mount);
+    let packed = file.as_ref().and_then(|path| compressed.get(path));
+    let encoding = packed.map_or("", |_| "Content-Encoding: gzip\r\n");
     let (status, kind, body) =
         match file.and_then(|file| Some((media_type(&file), fs::read(file).ok()?))) {
-            Some((kind, body)) => ("200 OK", kind, body),
+            Some((kind, body)) => ("200 OK", kind, packed.cloned().unwrap_or(body)),
             None => ("404 Not Found", "text/plain", b"not found".to_vec()),
         };
     write!(
         stream,
         "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n\
-         Cache-Control: no-store\r\nConnection: close\r\n\r\n",
+         {encoding}Cache-Control: no-store\r\nConnection: close\r\n\r\n",
         body.len()
     )?;
     stream.write_all(&body)?;

@@ -1,7 +1,7 @@
 //! Makes the page's folder from its compiled module and the files that `index.html` names.
 //!
 //! `index.html` and `Trunk.toml` describe the page for [trunk](https://trunkrs.dev), too, so `trunk serve`
-//! makes the same page. This program knows only what they use, and compiles in a fifth of trunk's time.
+//! makes a page that works alike. This program knows only what they use, and compiles in a fifth of trunk's time.
 
 mod description;
 mod files;
@@ -65,9 +65,18 @@ fn bundle(module: &Path, folder: &Path, is_served: bool) -> Result<()> {
     let base = if is_served { "/" } else { "./" };
     let program = Program::make(module, &partial)?;
     let script = description::script(&read("Trunk.toml")?, base, &program.js, &program.wasm)?;
-    let english = description::fill(&read("index.html")?, &script, |asset| {
+    // A host that compresses the module tells only the compressed size, which the progress bar cannot use.
+    let bytes = fs::metadata(partial.join(&program.wasm))?.len();
+    let size = format!(r#"<meta name="glassraft-bytes" content="{bytes}" />"#);
+    let mut styles = String::new();
+    let filled = description::fill(&read("index.html")?, &(size + &script), |asset| {
+        if asset.kind == Kind::Style {
+            styles += &read(asset.file)?;
+            return Ok(String::new());
+        }
         place(&root, &partial, base, asset)
     })?;
+    let english = add_styles(&filled, &styles, base, &partial)?;
     let html = languages::add(&english, base, &partial)?;
     fs::write(partial.join("index.html"), &html)?;
     if !is_served {
@@ -120,13 +129,18 @@ fn place(root: &Path, folder: &Path, base: &str, asset: &Asset<'_>) -> Result<St
     fs::create_dir_all(&target)?;
     fs::copy(&source, target.join(name))
         .with_context(|| format!("copying {}", source.display()))?;
-    let relation = match asset.kind {
-        Kind::Copy => return Ok(String::new()),
-        Kind::Icon => "icon",
-        Kind::Style => "stylesheet",
-    };
+    if asset.kind != Kind::Icon {
+        return Ok(String::new());
+    }
     let hashed = rename_by_content(folder, name)?;
-    Ok(format!(
-        r#"<link rel="{relation}" href="{base}{hashed}" />"#
-    ))
+    Ok(format!(r#"<link rel="icon" href="{base}{hashed}" />"#))
+}
+
+/// Writes all style sheets as one file, because the browser draws nothing until it has the last of them. Returns the page
+/// with the element for that file.
+fn add_styles(html: &str, styles: &str, base: &str, folder: &Path) -> Result<String> {
+    fs::write(folder.join("style.css"), styles)?;
+    let hashed = rename_by_content(folder, "style.css")?;
+    let element = format!(r#"<link rel="stylesheet" href="{base}{hashed}" /></head>"#);
+    Ok(html.replacen("</head>", &element, 1))
 }

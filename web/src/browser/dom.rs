@@ -101,10 +101,3 @@ pub(crate) fn set_style(node: &NodeRef, property: &str, value: &str) {
         let _never_fails = element.style().set_property(property, value);
     }
 }
-
-/// Removes the message that `index.html` shows until the program runs.
-pub(crate) fn remove_start_screen() {
-    if let Some(element) = document().get_element_by_id("start") {
-        element.remove();
-    }
-}

@@ -22,7 +22,7 @@ mod size;
 pub(crate) use canvas::{Canvas, svg_address};
 pub(crate) use detached::{draw_at_once, xml};
 pub(crate) use dom::{
-    blur, clicked_key, focus_in_place, focus_named, is_selection_empty, press, remove_start_screen,
+    blur, clicked_key, focus_in_place, focus_named, is_selection_empty, press,
     scroll_to_named_once_drawn, scroll_to_top, set_root_attribute, set_style, value_of_named,
 };
 pub(crate) use encoder::{Encoder, can_write};

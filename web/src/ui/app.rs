@@ -76,7 +76,6 @@ fn Page() -> Html {
     {
         let (store, on_dialog) = (store.clone(), on_dialog.clone());
         use_effect_with((), move |()| {
-            browser::remove_start_screen();
             let listeners = [
                 listen_to_keys(store, on_dialog),
                 listen_to_clicks(),

@@ -82,6 +82,7 @@ fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
     for source in [
         "core",
         "web",
+        "docs/lectures",
         "docs/scenes",
         "docs/tasks",
         "index.html",

@@ -13,6 +13,7 @@ mod faults;
 mod governance;
 mod kubernetes;
 mod leases;
+mod lectures;
 mod logs;
 mod maelstrom;
 mod membership;

@@ -31,6 +31,7 @@
 //! - [`narration`]: which events are worth a sentence;
 //! - [`scene`]: lessons that play on a run;
 //! - [`harm`]: what each change to the paper's Raft does, with a run that shows it;
+//! - [`lecture`]: slides, lessons and votes in the order in which they are presented;
 //! - [`task`]: goals that a student reaches on a run, and the check of homework;
 //! - [`practice`]: questions on Raft that are generated from a seed, and sheets of them.
 //!
@@ -44,6 +45,7 @@ pub mod console;
 pub mod etcd_api;
 pub mod harm;
 pub mod kubernetes;
+pub mod lecture;
 pub mod logs;
 pub mod narration;
 pub mod practice;

@@ -12,9 +12,10 @@ use std::thread;
 use std::time::SystemTime;
 
 /// The files and folders that the page is built from.
-const SOURCES: [&str; 9] = [
+const SOURCES: [&str; 10] = [
     "core",
     "web",
+    "docs/lectures",
     "docs/scenes",
     "docs/tasks",
     "index.html",

@@ -4,7 +4,11 @@
 const FORMAT_OF_LESSONS: &str = "scenes/README.md";
 
 /// The folders of `docs/` whose files the app can open, each with the word for them in an address.
-const OPENED_BY_THE_APP: [(&str, &str); 2] = [("docs/scenes/", "lesson"), ("docs/tasks/", "task")];
+const OPENED_BY_THE_APP: [(&str, &str); 3] = [
+    ("docs/lectures/", "lecture"),
+    ("docs/scenes/", "lesson"),
+    ("docs/tasks/", "task"),
+];
 
 pub(super) fn is_picture(file: &str) -> bool {
     file.rsplit('.').next() == Some("png")

@@ -6,7 +6,9 @@
 use std::iter::Peekable;
 use std::ops::Range;
 
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{
+    CodeBlockKind, Event, HeadingLevel, OffsetIter, Options, Parser, Tag, TagEnd,
+};
 
 use super::SceneError;
 use super::text::{Span, SpanStyle, Text};
@@ -40,24 +42,16 @@ pub(crate) enum BlockKind {
 /// An answer to a question.
 #[derive(Debug)]
 pub(crate) struct Answer {
-    pub(super) text: LocatedText,
+    pub(crate) text: LocatedText,
     /// Whether it is marked as right.
     pub(super) is_right: bool,
     /// The quote below the answer, which explains why it is wrong.
-    pub(super) reason: Option<LocatedText>,
+    pub(crate) reason: Option<LocatedText>,
 }
 
 /// Reads a file block by block.
 pub(crate) fn blocks(source: &str) -> Result<Vec<Block>, SceneError> {
-    let options = Options::ENABLE_TASKLISTS
-        | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS
-        | Options::ENABLE_TABLES;
-    let mut reader = Reader {
-        events: Parser::new_ext(source, options)
-            .into_offset_iter()
-            .peekable(),
-        source,
-    };
+    let mut reader = Reader::new(source, LESSON);
     let mut blocks = Vec::new();
     while let Some((event, range)) = reader.events.next() {
         let line = reader.line(&range);
@@ -67,21 +61,55 @@ pub(crate) fn blocks(source: &str) -> Result<Vec<Block>, SceneError> {
     Ok(blocks)
 }
 
-struct Reader<'a, E: Iterator> {
-    events: Peekable<E>,
-    source: &'a str,
+/// One line of Markdown. It is read as a heading, so that nothing in it can begin a list or a quote.
+pub(crate) fn line_of_text(line: &str) -> Option<Text> {
+    let all = blocks(&format!("## {}", line.replace('\n', " "))).ok()?;
+    match all.into_iter().next()?.kind {
+        BlockKind::Heading(_, heading) => Some(heading.text),
+        _ => None,
+    }
 }
 
-impl<'a, E: Iterator<Item = (Event<'a>, Range<usize>)>> Reader<'a, E> {
-    fn line(&self, range: &Range<usize>) -> usize {
+const LESSON: &str = "lesson";
+
+/// Reads the texts and answers within the blocks of a file.
+pub(crate) struct Reader<'a> {
+    pub(crate) events: Peekable<OffsetIter<'a>>,
+    source: &'a str,
+    /// What error messages call the file.
+    noun: &'static str,
+}
+
+impl<'a> Reader<'a> {
+    pub(crate) fn new(source: &'a str, noun: &'static str) -> Self {
+        let options = Options::ENABLE_TASKLISTS
+            | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS
+            | Options::ENABLE_TABLES;
+        let events = Parser::new_ext(source, options)
+            .into_offset_iter()
+            .peekable();
+        Self {
+            events,
+            source,
+            noun,
+        }
+    }
+
+    pub(crate) fn line(&self, range: &Range<usize>) -> usize {
         let before = &self.source.as_bytes()[..range.start];
         1 + before.iter().filter(|byte| **byte == b'\n').count()
     }
 
-    fn refuse<T>(&self, event: &Event<'_>, range: &Range<usize>) -> Result<T, SceneError> {
+    pub(crate) fn refuse<T>(
+        &self,
+        event: &Event<'_>,
+        range: &Range<usize>,
+    ) -> Result<T, SceneError> {
         let what = match event {
             Event::Html(_) | Event::InlineHtml(_) | Event::Start(Tag::HtmlBlock) => "HTML",
             Event::Start(Tag::Image { .. }) => "images",
+            Event::Start(Tag::Item) if self.noun != LESSON => "answers without [ ] or [x]",
+            Event::Start(_) if self.noun != LESSON => "nested lists or blocks",
             Event::Start(Tag::CodeBlock(_)) => "code blocks other than ```console",
             Event::Start(Tag::List(_) | Tag::Item) => {
                 "lists, except for answers marked with [ ] or [x]"
@@ -93,7 +121,7 @@ impl<'a, E: Iterator<Item = (Event<'a>, Range<usize>)>> Reader<'a, E> {
         };
         Err(SceneError::new(
             self.line(range),
-            format!("a lesson cannot contain {what}"),
+            format!("a {} cannot contain {what}", self.noun),
         ))
     }
 
@@ -117,7 +145,7 @@ impl<'a, E: Iterator<Item = (Event<'a>, Range<usize>)>> Reader<'a, E> {
 
     /// Fails if a code block has no end. Markdown lets it go on to the end of the next one, or of
     /// the file, and the steps between them would be missing.
-    fn check_end(&self, range: &Range<usize>) -> Result<(), SceneError> {
+    pub(crate) fn check_end(&self, range: &Range<usize>) -> Result<(), SceneError> {
         let mut lines = self.source[range.clone()].lines().map(str::trim);
         let opening = lines.next().unwrap_or_default();
         let fence = opening.trim_end_matches(|sign| !matches!(sign, '`' | '~'));
@@ -137,7 +165,7 @@ impl<'a, E: Iterator<Item = (Event<'a>, Range<usize>)>> Reader<'a, E> {
     }
 
     /// The characters up to the end of a block without styles.
-    fn plain(&mut self) -> String {
+    pub(crate) fn plain(&mut self) -> String {
         let mut plain = String::new();
         for (event, _) in self.events.by_ref() {
             match event {
@@ -149,7 +177,7 @@ impl<'a, E: Iterator<Item = (Event<'a>, Range<usize>)>> Reader<'a, E> {
     }
 
     /// The text up to the end of the block that was started, or up to a quote in it.
-    fn text(&mut self, range: &Range<usize>) -> Result<LocatedText, SceneError> {
+    pub(crate) fn text(&mut self, range: &Range<usize>) -> Result<LocatedText, SceneError> {
         let line = self.line(range);
         let mut text = Text::default();
         let mut strong = 0_u32;
@@ -173,7 +201,7 @@ impl<'a, E: Iterator<Item = (Event<'a>, Range<usize>)>> Reader<'a, E> {
         Ok(LocatedText { line, text })
     }
 
-    fn answers(&mut self, list: &Range<usize>) -> Result<Vec<Answer>, SceneError> {
+    pub(crate) fn answers(&mut self, list: &Range<usize>) -> Result<Vec<Answer>, SceneError> {
         let mut answers = Vec::new();
         while let Some((event, range)) = self.events.next() {
             let item = match event {

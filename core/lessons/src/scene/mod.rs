@@ -43,10 +43,10 @@ pub use story::{Beat, BeatKind, Story};
 pub use text::{Span, SpanStyle, Text};
 pub use translation::Translation;
 
-// Tasks are read and prepared as scenes are.
+// Tasks and lectures are read and prepared as scenes are.
 pub(crate) use command::{Command, commands};
-pub(crate) use markdown::{Block, BlockKind, LocatedText, blocks};
+pub(crate) use markdown::{Answer, Block, BlockKind, LocatedText, Reader, blocks, line_of_text};
 pub(crate) use names::Names;
 pub(crate) use opening::{LOGS, NamedValue, Opening, named_values};
-pub(crate) use parse::with_plain_blanks;
+pub(crate) use parse::{right_answer, with_plain_blanks};
 pub(crate) use settings::{NUMBER_OF_NODES, number_of_nodes, read_systems};

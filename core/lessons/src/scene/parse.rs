@@ -404,23 +404,7 @@ impl Step {
         if self.question.is_some() {
             return Err(SceneError::new(line, "a step can ask only one question"));
         }
-        if !(2..=MAX_ANSWERS).contains(&answers.len()) {
-            let reason = format!("a question needs 2 to {MAX_ANSWERS} answers");
-            return Err(SceneError::new(line, reason));
-        }
-        let marked: Vec<usize> = (0..)
-            .zip(&answers)
-            .filter(|(_, answer)| answer.is_right)
-            .map(|(index, _)| index)
-            .collect();
-        let [right] = marked[..] else {
-            let reason = match marked.len() {
-                0 => "mark one answer as correct with [x]",
-                2 => "two answers are marked as correct",
-                _ => "several answers are marked as correct",
-            };
-            return Err(SceneError::new(line, reason));
-        };
+        let right = right_answer(line, &answers)?;
         let Some(text) = self.part.text.pop() else {
             return Err(SceneError::new(
                 line,
@@ -455,4 +439,26 @@ impl Step {
             Err(SceneError::new(self.heading.line, reason))
         }
     }
+}
+
+/// The index of the one answer that is marked as correct, in the list that begins in this line.
+pub(crate) fn right_answer(line: usize, answers: &[Answer]) -> Result<usize, SceneError> {
+    if !(2..=MAX_ANSWERS).contains(&answers.len()) {
+        let reason = format!("a question needs 2 to {MAX_ANSWERS} answers");
+        return Err(SceneError::new(line, reason));
+    }
+    let marked: Vec<usize> = (0..)
+        .zip(answers)
+        .filter(|(_, answer)| answer.is_right)
+        .map(|(index, _)| index)
+        .collect();
+    let [right] = marked[..] else {
+        let reason = match marked.len() {
+            0 => "mark one answer as correct with [x]",
+            2 => "two answers are marked as correct",
+            _ => "several answers are marked as correct",
+        };
+        return Err(SceneError::new(line, reason));
+    };
+    Ok(right)
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::rc::Rc;
 
-use super::markdown::{self, BlockKind};
+use super::markdown::line_of_text;
 use super::names::fill_spans;
 use super::parse::Scene;
 use super::player::PlayedScene;
@@ -27,7 +27,12 @@ impl Translation {
         texts: impl IntoIterator<Item = (&'a str, &'a str)>,
         list: fn(&[&str]) -> String,
     ) -> Self {
-        let read = |(written, translated)| Some((spans(written)?, spans(translated)?));
+        let read = |(written, translated)| {
+            Some((
+                line_of_text(written)?.spans,
+                line_of_text(translated)?.spans,
+            ))
+        };
         Self {
             texts: texts.into_iter().filter_map(read).collect(),
             list,
@@ -55,15 +60,6 @@ impl Translation {
         let translated = self.texts.get(&origin.written).unwrap_or(&origin.written);
         let Ok(filled) = fill_spans::<Infallible>(translated, fact);
         text.spans = filled;
-    }
-}
-
-/// One line of Markdown. It is read as a heading, so that nothing in it can begin a list or a quote.
-fn spans(line: &str) -> Option<Vec<Span>> {
-    let blocks = markdown::blocks(&format!("## {}", line.replace('\n', " "))).ok()?;
-    match blocks.into_iter().next()?.kind {
-        BlockKind::Heading(_, heading) => Some(heading.text.spans),
-        _ => None,
     }
 }
 

@@ -6,17 +6,18 @@ use std::process::ExitCode;
 use anyhow::{Context as _, anyhow, bail};
 use axum::Router;
 use clap::{Arg, ArgMatches, Command, ValueHint};
+use glassraft_core::lecture::{LectureSource, built_in_lectures, is_lecture};
 use glassraft_core::scene::{Scene, SceneSource};
 
 use crate::arguments::{number, option, parsed, subcommand, value};
 use crate::class::{self, Class, Listen, PHONES_PORT};
-use crate::{input, page, server};
+use crate::{input, lecture_file, page, server};
 
 /// The scene that is played by default.
 const DEFAULT_SCENE: &str = "minority-cannot-write";
 
 const DESCRIPTION: &str = "\
-Opens a lesson in the app, together with a QR code that students scan with their phones. At each question, the class \
+Opens a lesson or a lecture in the app, together with a QR code that students scan with their phones. At each question, the class \
 votes before the run reveals the answer. The phones must be on the same network as this machine. Press Ctrl-C to end \
 the class.";
 
@@ -25,16 +26,17 @@ Anyone on the network can open the voting page, but they cannot control the less
 projector is reachable only from this machine, on the port that --app-port (or its alias --page-port) sets.";
 
 pub(crate) fn command() -> Command {
-    let summary = "Present a lesson while the class votes by phone";
+    let summary = "Present a lesson or lecture while the class votes by phone";
+    let lectures = Vec::from_iter(built_in_lectures().map(|it| it.name)).join(", ");
     subcommand("class", summary, DESCRIPTION)
         .args([
             Arg::new("scene")
                 .value_name("LESSON")
                 .value_hint(ValueHint::AnyPath)
-                .help(
-                    "Present this built-in lesson or Markdown file. `glassraft lesson --list' lists the built-in \
-                     lessons.",
-                ),
+                .help(format!(
+                    "Present this built-in lesson or lecture, or this Markdown file. `glassraft lesson --list' lists \
+                     the built-in lessons, and the lectures are {lectures}."
+                )),
             option("listen", "ADDRESS")
                 .value_parser(parsed::<IpAddr>)
                 .help(
@@ -78,8 +80,14 @@ pub(crate) fn class(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     })
 }
 
-/// The end of the address that opens a scene: a built-in one, or that of a file.
+/// The end of the address that opens a lesson or a lecture: a built-in one, or that of a file.
 fn fragment(scene: &str) -> anyhow::Result<String> {
+    let too_long = || {
+        format!("{scene} is too long to fit in a URL; open the file from within the app instead")
+    };
+    if let Some(lecture) = LectureSource::built_in(scene) {
+        return lecture.to_fragment().with_context(too_long);
+    }
     let source = match SceneSource::built_in(scene) {
         Some(source) => source,
         None => {
@@ -88,10 +96,14 @@ fn fragment(scene: &str) -> anyhow::Result<String> {
             SceneSource::Text(file.map_err(|error| anyhow!("{error:#}; {hint}"))?.1)
         }
     };
+    if is_lecture(source.text()) {
+        let (_, whole) = lecture_file::checked(scene.as_ref(), source.text())?;
+        return LectureSource::Text(whole)
+            .to_fragment()
+            .with_context(too_long);
+    }
     if let Err(error) = Scene::parse(source.text()) {
         bail!("{scene}: {error}");
     }
-    source.to_fragment().with_context(|| {
-        format!("{scene} is too long to fit in a URL; open the file from within the app instead")
-    })
+    source.to_fragment().with_context(too_long)
 }

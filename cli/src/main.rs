@@ -13,6 +13,7 @@ mod grade;
 mod input;
 mod interrupt;
 mod lecture;
+mod lecture_file;
 mod link;
 mod live;
 mod logs;

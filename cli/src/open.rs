@@ -9,6 +9,7 @@ use axum::Router;
 use axum::routing::get;
 use bytes::Bytes;
 use clap::{ArgMatches, Command};
+use glassraft_core::lecture::{LectureSource, is_lecture};
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{self, link};
 use glassraft_core::task::TaskSource;
@@ -17,7 +18,7 @@ use glassraft_core::trace::Recording;
 use crate::arguments::{path_operand, subcommand, switch, value};
 use crate::class::{Class, Listen};
 use crate::token::random_token;
-use crate::{backup, input, live, page, server};
+use crate::{backup, input, lecture_file, live, page, server};
 
 /// The longest link that the browser is started with. Windows has no room for a longer command.
 const MAX_LINK_CHARS: usize = 32_000;
@@ -33,7 +34,7 @@ enum Delivery {
 }
 
 const DESCRIPTION: &str = "\
-Serves the app on this machine and opens a scenario, session, lesson or task in your browser. You can give either a \
+Serves the app on this machine and opens a scenario, session, lesson, lecture or task in your browser. You can give either a \
 file or a link.
 
 If the file is a backup made with `etcdctl snapshot save', this subcommand also prints which keys take up the most \
@@ -101,6 +102,10 @@ fn delivery_of(source: &OsStr) -> anyhow::Result<Delivery> {
         .extension()
         .is_some_and(|extension| extension == "md");
     let is_address = text.trim().lines().count() == 1 && !text.contains('{');
+    if is_lecture(&text) {
+        let (_, whole) = lecture_file::checked(source.as_ref(), &text)?;
+        return Ok(Delivery::File(whole));
+    }
     if is_markdown && !is_address {
         return Ok(Delivery::File(text));
     }
@@ -137,9 +142,13 @@ fn delivery_of(source: &OsStr) -> anyhow::Result<Delivery> {
     })
 }
 
-/// Whether the scene or the task of a fragment exists; `None` if it names neither.
+/// Whether the scene, task or lecture of a fragment exists; `None` if it names none.
 fn check_lesson(fragment: &str) -> Option<Result<(), String>> {
     let scene = SceneSource::from_fragment(link::split_moment(fragment).0);
     let task = || Some(TaskSource::from_fragment(fragment)?.map(drop));
-    scene.map(|found| found.map(drop)).or_else(task)
+    let lecture = || Some(LectureSource::from_fragment(fragment)?.map(drop));
+    scene
+        .map(|found| found.map(drop))
+        .or_else(task)
+        .or_else(lecture)
 }

@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 
 use anyhow::Context as _;
 use clap::{Arg, ArgMatches, Command, ValueHint};
+use glassraft_core::lecture::{LectureSource, is_lecture};
 use glassraft_core::scene::{
     PlayedPart, PlayedStep, Scene, SceneError, ScenePlayer, built_in_scenes, exercises,
 };
@@ -14,6 +15,7 @@ use glassraft_core::world::SystemKind;
 use crate::arguments::{self, option, repeatable, subcommand, switch, value, values};
 use crate::input;
 use crate::interrupt::{self, INTERRUPTED};
+use crate::lecture_file;
 use crate::output::Output;
 use crate::programs::{End, Processes, ProgramPlayer, from_anywhere, no_scene};
 
@@ -25,7 +27,7 @@ glassraft lesson [OPTIONS] FILE…
 const DESCRIPTION: &str = "\
 Plays lessons without a browser and checks their assertions against the run. For each step, it prints the verdict, \
 the time at which the step ends, and the heading. A lesson is a Markdown file in the format that \
-docs/scenes/README.md describes.
+docs/scenes/README.md describes. Given a lecture, it checks the file and prints its timetable.
 
 `glassraft scene' is an alias for this subcommand.";
 
@@ -112,7 +114,16 @@ fn play(
     with_text: bool,
     output: &mut Output,
 ) -> anyhow::Result<bool> {
-    let source = read_scene(file)?;
+    let source = match LectureSource::built_in(file) {
+        Some(lecture) => lecture.text().to_owned(),
+        None => read_scene(file)?,
+    };
+    if is_lecture(&source) {
+        let (lecture, _) = lecture_file::checked(file.as_ref(), &source)?;
+        writeln!(output, "{file}: {}", lecture.title());
+        lecture_file::print_outline(&lecture, output)?;
+        return Ok(true);
+    }
     let scene = Scene::parse(&source).with_context(|| file.to_owned())?;
     writeln!(output, "{file}: {}", scene.title());
     let mut all_hold = true;

@@ -6,6 +6,7 @@ mod check;
 mod class;
 mod exec;
 mod grade;
+mod lecture;
 mod live;
 mod logs;
 mod own_program;

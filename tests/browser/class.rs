@@ -33,7 +33,7 @@ impl Phone {
         self.0.wait_for(what, LIMIT, expression).map(drop)
     }
 
-    fn wait_for_words(&self, id: &str, words: &str) -> Result<()> {
+    pub(crate) fn wait_for_words(&self, id: &str, words: &str) -> Result<()> {
         let text = format!("document.getElementById('{id}').textContent");
         self.wait_for(words, &format!("{text}.includes({})", json!(words)))
     }

@@ -27,6 +27,7 @@ pub(crate) fn press(page: &Page, key: &str) -> Result<()> {
         "Escape" => (27, None),
         "ArrowUp" => (38, None),
         "ArrowDown" => (40, None),
+        "F2" => (113, None),
         "PageUp" => (33, None),
         letter => (0, Some(letter)),
     };

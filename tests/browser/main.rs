@@ -29,6 +29,7 @@ mod page;
 mod paper_raft;
 mod practice;
 mod program;
+mod remote;
 mod rules;
 mod scenes;
 mod sequence;

@@ -33,7 +33,7 @@ fn wait_for_windows(page: &Page, count: usize) -> Result<Vec<String>> {
 }
 
 /// Opens the speaker's window, and switches to it. Returns the handle of the stage.
-fn open_speaker(page: &Page) -> Result<String> {
+pub(crate) fn open_speaker(page: &Page) -> Result<String> {
     let stage = page.session().window()?;
     press(page, "s")?;
     for window in wait_for_windows(page, 2)?
@@ -176,7 +176,7 @@ fn the_speaker_sees_the_votes_of_three_phones_before_the_class() -> Result<()> {
         page.wait_for_text("speaker-note", "Are you right?")?;
         next("Close voting")?;
         next("Show what happens")?;
-        page.wait_for_text("speaker-end", "the end")?;
+        page.wait_for_text("speaker-note", "Takeaway")?;
         page.wait_for_text("speaker-after", "only a side with a majority")
     })
 }

@@ -27,7 +27,7 @@ pub struct PhoneTranslation<Tag = String> {
     pub result: Option<PhoneResult<Tag>>,
 }
 
-/// A text in pieces, each with its kind: `strong`, `code`, `node`, or nothing.
+/// A text in pieces, each with its kind: `strong`, `code`, `node`, a `heading` or `line` that stands on its own, or nothing.
 pub type Pieces<Tag = String> = Vec<(String, Tag)>;
 
 /// The texts of a screen. They do not say which answer is right.

@@ -225,12 +225,12 @@ pub(crate) fn reload() {
 }
 
 /// Reads a value that this tab has stored.
-pub(super) fn stored_in_tab(key: &str) -> Option<String> {
+pub(crate) fn stored_in_tab(key: &str) -> Option<String> {
     window().session_storage().ok()??.get_item(key).ok()?
 }
 
 /// Stores a value for this tab, until it is closed.
-pub(super) fn store_in_tab(key: &str, value: &str) {
+pub(crate) fn store_in_tab(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().session_storage() {
         let _refused = storage.set_item(key, value);
     }

@@ -30,8 +30,8 @@ pub(crate) use environment::{
     address_with, copy, epoch_ms, error_text, format_date, fragment, is_file, is_hidden,
     is_low_window, is_phone, is_single_column, keep_storage, ms_until, next_task, now_ms,
     picture_in_address, prefers_dark, prefers_reduced_motion, print, public_address, random,
-    random_seed, reload, repeat_in_history, set_fragment, sleep, store, stored, today,
-    whole_fragment, with_own_language,
+    random_seed, reload, repeat_in_history, set_fragment, sleep, store, store_in_tab, stored,
+    stored_in_tab, today, whole_fragment, with_own_language,
 };
 pub(crate) use file::{
     ReadFile, download, read_chosen_bytes, read_chosen_text, read_dropped_bytes,

@@ -22,6 +22,7 @@ mod notice;
 mod page;
 mod path;
 mod picture;
+mod plan;
 mod progress;
 mod quiz;
 mod saved_session;
@@ -51,6 +52,7 @@ pub(crate) use notice::{CommandError, Notice};
 pub(crate) use page::{ExportFormat, PageDialog, PageView, Tab};
 pub(crate) use path::{Item, Topic, parsed};
 pub(crate) use picture::{PictureChoice, next_picture, pictures_of};
+pub(crate) use plan::{Plan, Punctuality, Talk};
 pub(crate) use progress::{Advance, Day, Place, Progress};
 pub(crate) use quiz::{Question, Quiz, QuizAnswer, QuizKind, shuffle_answers};
 pub(crate) use saved_session::{

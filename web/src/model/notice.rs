@@ -101,6 +101,8 @@ pub(crate) enum CommandError {
     NoPrograms,
     /// A scene cannot be read or played.
     Scene(SceneError),
+    /// The file of a lecture has a mistake.
+    Lecture(SceneError),
     /// A task cannot be read or prepared, or a run does not begin as it does.
     Task(SceneError),
     /// The page does not have the same run as the process that it follows.

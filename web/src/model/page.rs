@@ -50,6 +50,8 @@ impl PageView {
 pub(crate) enum PageDialog {
     /// Keys and legend.
     Help,
+    /// The parts of the open lecture.
+    Outline,
     /// Saved sessions.
     Sessions,
     /// Links, files and exports.

@@ -5,8 +5,8 @@ use glassraft_core::trace::{BranchId, ComparisonProgress, DivergedRun, compare_n
 
 use crate::model::{CommandError, Notice};
 
+use super::comparison::{BranchComparison, BranchDivergence, BranchTimelines};
 use super::state::Session;
-use super::view::{BranchComparison, BranchDivergence, BranchTimelines};
 use super::work::{ComparisonWork, Deferred, HashWork, Work};
 
 impl Session {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::EntryId;
+use glassraft_core::lecture::LectureSource;
 use glassraft_core::logs::{Table, TableError};
 use glassraft_core::practice::{Kind, LessonForm, Value};
 use glassraft_core::scene::{Picture, SceneSource};
@@ -95,6 +96,9 @@ pub(crate) enum SessionCommand {
 
     /// A command about a changed rule.
     Change(ChangeCommand),
+
+    /// A command about the plan of a lecture.
+    Plan(PlanCommand),
 
     /// A command of the one who stands in front.
     Lecture(LectureCommand),
@@ -239,6 +243,19 @@ pub(crate) enum ChangeCommand {
     Switch(Mistake, bool),
     /// Open the editor for a table, from which the nodes will start with the change.
     UseInTable(RuleChange),
+}
+
+/// A command about the plan of a lecture.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum PlanCommand {
+    /// Present a lecture from its title slide.
+    Open(Rc<LectureSource>),
+    /// Jump to the part with this index.
+    GoTo(usize),
+    /// Show the place at which the lecturer began to improvise.
+    Return,
+    ResetClock,
+    End,
 }
 
 /// A command of a lecturer.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::console::Console;
 use glassraft_core::trace::{BranchError, BranchId, Branches, DeletedBranch, Run};
 
-use super::view::{BranchComparison, BranchFindings};
+use super::comparison::{BranchComparison, BranchFindings};
 
 /// The findings about one run. Branches are deleted through them, so that no comparison outlives one of its branches.
 #[derive(Default)]

@@ -32,6 +32,7 @@ mod branches;
 mod caches;
 mod captions;
 mod command;
+mod comparison;
 mod completion;
 mod conflict;
 mod covers;
@@ -64,6 +65,7 @@ mod state;
 mod stepping;
 mod store;
 mod story;
+mod talk;
 mod task;
 mod task_progress;
 #[cfg(all(test, not(target_family = "wasm")))]
@@ -76,8 +78,10 @@ mod workloads;
 
 pub(crate) use captions::READING_MS;
 pub(crate) use command::{
-    ChangeCommand, LearnCommand, LectureCommand, PracticeCommand, SessionCommand, TableCommand,
+    ChangeCommand, LearnCommand, LectureCommand, PlanCommand, PracticeCommand, SessionCommand,
+    TableCommand,
 };
+pub(crate) use comparison::{BranchComparison, BranchFindings, BranchTimelines, DifferentLane};
 pub(crate) use conflict::Conflict;
 pub(crate) use film::{Film, Shot};
 pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};
@@ -93,10 +97,10 @@ pub(crate) use store::{
     Store, Studio, load_language, take_wanted_language, use_branches, use_store, use_view,
 };
 pub(crate) use story::{Story, StoryMessage};
+pub(crate) use talk::Turn;
 pub(crate) use task_progress::{EarlierAttempt, TaskView};
 pub(crate) use timeline::{ShownMark, TimelineWindow};
 pub(crate) use view::{
-    BranchComparison, BranchFindings, BranchTimelines, DifferentLane, EventDetail, EventRow,
-    FollowedCluster, QuestionState, ReadReply, SceneView, ThrottledView, View, Violation,
-    WaitStatus,
+    EventDetail, EventRow, FollowedCluster, QuestionState, ReadReply, SceneView, ThrottledView,
+    View, Violation, WaitStatus,
 };

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, NodeId, Role};
+use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::check::Explanation;
 use glassraft_core::console::{ConsoleEntry, EntryId};
 use glassraft_core::narration::{Sentence, Situation};
@@ -13,19 +13,20 @@ use glassraft_core::promises::Promise;
 use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene, SceneSource};
 use glassraft_core::share::RunStart;
 use glassraft_core::trace::{
-    Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeComparison,
-    NodeState, RaftStep, Run, StepBy, StepKind, TimelineSpan,
+    Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
+    StepBy, StepKind,
 };
 use glassraft_core::world::{EventId, Setup};
 
 use crate::browser;
 use crate::model::{
     ClassReport, Day, Draft, Exercise, Inspection, Notice, PageView, PictureChoice, Progress,
-    Prompt, Question, Quiz, Speed, Tab, TableDraft, TableMode, TableTopic, Theme, UntilResult,
-    Voice,
+    Prompt, Question, Quiz, Speed, Tab, TableDraft, TableMode, TableTopic, Talk, Theme,
+    UntilResult, Voice,
 };
 
 use super::captions::Caption;
+use super::comparison::BranchFindings;
 use super::object_requests::ObjectRequest;
 use super::task_progress::TaskView;
 use super::timeline::TimelineWindow;
@@ -58,6 +59,8 @@ pub(crate) struct View {
     pub(crate) shows_code: bool,
     /// What the user has chosen to see of a test of programs.
     pub(crate) inspection: Option<Inspection>,
+    /// The lecture that is being given, and the slides around a lesson.
+    pub(crate) talk: Talk,
     /// Whether the speaker's window is open.
     pub(crate) has_speaker: bool,
     /// What is asked in place of the sentence above the stage.
@@ -402,115 +405,6 @@ pub(crate) enum WaitStatus {
         /// Whether time passes for it though the run is paused.
         advances_time: bool,
     },
-}
-
-/// The results of comparing and hashing branches.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct BranchFindings {
-    /// Trace hashes, each with its number of events.
-    pub(super) hashes: Vec<(BranchId, u64, String)>,
-    pub(crate) comparison: Option<Rc<BranchComparison>>,
-    /// The name of the deleted branch that can be restored.
-    pub(crate) deleted: Option<String>,
-}
-
-impl BranchFindings {
-    /// The trace hash of a branch with this many events.
-    pub(crate) fn hash(&self, branch: BranchId, events: u64) -> Option<&str> {
-        let mut hashes = self.hashes.iter();
-        let found = hashes.find(|(of, count, _)| (*of, *count) == (branch, events));
-        found.map(|(_, _, hash)| hash.as_str())
-    }
-}
-
-/// Two branches side by side.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct BranchComparison {
-    pub(crate) pair: [BranchId; 2],
-    /// The number of events at the start that are the same.
-    pub(crate) common_events: u64,
-    /// `None` if one branch is a part of the other.
-    pub(crate) difference: Option<BranchDivergence>,
-}
-
-/// The first difference of two branches.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct BranchDivergence {
-    /// The first different event, as lines of the trace.
-    pub(crate) lines: [String; 2],
-    pub(crate) sentences: [Sentence; 2],
-    /// The nodes at the ends of the branches.
-    pub(crate) at_end: Vec<NodeComparison>,
-    pub(crate) timelines: BranchTimelines,
-}
-
-/// The timelines of two branches from shortly before their first difference on.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct BranchTimelines {
-    pub(crate) from: Micros,
-    pub(crate) to: Micros,
-    pub(crate) lanes: Vec<DifferentLane>,
-    /// How long each branch was without a leader, in µs.
-    pub(crate) leaderless: [Micros; 2],
-}
-
-/// A node whose states differ in two branches.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct DifferentLane {
-    pub(crate) node: NodeId,
-    pub(crate) spans: [Vec<TimelineSpan>; 2],
-}
-
-impl BranchTimelines {
-    /// `at` is the time of the first difference.
-    pub(super) fn of(at: Micros, runs: [&Run; 2]) -> Self {
-        let to = runs[0].now().max(runs[1].now());
-        let from = at.saturating_sub((to - at) / 8);
-        let spans = |run: &Run, lane: usize| -> Vec<TimelineSpan> {
-            let spans: Vec<_> = run
-                .timeline()
-                .spans
-                .get(lane)
-                .into_iter()
-                .flatten()
-                .copied()
-                .collect();
-            let first = spans.partition_point(|span| span.since <= from);
-            spans[first.saturating_sub(1)..].to_vec()
-        };
-        let count = runs.map(|run| run.timeline().spans.len());
-        let nodes = (0_u8..).zip(0..count[0].max(count[1]));
-        let lanes = nodes.filter_map(|(number, lane)| {
-            let spans = runs.map(|run| spans(run, lane));
-            let node = NodeId::new(number + 1)?;
-            (spans[0] != spans[1]).then_some(DifferentLane { node, spans })
-        });
-        Self {
-            from,
-            to,
-            lanes: lanes.collect(),
-            leaderless: runs.map(|run| leaderless(run, at)),
-        }
-    }
-}
-
-/// How long a run was without a leader after a time.
-fn leaderless(run: &Run, after: Micros) -> Micros {
-    let lanes = &run.timeline().spans;
-    let starts = lanes.iter().flatten().map(|span| span.since);
-    let mut changes: Vec<Micros> = starts.filter(|since| *since > after).collect();
-    changes.extend([after, run.now()]);
-    changes.sort_unstable();
-    let leads_at = |time: Micros| {
-        lanes.iter().any(|lane| {
-            let count = lane.partition_point(|span| span.since <= time);
-            let span = count.checked_sub(1).and_then(|index| lane.get(index));
-            span.is_some_and(|span| span.state == NodeState::Up(Role::Leader))
-        })
-    };
-    let periods = changes.windows(2);
-    let empty = periods.filter(|period| !leads_at(period[0]));
-    empty.map(|period| period[1] - period[0]).sum()
 }
 
 /// An event in a list.

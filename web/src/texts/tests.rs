@@ -8,7 +8,8 @@ use std::{env, fs};
 
 use fluent_bundle::FluentValue;
 use glassraft_core::base::{MAX_NODES, Wording};
-use glassraft_core::scene::{Scene, Text};
+use glassraft_core::lecture::{Lecture, Part, built_in_lectures};
+use glassraft_core::scene::{Scene, Text, Translation};
 use glassraft_core::task::Task;
 use glassraft_languages::{ENGLISH, Language};
 use regex::Regex;
@@ -56,6 +57,27 @@ fn texts_of(item: Item) -> Vec<Text> {
     }
 }
 
+/// The path of each lesson, task and lecture, its English texts, and their translation into the current language.
+fn translated_files() -> Vec<(String, Vec<Text>, Translation)> {
+    let lectures = built_in_lectures().map(|lecture| {
+        let parsed = Lecture::parse(lecture.source).unwrap();
+        let texts = parsed.parts().iter().flat_map(Part::texts).collect();
+        (
+            lessons::lecture_path(lecture),
+            texts,
+            lessons::lecture_translation(Some(lecture)),
+        )
+    });
+    let file = |(item, texts): &(Item, Vec<Text>)| {
+        (
+            item.path_in_docs(),
+            texts.clone(),
+            lessons::translation(Some(*item)),
+        )
+    };
+    ITEMS.with(|items| items.iter().map(file).chain(lectures).collect())
+}
+
 /// The first group of each match.
 fn found(pattern: &Regex, text: &str) -> BTreeSet<String> {
     let all = pattern.captures_iter(text);
@@ -98,8 +120,7 @@ fn stale(language: &Language, of_core: &BTreeSet<String>) -> BTreeSet<String> {
             add(format!("{file}.ftl"), id);
         }
     }
-    for &(item, ref texts) in &*ITEMS.with(Rc::clone) {
-        let (translation, file) = (lessons::translation(Some(item)), item.path_in_docs());
+    for (file, texts, translation) in translated_files() {
         let lacking = texts.iter().filter(|it| !translation.has(it));
         lacking.for_each(|text| add(format!("{file}.po"), &text.to_string()));
     }
@@ -217,9 +238,8 @@ fn no_text_of_a_lesson_shows_its_marks() {
     for language in languages() {
         let tag = add_language(language);
         set_language(tag);
-        for &(item, ref texts) in &*ITEMS.with(Rc::clone) {
-            let translation = lessons::translation(Some(item));
-            for mut text in texts.iter().cloned() {
+        for (_, texts, translation) in translated_files() {
+            for mut text in texts {
                 translation.apply(&mut text);
                 assert!(!text.to_string().contains(['*', '`']), "{tag}: {text}");
             }

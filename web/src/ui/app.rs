@@ -37,6 +37,7 @@ use super::header::Header;
 use super::help::Help;
 use super::keys::{KeyAction, key_action};
 use super::language::InLanguage;
+use super::outline::Outline;
 use super::presenting::Presenting;
 use super::side_panel::Panel;
 
@@ -99,7 +100,9 @@ fn Page() -> Html {
             .class
             .as_ref()
             .is_some_and(|class| class.address.is_some());
-        is_open && view.side_by_side.is_none() && view.throttled.scene.is_some()
+        is_open
+            && view.side_by_side.is_none()
+            && (view.throttled.scene.is_some() || view.shows_slide())
     });
     let joining = use_view(|view| {
         let class = view.presented_class()?;
@@ -109,6 +112,12 @@ fn Page() -> Html {
     let change = use_view(View::shown_change);
     let table = use_view(View::edited_table);
     let is_practising = use_view(|view| view.open_exercise().is_some());
+    let has_lecture = use_view(|view| view.talk.plan.is_some());
+    let outline = has_lecture.then(|| html! {
+        <Dialog open={*dialog == Some(PageDialog::Outline)} on_close={on_close.clone()} title={texts::plan::outline()} test_id="outline-dialog">
+            <Outline on_done={on_close.clone()} />
+        </Dialog>
+    });
     let content = match page {
         _ if joining.is_some() => {
             html! { { for joining.map(|(address, class)| html! { <Join {class} {address} /> }) } }
@@ -171,7 +180,7 @@ fn Page() -> Html {
         <div class="app" data-testid="app" data-ready="true" data-seed={start.seed.to_string()}
             data-nodes={start.nodes.to_string()} data-density={density_class(if is_network { 1 } else { nodes })}
             data-scene={has_scene.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
-            <InLanguage>{ content }</InLanguage>
+            <InLanguage>{ content }{ outline }</InLanguage>
             <Speaker />
             if sends_to_phones { <ForPhones /> }
         </div>

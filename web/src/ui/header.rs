@@ -42,6 +42,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let has_scene = use_view(|view| {
         view.throttled.scene.is_some() && view.question().is_none() && !view.is_covered()
     });
+    let has_lecture = use_view(|view| view.talk.plan.is_some());
     let may_vote = use_view(|view| view.class.is_some());
     html! {
         <header class="head">
@@ -56,6 +57,9 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                     { words::systems::subtitle(system, nodes).text() }
                 }
             </p>
+            if has_lecture {
+                <button type="button" class="primary" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}>{ texts::plan::lecture() }<kbd>{ "0" }</kbd></button>
+            }
             if has_left_cluster {
                 <Button test_id="to-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
             }

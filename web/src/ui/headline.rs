@@ -9,6 +9,20 @@ use crate::words::{self, Phrase};
 /// A broken promise is the subject of the page for this long, in µs.
 pub(crate) const BROKEN_SHOWN_US: Micros = 1_000_000;
 
+/// The heading of the lesson's current step, which states its point, unless the user has left the lesson's script.
+pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
+    let scene = view.throttled.scene.as_ref().filter(|it| !it.left)?;
+    let heading = &scene.played.steps[scene.pauses[scene.current].step].heading;
+    // The sentence above a table or a generated question is part of the question.
+    let is_about_run = view.voted_table().is_none() && view.posed_question().is_none();
+    is_about_run.then(|| words::film::phrase(heading))
+}
+
+/// What stands above a question on which the class votes.
+pub(crate) fn above_vote(view: &View) -> Option<Phrase> {
+    step_heading(view).or_else(|| headline(view))
+}
+
 /// What has happened, and what follows from it.
 pub(crate) fn headline(view: &View) -> Option<Phrase> {
     if let Some((draft, revealed)) = view.voted_table() {

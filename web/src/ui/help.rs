@@ -65,7 +65,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 22] = [
+    let all: [(&[&'static str], &'static str); 23] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
@@ -79,6 +79,7 @@ fn keys() -> Html {
         (&["P"], texts::help::pause_leader()),
         (&["N", "Z"], texts::help::start_anew()),
         (&["S"], texts::help::speaker()),
+        (&["O", "0"], texts::plan::keys()),
         (&["+", "−"], texts::help::change_speed()),
         (&["1", "…", "9"], texts::help::crash_or_restart()),
         (&[keys::shift_enter()], texts::help::open_menu()),

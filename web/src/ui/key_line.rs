@@ -8,10 +8,11 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::Prompt;
-use crate::session::{SessionCommand, use_store, use_view};
+use crate::session::{SessionCommand, Store, Turn, View, use_store, use_view};
 use crate::texts::{self, keys, lecture, quick_actions};
 use crate::ui::actions::paused_node;
 use crate::ui::widgets::{key_button, key_hint, use_fit};
+use crate::words;
 
 /// How long the keys stay after the pointer has moved while the run plays, in ms.
 const KEYS_SHOWN_MS: u32 = 3_000;
@@ -62,6 +63,13 @@ pub(super) fn KeyLine() -> Html {
     });
     let (prompt, paused) = use_view(|view| (view.prompt.clone(), paused_node(&view.frame)));
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former);
+    let (turn, is_improvising) = use_view(|view| (view.turn_onwards(), view.is_improvising()));
+    let (hides_run, _) = use_view(|view| {
+        (
+            view.shows_slide() || view.asks_without_picture(),
+            view.talk.clone(),
+        )
+    });
     let is_asked = use_is_asked();
     let may_start = !browser::is_served_live();
     let close = key_button("Escape", keys::escape(), lecture::close());
@@ -77,19 +85,24 @@ pub(super) fn KeyLine() -> Html {
         },
         Some(Prompt::WhatIf) => html! { <><span>{ lecture::what_if_note() }</span>{ close }</> },
         Some(Prompt::Hand(_)) => close,
+        None if hides_run => slide_keys(&store, &store.view()),
         None if playing && !is_asked && !is_fresh && paused.is_none() => {
             return html! { <div class="key-line" /> };
         }
         None => {
             let (go_on, label) = match (has_scene, playing) {
-                (true, _) => (SessionCommand::NextPause, quick_actions::resume()),
+                (true, _) => (SessionCommand::NextPause, next_label(turn)),
                 (false, true) => (SessionCommand::TogglePlay, texts::playback::pause()),
                 (false, false) => (SessionCommand::TogglePlay, quick_actions::resume()),
             };
             let last = nodes.min(9).to_string();
             html! {
                 <>
-                    <button type="button" class="primary" onclick={store.on_click(go_on)}><kbd>{ quick_actions::space_key() }</kbd>{ label }</button>
+                    if is_improvising {
+                        <button type="button" class="primary" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}><kbd>{ "0" }</kbd>{ texts::plan::lecture() }</button>
+                    } else if turn != Some(Turn::Nowhere) {
+                        { space_button(&store, go_on, label) }
+                    }
                     { key_hint(&["←", "→"], if has_scene { quick_actions::step_keys() } else { quick_actions::step() }) }
                     { key_button(",", ",", texts::views::view_key()) }
                     { key_button("w", "W", quick_actions::write_key()) }
@@ -113,5 +126,34 @@ pub(super) fn KeyLine() -> Html {
     } else {
         "keys"
     };
-    html! { <div ref={line} class="key-line" data-testid={test_id}>{ content }</div> }
+    html! { <div ref={line} class={classes!("key-line", hides_run.then_some("on-slide"))} data-testid={test_id}>{ content }</div> }
+}
+
+fn next_label(turn: Option<Turn>) -> &'static str {
+    match turn {
+        Some(Turn::Lesson(_)) => texts::learn::next_lesson(),
+        _ => quick_actions::resume(),
+    }
+}
+
+fn space_button(store: &Store, command: SessionCommand, label: &'static str) -> Html {
+    html! { <button type="button" class="primary" data-testid="key-next" onclick={store.on_click(command)}><kbd>{ quick_actions::space_key() }</kbd>{ label }</button> }
+}
+
+/// The few keys that work while no run is in sight.
+fn slide_keys(store: &Store, view: &View) -> Html {
+    let (turn, plan) = (view.turn_onwards(), view.followed_plan());
+    let is_title = plan.is_some_and(|it| it.place.part == 0);
+    html! {
+        <>
+            if turn != Some(Turn::Nowhere) { { space_button(store, SessionCommand::NextPause, next_label(turn)) } }
+            if !is_title { { key_button("ArrowLeft", "←", texts::speaker::back()) } }
+            if view.is_improvising() { { key_button("0", "0", texts::plan::back()) } }
+            { key_button("s", "S", lecture::speaker_key()) }
+            if let Some(followed) = plan {
+                { key_button("o", "O", if is_title { texts::plan::outline_and_handout() } else { texts::plan::outline_key() }) }
+                <span class="lecture-place">{ words::plan::place(followed) }</span>
+            }
+        </>
+    }
 }

@@ -11,8 +11,8 @@ use web_sys::{Element, KeyboardEvent};
 use crate::browser;
 use crate::model::{Inspection, PageDialog, PageView, Prompt, WhatIf, next_picture};
 use crate::session::{
-    LearnCommand, LectureCommand, PracticeCommand, SceneView, SessionCommand, Store, TableCommand,
-    View, WaitStatus,
+    LearnCommand, LectureCommand, PlanCommand, PracticeCommand, SceneView, SessionCommand, Store,
+    TableCommand, View, WaitStatus,
 };
 
 use super::actions::{ask_for_value, cut_or_heal, pause_or_wake, try_what_if, write_value};
@@ -56,6 +56,10 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
             .is_some_and(|target| target.closest(selector).ok().flatten().is_some())
     };
     let key = event.key();
+    // Unlike `0`, this key also returns to a lecture from the console or a form.
+    if key == "F2" && !is_in("dialog") && store.view().is_improvising() {
+        return Some(KeyAction::Send(SessionCommand::Plan(PlanCommand::Return)));
+    }
     let plays = key == " " && is_in(PACE);
     if has_modifier || event.default_prevented() || (is_in(TYPING) && !plays) {
         return None;
@@ -225,9 +229,33 @@ fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
     }
 }
 
+/// The keys of an open lecture, which also work while the lecturer improvises.
+fn plan_key(key: &str, view: &View) -> Option<KeyAction> {
+    let is_presented = view.talk.plan.is_some() && view.page == PageView::Presenting;
+    match key {
+        "0" if view.is_improvising() => {
+            Some(KeyAction::Send(SessionCommand::Plan(PlanCommand::Return)))
+        }
+        "o" | "O" if is_presented => Some(KeyAction::OpenDialog(PageDialog::Outline)),
+        _ => None,
+    }
+}
+
+/// No key acts on a run that the class cannot see.
+fn slide_key(key: &str, view: &View) -> Option<SessionCommand> {
+    let asked = view.asks_without_picture() && !view.shows_slide();
+    let guess = asked.then(|| scene_key(key, view)).flatten();
+    guess.or_else(|| match key {
+        " " | "ArrowRight" | "PageDown" => Some(SessionCommand::NextPause),
+        "ArrowLeft" | "PageUp" => Some(SessionCommand::PreviousPause),
+        "n" | "N" | "z" | "Z" | "b" | "B" | "." | "Escape" => presenter_key(key, view),
+        _ => None,
+    })
+}
+
 fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     let view = store.view();
-    if let Some(action) = prompt_key(key, &view) {
+    if let Some(action) = prompt_key(key, &view).or_else(|| plan_key(key, &view)) {
         return Some(action);
     }
     if view.is_covered() {
@@ -240,6 +268,10 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     }
     if view.side_by_side.is_some() {
         let command = class_key(key, &view).or_else(|| side_by_side_key(key, &view));
+        return command.map(KeyAction::Send);
+    }
+    if (view.shows_slide() || view.asks_without_picture()) && key != "?" {
+        let command = class_key(key, &view).or_else(|| slide_key(key, &view));
         return command.map(KeyAction::Send);
     }
     if view.report().is_some() {

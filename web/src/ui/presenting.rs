@@ -12,6 +12,7 @@ use crate::ui::lecture::Prompted;
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
 use crate::ui::scenes::SceneQuestion;
+use crate::ui::slide::Slide;
 use crate::ui::stage::{Stage, StageKind};
 use crate::ui::widgets::{key_button, use_lost_focus};
 
@@ -22,10 +23,18 @@ pub(crate) fn Presenting() -> Html {
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
     let class = use_view(|view| view.class.clone()).filter(|class| class.address.is_some());
     let is_prompted = use_view(|view| view.prompt.is_some());
+    let (shows_slide, is_alone) =
+        use_view(|view| (view.shows_slide(), view.asks_without_picture()));
+    let part = use_view(|view| {
+        view.followed_plan()
+            .map(|plan| (plan.place.part + 1).to_string())
+    });
+    let waiting = scene.as_ref().filter(|it| it.arrived && !it.left);
+    let pause = waiting.map(|it| (it.current + 1).to_string());
     let vote = scene
         .clone()
         .zip(class)
-        .filter(|(scene, class)| is_voting(scene, class) && !is_prompted)
+        .filter(|(scene, class)| is_voting(scene, class) && !is_prompted && !shows_slide)
         .map(|(scene, class)| html! { <Vote {scene} {class} /> });
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former) && !is_prompted;
     let on_sentence = {
@@ -37,6 +46,12 @@ pub(crate) fn Presenting() -> Html {
     let main = use_lost_focus();
     let is_voting_now = vote.is_some();
     let content = vote.unwrap_or_else(|| {
+        if shows_slide {
+            return html! { <><Slide /><KeyLine /></> };
+        }
+        if let Some(asked) = scene.clone().filter(|_| is_alone) {
+            return html! { <><SceneQuestion scene={asked} /><KeyLine /></> };
+        }
         html! {
             <>
                 <Stage kind={StageKind::Projected} {on_sentence}>
@@ -51,7 +66,8 @@ pub(crate) fn Presenting() -> Html {
         }
     });
     html! {
-        <main class={classes!("presenting", is_voting_now.then_some("voting"))} ref={main}>
+        <main class={classes!("presenting", is_voting_now.then_some("voting"), is_alone.then_some("question-alone"))} ref={main}
+            data-part={part} data-pause={pause}>
             <h1 class="unseen">{ texts::header::name() }</h1>
             { content }
             <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}

@@ -21,6 +21,7 @@ pub(crate) mod menu;
 mod notice;
 pub(crate) mod panel;
 pub(crate) mod paper;
+pub(crate) mod plan;
 pub(crate) mod playback;
 pub(crate) mod practice;
 mod program;

@@ -66,6 +66,13 @@ fn failure(error: &CommandError) -> Phrase {
                 reason = &error.reason
             );
         }
+        CommandError::Lecture(error) => {
+            return phrase!(
+                texts::plan::BadLecture,
+                line = error.line,
+                reason = &error.reason
+            );
+        }
         CommandError::Task(error) => {
             return phrase!(
                 texts::notice::BadTask,

@@ -125,7 +125,7 @@
     element.written = text;
     element.textContent = "";
     (spans || []).forEach(function (span) {
-      var tag = { code: "code", strong: "b", node: "b", rule: "span", broken: "s", values: "code" }[span[1]];
+      var tag = { code: "code", strong: "b", node: "b", heading: "b", line: "span", rule: "span", broken: "s", values: "code" }[span[1]];
       var part = tag ? document.createElement(tag) : document.createTextNode(span[0]);
       if (tag) { part.textContent = span[0]; part.className = span[1]; }
       element.appendChild(part);

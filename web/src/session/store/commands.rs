@@ -32,6 +32,33 @@ impl Store {
         self.open_scene(source.clone(), SceneOpening::Start, view)
     }
 
+    /// Lets a vote, a quiz or a lecture take *Next* before the lesson does. Returns whether one has.
+    fn lead_onwards(&self, view: &mut View) -> Result<bool, CommandError> {
+        if self.close_vote(view) {
+            return Ok(true);
+        }
+        if quiz_waits(view) {
+            self.continue_quiz(view)?;
+        } else if let Some(turn) = view.turn_onwards() {
+            self.turn_onwards(turn, view)?;
+        } else {
+            return Ok(false);
+        }
+        Ok(true)
+    }
+
+    /// The same for *Back*.
+    fn lead_backwards(&self, view: &mut View) -> Result<bool, CommandError> {
+        if view.question().is_some() {
+            self.0.session.borrow_mut().return_to_question()?;
+        } else if let Some(turn) = view.turn_backwards() {
+            self.turn_backwards(turn, view)?;
+        } else {
+            return Ok(false);
+        }
+        Ok(true)
+    }
+
     fn execute(&self, command: SessionCommand, view: &mut View) -> Result<(), CommandError> {
         let session = || self.0.session.borrow_mut();
         session().finish_glide()?;
@@ -42,13 +69,9 @@ impl Store {
             view.playing = false;
         }
         match command {
-            SessionCommand::TogglePlay | SessionCommand::NextPause if self.close_vote(view) => {}
-            SessionCommand::TogglePlay | SessionCommand::NextPause if quiz_waits(view) => {
-                self.continue_quiz(view)?;
-            }
-            SessionCommand::PreviousPause if view.question().is_some() => {
-                session().return_to_question()?;
-            }
+            SessionCommand::TogglePlay | SessionCommand::NextPause
+                if self.lead_onwards(view)? => {}
+            SessionCommand::PreviousPause if self.lead_backwards(view)? => {}
             SessionCommand::TogglePlay => toggle_play(&mut session(), view)?,
             SessionCommand::SetSpeed(speed) => view.speed = speed,
             SessionCommand::Step => session().step(view.step_by())?,
@@ -89,6 +112,7 @@ impl Store {
             SessionCommand::Practice(practice) => self.practise(practice, view)?,
             SessionCommand::Table(table) => self.table(table, view)?,
             SessionCommand::Change(change) => self.change(change, view)?,
+            SessionCommand::Plan(plan) => self.plan(plan, view)?,
             SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
             SessionCommand::Lecture(lecture) => self.lecture(lecture, view),
 

@@ -5,7 +5,8 @@ use std::rc::{Rc, Weak};
 use glassraft_core::trace::{Branch, BranchId};
 use yew::prelude::*;
 
-use crate::session::view::{BranchFindings, View};
+use crate::session::comparison::BranchFindings;
+use crate::session::view::View;
 
 use super::{Inner, Listener, Store};
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::base::Behaviour;
+use glassraft_core::lecture::LectureSource;
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{self, LinkError, RunStart, TableStart, link};
 use glassraft_core::task::TaskSource;
@@ -37,6 +38,7 @@ pub(super) fn initial_session(
     let (fragment, page) = PageView::split(&address);
     let side_by_side = side_by_side(fragment);
     let is_covered = TableStart::text_in(fragment).is_some()
+        || LectureSource::from_fragment(fragment).is_some()
         || PracticeLink::read(fragment).is_some()
         || Mistake::from_fragment(fragment).is_some();
     let fragment = if side_by_side.is_some() || served_file().is_some() || is_covered {

@@ -14,6 +14,7 @@ mod learning;
 mod lecture;
 mod live;
 mod opening;
+mod plan;
 mod practice;
 mod progress;
 mod saving;
@@ -38,7 +39,7 @@ use gloo::render::AnimationFrame;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
-use crate::model::{Day, PageView, PictureChoice, Speed, Tab, TableMode, Theme, Voice};
+use crate::model::{Day, PageView, PictureChoice, Speed, Tab, TableMode, Talk, Theme, Voice};
 use crate::storage::{Autosave, SessionStorage, StartupState, stored_progress};
 use crate::texts;
 
@@ -103,7 +104,9 @@ impl Store {
     /// Restores the session of the startup state, or else opens the run of the address.
     pub(crate) fn open(startup: StartupState) -> Self {
         let initial = initial_session(startup.session, startup.notice);
-        Self::with_session(initial, startup.storage)
+        let store = Self::with_session(initial, startup.storage);
+        store.resume_plan();
+        store
     }
 
     fn with_session(initial: InitialSession, storage: SessionStorage) -> Self {
@@ -208,6 +211,8 @@ impl Store {
             }
             update(&mut view, &mut session, renew_throttled);
             if renew_throttled {
+                view.follow_talk();
+                self.remember_plan(&view);
                 self.update_address(&session, &view);
                 view.reduced_motion = browser::prefers_reduced_motion();
                 self.0.throttled_at_ms.set(browser::now_ms());
@@ -295,6 +300,7 @@ fn first_view(session: &Session) -> View {
         class: None,
         shows_code: false,
         inspection: None,
+        talk: Talk::default(),
         has_speaker: false,
         prompt: None,
         written: Rc::default(),

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_core::lecture::{LectureSource, is_lecture};
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::backup::Backup;
 use glassraft_core::share::{Position, RunStart, link, read_session, wrapped_json};
@@ -14,7 +15,7 @@ use crate::browser;
 use crate::model::{
     CommandError, FileError, Inspection, Notice, PageView, SessionToOpen, Tab, TableMode,
 };
-use crate::session::command::SessionCommand;
+use crate::session::command::{PlanCommand, SessionCommand};
 use crate::session::state::Session;
 use crate::session::view::View;
 use crate::session::work::SceneOpening;
@@ -94,6 +95,13 @@ impl Store {
         }
         let address = browser::fragment();
         let (fragment, page) = PageView::split(&address);
+        if let Some(opened) = self.open_linked_plan(fragment, view) {
+            view.picture_choice.choose(browser::picture_in_address());
+            view.notice = opened
+                .err()
+                .map(|error| Rc::new(Notice::CommandFailed(error)));
+            return;
+        }
         view.side_by_side = side_by_side(fragment);
         if view.side_by_side.is_some()
             || self.open_table_in_address(view)
@@ -161,6 +169,10 @@ impl Store {
     }
 
     pub(super) fn open_text(&self, text: &str, view: &mut View) -> Result<(), CommandError> {
+        if is_lecture(text) {
+            let source = LectureSource::Text(text.to_owned());
+            return self.plan(PlanCommand::Open(Rc::new(source)), view);
+        }
         if is_task(text) {
             return self.open_task(TaskSource::Text(text.to_owned()), view);
         }
@@ -169,6 +181,9 @@ impl Store {
             return self.open_scene(source, SceneOpening::Start, view);
         }
         if let Some(fragment) = lesson_link(text) {
+            if let Some(opened) = self.open_linked_plan(&fragment, view) {
+                return opened;
+            }
             match open_fragment(&fragment, default_start()) {
                 Ok(opened) => self.show_opened(opened, &fragment, view),
                 Err(error) => view.notice = Some(Rc::new(error.ignored())),
@@ -216,6 +231,7 @@ impl Store {
         *self.0.linked.borrow_mut() = None;
         view.end_quiz();
         view.runs += 1;
+        (view.talk.shows_takeaway, view.talk.earlier) = (false, Vec::new());
         view.side_by_side = None;
         view.table_mode = TableMode::Closed;
         view.exercise = None;
@@ -236,12 +252,13 @@ fn is_scene(text: &str) -> bool {
     text.starts_with("---") || text.lines().any(is_markdown) && wrapped_json(text).is_none()
 }
 
-/// The fragment of the link in a file, if it is one to a task or a scene.
+/// The fragment of the link in a file, if it is one to a task, a scene or a lecture.
 fn lesson_link(text: &str) -> Option<String> {
     let address = Some(text.trim()).filter(|line| !line.contains('{'))?;
     let whole = link::fragment_of(address);
     let fragment = link::without_view(&whole);
-    is_guided(fragment).then(|| fragment.to_owned())
+    let is_lecture = LectureSource::from_fragment(fragment).is_some();
+    (is_lecture || is_guided(fragment)).then(|| fragment.to_owned())
 }
 
 /// Whether a fragment names a task or a scene.

@@ -30,6 +30,10 @@ impl Store {
     /// Writes what is shown to the address: the run, or the scene. While it is paused, the link
     /// holds the moment.
     pub(super) fn update_address(&self, session: &Session, view: &View) {
+        if let Some(plan) = view.followed_plan() {
+            let place = plan.place.add_to(&plan.fragment);
+            return self.0.address_bar.set(view.address_of(&place, view.page));
+        }
         if let Some(cover) =
             cover_fragment(view).filter(|_| session.remote.is_none() && view.side_by_side.is_none())
         {
@@ -119,8 +123,9 @@ impl Store {
     pub(crate) fn to_saved(&self, name: &str) -> (SessionSummary, share::Session) {
         let session = self.0.session.borrow().to_saved(name.to_owned());
         let view = self.view();
-        // Systems side by side, a table of logs and a practice question have an address of their own.
-        let is_covered = view.side_by_side.is_some() || view.is_covered();
+        // Systems side by side, a table of logs, a practice question and a lecture have an address of their own.
+        let is_covered =
+            view.side_by_side.is_some() || view.is_covered() || view.followed_plan().is_some();
         let run = is_covered
             .then(|| self.moment_fragment(&self.0.session.borrow()))
             .flatten();

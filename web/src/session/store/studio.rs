@@ -10,8 +10,9 @@ use crate::browser;
 use crate::model::{CommandError, PageView};
 use crate::session::film::{self, AHEAD_US, Film, Shot};
 use crate::session::state::Session;
-use crate::session::view::SceneView;
+use crate::session::view::{SceneView, View};
 use crate::session::work::SceneOpening;
+use crate::words::plan::Staging;
 
 use super::{Store, update};
 
@@ -52,13 +53,34 @@ impl Studio {
                 return Ok(None);
             }
             films.extend(film::of_lesson(&mut scene));
-            lesson = Some(projected(scene, page, page.view().picture_choice.chosen()));
+            let original = page.view();
+            let store = projected(scene, page, original.picture_choice.chosen());
+            // While the lesson asks about a table or a generated question, that is drawn in place of the run.
+            store.adjust(|view| {
+                (view.table, view.table_mode) = (original.table.clone(), original.table_mode);
+                view.exercise = original.exercise.clone();
+            });
+            lesson = Some(store);
         }
         Ok(Some(Self {
             films: films.into_iter().map(Rc::new).collect(),
             run: projected(copy, page, Some(page.view().picture)),
             lesson,
         }))
+    }
+
+    /// The film of a part of a lecture.
+    pub(crate) fn of_part(page: &Store, staging: Staging) -> Result<Self, CommandError> {
+        let mut scene = Session::open_scene(staging.lesson, SceneOpening::Start)?;
+        scene.finish_opening()?;
+        let films = Vec::from_iter(film::of_lesson(&mut scene).map(Rc::new));
+        let store = projected(scene, page, None);
+        store.adjust(|view| (view.table, view.table_mode) = (staging.table, staging.table_mode));
+        Ok(Self {
+            films,
+            run: store.clone(),
+            lesson: Some(store),
+        })
     }
 
     /// The scene of the lesson.
@@ -117,9 +139,16 @@ async fn finish(session: &mut Session, is_wanted: &Cell<bool>) -> Result<bool, C
 /// that of its lesson.
 fn projected(session: Session, page: &Store, picture: Option<Picture>) -> Store {
     let store = Store::detached(session);
-    let mut view = (*store.view()).clone();
-    (view.page, view.voice) = (PageView::Presenting, page.view().voice);
-    view.picture_choice.choose(picture);
-    *store.0.view.borrow_mut() = Rc::new(view);
+    store.adjust(|view| {
+        (view.page, view.voice) = (PageView::Presenting, page.view().voice);
+        view.picture_choice.choose(picture);
+    });
     store
+}
+
+impl Store {
+    /// Changes the view of a store that no component shows yet.
+    pub(super) fn adjust(&self, change: impl FnOnce(&mut View)) {
+        change(Rc::make_mut(&mut self.0.view.borrow_mut()));
+    }
 }

@@ -8,9 +8,11 @@ use crate::browser::{self, Size};
 use crate::model::{Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces};
 use crate::session::{SceneView, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase, Piece, phrase};
-use crate::ui::headline::headline;
+use crate::ui::headline::{headline, step_heading};
 use crate::ui::rules::DecidingRule;
+use crate::ui::slide::SlideTexts;
 use crate::ui::stage::{BarePicture, StageKind};
+use crate::words;
 
 use super::languages::{languages, send};
 
@@ -35,12 +37,26 @@ pub(crate) fn ForPhones() -> Html {
         let scene = view.throttled.scene.clone();
         let moment = (view.runs, view.throttled.frame.events, view.picture);
         let look = (view.theme, languages(view));
-        (scene, moment, look, headline(view), view.playing)
+        (
+            scene,
+            moment,
+            look,
+            view.talk.clone(),
+            headline(view),
+            view.playing,
+        )
     });
     let place = use_node_ref();
     let drawn_in = place.clone();
     use_effect_with(shown, move |(.., is_playing)| {
-        let make = async move |from: &Store| screen(from, picture(from, &drawn_in).await?);
+        let make = async move |from: &Store| {
+            let view = from.view();
+            match SlideTexts::shown(&view) {
+                Some(slide) => Some(slide_screen(&view, &slide)),
+                None if view.asks_without_picture() => screen(from, String::new()),
+                None => screen(from, picture(from, &drawn_in).await?),
+            }
+        };
         let sending = (!is_playing).then(|| send(store, SETTLED_MS, make));
         move || drop(sending)
     });
@@ -74,15 +90,10 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
         .map(|question| PhoneResult {
             right: vec![question.right],
             reason: question.reveal.text.first().map(pieces).unwrap_or_default(),
-            run: store.run_so_far(),
+            run: store.run_so_far().filter(|_| !view.asks_without_picture()),
         });
-    // The votes are kept by this name, and all practice questions of a kind have the same title.
-    let name = match &view.exercise {
-        Some(exercise) => exercise.question.id().to_string(),
-        None => item.map_or(&*title, |item| item.name()).to_owned(),
-    };
     Some(PhoneScreen {
-        scene: name,
+        scene: name_for_votes(&view),
         texts: PhoneTexts {
             title,
             step: phrase!(
@@ -92,7 +103,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
             )
             .text(),
             dark: view.is_dark(),
-            sentence: sentence(&view),
+            sentence: sentence(&view, &step.heading, scene.waits_for_answer()),
             question: question
                 .map(|question| pieces(&question.text))
                 .unwrap_or_default(),
@@ -107,10 +118,52 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
     })
 }
 
-/// The sentence about the shown moment, followed by the rule that has decided it.
-fn sentence(view: &View) -> Pieces {
-    let told = headline(view);
-    let mut pieces = told.as_ref().map(pieces_of_phrase).unwrap_or_default();
+/// The name under which the votes are kept. Generated lessons often share a title, so that is the last resort.
+fn name_for_votes(view: &View) -> String {
+    let plan = view.talk.plan.as_ref().filter(|it| it.run.is_some());
+    match (plan, &view.exercise, &view.throttled.scene) {
+        (Some(plan), ..) => format!("{} {}", plan.place.part, plan.lecture.title()),
+        (_, Some(exercise), _) => exercise.question.id().to_string(),
+        (.., Some(scene)) => scene
+            .lesson
+            .map_or_else(|| scene.played.title.original(), |it| it.name.to_owned()),
+        _ => String::new(),
+    }
+}
+
+fn slide_screen(view: &View, slide: &SlideTexts) -> PhoneScreen {
+    let mut sentence = vec![(slide.title.text(), "heading")];
+    sentence.extend(slide.lines.iter().map(|(marker, text)| match marker {
+        Some(sign) => (format!("{sign} {text}"), "line"),
+        None => (text.to_string(), "line"),
+    }));
+    let plan = view.followed_plan();
+    let title = plan.map(|it| words::plan::title(&words::plan::part(it, 0)).text());
+    PhoneScreen {
+        scene: name_for_votes(view),
+        texts: PhoneTexts {
+            title: title.unwrap_or_default(),
+            dark: view.is_dark(),
+            sentence,
+            ..PhoneTexts::default()
+        },
+        picture: String::new(),
+        question: None,
+        result: None,
+        translations: Vec::new(),
+    }
+}
+
+/// The step's heading, the sentence about the shown moment, and the rule that has decided it. While a question is open,
+/// the heading is enough, and the answers need the room.
+fn sentence(view: &View, heading: &Text, is_asking: bool) -> Pieces {
+    if view.asks_without_picture() {
+        return Vec::new();
+    }
+    let mut pieces = Vec::from_iter(step_heading(view).map(|_| (heading.to_string(), "heading")));
+    if pieces.is_empty() || !is_asking {
+        pieces.extend(headline(view).iter().flat_map(pieces_of_phrase));
+    }
     if let Some(rule) = DecidingRule::of(view) {
         let kind = if rule.is_broken { "broken" } else { "rule" };
         pieces.extend([(rule.text().to_owned(), kind), (rule.values, "values")]);

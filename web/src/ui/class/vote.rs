@@ -10,7 +10,7 @@ use crate::browser::{self, use_size};
 use crate::model::{ClassReport, VotePhase};
 use crate::session::{SceneView, SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::headline::headline;
+use crate::ui::headline::above_vote;
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
 use crate::ui::scenes::{letter, text_html};
@@ -43,7 +43,7 @@ pub(crate) struct VoteProps {
 pub(crate) fn Vote(props: &VoteProps) -> Html {
     let VoteProps { scene, class } = props;
     let on_next = use_store().on_click(SessionCommand::NextPause);
-    let phrase = use_view(headline);
+    let phrase = use_view(above_vote);
     let pause = scene.pauses[scene.current];
     let name = scene.question_name().unwrap_or_default();
     let phase = class.phase_of(&name).unwrap_or(VotePhase::Done);

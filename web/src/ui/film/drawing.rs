@@ -50,6 +50,23 @@ pub(super) struct Drawing {
 }
 
 impl Drawing {
+    fn begin(order: &Order) -> Rc<Self> {
+        Rc::new(Self {
+            total: order.shots().count(),
+            pictures: RefCell::default(),
+            result: RefCell::default(),
+            is_cancelled: Cell::default(),
+            started_ms: browser::now_ms(),
+        })
+    }
+
+    /// Draws all pictures of an order.
+    pub(super) async fn finished(order: &Order) -> Result<Rc<Self>, String> {
+        let drawing = Self::begin(order);
+        let result = draw(order, &Rc::downgrade(&drawing), || {}).await;
+        result.map(|_| drawing).map_err(|Failure(why)| why)
+    }
+
     /// The picture with this index in the film.
     pub(super) fn picture(&self, index: usize) -> Option<Rc<Picture>> {
         let pictures = self.pictures.borrow();
@@ -70,13 +87,7 @@ impl Drawing {
 pub(super) fn use_drawing(order: Order, attempt: u32) -> Rc<Drawing> {
     let update = use_force_update();
     use_memo((order, attempt), |(order, _)| {
-        let drawing = Rc::new(Drawing {
-            total: order.shots().count(),
-            pictures: RefCell::default(),
-            result: RefCell::default(),
-            is_cancelled: Cell::default(),
-            started_ms: browser::now_ms(),
-        });
+        let drawing = Drawing::begin(order);
         let (ordered, progress) = (order.clone(), Rc::downgrade(&drawing));
         spawn_local(async move {
             let result = draw(&ordered, &progress, || update.force_update()).await;

@@ -1,6 +1,7 @@
 //! The tab *Learn*: the path through lessons and tasks, and quizzes.
 
 mod cover;
+mod lectures;
 mod next;
 mod own;
 mod path;

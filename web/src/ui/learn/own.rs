@@ -1,4 +1,4 @@
-//! Lessons and tasks of the user: opening a file, examples to start from, their formats, and checking homework.
+//! Lessons, tasks and lectures of the user: opening a file, examples to start from, their formats, and checking homework.
 
 use yew::prelude::*;
 
@@ -25,6 +25,12 @@ const TASK: Kind = Kind {
     file_name: "task.md",
     example: include_str!("../../../../docs/tasks/two-crashes.md"),
     format: include_str!("../../../../docs/tasks/README.md"),
+};
+
+const LECTURE: Kind = Kind {
+    file_name: "lecture.md",
+    example: include_str!("../../../../docs/lectures/raft-in-45-minutes.md"),
+    format: include_str!("../../../../docs/lectures/README.md"),
 };
 
 #[component]
@@ -58,6 +64,8 @@ pub(super) fn Own() -> Html {
             <div class="lab-buttons">{ buttons(&LESSON, ["example-scene", "scene-format"]) }</div>
             <h3>{ texts::learn::own_tasks() }</h3>
             <div class="lab-buttons">{ buttons(&TASK, ["example-task", "task-format"]) }</div>
+            <h3>{ texts::plan::lectures() }</h3>
+            <div class="lab-buttons">{ buttons(&LECTURE, ["example-lecture", "lecture-format"]) }</div>
             <Dialog open={format.is_some()} on_close={show_format.reform(|()| None)} title={texts::learn::format()} test_id="format-dialog">
                 <pre class="format" tabindex="0">{ *format }</pre>
             </Dialog>

@@ -13,6 +13,7 @@ use crate::session::{
 use crate::texts::{self, phrase};
 use crate::words;
 
+use super::lectures::Lectures;
 use super::next::detail;
 use super::own::Own;
 
@@ -20,6 +21,7 @@ use super::own::Own;
 #[derive(Clone, Copy, PartialEq)]
 enum Section {
     Topic(Topic),
+    Lectures,
     Own,
 }
 
@@ -64,6 +66,7 @@ pub(super) fn Topics() -> Html {
         Some(Section::Topic(topic @ Topic::Rules)) => Some(
             html! { <><p>{ texts::learn::rules_note() }</p>{ items(&store, &progress, topic) }</> },
         ),
+        Some(Section::Lectures) => Some(html! { <Lectures /> }),
         Some(Section::Own) => Some(html! { <Own /> }),
         Some(Section::Topic(_)) | None => None,
     };
@@ -72,6 +75,7 @@ pub(super) fn Topics() -> Html {
             <ul class="topics">{ for Topic::PATH.map(on_path).into_iter().chain([practice(&store, &progress)]) }</ul>
             <div class={classes!("beside-path", below.is_some().then_some("open"))}>
                 <div class="links">
+                    { button(Section::Lectures, "lectures", texts::plan::lectures().into()) }
                     { for Topic::ASIDE.map(aside) }
                     { button(Section::Own, "own", texts::learn::own().into()) }
                 </div>

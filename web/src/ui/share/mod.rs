@@ -9,9 +9,9 @@ pub(crate) use pictures::save_as_svg;
 use yew::prelude::*;
 
 use crate::session::use_view;
-use crate::texts::{film, handout, share};
+use crate::texts::{film, handout, plan, share};
 use crate::ui::branches::Hash;
-use crate::ui::film::{FilmMaker, Handout};
+use crate::ui::film::{FilmMaker, Handout, LectureHandout};
 
 use files::{Exports, Files};
 use links::Links;
@@ -24,6 +24,8 @@ enum Part {
     Picture,
     Film,
     Handout,
+    /// The handout of the open lecture.
+    Lecture,
     File,
     /// What other programs need.
     More,
@@ -37,13 +39,17 @@ pub(crate) fn Share() -> Html {
         (Part::Picture, "picture", share::pictures()),
         (Part::Film, "film", film::name()),
         (Part::Handout, "handout", handout::name()),
+        (Part::Lecture, "lecture", plan::lecture()),
         (Part::File, "file", share::files()),
         (Part::More, "more", share::more()),
     ];
     // The other parts are about the run, which waits out of sight during practice.
     let is_practising = use_view(|view| view.open_exercise().is_some());
+    let lecture = use_view(|view| view.talk.plan.clone());
+    let has_lecture = lecture.is_some();
     let offered = parts
         .into_iter()
+        .filter(|(part, ..)| has_lecture || *part != Part::Lecture)
         .filter(|(part, ..)| !is_practising || matches!(part, Part::Link | Part::Picture));
     let buttons = offered.map(|(part, id, label)| {
         let set = shown.setter();
@@ -57,6 +63,7 @@ pub(crate) fn Share() -> Html {
         Part::Picture => html! { <Pictures /> },
         Part::Film => html! { <FilmMaker /> },
         Part::Handout => html! { <Handout /> },
+        Part::Lecture => html! { { for lecture.map(|plan| html! { <LectureHandout {plan} /> }) } },
         Part::File => html! { <Files /> },
         Part::More => html! { <><Exports /><Hash /></> },
     };

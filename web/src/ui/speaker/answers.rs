@@ -115,9 +115,14 @@ impl Next {
         }
     }
 
-    pub(super) fn html(next: Option<Self>) -> Html {
+    pub(super) fn html(next: Option<Self>, is_lecture: bool) -> Html {
         let Some(Self { label, note }) = next else {
-            return html! { <footer class="next"><p data-testid="speaker-end">{ speaker::has_ended() }</p></footer> };
+            let end = if is_lecture {
+                texts::plan::has_ended()
+            } else {
+                speaker::has_ended()
+            };
+            return html! { <footer class="next"><p data-testid="speaker-end">{ end }</p></footer> };
         };
         html! {
             <footer class="next">

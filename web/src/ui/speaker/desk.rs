@@ -7,13 +7,15 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::browser::{self, Mirror};
-use crate::model::PageView;
+use crate::model::{PageView, Punctuality};
 use crate::session::use_view;
-use crate::texts::{keys, lecture, quick_actions, speaker};
+use crate::texts::{self, keys, lecture, quick_actions, speaker};
 use crate::ui::lecture::Prompted;
 use crate::ui::widgets::{PtrEq, key_button, key_hint};
+use crate::words;
 
 use super::notes::{FreeNotes, SceneNotes};
+use super::plan::SlideNotes;
 use super::systems::SystemsNotes;
 
 /// What the button of the clock stands for. No key does.
@@ -51,7 +53,12 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
             .is_some_and(|class| class.address.is_some());
         (is_open, view.page == PageView::Presenting)
     });
-    let all_keys = shows_all_keys || scene.is_none() && systems.is_none();
+    let (shows_slide, is_alone) =
+        use_view(|view| (view.shows_slide(), view.asks_without_picture()));
+    let (has_lecture, is_improvising) =
+        use_view(|view| (view.talk.plan.is_some(), view.is_improvising()));
+    let all_keys =
+        (shows_all_keys || scene.is_none() && systems.is_none()) && !shows_slide && !is_alone;
     let has_stage = is_presenting && systems.is_none();
     let asks = scene.as_ref().is_some_and(|open| {
         let pause = open.pauses[open.current];
@@ -62,6 +69,7 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
             let key = Rc::as_ptr(&source.0) as usize;
             html! { <><SystemsNotes {key} {source} {is_covered} /></> }
         }
+        _ if shows_slide => html! { <SlideNotes /> },
         (None, Some(scene)) => html! { <SceneNotes {scene} {is_covered} /> },
         (None, None) => html! { <FreeNotes /> },
     };
@@ -76,6 +84,8 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
             <Prompted />
             <nav class="desk-keys" aria-label={speaker::keys()}>
                 { key_button("ArrowLeft", "←", speaker::back()) }
+                if is_improvising { { key_button("0", "0", texts::plan::lecture()) } }
+                if has_lecture && is_presenting { { key_button("o", "O", texts::plan::outline_key()) } }
                 if has_class { { key_button("v", "V", speaker::ask_anew()) }{ key_button("q", "Q", speaker::phone_code()) } }
                 if has_stage && all_keys { { lecture_keys(asks && !has_class) } }
                 if has_stage { { key_button(".", ".", speaker::dark()) } }
@@ -130,10 +140,17 @@ fn Clock(props: &ClockProps) -> Html {
         move || drop(timer)
     });
     let now = browser::epoch_ms();
-    let seconds = now.saturating_sub(props.started_ms.unwrap_or(now)) / 1_000;
+    let plan = use_view(|view| view.talk.plan.clone());
+    let started_ms = plan.as_ref().map_or(props.started_ms, |it| it.started_ms);
+    let seconds = now.saturating_sub(started_ms.unwrap_or(now)) / 1_000;
+    let punctuality = plan.as_ref().map(|it| it.punctuality(seconds));
+    let total = plan.map(|it| texts::plan::of_minutes(u64::from(it.lecture.minutes())).text());
     html! {
         <button type="button" class="clock" data-testid="speaker-clock" data-key-of={CLOCK} title={speaker::restart_clock()}>
-            <b>{ format!("{}:{:02}", seconds / 60, seconds % 60) }</b>{ " " }{ speaker::since_start() }
+            if let Some(state) = punctuality {
+                <span class={classes!("punctuality", matches!(state, Punctuality::Behind(_)).then_some("behind"))} data-testid="punctuality">{ words::plan::punctuality(state) }</span>
+            }
+            <b>{ format!("{}:{:02}", seconds / 60, seconds % 60) }</b>{ " " }{ total.unwrap_or_else(|| speaker::since_start().to_owned()) }
         </button>
     }
 }

@@ -5,6 +5,7 @@
 mod answers;
 mod desk;
 mod notes;
+mod plan;
 mod systems;
 mod window;
 

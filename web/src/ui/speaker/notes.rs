@@ -3,7 +3,7 @@
 use glassraft_core::scene::PlayedQuestion;
 use yew::prelude::*;
 
-use crate::session::{SceneView, use_view};
+use crate::session::{SceneView, use_store, use_view};
 use crate::texts::{self, speaker};
 use crate::ui::headline::headline;
 use crate::ui::rules::{RulesPanel, has_rule_line};
@@ -11,6 +11,7 @@ use crate::ui::scenes::{paragraphs, remember_html, text_html};
 use crate::ui::widgets::phrase_html;
 
 use super::answers::{Answer, Next, question};
+use super::plan::{ComingParts, OwnNotes, next_turn};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct SceneNotesProps {
@@ -22,7 +23,9 @@ pub(super) struct SceneNotesProps {
 pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
     let SceneNotesProps { scene, is_covered } = props;
     let (report, shows_code) = use_view(|view| (view.presented_class(), view.shows_code));
-    let has_rules = use_view(has_rule_line);
+    let has_rules = use_view(|view| has_rule_line(view) && !view.asks_without_picture());
+    let (is_lecture, _) = use_view(|view| (view.followed_plan().is_some(), view.page));
+    let store = use_store();
     let pause = scene.pauses[scene.current];
     let steps = &scene.played.steps;
     let step = &steps[pause.step];
@@ -36,7 +39,7 @@ pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
         Some(match (scene.left, scene.arrived) {
             (true, _) => Next::new(texts::scenes::return_to_step(pause.step + 1)),
             (_, false) => Next::new(texts::scenes::skip()),
-            _ if is_last => return None,
+            _ if is_last => return next_turn(&store.view()),
             _ if scene.waits_for_answer() => Next::of_question(class, *is_covered),
             _ => Next::new(texts::scenes::next()),
         })
@@ -62,17 +65,19 @@ pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
             <header class="lesson"><h1>{ scene.played.title.to_string() }</h1><span aria-hidden="true">{ for (0..steps.len()).map(mark) }</span></header>
             <section class="say" data-testid="speaker-notes" data-step={(pause.step + 1).to_string()} tabindex="0">
                 <h2>{ text_html(&step.heading) }</h2>
+                <OwnNotes />
                 if pause.step == 0 { { paragraphs(&scene.played.intro) } }
                 { paragraphs(&step.part.text) }
                 if let Some(asked) = &step.question { { question(text_html(&asked.text), answers(asked), class, hides) } }
                 if has_rules && !hides && !scene.waits_for_answer() { <RulesPanel /> }
             </section>
-            { Next::html(next) }
+            { Next::html(next, is_lecture) }
             <section class="after" data-testid="speaker-after" tabindex="0">
                 if !hides {
                     if pause.step + 1 < steps.len() { <h2>{ speaker::after_that() }</h2> }
                     { following }
                 }
+                <ComingParts />
             </section>
         </>
     }
@@ -109,7 +114,7 @@ pub(super) fn FreeNotes() -> Html {
                 <p>{ for sentence.as_ref().map(phrase_html) }</p>
                 if has_rules { <RulesPanel /> }
             </section>
-            { Next::html(Some(Next::new(texts::panel::next_step()))) }
+            { Next::html(Some(Next::new(texts::panel::next_step())), false) }
         </>
     }
 }

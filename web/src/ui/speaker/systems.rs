@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::scene::SceneSource;
 use yew::prelude::*;
 
-use crate::session::{Lane, use_view};
+use crate::session::{Lane, use_store, use_view};
 use crate::ui::class::{SYSTEMS_QUESTION, question_on_systems};
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::systems::{use_played, verdicts};
@@ -13,6 +13,7 @@ use crate::ui::widgets::PtrEq;
 use crate::words;
 
 use super::answers::{Answer, Next, question};
+use super::plan::{OwnNotes, next_turn};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct SystemsNotesProps {
@@ -32,7 +33,9 @@ pub(super) fn SystemsNotes(props: &SystemsNotesProps) -> Html {
     let at_code = report
         .as_ref()
         .and_then(|report| Next::of_code(report, shows_code));
-    let next = at_code.or_else(|| (!is_shown).then(|| Next::of_question(class, props.is_covered)));
+    let view = use_store().view();
+    let at_question = || (!is_shown).then(|| Next::of_question(class, props.is_covered));
+    let next = at_code.or_else(at_question).or_else(|| next_turn(&view));
     let (text, right) = question_on_systems(&verdicts(&played.lanes));
     let answer = |(index, lane): (usize, &Rc<Lane>)| {
         let verdict = lane.steps.iter().rev().find_map(|step| step.verdict());
@@ -47,10 +50,11 @@ pub(super) fn SystemsNotes(props: &SystemsNotesProps) -> Html {
         <>
             <header class="lesson"><h1>{ title.to_string() }</h1></header>
             <section class="say" data-testid="speaker-notes" tabindex="0">
+                <OwnNotes />
                 { for played.lanes.first().map(|lane| paragraphs(&lane.intro)) }
                 if played.is_done { { question(text.into(), answers, class, props.is_covered && !is_shown) } }
             </section>
-            { Next::html(next) }
+            { Next::html(next, view.followed_plan().is_some()) }
         </>
     }
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, SecondWindow};
 use crate::model::Notice;
-use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
+use crate::session::{LectureCommand, PlanCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts;
 use crate::ui::language::InLanguage;
 
@@ -71,12 +71,15 @@ fn open(store: &Store, state: UseReducerDispatcher<DeskState>) -> Option<SecondW
         closing.send(SessionCommand::Lecture(LectureCommand::ShowSpeaker(false)));
     });
     state.dispatch(Change::Opened);
-    let on_close = close.clone();
+    let (on_close, lecture) = (close.clone(), store.clone());
     let on_key = Callback::from(move |(key, repeats): (String, bool)| match &*key {
         "s" | "S" | "?" if repeats => {}
         "s" | "S" => on_close.emit(()),
         "?" => state.dispatch(Change::ToggleKeys),
-        CLOCK => state.dispatch(Change::RestartClock),
+        CLOCK => {
+            state.dispatch(Change::RestartClock);
+            lecture.send(SessionCommand::Plan(PlanCommand::ResetClock));
+        }
         UNCOVER => state.dispatch(Change::Uncover),
         _ => browser::press(&key, repeats),
     });

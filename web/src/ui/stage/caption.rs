@@ -3,9 +3,10 @@
 use yew::prelude::*;
 
 use crate::browser::{set_style, shrink_to_fit, use_size};
+use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::headline::headline;
+use crate::ui::headline::{headline, step_heading};
 use crate::ui::widgets::phrase_html;
 use crate::words::{self, Phrase};
 
@@ -18,6 +19,9 @@ use super::text_width::text_em;
 const TWO_LINES_ON_PHONE: usize = 64;
 
 const TWO_LINES: usize = 104;
+
+/// The number of characters of a heading that fit on one line in large letters.
+const ONE_LINE: usize = 36;
 
 /// The size of the letters on the button *Why?*.
 const WHY_PX: f64 = 14.0;
@@ -39,6 +43,11 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     });
     let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let (told, store) = (use_view(headline), use_store());
+    let heading = use_view(|view| {
+        (view.page == PageView::Presenting)
+            .then(|| step_heading(view))
+            .flatten()
+    });
     let view = store.view();
     let slowest = (view.live && is_mesh(&view)).then(|| {
         store.query(|session| {
@@ -60,7 +69,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let (room, line) = (use_node_ref(), use_node_ref());
     let (around, fitted, size) = (room.clone(), line.clone(), use_size(&room));
     use_effect_with(
-        (sentence.clone(), size, props.switch_width),
+        (sentence.clone(), heading.clone(), size, props.switch_width),
         move |(.., switch)| {
             set_style(&around, "--switch", &format!("{switch:.0}px"));
             let why = text_em(texts::stage::why()) * WHY_PX;
@@ -70,6 +79,9 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     );
     html! {
         <header ref={room} class="headline" data-testid="event" data-event={events.to_string()}>
+            if let Some(point) = heading {
+                <h2 class={classes!("step-heading", (texts::width(&point.text()) > ONE_LINE).then_some("long"))} data-testid="step-heading">{ phrase_html(&point) }</h2>
+            }
             <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>{ for sentence.as_ref().map(phrase_html) }</p>
             <p class="unseen" role="status" aria-live="polite">{ announcement }</p>
             <Broken />

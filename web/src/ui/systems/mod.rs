@@ -153,6 +153,7 @@ pub(super) fn verdicts(lanes: &[Rc<Lane>]) -> Vec<(SystemKind, bool)> {
 fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
     let set = is_covered.setter();
     let store = use_store();
+    let lecture = store.clone();
     let uncover = use_callback((), move |(), ()| {
         let view = store.view();
         let class = view
@@ -176,11 +177,21 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
                 .target()
                 .and_then(|target| target.dyn_into::<Element>().ok());
             let is_pressed = target.is_some_and(|target| target.tag_name() == "BUTTON");
-            match &*event.key() {
-                "ArrowRight" | "PageDown" => on_key.emit(()),
-                " " if !is_pressed => on_key.emit(()),
-                "ArrowLeft" | "PageUp" => cover.set(true),
-                _ => {}
+            let (is_onwards, turn) = match &*event.key() {
+                " " if is_pressed => return,
+                "ArrowRight" | "PageDown" | " " => (true, SessionCommand::NextPause),
+                "ArrowLeft" | "PageUp" => (false, SessionCommand::PreviousPause),
+                _ => return,
+            };
+            let view = lecture.view();
+            if view.followed_plan().is_some() && view.shows_verdicts == is_onwards {
+                // The neighbouring part of the lecture must not take the same key.
+                event.stop_immediate_propagation();
+                lecture.send(turn);
+            } else if is_onwards {
+                on_key.emit(());
+            } else {
+                cover.set(true);
             }
         });
         move || drop(listener)

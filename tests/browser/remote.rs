@@ -1,0 +1,288 @@
+//! Whole lectures, given with the two keys of a slide remote.
+
+use std::process::Command;
+
+use anyhow::{Context as _, Result, ensure};
+use glassraft_core::lecture::{Content, Lecture, LectureSource};
+use glassraft_core::scene::{Scene, ScenePlayer, SceneSource};
+use glassraft_webdriver::{Driver, Programs};
+use serde_json::json;
+
+use crate::class::{Phone, start};
+use crate::film::output;
+use crate::handout::print;
+use crate::keyboard::{press, wait_for_focus};
+use crate::page::{Page, with_page, with_page_at};
+use crate::speaker::open_speaker;
+
+const SHORTEST: &str = "raft-in-15-minutes";
+
+/// What the projector shows: the part, the pause, and the slide or the heading. It is `null` on the way to a pause.
+const SHOWN: &str = "(() => {
+    const { part, pause } = document.querySelector('.presenting')?.dataset ?? {};
+    const slide = document.querySelector('.slide');
+    const point = slide ?? document.querySelector('.step-heading, .sentence, .question h3');
+    return slide || pause ? `${part} ${slide ? 'slide' : pause}: ${point.textContent}` : null;
+})()";
+
+fn shown(page: &Page) -> Result<String> {
+    Ok(serde_json::from_value(
+        page.wait_for("a pause or a slide", SHOWN)?,
+    )?)
+}
+
+/// Presses a key, and once more to skip ahead if the run then plays.
+fn turn(page: &Page, key: &str) -> Result<String> {
+    let script = format!(
+        "const press = async () => {{
+            document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: '{key}', bubbles: true, cancelable: true }}));
+            await new Promise(drawn => setTimeout(drawn));
+        }};
+        return press().then(() => {SHOWN} === null && press());"
+    );
+    page.session().run(&script, &[])?;
+    page.two_frames()?;
+    shown(page)
+}
+
+/// Everything that is shown until the key changes nothing any more.
+fn walk(page: &Page, key: &str) -> Result<Vec<String>> {
+    let mut seen = vec![shown(page)?];
+    loop {
+        let now = turn(page, key)?;
+        if seen.last() == Some(&now) {
+            return Ok(seen);
+        }
+        ensure!(
+            !seen.contains(&now) && page.count("notice")? == 0,
+            "{now} after {seen:#?}"
+        );
+        seen.push(now);
+    }
+}
+
+/// What a lesson has to show as this part, according to a native run of it.
+fn points(part: usize, lesson: &SceneSource) -> Result<Vec<String>> {
+    let mut player = ScenePlayer::new(Scene::parse(lesson.text())?)?;
+    player.advance(|| false)?;
+    let (_, played) = player.into_played();
+    let pauses = (1..).zip(played.pauses());
+    let headings = pauses
+        .map(|(number, pause)| format!("{part} {number}: {}", played.steps[pause.step].heading));
+    let takeaway = played
+        .remember
+        .iter()
+        .map(|it| format!("{part} slide: Takeaway{it}"));
+    Ok(headings.chain(takeaway).collect())
+}
+
+fn give(name: &str) -> Result<()> {
+    let lecture = Lecture::parse(LectureSource::built_in(name).context("the lecture")?.text())?;
+    with_page(name, &format!("#lecture={name}"), |page| {
+        let seen = walk(page, "PageDown")?;
+        for (number, part) in (1..).zip(lecture.parts()) {
+            let own = Vec::from_iter(
+                seen.iter()
+                    .filter(|it| it.starts_with(&format!("{number} ")))
+                    .cloned(),
+            );
+            let is_right = match &part.content {
+                Content::Lesson(lesson) => own == points(number, lesson)?,
+                Content::Slide(slide) => {
+                    own.len() == 1 && own[0].contains(&slide.title.to_string())
+                }
+                Content::Vote(vote) => {
+                    own.len() == 3 && own[0].contains(&vote.question.to_string())
+                }
+                // The question, its answer, and at least one step of the proof.
+                _ => own.len() >= 3,
+            };
+            ensure!(is_right, "part {number}: {own:#?}");
+        }
+        let back = walk(page, "PageUp")?;
+        ensure!(back.iter().rev().eq(&seen), "{seen:#?} but back {back:#?}");
+        Ok(())
+    })
+}
+
+#[test]
+fn the_remote_leads_through_15_minutes_and_back() -> Result<()> {
+    give(SHORTEST)
+}
+
+#[test]
+fn the_remote_leads_through_45_minutes_and_back() -> Result<()> {
+    give("raft-in-45-minutes")
+}
+
+#[test]
+fn the_remote_leads_through_90_minutes_and_back() -> Result<()> {
+    give("the-raft-paper-in-90-minutes")
+}
+
+#[test]
+fn a_single_lesson_ends_with_its_takeaway_and_leads_to_the_next() -> Result<()> {
+    with_page(
+        "remote-lesson",
+        "#scene=an-election&pause=99&view=present",
+        |page| {
+            let last = shown(page)?;
+            let takeaway = turn(page, "PageDown")?;
+            ensure!(
+                takeaway.contains("a term has at most one leader"),
+                "{takeaway}"
+            );
+            page.check_accessibility()?;
+            ensure!(turn(page, "PageDown")?.ends_with("1: Two sites"));
+            ensure!(turn(page, "PageUp")? == takeaway && turn(page, "PageUp")? == last);
+            Ok(())
+        },
+    )
+}
+
+#[test]
+fn one_key_returns_from_any_improvisation() -> Result<()> {
+    with_page(
+        "remote-improvise",
+        &format!("#lecture={SHORTEST}&part=5&pause=2"),
+        |page| {
+            let planned = shown(page)?;
+            let returns = |key: &str| {
+                page.attribute("back-to-lecture", "class")?;
+                press(page, key)?;
+                page.wait_for(
+                    "the planned pause",
+                    &format!("{SHOWN} === {}", json!(planned)),
+                )
+                .map(drop)
+            };
+            for key in ["3", "n", "Escape"] {
+                press(page, key)?;
+                returns("0")?;
+            }
+            press(page, "n")?;
+            press(page, "Escape")?;
+            page.wait_for("the run's address", "!/lecture|view/.test(location.hash)")?;
+            page.reload()?;
+            press(page, "/")?;
+            wait_for_focus(page, "console-input")?;
+            returns("F2")?;
+
+            press(page, "o")?;
+            page.wait_for_attribute("part-5", "aria-current", "step")?;
+            page.check_accessibility()?;
+            page.click("part-7")?;
+            page.wait_for_text("slide", "Raft in three sentences")?;
+            press(page, "o")?;
+            page.click("end-lecture")?;
+            page.attribute("present", "type")?;
+            ensure!(page.count("back-to-lecture")? == 0);
+            Ok(())
+        },
+    )
+}
+
+fn drop_lecture(page: &Page, text: &str) -> Result<()> {
+    let script = "const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([arguments[0]], 'lecture.md'));
+        document.querySelector('.app').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));";
+    page.session().run(script, &[json!(text)]).map(drop)
+}
+
+#[test]
+fn a_dropped_lecture_is_checked_first_and_can_compare_systems() -> Result<()> {
+    with_page("remote-own", "", |page| {
+        let text = "# Week 6\r\n## Lesson: ok-then-a-crash\r\n## Questions?\r\n";
+        drop_lecture(page, &format!("{text}## Change: nothing"))?;
+        page.wait_for_text("notice", "Line 4: there is no change")?;
+        ensure!(page.count("slide")? == 0);
+        drop_lecture(page, text)?;
+        page.wait_for_text("slide", "Week 6")?;
+        press(page, "ArrowRight")?;
+        page.wait_for("the link", "/lecture=1.*part=2/.test(location.hash)")?;
+        page.reload()?;
+        page.wait_for_attribute("side-by-side", "data-done", "true")?;
+        press(page, "ArrowRight")?;
+        page.wait_for_attribute("side-by-side", "data-covered", "false")?;
+        press(page, "ArrowRight")?;
+        page.wait_for_text("slide", "Questions?")?;
+        press(page, "PageUp")?;
+        page.wait_for_attribute("side-by-side", "data-done", "true")?;
+        press(page, "PageUp")?;
+        page.wait_for_text("slide", "Week 6")
+    })
+}
+
+#[test]
+fn the_speaker_sees_the_notes_what_comes_next_and_the_delay() -> Result<()> {
+    with_page("remote-speaker", "", |page| {
+        page.open_topic("lectures")?;
+        page.click(&format!("lecture-{SHORTEST}"))?;
+        ensure!(!turn(page, "PageDown")?.contains("never lie"));
+        let stage = open_speaker(page)?;
+        let speaker = page.session().window()?;
+        page.wait_for_text("lecture-notes", "never lie")?;
+        page.wait_for_text("coming-parts", "One value, then five")?;
+        page.wait_for_text("punctuality", "On time")?;
+        page.session().switch(&stage)?;
+        page.session().run(
+            "const later = Date.now() + 600_000; Date.now = () => later",
+            &[],
+        )?;
+        page.session().switch(&speaker)?;
+        page.wait_for_text("punctuality", "min behind")?;
+        page.check_accessibility()?;
+        page.click("speaker-clock")?;
+        page.wait_for_text("punctuality", "On time")
+    })
+}
+
+#[test]
+fn the_phones_follow_slides_votes_and_takeaways() -> Result<()> {
+    let class = start(SHORTEST)?;
+    let driver = Driver::start(&Programs::find()?.chromedriver)?;
+    with_page_at(&class.screen, "remote-class", |page| {
+        let phone = Phone::open(&driver, &class.phones)?;
+        page.wait_for_attribute("join", "data-phones", "1")?;
+        press(page, "ArrowRight")?;
+        page.wait_for_text("slide", "Raft in 15 minutes")?;
+        phone.wait_for_words("sentence", "Raft in 15 minutes")?;
+        press(page, "o")?;
+        page.click("part-6")?;
+        phone.wait_for_words("question", "cluster of six")?;
+        phone.answer(1)?;
+        page.wait_for_attribute("count", "data-answered", "1")?;
+        press(page, "PageUp")?;
+        phone.wait_for_words("sentence", "only a side with a majority")?;
+        press(page, "PageUp")?;
+        phone.wait_for_words("sentence", "The partition heals")
+    })
+}
+
+#[test]
+fn a_lecture_prints_as_one_handout_without_the_notes() -> Result<()> {
+    with_page("remote-handout", "#lecture=raft-in-45-minutes", |page| {
+        shown(page)?;
+        press(page, "o")?;
+        page.click("lecture-handout")?;
+        page.wait_for_attribute("handout", "data-ready", "true")?;
+        let file = print(page, "lecture.pdf", 8.27, 11.69)?;
+        let text = String::from_utf8(output(Command::new("pdftotext").arg(file).arg("-"))?)?;
+        let line = Vec::from_iter(text.split_whitespace()).join(" ");
+        let mut rest = &*line;
+        for words in [
+            "Raft in 45 minutes",
+            "Two candidates",
+            "cluster of six",
+            "A rival entry",
+            "Can Raft reach",
+            "three sentences",
+        ] {
+            (_, rest) = rest
+                .split_once(words)
+                .with_context(|| format!("{words} is missing or early: {line}"))?;
+        }
+        ensure!(!line.contains("never lie"), "the notes are printed");
+        Ok(())
+    })
+}

@@ -1,0 +1,59 @@
+# lectures = Lectures
+lectures = Vorlesungen
+
+# lecture = Lecture
+lecture = Vorlesung
+
+# lectures-note = A lecture leads through slides, lessons and votes with the two keys of a slide remote.
+lectures-note = Eine Vorlesung führt mit den zwei Tasten eines Presenters durch Folien, Lektionen und Abstimmungen.
+
+# bad-lecture = This lecture cannot be presented. Line { $line }: { $reason }.
+bad-lecture = Diese Vorlesung lässt sich nicht zeigen. Zeile { $line }: { $reason }.
+
+# undecided = no question about this table has an exact answer
+undecided = keine Frage zu dieser Tabelle hat eine exakte Antwort
+
+# vote = A question for you
+vote = Eine Frage an euch
+
+# table = Questions about the logs { $logs }
+table = Fragen zu den Logs { $logs }
+
+# change = A changed rule: { $rule }
+change = Eine geänderte Regel: { $rule }
+
+# place = Part { $part } of { $parts }
+place = Teil { $part } von { $parts }
+
+# outline = Outline
+outline = Gliederung
+
+# outline-key = outline
+outline-key = Gliederung
+
+# outline-and-handout = outline and handout
+outline-and-handout = Gliederung und Handout
+
+# back = Back to the lecture
+back = Zur Vorlesung
+
+# keys = In a lecture: show the outline, return to the plan
+keys = In einer Vorlesung: Gliederung zeigen, zum Ablauf zurückkehren
+
+# end = End the lecture
+end = Vorlesung beenden
+
+# has-ended = This is the end of the lecture.
+has-ended = Hier endet die Vorlesung.
+
+# on-time = On time
+on-time = Im Zeitplan
+
+# behind = { $minutes } min behind
+behind = { $minutes } Min. im Verzug
+
+# ahead = { $minutes } min ahead
+ahead = { $minutes } Min. voraus
+
+# of-minutes = of { $minutes } min
+of-minutes = von { $minutes } Min.

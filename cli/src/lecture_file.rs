@@ -37,7 +37,7 @@ pub(crate) fn print_outline(lecture: &Lecture, output: &mut Output) -> anyhow::R
         writeln!(
             output,
             "  {:3} min  {kind:6}  {subject}",
-            part.planned_s.start / 60
+            (part.planned_s.start + 30) / 60
         );
     }
     writeln!(output, "  {:3} min  end", lecture.minutes());

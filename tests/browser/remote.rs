@@ -31,33 +31,36 @@ fn shown(page: &Page) -> Result<String> {
     )?)
 }
 
-/// Presses a key, and once more to skip ahead if the run then plays.
-fn turn(page: &Page, key: &str) -> Result<String> {
-    let script = format!(
-        "const press = async () => {{
-            document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: '{key}', bubbles: true, cancelable: true }}));
-            await new Promise(drawn => setTimeout(drawn));
-        }};
-        return press().then(() => {SHOWN} === null && press());"
-    );
-    page.session().run(&script, &[])?;
-    page.two_frames()?;
-    shown(page)
+/// Presses a key, and waits until the projector shows these words.
+fn turn_to(page: &Page, key: &str, words: &str) -> Result<()> {
+    press(page, key)?;
+    page.wait_for(words, &format!("{SHOWN}?.includes({})", json!(words)))
+        .map(drop)
 }
 
-/// Everything that is shown until the key changes nothing any more.
-fn walk(page: &Page, key: &str) -> Result<Vec<String>> {
-    let mut seen = vec![shown(page)?];
+/// Presses *Next* through a generated lesson, whose first pause is shown, up to the next part. Returns its pauses.
+fn through_generated(page: &Page, part: usize) -> Result<Vec<String>> {
+    let mut seen = vec![format!("{part} 1:")];
     loop {
-        let now = turn(page, key)?;
-        if seen.last() == Some(&now) {
+        press(page, "PageDown")?;
+        let (pause, next_part) = (
+            format!("{part} {}:", seen.len() + 1),
+            format!("{} ", part + 1),
+        );
+        let reached = format!(
+            "{}.find(it => {SHOWN}?.startsWith(it))",
+            json!([pause, next_part])
+        );
+        if page.wait_for(&pause, &reached)? == next_part {
+            ensure!(
+                seen.len() >= 3,
+                "a question, its answer and a proof: {seen:?}"
+            );
+            // The caller turns to the next part itself.
+            turn_to(page, "PageUp", &seen[seen.len() - 1])?;
             return Ok(seen);
         }
-        ensure!(
-            !seen.contains(&now) && page.count("notice")? == 0,
-            "{now} after {seen:#?}"
-        );
-        seen.push(now);
+        seen.push(pause);
     }
 }
 
@@ -78,30 +81,38 @@ fn points(part: usize, lesson: &SceneSource) -> Result<Vec<String>> {
 
 fn give(name: &str) -> Result<()> {
     let lecture = Lecture::parse(LectureSource::built_in(name).context("the lecture")?.text())?;
-    with_page(name, &format!("#lecture={name}"), |page| {
-        let seen = walk(page, "PageDown")?;
-        for (number, part) in (1..).zip(lecture.parts()) {
-            let own = Vec::from_iter(
-                seen.iter()
-                    .filter(|it| it.starts_with(&format!("{number} ")))
-                    .cloned(),
-            );
-            let is_right = match &part.content {
-                Content::Lesson(lesson) => own == points(number, lesson)?,
-                Content::Slide(slide) => {
-                    own.len() == 1 && own[0].contains(&slide.title.to_string())
+    with_page(name, "", |page| {
+        page.click("play")?;
+        page.click_in_menu("time-menu", "full-speed")?;
+        page.open_topic("lectures")?;
+        page.click(&format!("lecture-{name}"))?;
+        let mut seen = vec![shown(page)?];
+        for (number, part) in (1..).zip(lecture.parts()).skip(1) {
+            let expected = match &part.content {
+                Content::Lesson(lesson) => points(number, lesson)?,
+                Content::Slide(slide) => vec![format!("{number} slide: {}", slide.title)],
+                Content::Vote(vote) => vec![
+                    format!("{number} 1: {}", vote.question),
+                    format!("{number} 2: {}", vote.question),
+                    format!("{number} slide: Takeaway{}", vote.explanation[0]),
+                ],
+                _ => {
+                    turn_to(page, "PageDown", &format!("{number} 1:"))?;
+                    seen.extend(through_generated(page, number)?);
+                    continue;
                 }
-                Content::Vote(vote) => {
-                    own.len() == 3 && own[0].contains(&vote.question.to_string())
-                }
-                // The question, its answer, and at least one step of the proof.
-                _ => own.len() >= 3,
             };
-            ensure!(is_right, "part {number}: {own:#?}");
+            for point in expected {
+                turn_to(page, "PageDown", &point)?;
+                seen.push(point);
+            }
         }
-        let back = walk(page, "PageUp")?;
-        ensure!(back.iter().rev().eq(&seen), "{seen:#?} but back {back:#?}");
-        Ok(())
+        page.wait_for(
+            "the end",
+            "!document.querySelector('[data-testid=key-next]')",
+        )?;
+        let mut earlier = seen.iter().rev().skip(1);
+        earlier.try_for_each(|point| turn_to(page, "PageUp", point))
     })
 }
 
@@ -126,16 +137,12 @@ fn a_single_lesson_ends_with_its_takeaway_and_leads_to_the_next() -> Result<()> 
         "remote-lesson",
         "#scene=an-election&pause=99&view=present",
         |page| {
-            let last = shown(page)?;
-            let takeaway = turn(page, "PageDown")?;
-            ensure!(
-                takeaway.contains("a term has at most one leader"),
-                "{takeaway}"
-            );
+            let (last, takeaway) = (shown(page)?, "a term has at most one leader");
+            turn_to(page, "PageDown", takeaway)?;
             page.check_accessibility()?;
-            ensure!(turn(page, "PageDown")?.ends_with("1: Two sites"));
-            ensure!(turn(page, "PageUp")? == takeaway && turn(page, "PageUp")? == last);
-            Ok(())
+            turn_to(page, "PageDown", "1: Two sites")?;
+            turn_to(page, "PageUp", takeaway)?;
+            turn_to(page, "PageUp", &last)
         },
     )
 }
@@ -148,7 +155,7 @@ fn one_key_returns_from_any_improvisation() -> Result<()> {
         |page| {
             let planned = shown(page)?;
             let returns = |key: &str| {
-                page.attribute("back-to-lecture", "class")?;
+                page.attribute("back-to-lecture", "title")?;
                 press(page, key)?;
                 page.wait_for(
                     "the planned pause",
@@ -218,7 +225,8 @@ fn the_speaker_sees_the_notes_what_comes_next_and_the_delay() -> Result<()> {
     with_page("remote-speaker", "", |page| {
         page.open_topic("lectures")?;
         page.click(&format!("lecture-{SHORTEST}"))?;
-        ensure!(!turn(page, "PageDown")?.contains("never lie"));
+        turn_to(page, "PageDown", "Replicated state machines")?;
+        ensure!(!shown(page)?.contains("never lie"));
         let stage = open_speaker(page)?;
         let speaker = page.session().window()?;
         page.wait_for_text("lecture-notes", "never lie")?;
@@ -233,7 +241,9 @@ fn the_speaker_sees_the_notes_what_comes_next_and_the_delay() -> Result<()> {
         page.wait_for_text("punctuality", "min behind")?;
         page.check_accessibility()?;
         page.click("speaker-clock")?;
-        page.wait_for_text("punctuality", "On time")
+        page.wait_for_text("punctuality", "On time")?;
+        page.click("jump-to-7")?;
+        page.wait_for_text("speaker-end", "the end of the lecture")
     })
 }
 
@@ -285,4 +295,14 @@ fn a_lecture_prints_as_one_handout_without_the_notes() -> Result<()> {
         ensure!(!line.contains("never lie"), "the notes are printed");
         Ok(())
     })
+}
+
+/// "How much of its log will n1 then commit?" means nothing without the text before it.
+#[test]
+fn the_projector_shows_what_a_question_refers_to() -> Result<()> {
+    with_page(
+        "remote-context",
+        "#scene=figure-6&pause=2&view=present",
+        |page| page.wait_for_text("sentence", "round of heartbeats"),
+    )
 }

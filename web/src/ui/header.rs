@@ -58,7 +58,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 }
             </p>
             if has_lecture {
-                <button type="button" class="primary" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}>{ texts::plan::lecture() }<kbd>{ "0" }</kbd></button>
+                <button type="button" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}>{ texts::plan::lecture() }<kbd>{ "0" }</kbd></button>
             }
             if has_left_cluster {
                 <Button test_id="to-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />

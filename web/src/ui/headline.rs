@@ -18,6 +18,24 @@ pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
     is_about_run.then(|| words::film::phrase(heading))
 }
 
+/// The text that leads up to the open question, which often makes no sense without it.
+pub(crate) fn question_context(view: &View) -> Option<Phrase> {
+    let scene = view
+        .throttled
+        .scene
+        .as_ref()
+        .filter(|it| it.waits_for_answer())?;
+    let paragraphs = &scene.played.steps[scene.pauses[scene.current].step]
+        .part
+        .text;
+    step_heading(view).and(
+        paragraphs
+            .iter()
+            .map(words::film::phrase)
+            .reduce(Phrase::then),
+    )
+}
+
 /// What stands above a question on which the class votes.
 pub(crate) fn above_vote(view: &View) -> Option<Phrase> {
     step_heading(view).or_else(|| headline(view))

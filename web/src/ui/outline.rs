@@ -29,14 +29,14 @@ pub(super) fn Outline(props: &DialogContentProps) -> Html {
     let translation = texts::lessons::lecture_translation(plan.built_in);
     let row = |(index, part): (usize, &Part)| {
         let (start, is_slide) = (
-            part.planned_s.start,
+            (part.planned_s.start + 30) / 60,
             matches!(part.content, Content::Slide(_)),
         );
         html! {
             <li class={classes!((!is_slide).then_some("played"))}>
                 <button type="button" data-testid={format!("part-{}", index + 1)} aria-current={(index == plan.place.part).then_some("step")}
                     onclick={close_and(SessionCommand::Plan(PlanCommand::GoTo(index)))}>
-                    <span class="starts">{ format!("{}:{:02}", start / 3_600, start / 60 % 60) }</span>
+                    <span class="starts">{ format!("{}:{:02}", start / 60, start % 60) }</span>
                     <span>{ phrase_html(&words::plan::title(&part.translated(&translation))) }</span>
                 </button>
             </li>

@@ -10,7 +10,7 @@ use crate::browser::{self, use_size};
 use crate::model::{ClassReport, VotePhase};
 use crate::session::{SceneView, SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::headline::above_vote;
+use crate::ui::headline::{above_vote, question_context};
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
 use crate::ui::scenes::{letter, text_html};
@@ -44,6 +44,7 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
     let VoteProps { scene, class } = props;
     let on_next = use_store().on_click(SessionCommand::NextPause);
     let phrase = use_view(above_vote);
+    let context = use_view(question_context);
     let pause = scene.pauses[scene.current];
     let name = scene.question_name().unwrap_or_default();
     let phase = class.phase_of(&name).unwrap_or(VotePhase::Done);
@@ -54,7 +55,13 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
     let text = text_html(&question.text);
     let (lead, title) = match phase {
         _ if pause.answered => (html! {}, html! { { for sentence } }),
-        VotePhase::First | VotePhase::Done => (html! { { for sentence } }, text),
+        VotePhase::First | VotePhase::Done => match &context {
+            Some(told) => (
+                html! { <span class="context"><b>{ for sentence }</b>{ " · " }{ phrase_html(told) }</span> },
+                text,
+            ),
+            None => (html! { { for sentence } }, text),
+        },
         VotePhase::Second => (
             html! { <>{ texts::class::disagree() }{ texts::common::sentence_gap() }{ text }</> },
             texts::class::convince().into(),

@@ -21,5 +21,5 @@ pub(super) fn Lectures() -> Html {
             </li>
         }
     };
-    html! { <><p>{ texts::plan::lectures_note() }</p><ol class="path-items">{ for built_in_lectures().map(row) }</ol></> }
+    html! { <ol class="path-items" title={texts::plan::lectures_note()}>{ for built_in_lectures().map(row) }</ol> }
 }

@@ -52,6 +52,12 @@ pub(super) fn Topics() -> Html {
             </li>
         }
     };
+    let lectures = html! {
+        <li key="lectures">
+            { button(Section::Lectures, "lectures", html! { <span class="title">{ texts::plan::lectures() }</span> }) }
+            if *open == Some(Section::Lectures) { <Lectures /> }
+        </li>
+    };
     let aside = |topic: Topic| {
         button(
             Section::Topic(topic),
@@ -66,16 +72,14 @@ pub(super) fn Topics() -> Html {
         Some(Section::Topic(topic @ Topic::Rules)) => Some(
             html! { <><p>{ texts::learn::rules_note() }</p>{ items(&store, &progress, topic) }</> },
         ),
-        Some(Section::Lectures) => Some(html! { <Lectures /> }),
         Some(Section::Own) => Some(html! { <Own /> }),
-        Some(Section::Topic(_)) | None => None,
+        Some(Section::Topic(_) | Section::Lectures) | None => None,
     };
     html! {
         <>
-            <ul class="topics">{ for Topic::PATH.map(on_path).into_iter().chain([practice(&store, &progress)]) }</ul>
+            <ul class="topics">{ for Topic::PATH.map(on_path).into_iter().chain([practice(&store, &progress), lectures]) }</ul>
             <div class={classes!("beside-path", below.is_some().then_some("open"))}>
                 <div class="links">
-                    { button(Section::Lectures, "lectures", texts::plan::lectures().into()) }
                     { for Topic::ASIDE.map(aside) }
                     { button(Section::Own, "own", texts::learn::own().into()) }
                 </div>

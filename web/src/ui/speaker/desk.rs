@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, Mirror};
 use crate::model::{PageView, Punctuality};
-use crate::session::use_view;
+use crate::session::{View, use_view};
 use crate::texts::{self, keys, lecture, quick_actions, speaker};
 use crate::ui::lecture::Prompted;
 use crate::ui::widgets::{PtrEq, key_button, key_hint};
@@ -55,8 +55,7 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
     });
     let (shows_slide, is_alone) =
         use_view(|view| (view.shows_slide(), view.asks_without_picture()));
-    let (has_lecture, is_improvising) =
-        use_view(|view| (view.talk.plan.is_some(), view.is_improvising()));
+    let is_improvising = use_view(View::is_improvising);
     let all_keys =
         (shows_all_keys || scene.is_none() && systems.is_none()) && !shows_slide && !is_alone;
     let has_stage = is_presenting && systems.is_none();
@@ -85,7 +84,6 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
             <nav class="desk-keys" aria-label={speaker::keys()}>
                 { key_button("ArrowLeft", "←", speaker::back()) }
                 if is_improvising { { key_button("0", "0", texts::plan::lecture()) } }
-                if has_lecture && is_presenting { { key_button("o", "O", texts::plan::outline_key()) } }
                 if has_class { { key_button("v", "V", speaker::ask_anew()) }{ key_button("q", "Q", speaker::phone_code()) } }
                 if has_stage && all_keys { { lecture_keys(asks && !has_class) } }
                 if has_stage { { key_button(".", ".", speaker::dark()) } }

@@ -68,8 +68,8 @@ pub(super) fn OwnNotes() -> Html {
     }
 }
 
-/// How many of the parts that follow are listed.
-const COMING_PARTS: usize = 3;
+/// What the button of a part stands for, followed by its index. No key does.
+pub(super) const JUMP: &str = "part-";
 
 #[component]
 pub(super) fn ComingParts() -> Html {
@@ -82,11 +82,15 @@ pub(super) fn ComingParts() -> Html {
     } else {
         texts::plan::outline()
     };
-    let coming = (plan.place.part + 1..plan.lecture.parts().len()).take(COMING_PARTS);
-    let row = |index| {
+    let coming = plan.place.part + 1..plan.lecture.parts().len();
+    let row = |index: usize| {
         let part = words::plan::part(&plan, index);
         let minutes = ((part.planned_s.len() + 30) / 60).max(1);
-        html! { <li>{ phrase_html(&words::plan::title(&part)) }{ " " }<small>{ texts::learn::minutes(minutes).text() }</small></li> }
+        html! {
+            <li><button type="button" data-testid={format!("jump-to-{}", index + 1)} data-key-of={format!("{JUMP}{index}")}>
+                { phrase_html(&words::plan::title(&part)) }{ " " }<small>{ texts::learn::minutes(minutes).text() }</small>
+            </button></li>
+        }
     };
     html! {
         <div class="coming-parts" data-testid="coming-parts">

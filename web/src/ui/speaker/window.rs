@@ -13,6 +13,7 @@ use crate::ui::language::InLanguage;
 
 use super::answers::UNCOVER;
 use super::desk::{CLOCK, Desk, DeskState};
+use super::plan::JUMP;
 
 /// How long the stage says that the window was blocked, in ms.
 const NOTICE_MS: u32 = 5_000;
@@ -81,7 +82,12 @@ fn open(store: &Store, state: UseReducerDispatcher<DeskState>) -> Option<SecondW
             lecture.send(SessionCommand::Plan(PlanCommand::ResetClock));
         }
         UNCOVER => state.dispatch(Change::Uncover),
-        _ => browser::press(&key, repeats),
+        // This window lists the parts itself, and could not close a dialog on the projector.
+        "o" | "O" => {}
+        _ => match key.strip_prefix(JUMP).and_then(|index| index.parse().ok()) {
+            Some(part) => lecture.send(SessionCommand::Plan(PlanCommand::GoTo(part))),
+            None => browser::press(&key, repeats),
+        },
     });
     let window = SecondWindow::open(texts::speaker::title(), on_key, close.clone());
     if window.is_none() {

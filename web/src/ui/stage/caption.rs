@@ -6,7 +6,7 @@ use crate::browser::{set_style, shrink_to_fit, use_size};
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::headline::{headline, step_heading};
+use crate::ui::headline::{headline, question_context, step_heading};
 use crate::ui::widgets::phrase_html;
 use crate::words::{self, Phrase};
 
@@ -48,6 +48,8 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             .then(|| step_heading(view))
             .flatten()
     });
+    let context = use_view(question_context).filter(|_| heading.is_some());
+    let asking = context.is_some().then_some("asking");
     let view = store.view();
     let slowest = (view.live && is_mesh(&view)).then(|| {
         store.query(|session| {
@@ -56,7 +58,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             )
         })
     });
-    let sentence = use_readable(slowest.flatten().or(told));
+    let sentence = use_readable(slowest.flatten().or(context).or(told));
     let length = sentence
         .as_ref()
         .map_or(0, |sentence: &Phrase| texts::width(&sentence.text()));
@@ -78,7 +80,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
         },
     );
     html! {
-        <header ref={room} class="headline" data-testid="event" data-event={events.to_string()}>
+        <header ref={room} class={classes!("headline", asking)} data-testid="event" data-event={events.to_string()}>
             if let Some(point) = heading {
                 <h2 class={classes!("step-heading", (texts::width(&point.text()) > ONE_LINE).then_some("long"))} data-testid="step-heading">{ phrase_html(&point) }</h2>
             }

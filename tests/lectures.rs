@@ -144,7 +144,7 @@ fn a_mistake_is_reported_with_its_line() {
         ("## Lesson: mine.md", 4, "cannot read the file"),
         ("## Change: forget-all", 4, "no change `forget-all'"),
         (
-            "## Table\n```\nS1: 1 1\nS2: 1 x\n```",
+            "## Table\n```\nS1: 1 1\nS2: 1 0 2\n```",
             7,
             "table cannot be read",
         ),

@@ -686,17 +686,17 @@ records = { $from } bestätigt die Einträge bis Index { $index }, daher erhöht
 # stores = { $node } now has the entries up to index { $index } on its own disk, which counts as one replica.
 stores = { $node } hat die Einträge bis Index { $index } jetzt auf der eigenen Platte, was als ein Replikat zählt.
 
-# commits = { $node } commits { $entries } because a majority has entry { $index }, from the current *term { $term }*.
-commits = { $node } committet { $entries }, weil eine Mehrheit Eintrag { $index } aus dem aktuellen *Term { $term }* hat.
+# commits = { $node } commits { $entries } because it counts a majority for entry { $index }, from the current *term { $term }*.
+commits = { $node } committet { $entries }, weil er für Eintrag { $index } aus dem aktuellen *Term { $term }* eine Mehrheit zählt.
 
-# commits-one = { $node } commits { $entries } because a majority has it and it is from the current *term { $term }*.
-commits-one = { $node } committet { $entries }, weil eine Mehrheit ihn hat und er aus dem aktuellen *Term { $term }* stammt.
+# commits-one = { $node } counts a majority for { $entries }, and commits it because it is from the current *term { $term }*.
+commits-one = { $node } zählt für { $entries } eine Mehrheit und committet ihn, weil er aus dem aktuellen *Term { $term }* stammt.
 
-# does-not-commit = A majority has entry { $index }, but { $node } does not commit it because it is from *term { $term }*, not *term { $current }*.
-does-not-commit = Eine Mehrheit hat Eintrag { $index }, doch { $node } committet ihn nicht, weil er aus *Term { $term }* stammt, nicht aus *Term { $current }*.
+# does-not-commit = { $node } counts a majority for entry { $index }, but does not commit it because it is from *term { $term }*, not *term { $current }*.
+does-not-commit = { $node } zählt für Eintrag { $index } eine Mehrheit, committet ihn aber nicht, weil er aus *Term { $term }* stammt, nicht aus *Term { $current }*.
 
-# commits-by-counting = { $node } commits entry { $index } because a majority has it, although it is from *term { $term }*, not *term { $current }*.
-commits-by-counting = { $node } committet Eintrag { $index }, weil eine Mehrheit ihn hat, obwohl er aus *Term { $term }* stammt, nicht aus *Term { $current }*.
+# commits-by-counting = { $node } counts a majority for entry { $index } and commits it, although it is from *term { $term }*, not *term { $current }*.
+commits-by-counting = { $node } zählt für Eintrag { $index } eine Mehrheit und committet ihn, obwohl er aus *Term { $term }* stammt, nicht aus *Term { $current }*.
 
 # proposes = { $node } appends { $entries } to its log in *term { $term }*.
 proposes = { $node } hängt in *Term { $term }* { $entries } an sein Log an.

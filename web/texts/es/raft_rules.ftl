@@ -686,17 +686,17 @@ records = { $from } acusa recibo de las entradas hasta el índice { $index }, as
 # stores = { $node } now has the entries up to index { $index } on its own disk, which counts as one replica.
 stores = { $node } ya tiene en su propio disco las entradas hasta el índice { $index }, lo que cuenta como una réplica.
 
-# commits = { $node } commits { $entries } because a majority has entry { $index }, from the current *term { $term }*.
-commits = { $node } confirma { $entries } porque una mayoría tiene la entrada { $index }, que es del *mandato { $term }*, el actual.
+# commits = { $node } commits { $entries } because it counts a majority for entry { $index }, from the current *term { $term }*.
+commits = { $node } confirma { $entries } porque cuenta una mayoría para la entrada { $index }, del *mandato { $term }*, el actual.
 
-# commits-one = { $node } commits { $entries } because a majority has it and it is from the current *term { $term }*.
-commits-one = { $node } confirma { $entries } porque la tiene una mayoría y es del *mandato { $term }*, el actual.
+# commits-one = { $node } counts a majority for { $entries }, and commits it because it is from the current *term { $term }*.
+commits-one = { $node } cuenta una mayoría para { $entries } y la confirma porque es del *mandato { $term }*, el actual.
 
-# does-not-commit = A majority has entry { $index }, but { $node } does not commit it because it is from *term { $term }*, not *term { $current }*.
-does-not-commit = Una mayoría tiene la entrada { $index }, pero { $node } no la confirma porque es del *mandato { $term }*, no del *mandato { $current }*.
+# does-not-commit = { $node } counts a majority for entry { $index }, but does not commit it because it is from *term { $term }*, not *term { $current }*.
+does-not-commit = { $node } cuenta una mayoría para la entrada { $index }, pero no la confirma porque es del *mandato { $term }*, no del *mandato { $current }*.
 
-# commits-by-counting = { $node } commits entry { $index } because a majority has it, although it is from *term { $term }*, not *term { $current }*.
-commits-by-counting = { $node } confirma la entrada { $index } porque la tiene una mayoría, aunque es del *mandato { $term }*, no del *mandato { $current }*.
+# commits-by-counting = { $node } counts a majority for entry { $index } and commits it, although it is from *term { $term }*, not *term { $current }*.
+commits-by-counting = { $node } cuenta una mayoría para la entrada { $index } y la confirma, aunque es del *mandato { $term }*, no del *mandato { $current }*.
 
 # proposes = { $node } appends { $entries } to its log in *term { $term }*.
 proposes = { $node } añade { $entries } a su log en el *mandato { $term }*.

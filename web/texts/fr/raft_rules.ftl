@@ -686,17 +686,17 @@ records = { $from } acquitte les entrées jusqu’à l’index { $index } : { $
 # stores = { $node } now has the entries up to index { $index } on its own disk, which counts as one replica.
 stores = { $node } a maintenant les entrées jusqu’à l’index { $index } sur son propre disque, ce qui compte pour un réplica.
 
-# commits = { $node } commits { $entries } because a majority has entry { $index }, from the current *term { $term }*.
-commits = { $node } valide { $entries }, car une majorité détient l’entrée { $index }, qui date du *mandat { $term }* en cours.
+# commits = { $node } commits { $entries } because it counts a majority for entry { $index }, from the current *term { $term }*.
+commits = { $node } valide { $entries }, car il compte une majorité pour l’entrée { $index }, du *mandat { $term }* en cours.
 
-# commits-one = { $node } commits { $entries } because a majority has it and it is from the current *term { $term }*.
-commits-one = { $node } valide { $entries }, car une majorité la détient et elle date du *mandat { $term }* en cours.
+# commits-one = { $node } counts a majority for { $entries }, and commits it because it is from the current *term { $term }*.
+commits-one = { $node } compte une majorité pour { $entries } et la valide, car elle date du *mandat { $term }* en cours.
 
-# does-not-commit = A majority has entry { $index }, but { $node } does not commit it because it is from *term { $term }*, not *term { $current }*.
-does-not-commit = Une majorité détient l’entrée { $index }, mais { $node } ne la valide pas, car elle date du *mandat { $term }*, non du *mandat { $current }*.
+# does-not-commit = { $node } counts a majority for entry { $index }, but does not commit it because it is from *term { $term }*, not *term { $current }*.
+does-not-commit = { $node } compte une majorité pour l’entrée { $index }, mais ne la valide pas, car elle date du *mandat { $term }*, non du *mandat { $current }*.
 
-# commits-by-counting = { $node } commits entry { $index } because a majority has it, although it is from *term { $term }*, not *term { $current }*.
-commits-by-counting = { $node } valide l’entrée { $index }, car une majorité la détient, bien qu’elle date du *mandat { $term }*, non du *mandat { $current }*.
+# commits-by-counting = { $node } counts a majority for entry { $index } and commits it, although it is from *term { $term }*, not *term { $current }*.
+commits-by-counting = { $node } compte une majorité pour l’entrée { $index } et la valide, bien qu’elle date du *mandat { $term }*, non du *mandat { $current }*.
 
 # proposes = { $node } appends { $entries } to its log in *term { $term }*.
 proposes = { $node } ajoute { $entries } à son journal au *mandat { $term }*.

@@ -686,17 +686,17 @@ records = { $from }がインデックス{ $index }までの確認応答を返し
 # stores = { $node } now has the entries up to index { $index } on its own disk, which counts as one replica.
 stores = { $node }自身のディスクにインデックス{ $index }までのエントリが保存され、レプリカ1つとして数えられます。
 
-# commits = { $node } commits { $entries } because a majority has entry { $index }, from the current *term { $term }*.
-commits = 現在の*任期{ $term }*のエントリ{ $index }を過半数が持っているので、{ $node }は{ $entries }をコミットします。
+# commits = { $node } commits { $entries } because it counts a majority for entry { $index }, from the current *term { $term }*.
+commits = 現在の*任期{ $term }*のエントリ{ $index }が過半数にあると数えたので、{ $node }は{ $entries }をコミットします。
 
-# commits-one = { $node } commits { $entries } because a majority has it and it is from the current *term { $term }*.
-commits-one = { $entries }は過半数が持っていて、現在の*任期{ $term }*のものなので、{ $node }はこれをコミットします。
+# commits-one = { $node } counts a majority for { $entries }, and commits it because it is from the current *term { $term }*.
+commits-one = { $node }は{ $entries }が過半数にあると数え、現在の*任期{ $term }*のものなのでコミットします。
 
-# does-not-commit = A majority has entry { $index }, but { $node } does not commit it because it is from *term { $term }*, not *term { $current }*.
-does-not-commit = エントリ{ $index }は過半数が持っていますが、*任期{ $current }*ではなく*任期{ $term }*のものなので、{ $node }はコミットしません。
+# does-not-commit = { $node } counts a majority for entry { $index }, but does not commit it because it is from *term { $term }*, not *term { $current }*.
+does-not-commit = { $node }はエントリ{ $index }が過半数にあると数えますが、*任期{ $current }*ではなく*任期{ $term }*のものなのでコミットしません。
 
-# commits-by-counting = { $node } commits entry { $index } because a majority has it, although it is from *term { $term }*, not *term { $current }*.
-commits-by-counting = エントリ{ $index }は*任期{ $current }*ではなく*任期{ $term }*のものですが、過半数が持っているので、{ $node }はコミットします。
+# commits-by-counting = { $node } counts a majority for entry { $index } and commits it, although it is from *term { $term }*, not *term { $current }*.
+commits-by-counting = エントリ{ $index }は*任期{ $current }*ではなく*任期{ $term }*のものですが、{ $node }は過半数にあると数えてコミットします。
 
 # proposes = { $node } appends { $entries } to its log in *term { $term }*.
 proposes = { $node }は*任期{ $term }*で{ $entries }をログに追加します。

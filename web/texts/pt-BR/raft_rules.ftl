@@ -686,17 +686,17 @@ records = { $from } confirma as entradas até o índice { $index }, então { $no
 # stores = { $node } now has the entries up to index { $index } on its own disk, which counts as one replica.
 stores = { $node } agora tem no próprio disco as entradas até o índice { $index }, o que conta como uma réplica.
 
-# commits = { $node } commits { $entries } because a majority has entry { $index }, from the current *term { $term }*.
-commits = { $node } efetiva { $entries } porque uma maioria tem a entrada { $index }, que é do *mandato { $term }*, o atual.
+# commits = { $node } commits { $entries } because it counts a majority for entry { $index }, from the current *term { $term }*.
+commits = { $node } efetiva { $entries } porque conta uma maioria para a entrada { $index }, do *mandato { $term }*, o atual.
 
-# commits-one = { $node } commits { $entries } because a majority has it and it is from the current *term { $term }*.
-commits-one = { $node } efetiva { $entries } porque uma maioria a tem e ela é do *mandato { $term }*, o atual.
+# commits-one = { $node } counts a majority for { $entries }, and commits it because it is from the current *term { $term }*.
+commits-one = { $node } conta uma maioria para { $entries } e a efetiva porque ela é do *mandato { $term }*, o atual.
 
-# does-not-commit = A majority has entry { $index }, but { $node } does not commit it because it is from *term { $term }*, not *term { $current }*.
-does-not-commit = Uma maioria tem a entrada { $index }, mas { $node } não a efetiva porque ela é do *mandato { $term }*, e não do *mandato { $current }*.
+# does-not-commit = { $node } counts a majority for entry { $index }, but does not commit it because it is from *term { $term }*, not *term { $current }*.
+does-not-commit = { $node } conta uma maioria para a entrada { $index }, mas não a efetiva porque ela é do *mandato { $term }*, e não do *mandato { $current }*.
 
-# commits-by-counting = { $node } commits entry { $index } because a majority has it, although it is from *term { $term }*, not *term { $current }*.
-commits-by-counting = { $node } efetiva a entrada { $index } porque uma maioria a tem, embora ela seja do *mandato { $term }*, e não do *mandato { $current }*.
+# commits-by-counting = { $node } counts a majority for entry { $index } and commits it, although it is from *term { $term }*, not *term { $current }*.
+commits-by-counting = { $node } conta uma maioria para a entrada { $index } e a efetiva, embora ela seja do *mandato { $term }*, e não do *mandato { $current }*.
 
 # proposes = { $node } appends { $entries } to its log in *term { $term }*.
 proposes = { $node } anexa { $entries } ao seu log no *mandato { $term }*.

@@ -686,17 +686,17 @@ records = { $from } 确认了截至索引 { $index } 的条目，于是 { $node 
 # stores = { $node } now has the entries up to index { $index } on its own disk, which counts as one replica.
 stores = { $node } 自己的磁盘上现在有了截至索引 { $index } 的条目，这算作一个副本。
 
-# commits = { $node } commits { $entries } because a majority has entry { $index }, from the current *term { $term }*.
-commits = { $node } 提交{ $entries }，因为多数派已有条目 { $index }，且它来自当前*任期 { $term }*。
+# commits = { $node } commits { $entries } because it counts a majority for entry { $index }, from the current *term { $term }*.
+commits = { $node } 提交{ $entries }，因为按它的计数，当前*任期 { $term }* 的条目 { $index } 已过半。
 
-# commits-one = { $node } commits { $entries } because a majority has it and it is from the current *term { $term }*.
-commits-one = { $node } 提交{ $entries }，因为多数派已有该条目，且它来自当前*任期 { $term }*。
+# commits-one = { $node } counts a majority for { $entries }, and commits it because it is from the current *term { $term }*.
+commits-one = 按 { $node } 的计数，{ $entries } 已过半，且来自当前*任期 { $term }*，于是提交它。
 
-# does-not-commit = A majority has entry { $index }, but { $node } does not commit it because it is from *term { $term }*, not *term { $current }*.
-does-not-commit = 多数派已有条目 { $index }，但 { $node } 不提交它，因为它来自*任期 { $term }*，而不是*任期 { $current }*。
+# does-not-commit = { $node } counts a majority for entry { $index }, but does not commit it because it is from *term { $term }*, not *term { $current }*.
+does-not-commit = 按 { $node } 的计数，条目 { $index } 已过半，但它来自*任期 { $term }*，而不是*任期 { $current }*，所以不提交。
 
-# commits-by-counting = { $node } commits entry { $index } because a majority has it, although it is from *term { $term }*, not *term { $current }*.
-commits-by-counting = { $node } 因多数派已有条目 { $index } 就提交了它，尽管它来自*任期 { $term }*，而不是*任期 { $current }*。
+# commits-by-counting = { $node } counts a majority for entry { $index } and commits it, although it is from *term { $term }*, not *term { $current }*.
+commits-by-counting = { $node } 数到条目 { $index } 已过半就提交了它，尽管它来自*任期 { $term }*，而不是*任期 { $current }*。
 
 # proposes = { $node } appends { $entries } to its log in *term { $term }*.
 proposes = { $node } 在*任期 { $term }* 向自己的日志追加{ $entries }。

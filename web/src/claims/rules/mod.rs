@@ -257,10 +257,7 @@ fn each_step_of_each_lesson_is_explained() {
     }
     verdicts.conclude("Lessons");
     // Figure 8 of the paper, with the rule and without it.
-    for words in [
-        "does not commit it because",
-        "because a majority has it, although",
-    ] {
+    for words in ["does not commit it because", "and commits it, although"] {
         assert!(
             verdicts.sentences.iter().any(|said| said.contains(words)),
             "{words}"

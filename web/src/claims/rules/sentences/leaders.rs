@@ -64,22 +64,22 @@ pub(super) const OF_LEADERS: &[Claim] = &[
         },
     ),
     (
-        "X commits {text} because a majority has entry {number}, from the current term {number}.",
+        "X commits {text} because it counts a majority for entry {number}, from the current term {number}.",
         &[Rule::OwnTerm],
         |f, a| commits(f, a.text(0), a.number(1), a.number(2)),
     ),
     (
-        "X commits {text} because a majority has it and it is from the current term {number}.",
+        "X counts a majority for {text}, and commits it because it is from the current term {number}.",
         &[Rule::OwnTerm],
         |f, a| commits(f, a.text(0), f.was.commit + 1, a.number(1)),
     ),
     (
-        "A majority has entry {number}, but X does not commit it because it is from term {number}, not term {number}.",
+        "X counts a majority for entry {number}, but does not commit it because it is from term {number}, not term {number}.",
         &[Rule::OwnTerm],
         |f, a| is_old_on_majority(f, a) && f.is.commit == f.was.commit,
     ),
     (
-        "X commits entry {number} because a majority has it, although it is from term {number}, not term {number}.",
+        "X counts a majority for entry {number} and commits it, although it is from term {number}, not term {number}.",
         &[Rule::OwnTerm],
         |f, a| {
             is_old_on_majority(f, a)

@@ -122,19 +122,28 @@ impl TableStart {
         Ok(self.run()?.recording().clone())
     }
 
-    /// The fragment of a URL. Of the settings, it holds the no-op, the fast back-up and the changed rules.
+    /// The fragment of a URL. It holds the settings too, but the timers and the sending only if both are off.
     #[must_use]
     pub fn to_fragment(&self) -> String {
         let text = self.table.to_string().replace(' ', "+");
         let variants = [
             ("&no-op=on", self.settings.no_op()),
             ("&fast-back-up=on", self.settings.fast_back_up()),
+            (
+                "&manual=on",
+                !self.settings.timers() && !self.settings.sending(),
+            ),
         ];
         let mut chosen: String = variants
             .iter()
             .filter(|(_, is_on)| *is_on)
             .map(|(name, _)| *name)
             .collect();
+        chosen.extend(
+            self.settings
+                .max_entries()
+                .map(|most| format!("&max-entries={most}")),
+        );
         if !self.settings.broken().is_empty() {
             chosen += &format!("&break={}", self.settings.broken());
         }
@@ -187,6 +196,18 @@ impl TableStart {
                 }
                 "no-op" => self.settings = self.settings.with(Setting::NoOp(is_on()?)),
                 "fast-back-up" => self.settings = self.settings.with(Setting::FastBackUp(is_on()?)),
+                "manual" => {
+                    let acts = !is_on()?;
+                    self.settings = self
+                        .settings
+                        .with(Setting::Timers(acts))
+                        .with(Setting::Sending(acts));
+                }
+                "max-entries" => {
+                    let number = value.parse().ok().filter(|it| (1..=1_000).contains(it));
+                    let most = number.ok_or_else(|| must_be("a number from 1 to 1000"))?;
+                    self.settings = self.settings.with(Setting::MaxEntries(Some(most)));
+                }
                 "break" => {
                     let broken = RuleChanges::read(&value.replace(['+', ' '], ","))?;
                     self.settings = self.settings.with_broken(broken);
@@ -198,7 +219,7 @@ impl TableStart {
                 "logs" | "system" | "nodes" => {}
                 _ => {
                     return Err(format!(
-                        "`{}' is not one of logs, no-op, fast-back-up, break and seed",
+                        "`{}' is not one of logs, no-op, fast-back-up, manual, max-entries, break and seed",
                         quoted(name)
                     ));
                 }

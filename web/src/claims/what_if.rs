@@ -361,6 +361,7 @@ fn an_answer_claims_no_more_than_is_known() {
             .fold(found.answer, Phrase::then)
             .text()
     };
+    assert!(said("1144 133; n1 leads", 0).contains("only part of a cluster"));
     assert!(said("1 2 -", 2).starts_with("None of these entries."));
     assert!(said("11 11 ?", 2).starts_with("No entry is known to be certain."));
     assert!(said("1 12 1; n2 n3 voted for n1; n1 is down", 0).contains("§10.2.1"));
@@ -396,4 +397,29 @@ fn real_nodes_play_the_repairs_that_the_panel_tells() {
     }
     draft.cover(vec![TableTopic::Reach]);
     assert_eq!(cards(&draft).len(), 3);
+}
+
+#[test]
+fn a_leader_may_commit_up_to_its_last_own_entry_on_a_majority() {
+    for (table, expected) in [
+        ("124 12 12 1 13; n1 leads", Some("None of these entries.")),
+        ("124 124 124 1 13; n1 leads", Some("Entries 1 to 3.")),
+        (
+            "124 124 124 1 13; n1 leads term 5",
+            Some("None of these entries."),
+        ),
+        (
+            "12 122 12 1; n2 leads; first index 7",
+            Some("Entries 7 and 8."),
+        ),
+        ("12 1 ?; n1 leads", None),
+        ("12 12 1", None),
+    ] {
+        let all = cards(&TableDraft::new(table, 1));
+        let answer = all
+            .iter()
+            .find(|card| card.id == "commit")
+            .map(|card| card.answer.text());
+        assert_eq!(answer.as_deref(), expected, "{table}");
+    }
 }

@@ -202,6 +202,7 @@ survival = Was bleibt sicher erhalten, wenn alle Knoten neu starten?
 # safe = { $count ->
 #     [0] None of these entries.
 #     [one] Entry { $first }.
+#     [2] Entries { $first } and { $last }.
 #    *[other] Entries { $first } to { $last }.
 # }
 safe = { $count ->
@@ -382,3 +383,21 @@ not-everywhere = Ein Eintrag kann sicher sein, obwohl er manchen Knoten fehlt.
 
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = Ein Eintrag bleibt sicher erhalten, wenn jeder künftige Leader ihn haben muss.
+
+# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
+part-of-cluster = Zeigt die Tabelle nur einen Teil des Clusters, ergänze für jeden weiteren Knoten ein Fragezeichen.
+
+# commit = What may { $leader } commit with these replicas?
+commit = Was darf { $leader } mit diesen Replikaten committen?
+
+# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
+own-term = Er braucht eine Mehrheit für einen Eintrag aus seinem Term { $term }. Ältere Einträge kann ein früherer Leader committet haben.
+
+# backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
+backs-up-alike = Sein nextIndex geht { $plain }, auch mit schnellem Zurückgehen.
+
+# one-entry = One entry per AppendEntries
+one-entry = Ein Eintrag pro AppendEntries
+
+# manual = Nodes act only when told to
+manual = Knoten handeln nur auf Befehl

@@ -92,6 +92,7 @@ survival = What is certain to survive if all nodes restart?
 safe = { $count ->
     [0] None of these entries.
     [one] Entry { $first }.
+    [2] Entries { $first } and { $last }.
    *[other] Entries { $first } to { $last }.
 }
 none-known = No entry is known to be certain.
@@ -175,3 +176,11 @@ not-best = A candidate's log must be at least as up-to-date as those of a majori
 not-majority = An entry on a majority is not safe as long as a node without it can win an election.
 not-everywhere = An entry can be safe although some nodes lack it.
 why-safe = An entry is certain to survive if every future leader must have it.
+
+# Further answers and variants
+part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
+commit = What may { $leader } commit with these replicas?
+own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
+backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
+one-entry = One entry per AppendEntries
+manual = Nodes act only when told to

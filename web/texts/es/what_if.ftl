@@ -202,6 +202,7 @@ survival = ¿Qué sobrevive con certeza si todos los nodos se reinician?
 # safe = { $count ->
 #     [0] None of these entries.
 #     [one] Entry { $first }.
+#     [2] Entries { $first } and { $last }.
 #    *[other] Entries { $first } to { $last }.
 # }
 safe = { $count ->
@@ -382,3 +383,21 @@ not-everywhere = Una entrada puede estar a salvo aunque falte en algunos nodos.
 
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = Una entrada sobrevive con certeza si todo líder futuro ha de tenerla.
+
+# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
+part-of-cluster = Si la tabla muestra solo parte del clúster, añade un signo de interrogación por cada nodo restante.
+
+# commit = What may { $leader } commit with these replicas?
+commit = ¿Qué puede confirmar { $leader } con estas réplicas?
+
+# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
+own-term = Necesita una mayoría para una entrada de su mandato { $term }. Un líder anterior puede haber confirmado entradas más antiguas.
+
+# backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
+backs-up-alike = Su nextIndex pasa por { $plain }, incluso con el retroceso rápido.
+
+# one-entry = One entry per AppendEntries
+one-entry = Una entrada por AppendEntries
+
+# manual = Nodes act only when told to
+manual = Los nodos solo actúan si se les ordena

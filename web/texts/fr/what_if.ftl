@@ -202,6 +202,7 @@ survival = Qu’est-ce qui survit à coup sûr si tous les nœuds redémarrent 
 # safe = { $count ->
 #     [0] None of these entries.
 #     [one] Entry { $first }.
+#     [2] Entries { $first } and { $last }.
 #    *[other] Entries { $first } to { $last }.
 # }
 safe = { $count ->
@@ -382,3 +383,21 @@ not-everywhere = Une entrée peut être sûre même si elle manque à certains n
 
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = Une entrée survit à coup sûr si tout futur leader la possède forcément.
+
+# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
+part-of-cluster = Si le tableau ne montre qu’une partie du cluster, ajoutez un point d’interrogation par nœud manquant.
+
+# commit = What may { $leader } commit with these replicas?
+commit = Que peut valider { $leader } avec ces réplicas ?
+
+# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
+own-term = Il lui faut une majorité pour une entrée de son mandat { $term }. Un leader précédent a pu valider des entrées plus anciennes.
+
+# backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
+backs-up-alike = Son nextIndex fait { $plain }, même avec le recul rapide.
+
+# one-entry = One entry per AppendEntries
+one-entry = Une entrée par AppendEntries
+
+# manual = Nodes act only when told to
+manual = Les nœuds n’agissent que sur ordre

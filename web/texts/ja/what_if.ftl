@@ -198,6 +198,7 @@ survival = 全ノードが再起動しても必ず残るのは？
 # safe = { $count ->
 #     [0] None of these entries.
 #     [one] Entry { $first }.
+#     [2] Entries { $first } and { $last }.
 #    *[other] Entries { $first } to { $last }.
 # }
 safe = { $count ->
@@ -374,3 +375,21 @@ not-everywhere = 一部のノードが持っていなくても、エントリが
 
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = 今後のどのリーダーも必ず持つエントリは、確実に残ります。
+
+# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
+part-of-cluster = 表がクラスターの一部だけを示している場合は、残りのノードごとに疑問符を加えてください。
+
+# commit = What may { $leader } commit with these replicas?
+commit = このレプリカで{ $leader }は何をコミットできますか？
+
+# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
+own-term = 自分の任期{ $term }のエントリが過半数に必要です。古いエントリは、以前のリーダーがコミットした可能性があります。
+
+# backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
+backs-up-alike = nextIndexは、高速な後退でも{ $plain }と変わります。
+
+# one-entry = One entry per AppendEntries
+one-entry = AppendEntriesごとに1エントリ
+
+# manual = Nodes act only when told to
+manual = ノードは指示されたときだけ動く

@@ -203,6 +203,7 @@ survival = O que sobrevive com certeza se todos os nós reiniciarem?
 # safe = { $count ->
 #     [0] None of these entries.
 #     [one] Entry { $first }.
+#     [2] Entries { $first } and { $last }.
 #    *[other] Entries { $first } to { $last }.
 # }
 safe = { $count ->
@@ -384,3 +385,21 @@ not-everywhere = Uma entrada pode estar segura mesmo faltando em alguns nós.
 
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = Uma entrada sobrevive com certeza se todo líder futuro precisa tê-la.
+
+# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
+part-of-cluster = Se a tabela mostra só parte do cluster, acrescente um ponto de interrogação para cada outro nó.
+
+# commit = What may { $leader } commit with these replicas?
+commit = O que { $leader } pode efetivar com estas réplicas?
+
+# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
+own-term = Ele precisa de maioria para uma entrada do seu mandato { $term }. Um líder anterior pode ter efetivado entradas mais antigas.
+
+# backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
+backs-up-alike = Seu nextIndex passa por { $plain }, mesmo com o recuo rápido.
+
+# one-entry = One entry per AppendEntries
+one-entry = Uma entrada por AppendEntries
+
+# manual = Nodes act only when told to
+manual = Os nós só agem sob comando

@@ -198,6 +198,7 @@ survival = 如果所有节点都重启，哪些条目一定会保留？
 # safe = { $count ->
 #     [0] None of these entries.
 #     [one] Entry { $first }.
+#     [2] Entries { $first } and { $last }.
 #    *[other] Entries { $first } to { $last }.
 # }
 safe = { $count ->
@@ -374,3 +375,21 @@ not-everywhere = 即使有些节点缺少某个条目，它也可能是安全的
 
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = 如果今后的每个领导者都必然有某个条目，它就一定会保留。
+
+# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
+part-of-cluster = 如果此表只是集群的一部分，请为其余每个节点加一个问号。
+
+# commit = What may { $leader } commit with these replicas?
+commit = 凭这些副本，{ $leader } 可以提交什么？
+
+# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
+own-term = 它需要本任期 { $term } 的某个条目过半。更早的条目可能已由先前的领导者提交。
+
+# backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
+backs-up-alike = 即使快速回退，其 nextIndex 也是 { $plain }。
+
+# one-entry = One entry per AppendEntries
+one-entry = 每条 AppendEntries 一个条目
+
+# manual = Nodes act only when told to
+manual = 节点只按指令行动

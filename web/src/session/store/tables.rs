@@ -8,7 +8,7 @@ use glassraft_core::share::{Position, RunStart, TableStart};
 use glassraft_core::systems::raft::{Setting, Settings};
 
 use crate::browser;
-use crate::model::{CommandError, FIRST_TABLE, Notice, TableDraft, TableMode, TableTopic};
+use crate::model::{CommandError, FIRST_TABLE, Notice, Tab, TableDraft, TableMode, TableTopic};
 use crate::session::command::TableCommand;
 use crate::session::state::Session;
 use crate::session::view::View;
@@ -143,7 +143,7 @@ impl Store {
         self.keep_editor_in_history();
         self.keep_and_replace(session, None, view);
         view.picture_choice.choose(Some(Picture::Logs));
-        view.playing = false;
+        (view.playing, view.tab) = (false, Tab::Rules);
         Ok(())
     }
 }
@@ -166,7 +166,7 @@ fn change(view: &mut View, change: impl FnOnce(&mut TableDraft)) {
     browser::store(TEXT_KEY, &draft.text);
 }
 
-/// The settings of a run that the editor offers. It could not turn off the others, such as the manual mode.
+/// The settings of a run that are variants of Raft. Others, such as a lesson's manual mode, are left behind.
 fn variants_of(settings: Settings) -> Settings {
     Settings::default()
         .with(Setting::NoOp(settings.no_op()))

@@ -40,6 +40,7 @@ pub(crate) fn AnswersPanel() -> Html {
             <h2>{ what_if::heading() }</h2>
             <>{ for TableTopic::ALL.map(|topic| card(topic.id())) }</>
             { card(Card::ENTRY) }
+            { card(Card::COMMIT) }
             { card(Card::REPAIR) }
             <p class="note">if has_entries { { what_if::ask_entry() } }</p>
             <div class="class-buttons">

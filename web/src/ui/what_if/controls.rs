@@ -62,6 +62,9 @@ pub(super) fn Actions(props: &ActionsProps) -> Html {
         let store = store.clone();
         Callback::from(move |()| store.send(SessionCommand::Table(TableCommand::Vary(setting))))
     };
+    let (is_single, is_manual) = (variants.max_entries() == Some(1), !variants.timers());
+    let timers = toggle(Setting::Timers(is_manual));
+    let toggle_manual = toggle(Setting::Sending(is_manual)).reform(move |()| timers.emit(()));
     // Whether a cluster can start would give the first answer away.
     let may_tell = draft.shows(TableTopic::Reach);
     let note = match &*obstacle {
@@ -114,9 +117,11 @@ pub(super) fn Actions(props: &ActionsProps) -> Html {
                 <Dropdown test_id="table-variants" label={what_if::variants()}>
                     { check("variant-no-op", what_if::no_op(), variants.no_op(), toggle(Setting::NoOp(!variants.no_op()))) }
                     { check("variant-fast-back-up", what_if::fast_back_up(), variants.fast_back_up(), toggle(Setting::FastBackUp(!variants.fast_back_up()))) }
+                    { check("variant-one-entry", what_if::one_entry(), is_single, toggle(Setting::MaxEntries((!is_single).then_some(1)))) }
+                    { check("variant-manual", what_if::manual(), is_manual, toggle_manual) }
                     <>{ for broken }</>
-                    <Select test_id="variant-changes" label={changes::title()} {options} selected={Some(0)} {on_select} />
                 </Dropdown>
+                <Select test_id="variant-changes" label={changes::title()} {options} selected={Some(0)} {on_select} />
             }
             <button type="button" data-testid="add-row" disabled={draft.table().rows().len() == MAX_ROWS}
                 onclick={send(TableCommand::Edit(draft.table().with_node_added()))}>{ what_if::add_node() }</button>

@@ -1,7 +1,7 @@
 //! The answers about a table, and its headline.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Cell, Fate, Possibility, Verdict};
+use glassraft_core::logs::{Cell, Fate, Possibility, Property, Row, Verdict};
 
 use crate::model::{Answered, Asked, TableDraft, TableTopic};
 use crate::texts::{Argument, Phrase, list, phrase, told, what_if};
@@ -25,6 +25,7 @@ pub(crate) struct Card {
 impl Card {
     /// The ids of the cards that not every table has.
     pub(crate) const ENTRY: &str = "entry";
+    pub(crate) const COMMIT: &str = "commit";
     pub(crate) const REPAIR: &str = "repair";
 
     pub(super) fn of(answered: &Answered, topic: TableTopic) -> Self {
@@ -81,10 +82,13 @@ impl Card {
                     property = told(&rule.name()),
                     section = rule.section()
                 );
-                (
-                    answer,
-                    vec![told(violation.wording()).into(), told(&rule.rule()).into()],
-                )
+                let mut notes = vec![told(violation.wording()).into(), told(&rule.rule()).into()];
+                // Further voters could have elected the leader.
+                notes.extend(
+                    (rule == Property::ElectionRestriction)
+                        .then(|| what_if::part_of_cluster().into()),
+                );
+                (answer, notes)
             }
             Possibility::Undecided { .. } => (
                 what_if::no_history().into(),
@@ -130,6 +134,29 @@ impl Card {
         self.examples.extend(answered.last_safe().map(example));
     }
 
+    /// `None` unless the table names a leader, and all logs are known.
+    fn of_commit(answered: &Answered) -> Option<Self> {
+        let table = &answered.table;
+        if table.rows().iter().any(|row| row.log().is_none())
+            || !table.rows().iter().any(Row::leads)
+        {
+            return None;
+        }
+        let leaders = table
+            .nodes()
+            .zip(table.to_start().ok()?)
+            .filter(|(_, own)| own.leads());
+        let (term, leader) = leaders.map(|(node, own)| (own.term(), node)).max()?;
+        let counts =
+            |cell: &Cell| table.term_at(*cell) == Some(term) && answered.is_on_majority(*cell);
+        let last = answered.cells().filter(counts).last();
+        Some(Self {
+            answer: safe_entries(answered, last.map_or(0, |cell| cell.index)),
+            notes: Vec::from_iter(last.is_none().then(|| what_if::own_term(term))),
+            ..Self::pointless(Self::COMMIT, TableTopic::Survival, what_if::commit(leader))
+        })
+    }
+
     fn of_repairs(answered: &Answered) -> Option<Self> {
         let question = what_if::repair(answered.repairs.first()?.leader());
         let mut notes = repair::paragraphs(answered);
@@ -160,14 +187,17 @@ impl Card {
     }
 }
 
-/// The three questions, the one about the entry in focus, and the leader's repairs unless they give an answer away.
+/// The three questions, the one about the entry in focus, and those about the leader unless they give an answer away.
 pub(crate) fn cards(draft: &TableDraft) -> Vec<Card> {
     let answered = &draft.answered;
     let cell = draft.asked.or_else(|| draft.focus()).and_then(Asked::cell);
     let entry = cell.and_then(|cell| Card::of_entry(answered, cell));
     let topics = TableTopic::ALL.map(|topic| Card::of(answered, topic));
-    let repairs = Card::of_repairs(answered).filter(|_| draft.covered.is_empty());
-    topics.into_iter().chain(entry).chain(repairs).collect()
+    let of_leader = [Card::of_commit(answered), Card::of_repairs(answered)]
+        .into_iter()
+        .flatten()
+        .filter(|_| draft.covered.is_empty());
+    topics.into_iter().chain(entry).chain(of_leader).collect()
 }
 
 /// Some nodes as the answer to who can become leader.

@@ -25,6 +25,9 @@ pub(super) fn paragraphs(answered: &Answered) -> Vec<Phrase> {
         if plain.refused().is_empty() {
             return outcome(plain);
         }
+        if plain.next_indexes() == fast.next_indexes() {
+            return outcome(plain).then(what_if::backs_up_alike(plain.next_indexes()));
+        }
         outcome(plain).then(phrase!(
             what_if::BacksUp,
             plain = plain.next_indexes(),

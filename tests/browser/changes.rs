@@ -1,6 +1,6 @@
 //! Changing a rule: its verdict and its storyboard, and the lesson, the task, the vote and the cluster that follow.
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
 use crate::keyboard::press;
 use crate::page::with_page;
@@ -72,5 +72,22 @@ fn changes_are_switched_on_for_a_cluster_and_for_a_table() -> Result<()> {
         page.wait_for_text("table-note", "modified Raft (keep-tail)")?;
         page.click("start-table")?;
         page.wait_for_text("modified", "keep-tail")
+    })
+}
+
+#[test]
+fn a_projector_covers_the_verdict_and_a_task_offers_nothing_that_it_forbids() -> Result<()> {
+    with_page("change-covered", "#seed=7", |page| {
+        page.open("#change=forget-vote&view=present")?;
+        page.wait_for_text("verdict", "What is the worst")?;
+        ensure!(page.count("storyboard")? == 0);
+        page.click("cover-verdict")?;
+        page.wait_for_text("with-change", "Two nodes have led the same term")?;
+        press(page, "Escape")?;
+        page.attribute("panel", "class")?;
+        page.click("find-harm")?;
+        page.wait_for_text("panel", "A property is violated")?;
+        ensure!(page.count("leave-manual-mode")? + page.count("try-hand")? == 0);
+        Ok(())
     })
 }

@@ -1,7 +1,9 @@
 //! The verdicts on the changes to the paper's Raft, and the scripts that show their harm.
 
+use glassraft_core::check::RunObserver;
 use glassraft_core::harm::{Comparison, Harm, Script};
 use glassraft_core::promises::Promise;
+use glassraft_core::share::TableStart;
 use glassraft_core::systems::raft::{RuleChange, RuleChanges};
 use glassraft_tests::harmful::{is_fair_start, shows, smaller, violated};
 
@@ -90,6 +92,46 @@ fn the_harm_shows_on_larger_tables() {
     );
     let harm = Harm::Safety(Promise::LeaderCompleteness);
     assert!(shows(&lost_tail, RuleChange::ForgetLastEntry, harm));
+}
+
+/// A named leader sends at once, so the limit on its entries has to be part of the start.
+#[test]
+fn a_follower_commits_too_far_if_entries_come_one_at_a_time() {
+    let table = "logs=1133+1133+1122;+n1+leads+term+3;+n1+commit+4;+n1+nextIndex+n3+2";
+    for (variants, is_safe) in [
+        ("max-entries=1", true),
+        ("max-entries=1&break=take-leader-commit", false),
+        ("max-entries=1&break=commit-to-end-of-log", false),
+        ("max-entries=1&break=commit-to-end-of-log&manual=on", true),
+    ] {
+        let read = |address: &str| TableStart::from_address(address).unwrap().unwrap();
+        let start = read(&format!("{table}&{variants}"));
+        assert_eq!(read(&start.to_fragment()), start);
+        let (mut run, mut observer) = (start.run().unwrap(), RunObserver::new());
+        run.advance(1_000_000);
+        observer.catch_up(run.trace()).unwrap();
+        assert_eq!(
+            observer.verdict(Promise::StateMachineSafety).is_held(),
+            is_safe,
+            "{variants}"
+        );
+    }
+}
+
+/// The app says so when it explains why the first change alone is harmless.
+#[test]
+fn an_overstated_match_index_does_harm_once_old_entries_are_counted() {
+    let elections = script("124 12 12 1 13", &["stand n1", "stand n5"]);
+    let both = [RuleChange::MatchIndexFromEnd, RuleChange::CommitByCounting];
+    let violates = |changes: &[RuleChange]| {
+        violated(
+            &elections
+                .play(changes.iter().copied().collect(), 1)
+                .unwrap(),
+        )
+        .is_some()
+    };
+    assert!(violates(&both) && !violates(&both[..1]) && !violates(&both[1..]));
 }
 
 /// The manual's table has each verdict, and the size of each script.

@@ -8,7 +8,7 @@ use glassraft_core::task::Task;
 use glassraft_core::trace::Run;
 
 use crate::model::{Item, Mistake, parsed};
-use crate::words::changes::{HarmStory, harm_lesson, harm_task, vote_lesson};
+use crate::words::changes::{HarmStory, harm_lesson, harm_task, vote_lesson, why_harmless};
 
 use super::played::{Findings, Scope, check_run};
 use super::{conclude, seeds, tables};
@@ -100,6 +100,32 @@ fn each_story_tells_every_step_and_a_difference() {
             );
             assert_ne!((changed.0, changed.1), (correct.0, correct.1), "{change}");
         }
+    }
+}
+
+#[test]
+fn a_story_tells_what_its_tables_cannot_show() {
+    for (change, words) in [
+        (RuleChange::ForgetVote, "n2 forgets its vote"),
+        (RuleChange::FilterOnArrival, "sends the same request again"),
+        (
+            RuleChange::CountOldVotes,
+            "n2's delayed message from term 1 reaches n1",
+        ),
+        (
+            RuleChange::AcceptOldLeader,
+            "n3 overwrites its entry 1 from term 2",
+        ),
+    ] {
+        let story = HarmStory::of(change).expect("it does harm");
+        let told: String = story.panels.iter().map(|it| it.caption.text()).collect();
+        assert!(told.contains(words), "{told}");
+    }
+    for mistake in Mistake::all() {
+        assert_eq!(
+            why_harmless(mistake).is_some(),
+            mistake.harm() == Harm::NotFound
+        );
     }
 }
 

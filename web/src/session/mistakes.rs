@@ -11,6 +11,14 @@ impl View {
         is_free && mistake.is_of(self.setup.system_kind())
     }
 
+    /// Whether a kind of action is allowed, which only a task can deny.
+    pub(crate) fn allows(&self, kind: &str) -> bool {
+        self.throttled
+            .task
+            .as_ref()
+            .is_none_or(|task| task.prepared.allows(kind))
+    }
+
     /// Whether the nodes have been told to make a mistake. Members of etcd obey from their next start on.
     pub(crate) fn makes(&self, mistake: Mistake) -> bool {
         let frame = &self.throttled.frame;

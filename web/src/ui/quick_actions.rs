@@ -77,6 +77,7 @@ fn QuickActions(props: &QuickActionsProps) -> Html {
         view.setup.system_kind() == SystemKind::Raft
             && view.picture == Picture::Logs
             && view.nodes() > 1
+            && view.allows("hand")
     });
     // Then `kubectl` writes.
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());

@@ -191,3 +191,39 @@ goal-progress = Ein Write scheitert trotz Mehrheit
 
 # hint = Try { $lines }.
 hint = Versuch es mit { $lines }.
+
+# two-leaders = Two nodes have led the same term.
+two-leaders = Zwei Knoten waren Leader desselben Terms.
+
+# lacks-entry = A leader lacks a committed entry, so that write can be lost.
+lacks-entry = Einem Leader fehlt ein committeter Eintrag, der so verloren gehen kann.
+
+# logs-differ = Two logs have an entry with the same index and term, but are not identical up to there.
+logs-differ = Zwei Logs haben einen Eintrag mit gleichem Index und Term, sind bis dort aber nicht identisch.
+
+# states-differ = Two nodes have applied different commands at the same index.
+states-differ = Zwei Knoten haben am selben Index verschiedene Befehle angewendet.
+
+# wrong-response = A client has received a response that a single computer would never have given.
+wrong-response = Ein Client hat eine Antwort erhalten, die ein einzelner Rechner nie gegeben hätte.
+
+# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
+stays-committed = Ein committeter Eintrag bleibt committet, also merkt sich der Knoten nur, was er ohnehin bald wieder erfahren würde.
+
+# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
+never-counted = Er überschätzt nur Einträge früherer Terms, die nie durch Zählen committet werden. Wird auch diese Regel geändert, entsteht Schaden.
+
+# has-voted = { $node } has voted for { $candidate } in term { $term }.
+has-voted = { $node } hat in Term { $term } für { $candidate } gestimmt.
+
+# retries = No response comes in time, so the client sends the same request again.
+retries = Die Antwort bleibt aus, also sendet der Client dieselbe Anfrage erneut.
+
+# delayed = The message from { $from } to { $to } is delayed.
+delayed = Die Nachricht von { $from } an { $to } verspätet sich.
+
+# arrives = { $from }'s delayed message from term { $term } reaches { $to }.
+arrives = Die verspätete Nachricht von { $from } aus Term { $term } erreicht { $to }.
+
+# overwrites = { $node } overwrites its entry { $index } from term { $term }.
+overwrites = { $node } überschreibt seinen Eintrag { $index } aus Term { $term }.

@@ -92,3 +92,18 @@ task-progress = Get the cluster stuck, and show it with `put a 1`.
 goal-safety = A property is violated
 goal-progress = A write fails despite a majority
 hint = Try { $lines }.
+
+## What a violation means, why a change is harmless, and details of a story.
+
+two-leaders = Two nodes have led the same term.
+lacks-entry = A leader lacks a committed entry, so that write can be lost.
+logs-differ = Two logs have an entry with the same index and term, but are not identical up to there.
+states-differ = Two nodes have applied different commands at the same index.
+wrong-response = A client has received a response that a single computer would never have given.
+stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
+never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
+has-voted = { $node } has voted for { $candidate } in term { $term }.
+retries = No response comes in time, so the client sends the same request again.
+delayed = The message from { $from } to { $to } is delayed.
+arrives = { $from }'s delayed message from term { $term } reaches { $to }.
+overwrites = { $node } overwrites its entry { $index } from term { $term }.

@@ -191,3 +191,39 @@ goal-progress = Una escritura falla aunque hay mayoría
 
 # hint = Try { $lines }.
 hint = Prueba con { $lines }.
+
+# two-leaders = Two nodes have led the same term.
+two-leaders = Dos nodos han sido líderes del mismo mandato.
+
+# lacks-entry = A leader lacks a committed entry, so that write can be lost.
+lacks-entry = A un líder le falta una entrada confirmada, así que esa escritura puede perderse.
+
+# logs-differ = Two logs have an entry with the same index and term, but are not identical up to there.
+logs-differ = Dos logs tienen una entrada con el mismo índice y mandato, pero no son idénticos hasta ella.
+
+# states-differ = Two nodes have applied different commands at the same index.
+states-differ = Dos nodos han aplicado comandos distintos en el mismo índice.
+
+# wrong-response = A client has received a response that a single computer would never have given.
+wrong-response = Un cliente ha recibido una respuesta que un solo ordenador nunca habría dado.
+
+# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
+stays-committed = Una entrada confirmada sigue confirmada, así que el nodo solo recuerda lo que pronto volvería a saber.
+
+# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
+never-counted = Solo sobrestima entradas de mandatos anteriores, que nunca se confirman contando. Si también se cambia esa regla, sí hace daño.
+
+# has-voted = { $node } has voted for { $candidate } in term { $term }.
+has-voted = { $node } ha votado a { $candidate } en el mandato { $term }.
+
+# retries = No response comes in time, so the client sends the same request again.
+retries = La respuesta no llega a tiempo, así que el cliente repite la misma petición.
+
+# delayed = The message from { $from } to { $to } is delayed.
+delayed = El mensaje de { $from } a { $to } se retrasa.
+
+# arrives = { $from }'s delayed message from term { $term } reaches { $to }.
+arrives = El mensaje retrasado de { $from }, del mandato { $term }, llega a { $to }.
+
+# overwrites = { $node } overwrites its entry { $index } from term { $term }.
+overwrites = { $node } sobrescribe su entrada { $index } del mandato { $term }.

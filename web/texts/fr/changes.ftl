@@ -191,3 +191,39 @@ goal-progress = Une écriture échoue malgré une majorité
 
 # hint = Try { $lines }.
 hint = Essayez { $lines }.
+
+# two-leaders = Two nodes have led the same term.
+two-leaders = Deux nœuds ont été leaders du même mandat.
+
+# lacks-entry = A leader lacks a committed entry, so that write can be lost.
+lacks-entry = Il manque à un leader une entrée validée, donc cette écriture peut être perdue.
+
+# logs-differ = Two logs have an entry with the same index and term, but are not identical up to there.
+logs-differ = Deux journaux ont une entrée de même index et de même mandat, sans être identiques jusque-là.
+
+# states-differ = Two nodes have applied different commands at the same index.
+states-differ = Deux nœuds ont appliqué des commandes différentes au même index.
+
+# wrong-response = A client has received a response that a single computer would never have given.
+wrong-response = Un client a reçu une réponse qu’un seul ordinateur n’aurait jamais donnée.
+
+# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
+stays-committed = Une entrée validée le reste, donc le nœud ne fait que retenir ce qu’il réapprendrait bientôt.
+
+# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
+never-counted = Il ne surestime que des entrées de mandats antérieurs, jamais validées par comptage. Si cette règle change aussi, cela devient nuisible.
+
+# has-voted = { $node } has voted for { $candidate } in term { $term }.
+has-voted = { $node } a voté pour { $candidate } au mandat { $term }.
+
+# retries = No response comes in time, so the client sends the same request again.
+retries = La réponse tarde, donc le client renvoie la même requête.
+
+# delayed = The message from { $from } to { $to } is delayed.
+delayed = Le message de { $from } à { $to } est retardé.
+
+# arrives = { $from }'s delayed message from term { $term } reaches { $to }.
+arrives = Le message retardé de { $from }, du mandat { $term }, parvient à { $to }.
+
+# overwrites = { $node } overwrites its entry { $index } from term { $term }.
+overwrites = { $node } écrase son entrée { $index } du mandat { $term }.

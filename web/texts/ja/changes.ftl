@@ -185,3 +185,39 @@ goal-progress = 過半数がいるのに書き込みが失敗する
 
 # hint = Try { $lines }.
 hint = { $lines }を試してみてください。
+
+# two-leaders = Two nodes have led the same term.
+two-leaders = 2台のノードが同じ任期のリーダーになりました。
+
+# lacks-entry = A leader lacks a committed entry, so that write can be lost.
+lacks-entry = リーダーにコミット済みのエントリがないため、その書き込みは失われかねません。
+
+# logs-differ = Two logs have an entry with the same index and term, but are not identical up to there.
+logs-differ = 2つのログに同じインデックスと任期のエントリがあるのに、そこまでの内容が一致しません。
+
+# states-differ = Two nodes have applied different commands at the same index.
+states-differ = 2台のノードが、同じインデックスで異なるコマンドを適用しました。
+
+# wrong-response = A client has received a response that a single computer would never have given.
+wrong-response = クライアントは、1台のコンピューターなら決して返さない応答を受け取りました。
+
+# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
+stays-committed = コミット済みのエントリはずっとコミット済みなので、ノードはすぐにまた知ることを覚えておくだけです。
+
+# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
+never-counted = 多く見積もるのは以前の任期のエントリだけで、それらは数えてコミットされることがありません。その規則も変えると害が出ます。
+
+# has-voted = { $node } has voted for { $candidate } in term { $term }.
+has-voted = { $node }は任期{ $term }で{ $candidate }に投票済みです。
+
+# retries = No response comes in time, so the client sends the same request again.
+retries = 応答が間に合わないため、クライアントは同じリクエストを再送します。
+
+# delayed = The message from { $from } to { $to } is delayed.
+delayed = { $from }から{ $to }へのメッセージが遅れます。
+
+# arrives = { $from }'s delayed message from term { $term } reaches { $to }.
+arrives = 遅れていた{ $from }の任期{ $term }のメッセージが{ $to }に届きます。
+
+# overwrites = { $node } overwrites its entry { $index } from term { $term }.
+overwrites = { $node }は任期{ $term }のエントリ{ $index }を上書きします。

@@ -191,3 +191,39 @@ goal-progress = Uma escrita falha mesmo havendo maioria
 
 # hint = Try { $lines }.
 hint = Tente { $lines }.
+
+# two-leaders = Two nodes have led the same term.
+two-leaders = Dois nós foram líderes do mesmo mandato.
+
+# lacks-entry = A leader lacks a committed entry, so that write can be lost.
+lacks-entry = Falta a um líder uma entrada efetivada, então essa escrita pode se perder.
+
+# logs-differ = Two logs have an entry with the same index and term, but are not identical up to there.
+logs-differ = Dois logs têm uma entrada com o mesmo índice e mandato, mas não são idênticos até ela.
+
+# states-differ = Two nodes have applied different commands at the same index.
+states-differ = Dois nós aplicaram comandos diferentes no mesmo índice.
+
+# wrong-response = A client has received a response that a single computer would never have given.
+wrong-response = Um cliente recebeu uma resposta que um único computador nunca daria.
+
+# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
+stays-committed = Uma entrada efetivada continua efetivada, então o nó só lembra o que logo voltaria a saber.
+
+# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
+never-counted = Ele só superestima entradas de mandatos anteriores, que nunca são efetivadas por contagem. Se essa regra também mudar, há dano.
+
+# has-voted = { $node } has voted for { $candidate } in term { $term }.
+has-voted = { $node } votou em { $candidate } no mandato { $term }.
+
+# retries = No response comes in time, so the client sends the same request again.
+retries = A resposta não chega a tempo, então o cliente repete a mesma requisição.
+
+# delayed = The message from { $from } to { $to } is delayed.
+delayed = A mensagem de { $from } para { $to } se atrasa.
+
+# arrives = { $from }'s delayed message from term { $term } reaches { $to }.
+arrives = A mensagem atrasada de { $from }, do mandato { $term }, chega a { $to }.
+
+# overwrites = { $node } overwrites its entry { $index } from term { $term }.
+overwrites = { $node } sobrescreve sua entrada { $index } do mandato { $term }.

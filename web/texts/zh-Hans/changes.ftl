@@ -185,3 +185,39 @@ goal-progress = 有多数派，写入却失败
 
 # hint = Try { $lines }.
 hint = 试试 { $lines }。
+
+# two-leaders = Two nodes have led the same term.
+two-leaders = 两个节点成了同一任期的领导者。
+
+# lacks-entry = A leader lacks a committed entry, so that write can be lost.
+lacks-entry = 有领导者缺少已提交的条目，该写入可能丢失。
+
+# logs-differ = Two logs have an entry with the same index and term, but are not identical up to there.
+logs-differ = 两份日志有索引和任期都相同的条目，但截至该处的内容并不相同。
+
+# states-differ = Two nodes have applied different commands at the same index.
+states-differ = 两个节点在同一索引处应用了不同的命令。
+
+# wrong-response = A client has received a response that a single computer would never have given.
+wrong-response = 客户端收到了单台计算机绝不会给出的响应。
+
+# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
+stays-committed = 已提交的条目永远是已提交的，所以节点只是记住了很快会再次得知的事。
+
+# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
+never-counted = 被高估的只有更早任期的条目，而它们从不靠计数提交。如果那条规则也被修改，就会造成危害。
+
+# has-voted = { $node } has voted for { $candidate } in term { $term }.
+has-voted = { $node } 在任期 { $term } 已投票给 { $candidate }。
+
+# retries = No response comes in time, so the client sends the same request again.
+retries = 响应没有及时到达，于是客户端重发同一请求。
+
+# delayed = The message from { $from } to { $to } is delayed.
+delayed = { $from } 发给 { $to } 的消息被延迟。
+
+# arrives = { $from }'s delayed message from term { $term } reaches { $to }.
+arrives = { $from } 在任期 { $term } 发出的延迟消息到达 { $to }。
+
+# overwrites = { $node } overwrites its entry { $index } from term { $term }.
+overwrites = { $node } 覆盖了自己任期 { $term } 的条目 { $index }。

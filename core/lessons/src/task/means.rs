@@ -81,6 +81,12 @@ impl Allowed {
         Ok(())
     }
 
+    pub(super) fn has_named(&self, name: &str) -> bool {
+        MEANS
+            .iter()
+            .any(|(known, means, _)| *known == name && self.0.contains(means))
+    }
+
     /// Whether an action is allowed in a run with this setup.
     pub(super) fn has(&self, action: &Action, setup: &Setup) -> bool {
         let means = match Order::of(action) {

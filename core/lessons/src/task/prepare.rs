@@ -36,6 +36,12 @@ pub struct PreparedTask {
 }
 
 impl PreparedTask {
+    /// Whether the student may use a kind of action, named as in the setting `allow:`.
+    #[must_use]
+    pub fn allows(&self, kind: &str) -> bool {
+        self.allowed.has_named(kind)
+    }
+
     /// The view in which it opens; `None` if it does not choose one.
     #[must_use]
     pub fn picture(&self) -> Option<Picture> {

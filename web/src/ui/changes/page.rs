@@ -11,7 +11,7 @@ use crate::session::{ChangeCommand, LearnCommand, SessionCommand, Store, use_sto
 use crate::texts::{self, changes, what_if};
 use crate::ui::what_if::Storyboard;
 use crate::ui::widgets::{Button, phrase_html};
-use crate::words::changes::{HarmStory, Outcome, description, label, size, verdict};
+use crate::words::changes::{HarmStory, Outcome, description, label, size, verdict, why_harmless};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ChangeProps {
@@ -43,7 +43,16 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
     let remembered = use_memo((mistake, language), |_| {
         mistake.in_paper().and_then(HarmStory::of)
     });
-    let story = remembered.as_ref().as_ref();
+    // A class that has seen the verdict can no longer be asked for it.
+    let covers = use_state_eq(|| store.view().page == PageView::Presenting);
+    let is_covered = *covers;
+    let (headline, action) = if is_covered {
+        (changes::question().into(), what_if::reveal())
+    } else {
+        (verdict(mistake.harm()), what_if::cover())
+    };
+    let toggle = Callback::from(move |_: MouseEvent| covers.set(!is_covered));
+    let story = remembered.as_ref().as_ref().filter(|_| !is_covered);
     // In a single column, the page is far above the button that has chosen the change.
     use_effect_with(mistake, |_| {
         if browser::is_single_column() {
@@ -53,9 +62,11 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
     html! {
         <section class="card change-page" data-testid="change" data-change={mistake.name()} aria-labelledby="change-title">
             <header>
+                <Button test_id="cover-verdict" label={action} onclick={toggle} />
                 <h2 id="change-title" data-testid="change-title" tabindex="-1">{ label(mistake) }</h2>
-                <p class="table-headline" data-testid="verdict" role="status">{ phrase_html(&verdict(mistake.harm())) }</p>
+                <p class="table-headline" data-testid="verdict" role="status">{ phrase_html(&headline) }</p>
                 <p>{ story.map_or_else(|| description(mistake), |it| size(&it.runs.script).text()) }</p>
+                if let Some(reason) = why_harmless(mistake).filter(|_| !is_covered) { <p>{ reason }</p> }
             </header>
             if let Some(HarmStory { runs, panels, outcomes: [changed, correct] }) = story {
                 <Storyboard key={mistake.name()} panels={Rc::clone(panels)} first={0} marked={runs.decisive + 1} />

@@ -15,6 +15,7 @@ pub(crate) fn ManualMode() -> Html {
         let is_free = view.throttled.scene.is_none();
         words::paper::manual_mode(view.frame.raft_settings()).filter(|_| is_free)
     });
+    let may_leave = use_view(|view| view.allows("set"));
     let Some(told) = told else {
         return html! {};
     };
@@ -29,7 +30,9 @@ pub(crate) fn ManualMode() -> Html {
     html! {
         <p class="manual-mode" data-testid="manual-mode">
             { told.text() }{ " " }
-            <button type="button" class="plain" data-testid="leave-manual-mode" {onclick}>{ paper::leave_manual_mode() }</button>
+            if may_leave {
+                <button type="button" class="plain" data-testid="leave-manual-mode" {onclick}>{ paper::leave_manual_mode() }</button>
+            }
         </p>
     }
 }

@@ -11,7 +11,7 @@ use glassraft_core::trace::{Frame, NodeFrame};
 use crate::texts::{Argument, Phrase, Piece, changes, series};
 
 use super::story::HarmStory;
-use super::verdict::{description, kind, label, size, verdict};
+use super::verdict::{description, kind, label, size, verdict, why_harmless};
 
 /// The answers for a class, from the worst on.
 const KINDS: [&str; 4] = ["safety", "progress", "time", "none"];
@@ -31,7 +31,9 @@ pub(crate) fn harm_lesson(change: RuleChange) -> Option<String> {
 /// The same, after a question about the verdict.
 pub(crate) fn vote_lesson(change: RuleChange) -> String {
     let (harm, mistake) = (Harm::of(change), change.into());
-    let mut lesson = head(change, "manual on", "");
+    let result = why_harmless(mistake).map_or_else(|| verdict(harm), Phrase::from);
+    let takeaway = Phrase::from(description(mistake)).then(result).text();
+    let mut lesson = head(change, "manual on", &format!("remember: {takeaway}\n"));
     lesson += &step(
         &label(mistake),
         &description(mistake),

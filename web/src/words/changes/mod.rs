@@ -6,4 +6,6 @@ mod verdict;
 
 pub(crate) use lesson::{harm_lesson, harm_task, vote_lesson};
 pub(crate) use story::{HarmStory, Outcome};
-pub(crate) use verdict::{about, client_rule, description, label, rule_of, size, verdict};
+pub(crate) use verdict::{
+    about, client_rule, description, label, rule_of, size, verdict, why_harmless,
+};

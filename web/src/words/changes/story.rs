@@ -6,9 +6,9 @@ use glassraft_core::base::{NodeId, Role};
 use glassraft_core::harm::{Comparison, Harm, PlayedScript, Script, ScriptStep};
 use glassraft_core::narration::Sentence;
 use glassraft_core::systems::raft::{Order, RuleChange};
-use glassraft_core::trace::Frame;
+use glassraft_core::trace::{Frame, NodeFrame, Run};
 use glassraft_core::world::{
-    Action, EventId, EventKind, MessageKind, NodeEvent, ProgramEvent, SystemKind,
+    Action, EventId, EventKind, MessageFault, MessageKind, NodeEvent, ProgramEvent, SystemKind,
 };
 
 use crate::model::{Figure, Voice};
@@ -17,7 +17,7 @@ use crate::words::raft::{Rule, entries, explain};
 use crate::words::what_if::StoryPanel;
 use crate::words::{self, promises};
 
-use super::verdict::{client_rule, description, rule_of};
+use super::verdict::{client_rule, damage, description, rule_of};
 
 /// A harmful run, and the correct one beside it.
 pub(crate) struct HarmStory {
@@ -99,7 +99,7 @@ fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {
         Harm::Safety(_) if played.observer().violations() == 0 => changes::not_violated().into(),
         Harm::Safety(promise) => {
             changes::violated(Piece::Strong(promises::name(promise).to_owned()))
-                .then(promises::statement(promise))
+                .then(damage(promise).unwrap_or_default())
         }
         _ => played.steps().last().map(write_result).unwrap_or_default(),
     };
@@ -132,7 +132,7 @@ fn opening(runs: &Comparison) -> Phrase {
                 if candidate == node {
                     phrase!(events::VotedForItself, voice = Voice::Technical, node, term)
                 } else {
-                    phrase!(changes::Votes, node, candidate, term)
+                    phrase!(changes::HasVoted, node, candidate, term)
                 }
             }),
             (own.commit > 0).then(|| phrase!(changes::Knows, node, entries = known)),
@@ -150,6 +150,7 @@ fn caption(script: &Script, played: &PlayedScript, index: usize) -> Phrase {
     }
     let earlier = index.checked_sub(1).map(|last| &played.steps()[last].frame);
     let told = Told {
+        run: played.run(),
         before: earlier.unwrap_or(played.start()),
         after: &step.frame,
         events: (step.events.clone())
@@ -157,6 +158,8 @@ fn caption(script: &Script, played: &PlayedScript, index: usize) -> Phrase {
             .collect(),
     };
     let mut sentences: Vec<Phrase> = told.events.iter().filter_map(|it| told.deed(it)).collect();
+    let nodes = told.before.nodes.iter().zip(&told.after.nodes);
+    sentences.extend(nodes.filter_map(|(was, is)| loss(was, is)));
     sentences.extend(told.results());
     sentences.extend(told.events.iter().filter_map(|it| response(it)));
     sentences.dedup();
@@ -168,6 +171,7 @@ fn caption(script: &Script, played: &PlayedScript, index: usize) -> Phrase {
 
 /// A step of a script.
 struct Told<'a> {
+    run: &'a Run,
     before: &'a Frame,
     after: &'a Frame,
     events: Vec<&'a EventKind>,
@@ -182,6 +186,12 @@ impl Told<'_> {
                 event: ProgramEvent::Typed(words),
                 ..
             } => return Some(changes::requests(Piece::Code(words.join(" ")))),
+            EventKind::Program {
+                event: ProgramEvent::Printed(output),
+                ..
+            } if output.text.starts_with("-> no response") => {
+                return Some(changes::retries().into());
+            }
             EventKind::Node {
                 node,
                 event: NodeEvent::Halted { .. },
@@ -191,6 +201,22 @@ impl Told<'_> {
         Some(match (&**action, Order::of(action)) {
             (Action::Crash { .. }, _) => return None,
             (Action::Restart { .. }, _) => changes::restarts(node),
+            (
+                Action::Message {
+                    sent,
+                    fault: fault @ (MessageFault::Hold | MessageFault::Release),
+                },
+                _,
+            ) => {
+                let EventKind::Sent { packet, .. } = &self.run.trace().get(*sent)?.kind else {
+                    return None;
+                };
+                let (from, to, term) = (packet.from, packet.to, u64::from(packet.term));
+                match fault {
+                    MessageFault::Hold => phrase!(changes::Delayed, from, to),
+                    _ => phrase!(changes::Arrives, from, to, term),
+                }
+            }
             (_, Some(Order::Stand { term, .. })) => self.election(node, term)?,
             (_, Some(Order::Propose { count })) => phrase!(what_if::Appends, leader = node, count),
             (_, Some(Order::Replicate { to, through, .. })) => {
@@ -259,6 +285,18 @@ impl Told<'_> {
         });
         votes.collect()
     }
+}
+
+/// The vote that a node has forgotten in a step, or the first entry that it has overwritten.
+fn loss(was: &NodeFrame, is: &NodeFrame) -> Option<Phrase> {
+    if was.vote.is_some() && is.vote.is_none() && is.term <= was.term {
+        return Some(changes::forgets(is.node));
+    }
+    (1..=was.last_index()).find_map(|index| {
+        let term = was.entry(index)?.term();
+        (is.entry(index)?.term() != term)
+            .then(|| phrase!(changes::Overwrites, node = is.node, index, term))
+    })
 }
 
 fn response(event: &EventKind) -> Option<Phrase> {

@@ -2,7 +2,8 @@
 
 use glassraft_core::base::BrokenRule;
 use glassraft_core::harm::{Harm, Script};
-use glassraft_core::systems::raft::PaperRule;
+use glassraft_core::promises::Promise;
+use glassraft_core::systems::raft::{PaperRule, RuleChange};
 use glassraft_core::world::SystemKind;
 
 use crate::model::Mistake;
@@ -78,6 +79,27 @@ pub(crate) fn verdict(harm: Harm) -> Phrase {
         harm = Argument::Choice(kind(harm)),
         property = Piece::Strong(property.to_owned())
     )
+}
+
+/// What has gone wrong in a run that violates one of Raft's properties.
+pub(super) fn damage(promise: Promise) -> Option<&'static str> {
+    Some(match promise {
+        Promise::ElectionSafety => changes::two_leaders(),
+        Promise::LeaderCompleteness => changes::lacks_entry(),
+        Promise::LogMatching => changes::logs_differ(),
+        Promise::StateMachineSafety => changes::states_differ(),
+        Promise::Linearizability => changes::wrong_response(),
+        _ => return None,
+    })
+}
+
+/// Why no harm was found for a change.
+pub(crate) fn why_harmless(mistake: Mistake) -> Option<&'static str> {
+    match mistake.in_paper()? {
+        RuleChange::KeepCommitIndex => Some(changes::stays_committed()),
+        RuleChange::MatchIndexFromEnd => Some(changes::never_counted()),
+        _ => None,
+    }
 }
 
 pub(crate) fn size(script: &Script) -> Phrase {

@@ -159,9 +159,13 @@ fn has_words(html: &Html, elements: &str, wanted: &str) -> bool {
 }
 
 fn shows(html: &Html, name: &Name) -> bool {
-    const TERMS: &str = ".term-chip text, .chip .term, .cell .number, [data-field=currentTerm]";
+    const TERMS: &str = ".term-chip text, .cell .number, [data-field=currentTerm]";
     match name {
-        Name::Value(value) => has_words(html, "svg text, svg tspan", value),
+        Name::Value(value) => {
+            // A catalog can break a value into lines.
+            has_words(html, "svg text, svg tspan", value)
+                || marks::element::texts(html.root_element(), ".turns").contains(value)
+        }
         Name::Key(key) => {
             // A key can be broken into lines.
             let (labels, lines) = (selector(".key-name"), selector("tspan"));
@@ -177,6 +181,7 @@ fn shows(html: &Html, name: &Name) -> bool {
         Name::Node(node) => has_words(html, "svg .name", node),
         Name::Term(term) => {
             has_words(html, TERMS, &term.to_string())
+                || has_words(html, ".chip .term", &format!("t{term}"))
                 || has_words(html, "svg text", &format!("term {term}"))
         }
         Name::Index(index) => has_words(html, ".index text", &index.to_string()),

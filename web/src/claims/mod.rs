@@ -17,6 +17,7 @@
 //! - `changes`: the stories, lessons and tasks of changed rules, and the stage in their runs;
 //! - `logs_view`: the runs and the moments in which the Logs view is checked;
 //! - `in_sight`: that a picture shows what its lesson names;
+//! - `clean`: that the Cluster view can be read, and draws what a lesson needs;
 //! - `played`: the runs and the moments in them;
 //! - `lectures`: runs with few faults, and time to look;
 //! - `tables`: runs of the paper's Raft that start from a table;
@@ -27,6 +28,7 @@
 
 mod changes;
 mod claim;
+mod clean;
 mod in_sight;
 mod kubernetes;
 mod lectures;

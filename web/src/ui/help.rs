@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::model::{DisplayState, MessageFlag, Voice};
 use crate::session::use_view;
 use crate::texts::{self, keys};
-use crate::ui::stage::{flag_shape, message_shape, node_shape};
+use crate::ui::stage::{flag_shape, marks_of_columns, marks_of_network, message_shape, node_shape};
 use crate::ui::widgets::{Dialog, phrase_html};
 use crate::words;
 
@@ -57,6 +57,8 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 <div class="columns">
                     { keys() }
                     { shapes(voice, system) }
+                    { marks(texts::help::network(), marks_of_network()) }
+                    { marks(texts::help::columns(), marks_of_columns()) }
                 </div>
                 <p class="note">{ texts::help::about() }</p>
             }
@@ -156,9 +158,14 @@ fn shapes(voice: Voice, system: SystemKind) -> Html {
     }
 }
 
+fn marks(title: &'static str, samples: Vec<(&'static str, Html)>) -> Html {
+    let items = samples.into_iter().map(|(name, shape)| item(name, shape));
+    html! { <section><h3>{ title }</h3><dl class="shapes">{ for items }</dl></section> }
+}
+
 fn item(name: &'static str, shape: Html) -> Html {
     html! {
-        <div key={name}><dt><svg viewBox="-18 -18 36 36" width="36" height="36" aria-hidden="true">{ shape }</svg></dt><dd>{ name }</dd></div>
+        <div key={name}><dt><svg class="sample" viewBox="-18 -18 36 36" width="36" height="36" aria-hidden="true">{ shape }</svg></dt><dd>{ name }</dd></div>
     }
 }
 

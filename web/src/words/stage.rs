@@ -37,6 +37,11 @@ pub(crate) fn older(count: u64) -> String {
     format!("+{count}")
 }
 
+/// The term on an entry. The letter keeps it from being taken for an index.
+pub(crate) fn short_term(term: u64) -> String {
+    format!("t{term}")
+}
+
 /// In place of a value: whether the key was deleted.
 pub(crate) fn absent(was_deleted: bool) -> &'static str {
     if was_deleted {

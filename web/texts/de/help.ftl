@@ -93,3 +93,63 @@ unsynced = noch nicht auf Platte
 
 # doomed = about to be overwritten
 doomed = wird gleich überschrieben
+
+# network = Between the nodes
+network = Zwischen den Knoten
+
+# commit-notice = message with a new commit index
+commit-notice = Nachricht mit neuem Commit-Index
+
+# lost = message that was just lost
+lost = gerade verlorene Nachricht
+
+# cut-link = cut link
+cut-link = getrennte Verbindung
+
+# changed-link = link with its own settings, such as a longer latency
+changed-link = Verbindung mit eigenen Einstellungen, etwa höherer Latenz
+
+# queue = messages waiting at a paused node
+queue = Nachrichten, die an einem pausierten Knoten warten
+
+# waiting-client = client waiting for a response
+waiting-client = Client, der auf eine Antwort wartet
+
+# columns = In a node's column
+columns = In der Spalte eines Knotens
+
+# timer = elapsed part of the election timeout
+timer = verstrichener Teil des Election-Timeouts
+
+# outdated = leader of an outdated term
+outdated = Leader eines veralteten Terms
+
+# votes = votes received; the bar marks a majority
+votes = erhaltene Stimmen; der Strich markiert die Mehrheit
+
+# replicas = voters that hold the named entry
+replicas = stimmberechtigte Knoten mit dem genannten Eintrag
+
+# term = entry from term 4, in that term's colour
+term = Eintrag aus Term 4, in dessen Farbe
+
+# missing = entry that this node lacks
+missing = Eintrag, der diesem Knoten fehlt
+
+# older = six older entries
+older = sechs ältere Einträge
+
+# unequal = the logs differ in those older entries
+unequal = die Logs unterscheiden sich in diesen älteren Einträgen
+
+# compacted = entry replaced by a snapshot
+compacted = durch einen Snapshot ersetzter Eintrag
+
+# applied = last applied entry
+applied = zuletzt angewendeter Eintrag
+
+# newest-value = newest value, which some nodes still lack
+newest-value = neuester Wert, der manchen Knoten noch fehlt
+
+# stale-value = stale value
+stale-value = veralteter Wert

@@ -19,6 +19,9 @@ catalog = Katalog
 # keys = Keys
 keys = Daten
 
+# services = Services
+services = Dienste
+
 # disk-erased = disk erased
 disk-erased = Platte gelöscht
 
@@ -158,6 +161,12 @@ cannot-commit = kein Commit
 
 # side = { $voters } of { $of }
 side = { $voters } von { $of }
+
+# side-voters = { $voters } of { $of } voters
+side-voters = { $voters } von { $of } Stimmen
+
+# new-side = { $voters } of { $of } new
+new-side = { $voters } von { $of } neuen
 
 # old-side = { $voters } of { $of } old
 old-side = { $voters } von { $of } alten

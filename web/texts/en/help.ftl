@@ -36,3 +36,25 @@ committed = committed
 uncommitted = not yet committed
 unsynced = not yet on disk
 doomed = about to be overwritten
+
+# The marks of the Cluster view.
+network = Between the nodes
+commit-notice = message with a new commit index
+lost = message that was just lost
+cut-link = cut link
+changed-link = link with its own settings, such as a longer latency
+queue = messages waiting at a paused node
+waiting-client = client waiting for a response
+columns = In a node's column
+timer = elapsed part of the election timeout
+outdated = leader of an outdated term
+votes = votes received; the bar marks a majority
+replicas = voters that hold the named entry
+term = entry from term 4, in that term's colour
+missing = entry that this node lacks
+older = six older entries
+unequal = the logs differ in those older entries
+compacted = entry replaced by a snapshot
+applied = last applied entry
+newest-value = newest value, which some nodes still lack
+stale-value = stale value

@@ -13,6 +13,7 @@ log = Log
 log-short = Log
 catalog = Catalog
 keys = Keys
+services = Services
 
 # In place of the log of a node without data. Redis saves its data now and then.
 disk-erased = disk erased
@@ -100,6 +101,8 @@ cannot-commit = cannot commit
 
 # The sides of a partition, and who is on the side of a node.
 side = { $voters } of { $of }
+side-voters = { $voters } of { $of } voters
+new-side = { $voters } of { $of } new
 old-side = { $voters } of { $of } old
 majority = a majority
 no-majority = no majority

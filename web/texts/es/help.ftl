@@ -93,3 +93,63 @@ unsynced = aún no está en disco
 
 # doomed = about to be overwritten
 doomed = se sobrescribirá
+
+# network = Between the nodes
+network = Entre los nodos
+
+# commit-notice = message with a new commit index
+commit-notice = mensaje con un nuevo índice de commit
+
+# lost = message that was just lost
+lost = mensaje que acaba de perderse
+
+# cut-link = cut link
+cut-link = enlace cortado
+
+# changed-link = link with its own settings, such as a longer latency
+changed-link = enlace con ajustes propios, como una latencia mayor
+
+# queue = messages waiting at a paused node
+queue = mensajes que esperan en un nodo en pausa
+
+# waiting-client = client waiting for a response
+waiting-client = cliente que espera una respuesta
+
+# columns = In a node's column
+columns = En la columna de un nodo
+
+# timer = elapsed part of the election timeout
+timer = parte transcurrida del timeout de elección
+
+# outdated = leader of an outdated term
+outdated = líder de un mandato ya superado
+
+# votes = votes received; the bar marks a majority
+votes = votos recibidos; la barra marca la mayoría
+
+# replicas = voters that hold the named entry
+replicas = votantes que tienen la entrada indicada
+
+# term = entry from term 4, in that term's colour
+term = entrada del mandato 4, con su color
+
+# missing = entry that this node lacks
+missing = entrada que le falta a este nodo
+
+# older = six older entries
+older = seis entradas anteriores
+
+# unequal = the logs differ in those older entries
+unequal = los logs difieren en esas entradas anteriores
+
+# compacted = entry replaced by a snapshot
+compacted = entrada sustituida por un snapshot
+
+# applied = last applied entry
+applied = última entrada aplicada
+
+# newest-value = newest value, which some nodes still lack
+newest-value = valor más reciente, que aún falta en algunos nodos
+
+# stale-value = stale value
+stale-value = valor obsoleto

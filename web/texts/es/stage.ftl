@@ -19,6 +19,9 @@ catalog = Catálogo
 # keys = Keys
 keys = Claves
 
+# services = Services
+services = Servicios
+
 # disk-erased = disk erased
 disk-erased = disco borrado
 
@@ -164,6 +167,12 @@ cannot-commit = no confirma
 
 # side = { $voters } of { $of }
 side = { $voters } de { $of }
+
+# side-voters = { $voters } of { $of } voters
+side-voters = { $voters } de { $of } votantes
+
+# new-side = { $voters } of { $of } new
+new-side = { $voters } de { $of } nuevos
 
 # old-side = { $voters } of { $of } old
 old-side = { $voters } de { $of } antiguos

@@ -93,3 +93,63 @@ unsynced = pas encore sur disque
 
 # doomed = about to be overwritten
 doomed = bientôt écrasée
+
+# network = Between the nodes
+network = Entre les nœuds
+
+# commit-notice = message with a new commit index
+commit-notice = message portant un nouvel index de commit
+
+# lost = message that was just lost
+lost = message qui vient d’être perdu
+
+# cut-link = cut link
+cut-link = lien coupé
+
+# changed-link = link with its own settings, such as a longer latency
+changed-link = lien ayant ses propres réglages, comme une latence plus longue
+
+# queue = messages waiting at a paused node
+queue = messages en attente sur un nœud en pause
+
+# waiting-client = client waiting for a response
+waiting-client = client qui attend une réponse
+
+# columns = In a node's column
+columns = Dans la colonne d’un nœud
+
+# timer = elapsed part of the election timeout
+timer = part écoulée du délai d’élection
+
+# outdated = leader of an outdated term
+outdated = leader d’un mandat dépassé
+
+# votes = votes received; the bar marks a majority
+votes = votes reçus ; le trait marque la majorité
+
+# replicas = voters that hold the named entry
+replicas = votants qui ont l’entrée indiquée
+
+# term = entry from term 4, in that term's colour
+term = entrée du mandat 4, dans sa couleur
+
+# missing = entry that this node lacks
+missing = entrée qui manque à ce nœud
+
+# older = six older entries
+older = six entrées plus anciennes
+
+# unequal = the logs differ in those older entries
+unequal = ces entrées plus anciennes diffèrent selon les nœuds
+
+# compacted = entry replaced by a snapshot
+compacted = entrée remplacée par un snapshot
+
+# applied = last applied entry
+applied = dernière entrée appliquée
+
+# newest-value = newest value, which some nodes still lack
+newest-value = valeur la plus récente, qui manque encore à certains nœuds
+
+# stale-value = stale value
+stale-value = valeur périmée

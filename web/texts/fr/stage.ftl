@@ -19,6 +19,9 @@ catalog = Catalogue
 # keys = Keys
 keys = Clés
 
+# services = Services
+services = Services
+
 # disk-erased = disk erased
 disk-erased = disque effacé
 
@@ -167,6 +170,12 @@ cannot-commit = ne valide plus
 
 # side = { $voters } of { $of }
 side = { $voters } sur { $of }
+
+# side-voters = { $voters } of { $of } voters
+side-voters = { $voters } votants sur { $of }
+
+# new-side = { $voters } of { $of } new
+new-side = { $voters }/{ $of } nouveaux
 
 # old-side = { $voters } of { $of } old
 old-side = { $voters }/{ $of } anciens

@@ -93,3 +93,63 @@ unsynced = ディスク未保存
 
 # doomed = about to be overwritten
 doomed = まもなく上書き
+
+# network = Between the nodes
+network = ノードの間
+
+# commit-notice = message with a new commit index
+commit-notice = 新しいコミットインデックスを伝えるメッセージ
+
+# lost = message that was just lost
+lost = 直前に失われたメッセージ
+
+# cut-link = cut link
+cut-link = 切断されたリンク
+
+# changed-link = link with its own settings, such as a longer latency
+changed-link = 遅延が長いなど、個別の設定があるリンク
+
+# queue = messages waiting at a paused node
+queue = 一時停止中のノードで待つメッセージ
+
+# waiting-client = client waiting for a response
+waiting-client = 応答を待つクライアント
+
+# columns = In a node's column
+columns = ノードの列の中
+
+# timer = elapsed part of the election timeout
+timer = 選挙タイムアウトの経過分
+
+# outdated = leader of an outdated term
+outdated = 古い任期のリーダー
+
+# votes = votes received; the bar marks a majority
+votes = 得票（縦線は過半数）
+
+# replicas = voters that hold the named entry
+replicas = 表示中のエントリを持つ投票ノード
+
+# term = entry from term 4, in that term's colour
+term = 任期4のエントリ（色は任期を表す）
+
+# missing = entry that this node lacks
+missing = このノードにないエントリ
+
+# older = six older entries
+older = 6件の古いエントリ
+
+# unequal = the logs differ in those older entries
+unequal = 古いエントリにログの違いがある
+
+# compacted = entry replaced by a snapshot
+compacted = スナップショットに置き換えられたエントリ
+
+# applied = last applied entry
+applied = 最後に適用したエントリ
+
+# newest-value = newest value, which some nodes still lack
+newest-value = 一部のノードにはまだない最新の値
+
+# stale-value = stale value
+stale-value = 古い値

@@ -19,6 +19,9 @@ catalog = カタログ
 # keys = Keys
 keys = キー
 
+# services = Services
+services = サービス
+
 # disk-erased = disk erased
 disk-erased = ディスク消去
 
@@ -149,6 +152,12 @@ cannot-commit = コミット不可
 
 # side = { $voters } of { $of }
 side = { $voters }/{ $of }台
+
+# side-voters = { $voters } of { $of } voters
+side-voters = 投票ノード{ $voters }/{ $of }台
+
+# new-side = { $voters } of { $of } new
+new-side = 新{ $voters }/{ $of }台
 
 # old-side = { $voters } of { $of } old
 old-side = 旧{ $voters }/{ $of }台

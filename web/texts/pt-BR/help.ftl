@@ -93,3 +93,63 @@ unsynced = ainda não gravada em disco
 
 # doomed = about to be overwritten
 doomed = prestes a ser sobrescrita
+
+# network = Between the nodes
+network = Entre os nós
+
+# commit-notice = message with a new commit index
+commit-notice = mensagem com um novo índice de commit
+
+# lost = message that was just lost
+lost = mensagem que acabou de se perder
+
+# cut-link = cut link
+cut-link = enlace cortado
+
+# changed-link = link with its own settings, such as a longer latency
+changed-link = enlace com ajustes próprios, como uma latência maior
+
+# queue = messages waiting at a paused node
+queue = mensagens à espera em um nó pausado
+
+# waiting-client = client waiting for a response
+waiting-client = cliente à espera de uma resposta
+
+# columns = In a node's column
+columns = Na coluna de um nó
+
+# timer = elapsed part of the election timeout
+timer = parte decorrida do timeout de eleição
+
+# outdated = leader of an outdated term
+outdated = líder de um mandato já superado
+
+# votes = votes received; the bar marks a majority
+votes = votos recebidos; a barra marca a maioria
+
+# replicas = voters that hold the named entry
+replicas = votantes que têm a entrada indicada
+
+# term = entry from term 4, in that term's colour
+term = entrada do mandato 4, na cor dele
+
+# missing = entry that this node lacks
+missing = entrada que falta a este nó
+
+# older = six older entries
+older = seis entradas anteriores
+
+# unequal = the logs differ in those older entries
+unequal = os logs diferem nessas entradas anteriores
+
+# compacted = entry replaced by a snapshot
+compacted = entrada substituída por um snapshot
+
+# applied = last applied entry
+applied = última entrada aplicada
+
+# newest-value = newest value, which some nodes still lack
+newest-value = valor mais recente, que ainda falta a alguns nós
+
+# stale-value = stale value
+stale-value = valor obsoleto

@@ -19,6 +19,9 @@ catalog = Catálogo
 # keys = Keys
 keys = Chaves
 
+# services = Services
+services = Serviços
+
 # disk-erased = disk erased
 disk-erased = disco apagado
 
@@ -164,6 +167,12 @@ cannot-commit = não pode efetivar
 
 # side = { $voters } of { $of }
 side = { $voters } de { $of }
+
+# side-voters = { $voters } of { $of } voters
+side-voters = { $voters } de { $of } votantes
+
+# new-side = { $voters } of { $of } new
+new-side = { $voters } de { $of } novos
 
 # old-side = { $voters } of { $of } old
 old-side = { $voters } de { $of } antigos

@@ -93,3 +93,63 @@ unsynced = 尚未落盘
 
 # doomed = about to be overwritten
 doomed = 即将被覆盖
+
+# network = Between the nodes
+network = 节点之间
+
+# commit-notice = message with a new commit index
+commit-notice = 带有新提交索引的消息
+
+# lost = message that was just lost
+lost = 刚刚丢失的消息
+
+# cut-link = cut link
+cut-link = 已切断的链路
+
+# changed-link = link with its own settings, such as a longer latency
+changed-link = 有单独设置（如延迟更长）的链路
+
+# queue = messages waiting at a paused node
+queue = 在暂停的节点处等待的消息
+
+# waiting-client = client waiting for a response
+waiting-client = 等待响应的客户端
+
+# columns = In a node's column
+columns = 节点所在的列
+
+# timer = elapsed part of the election timeout
+timer = 选举超时已过去的部分
+
+# outdated = leader of an outdated term
+outdated = 旧任期的领导者
+
+# votes = votes received; the bar marks a majority
+votes = 已获得的选票，竖线表示过半
+
+# replicas = voters that hold the named entry
+replicas = 持有所示条目的投票成员
+
+# term = entry from term 4, in that term's colour
+term = 任期 4 的条目，颜色表示任期
+
+# missing = entry that this node lacks
+missing = 该节点缺少的条目
+
+# older = six older entries
+older = 六个更早的条目
+
+# unequal = the logs differ in those older entries
+unequal = 各日志在这些更早的条目上不同
+
+# compacted = entry replaced by a snapshot
+compacted = 已被快照取代的条目
+
+# applied = last applied entry
+applied = 最后应用的条目
+
+# newest-value = newest value, which some nodes still lack
+newest-value = 部分节点还没有的最新值
+
+# stale-value = stale value
+stale-value = 陈旧的值

@@ -19,6 +19,9 @@ catalog = 目录
 # keys = Keys
 keys = 键
 
+# services = Services
+services = 服务
+
 # disk-erased = disk erased
 disk-erased = 磁盘已清空
 
@@ -155,6 +158,12 @@ cannot-commit = 无法提交
 
 # side = { $voters } of { $of }
 side = { $voters }/{ $of }
+
+# side-voters = { $voters } of { $of } voters
+side-voters = 投票成员 { $voters }/{ $of }
+
+# new-side = { $voters } of { $of } new
+new-side = 新成员 { $voters }/{ $of }
 
 # old-side = { $voters } of { $of } old
 old-side = 旧成员 { $voters }/{ $of }

@@ -7,7 +7,7 @@ use glassraft_core::trace::{Frame, NodeFrame, Run};
 use glassraft_core::world::{EventId, EventKind, NodeEvent, RestoredState, SystemKind};
 use scraper::ElementRef;
 
-use super::element::{ensure, has_class, inside, is_part_of, node_in, text, texts};
+use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
 use super::stage::Stage;
 
 pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
@@ -19,6 +19,7 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
             keys.push(name);
         }
     }
+    let are_services = !stage.peek(".names.services").is_empty();
     for column in stage.read(".column") {
         let node = node_in(column, "data-column")
             .and_then(|node| stage.frame.node(node))
@@ -28,11 +29,43 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
             format!("{} values for {keys:?}", values.len())
         })?;
         for (value, key) in values.into_iter().zip(&keys) {
-            check_value(value, key.as_bytes(), stage, node)
-                .map_err(|error| format!("{key} at {}: {error}", node.node))?;
+            let result = if are_services {
+                check_service(value, key, node)
+            } else {
+                check_value(value, key.as_bytes(), stage, node)
+            };
+            result.map_err(|error| format!("{key} at {}: {error}", node.node))?;
         }
     }
     Ok(())
+}
+
+/// “search (n1)” has the worst status that the server's table lists for that service or for its node.
+fn check_service(element: ElementRef<'_>, label: &str, server: &NodeFrame) -> Result<(), String> {
+    let (name, node) = label
+        .trim_end_matches(')')
+        .split_once(" (")
+        .ok_or("it names no instance")?;
+    let facts: Vec<_> = server
+        .contents
+        .iter()
+        .flat_map(|contents| contents.facts(usize::MAX))
+        .collect();
+    let listed = |of: &str| {
+        let found = facts
+            .iter()
+            .find(|fact| fact.name.to_string() == format!("{of} on {node}"));
+        found.map(|fact| fact.value.to_string())
+    };
+    let checks = [listed("serfHealth"), listed(&format!("service:{name}"))];
+    let worst = ["critical", "warning"]
+        .into_iter()
+        .find(|status| checks.iter().flatten().any(|check| check == status));
+    let expected = listed(name).map_or("none", |_| worst.unwrap_or("passing"));
+    let shown = texts(element, ".turns text").concat();
+    ensure(shown == expected, || {
+        format!("“{shown}”, but it is {expected}")
+    })
 }
 
 /// What a node has of a key; nothing if it is down, and has to build its catalog again.
@@ -92,8 +125,13 @@ fn check_value(
         || format!("“{shown}” is shown as new"),
     )?;
     let tags = texts(element, ".tag");
+    // A row that is too small for another line has only its colour.
+    let paper = inside(element, ".value-paper")[0];
+    let size = |name| attribute(paper, name).parse().unwrap_or(f64::MAX);
+    let is_small =
+        size("height") < if has(element, "tspan") { 52.0 } else { 36.0 } || size("width") < 50.0;
     ensure(
-        tags.iter().all(|tag| tag == "stale") && tags.is_empty() != is_old,
+        tags.iter().all(|tag| tag == "stale") && (tags.is_empty() != is_old || is_old && is_small),
         || format!("the tags of “{shown}” are {tags:?}"),
     )
 }

@@ -87,7 +87,15 @@ fn check_copies(
     leader: &NodeFrame,
 ) -> Result<(), String> {
     let name = texts(front, ".name").concat();
-    let (count, of) = numbers(said.rsplit_once(" on ").map_or("", |(_, copies)| copies));
+    // During joint consensus, each row of boxes has a count of its own.
+    let (joint, outgoing) = (texts(front, ".joint"), &leader.configuration.outgoing);
+    let (count, of) = match &joint[..] {
+        [] if outgoing.is_empty() => {
+            numbers(said.rsplit_once(" on ").map_or("", |(_, copies)| copies))
+        }
+        [new, _] if new.ends_with(" new") => numbers(new),
+        _ => return Err(format!("the majorities are labelled {joint:?}")),
+    };
     let term = said
         .split_once("(term ")
         .and_then(|(_, term)| numbers(term).0);
@@ -122,7 +130,13 @@ fn check_copies(
         };
         let voters = &leader.configuration.voters;
         let copies = voters.iter().filter(has_copy).count() as u64;
+        let of_old = format!(
+            "{} of {} old",
+            outgoing.iter().filter(has_copy).count(),
+            outgoing.len()
+        );
         (Some(copies), Some(voters.len() as u64)) == (count, of)
+            && joint.last().is_none_or(|old| *old == of_old)
     };
     ensure(!name.is_empty(), || format!("“{said}” names no entry"))?;
     ensure(entries().any(is_counted), || {
@@ -185,9 +199,8 @@ fn check_followers(
     let said = said.replace("tenure", "term");
     let verdict = said.strip_prefix(&expected).map(str::trim);
     ensure(verdict.is_some(), || format!("“{said}”, but {expected}"))?;
-    let filled = inside(front, ".pip.on").len();
-    ensure(filled == count || !has(front, ".pip"), || {
-        format!("{filled} boxes for “{said}”")
+    ensure(!has(front, ".pip"), || {
+        format!("“{said}” has boxes, but counts no replicas")
     })?;
     let is_cut = |a, b| frame.links.get(a, b).cut || frame.links.get(b, a).cut;
     let answers = |voter: &&&std::rc::Rc<NodeFrame>| {

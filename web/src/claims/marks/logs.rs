@@ -85,7 +85,7 @@ fn check_entry(
         format!("it has not the colour of term {term}")
     })?;
     for shown in texts(cell, ".term") {
-        ensure(shown == term.to_string(), || {
+        ensure(shown == format!("t{term}"), || {
             format!("{shown} is not its term {term}")
         })?;
     }

@@ -2,7 +2,7 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::trace::NodeState;
-use glassraft_core::world::{EventId, EventKind, MessageKind, Packet};
+use glassraft_core::world::{EventId, EventKind, LossReason, MessageKind, Packet};
 use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, node_in, text, texts};
@@ -49,6 +49,12 @@ fn check_message(
     let way = format!(", {} to {}", packet.from, packet.to);
     ensure(spoken.contains(&way), || format!("“{spoken}”"))?;
     let receiver = frame.node(packet.to).ok_or("no receiver")?;
+    let is_over = loss.is_some_and(|loss| match loss.reason {
+        LossReason::Cut => !frame.links.get(packet.from, packet.to).cut,
+        LossReason::ReceiverDown => receiver.role().is_some(),
+        _ => false,
+    });
+    ensure(!is_over, || "its cross outlasts the fault".to_owned())?;
     if let Some(flight) = flight {
         let will_be_lost = receiver.role().is_none() || frame.links.get(packet.from, packet.to).cut;
         let flags = [

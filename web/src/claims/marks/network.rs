@@ -136,14 +136,16 @@ fn check_side(
     let count = up(counted);
     for (place, shown) in texts(side, "text").iter().enumerate() {
         let expected = match (place, is_majority) {
+            (0, _) if old.is_empty() && shown.ends_with("voters") => {
+                format!("{count} of {} voters", counted.len())
+            }
             (0, _) => format!("{count} of {}{old}", counted.len()),
             (_, true) => "a majority".to_owned(),
             (_, false) => "no majority".to_owned(),
         };
         ensure(*shown == expected, || format!("“{shown}”, but {expected}"))?;
     }
-    let filled = inside(side, ".pip.on").len();
-    ensure(!has(side, ".pip") || filled == count, || {
-        format!("{filled} boxes for {count} nodes")
+    ensure(!has(side, ".pip"), || {
+        "it has boxes, which stand for votes or replicas".to_owned()
     })
 }

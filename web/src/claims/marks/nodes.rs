@@ -19,7 +19,7 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
     for (element, node) in shown.into_iter().zip(&stage.frame.nodes) {
         let name = node.node;
         check_shape(element, stage.frame, node).map_err(|error| format!("{name}: {error}"))?;
-        check_lines(element, node).map_err(|error| format!("{name}: {error}"))?;
+        check_lines(element, stage.frame, node).map_err(|error| format!("{name}: {error}"))?;
         check_spoken(element, stage, node).map_err(|error| format!("{name}: {error}"))?;
     }
     Ok(())
@@ -75,8 +75,16 @@ fn check_shape(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Resu
 const LEADERS: [&str; 3] = ["leader", "head", "primary"];
 
 /// The words for what a node is, of all systems and voices.
-fn role_words(node: &NodeFrame) -> &'static [&'static str] {
-    let is_learner = node.configuration.learners.contains(&node.node);
+fn role_words(frame: &Frame, node: &NodeFrame) -> &'static [&'static str] {
+    // The node that has applied most knows the current configuration.
+    let ahead = frame
+        .nodes
+        .iter()
+        .filter(|other| other.applied > node.applied);
+    let is_voter = ahead
+        .max_by_key(|other| other.applied)
+        .is_some_and(|other| other.configuration.voters.contains(&node.node));
+    let is_learner = node.configuration.learners.contains(&node.node) && !is_voter;
     match node.state {
         NodeState::Paused(_) => &["paused"],
         NodeState::Down => &["crashed"],
@@ -98,14 +106,14 @@ fn is_term(text: &str, node: &NodeFrame) -> bool {
     })
 }
 
-fn check_lines(element: ElementRef<'_>, node: &NodeFrame) -> Result<(), String> {
+fn check_lines(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Result<(), String> {
     let names = texts(element, ".name");
     ensure(names == [node.node.to_string()], || {
         format!("its name is {names:?}")
     })?;
     let details = texts(element, ".detail");
     for detail in &details {
-        let roles = role_words(node);
+        let roles = role_words(frame, node);
         let is_old_leader = detail.split_once("old ").is_some_and(|(state, leader)| {
             let state = state.trim();
             LEADERS.contains(&leader) && (state.is_empty() || roles.contains(&state))
@@ -189,7 +197,10 @@ fn check_spoken(
     if spoken.contains(" old ") != is_outdated(frame, node) {
         return wrong("the age of its term");
     }
-    if !role_words(node).iter().any(|word| spoken.contains(word)) {
+    if !role_words(frame, node)
+        .iter()
+        .any(|word| spoken.contains(word))
+    {
         return wrong("the role");
     }
     // Redis commits nothing.

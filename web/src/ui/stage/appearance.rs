@@ -32,7 +32,7 @@ impl NodeAppearance {
         let mut running = frame.nodes.iter().filter(|other| other.role().is_some());
         Self {
             node: node.node,
-            state: DisplayState::of(node),
+            state: display_state(frame, node),
             term: node.term,
             outdated: is_outdated(frame, node),
             marks_term: node.term > 0 && running.any(|other| ![0, node.term].contains(&other.term)),
@@ -57,6 +57,23 @@ impl NodeAppearance {
     pub(super) fn state_name(&self) -> &'static str {
         self.state.name()
     }
+}
+
+/// The state in which every view draws a node.
+pub(super) fn display_state(frame: &Frame, node: &NodeFrame) -> DisplayState {
+    match DisplayState::of(node) {
+        DisplayState::Learner if is_promoted(frame, node) => DisplayState::Up(Role::Follower),
+        state => state,
+    }
+}
+
+/// Whether a node that takes itself for a learner is a voter in the newest configuration. The leader counts it from
+/// then on, although the node has yet to hear of the change.
+fn is_promoted(frame: &Frame, node: &NodeFrame) -> bool {
+    let newest = frame.nodes.iter().max_by_key(|other| other.applied);
+    newest.is_some_and(|other| {
+        other.applied > node.applied && other.configuration.voters.contains(&node.node)
+    })
 }
 
 /// Whether a node still leads, although another one leads a newer term.

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_core::scene::Picture;
-use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser::Size;
@@ -13,8 +12,8 @@ use super::ClusterPicture;
 use super::layout::Layout;
 use super::logs::LogsPicture;
 use super::measures::StageKind;
+use super::needs::use_needs;
 use super::sequence::SequencePicture;
-use super::sides::Sides;
 use super::voted::Voted;
 
 #[derive(PartialEq, Properties)]
@@ -33,11 +32,8 @@ pub(crate) fn BarePicture(props: &BarePictureProps) -> Html {
         size,
         names_only,
     } = *props;
-    let layout = use_view(move |view| {
-        let has_catalogs = view.setup.system_kind() != SystemKind::Maelstrom;
-        let sides = Sides::of(&view.frame);
-        Layout::new(view.frame.nodes.len(), &sides, size, kind, has_catalogs)
-    });
+    let needs = use_needs();
+    let layout = Layout::new(&needs, size, kind);
     let picture = use_view(|view| view.picture);
     let voted = use_view(Voted::of);
     if let Some(figure) = voted {

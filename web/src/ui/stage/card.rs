@@ -8,6 +8,7 @@ use crate::ui::widgets::px;
 
 use super::content::{Content, Freshness, NodeContent, ShownValue};
 use super::layout::Layout;
+use super::text_width::{bold_em, halves, text_em};
 
 /// The catalog: the same keys at the same heights in every column.
 pub(super) fn card(
@@ -26,7 +27,7 @@ pub(super) fn card(
         let onclick = on_key.map(|on_key| on_key.reform(move |_: MouseEvent| of.clone()));
         html! {
             <g key={place} class={on_key.map(|_| "card-row")} {onclick} transform={format!("translate({inset:.1} {top:.1})")}>
-                <Value value={value.clone()} font={row.font} width={inner} height={bottom - top} small={layout.measures.small} />
+                <Value value={value.clone()} font={row.font} width={inner} height={bottom - top} tag_font={layout.measures.small.min(row.font * 0.6).max(layout.measures.least)} />
                 if place > 0 { <path class="card-line" d={format!("M0 0H{}", px(inner))} /> }
             </g>
         }
@@ -49,8 +50,7 @@ struct ValueProps {
     font: f64,
     width: f64,
     height: f64,
-    /// The size of the smallest letters.
-    small: f64,
+    tag_font: f64,
 }
 
 /// Whether this value has just replaced an old one, so that now all nodes have the same.
@@ -72,7 +72,7 @@ fn Value(props: &ValueProps) -> Html {
         font,
         width,
         height,
-        small,
+        tag_font,
     } = props;
     let is_last = use_is_last(value);
     let (class, tag) = match value.freshness {
@@ -81,19 +81,35 @@ fn Value(props: &ValueProps) -> Html {
         Freshness::New => ("new", None),
         Freshness::Old => ("old", Some(texts::stage::old())),
     };
-    let bar = (height * 0.07).clamp(3.0, 7.0);
-    let tag_font = small.min(font * 0.8);
+    let bar = (height * 0.07).clamp(2.0, 7.0);
+    let broken = halves(&value.text).filter(|_| bold_em(&value.text) * font > *width);
+    let text_height = font * if broken.is_some() { 2.1 } else { 1.0 };
+    // The tag stands beside the value or above it. In a row that is too small for both, the colour has to do.
+    let tag_width = tag.map_or(0.0, |tag| text_em(tag) * tag_font + 6.0);
+    let is_beside = text_em(&value.text) * font + 2.0 * tag_width + 4.0 <= *width;
+    let has_tag = is_beside || tag_width <= *width && tag_font * 1.15 + text_height <= *height;
+    let middle = if has_tag && !is_beside && tag.is_some() {
+        (height / 2.0).max(tag_font * 1.15 + text_height * 0.45)
+    } else {
+        height / 2.0
+    };
     // A new value is another element, which turns into view.
     let key = format!("{} {}", value.text, value.is_absent);
     html! {
         <g class={classes!("value", class, value.is_absent.then_some("absent"))}>
             <rect class="value-paper" width={px(*width)} height={px(*height)} />
             <rect class="value-bar" y={px(height - bar)} width={px(*width)} height={px(bar)} />
-            <g key={key} class="turns" transform={format!("translate({:.1} {:.1})", width / 2.0, height / 2.0)}>
-                <text font-size={px(*font)} dy="0.36em">{ &value.text }</text>
+            <g key={key} class="turns" transform={format!("translate({:.1} {:.1})", width / 2.0, middle)}>
+                <text font-size={px(*font)} dy="0.36em">
+                    if let Some([first, second]) = broken {
+                        <tspan x="0" dy="-0.2em">{ first }</tspan><tspan x="0" dy="1.1em">{ second }</tspan>
+                    } else {
+                        { &value.text }
+                    }
+                </text>
             </g>
-            if let Some(tag) = tag {
-                <text class="tag" x={px(width - 5.0)} y={px(tag_font * 1.05)} font-size={px(tag_font)}>{ tag }</text>
+            if let Some(tag) = tag.filter(|_| has_tag) {
+                <text class="tag" x={px(width - 5.0)} y={px(tag_font * 1.05)} font-size={px(*tag_font)}>{ tag }</text>
             }
         </g>
     }

@@ -1,12 +1,11 @@
 //! The clients of the nodes: the user's as a box that says what it has heard, those of the workload as a mark.
 
-use std::rc::Rc;
-
 use glassraft_core::base::{NodeId, RequestId};
 use glassraft_core::trace::StreamUse;
 use glassraft_core::world::Outcome;
 use yew::prelude::*;
 
+use crate::model::Voice;
 use crate::session::{ReadReply, View, use_view};
 use crate::texts;
 use crate::ui::widgets::px;
@@ -14,7 +13,8 @@ use crate::words::{self, ClientStatus, beginning};
 
 use super::geometry::{Area, Point};
 use super::layout::Layout;
-use super::text_width::text_em;
+use super::space::Space;
+use super::text_width::bold_em;
 
 /// The longest value in a box.
 const MAX_CHARS: usize = 10;
@@ -22,78 +22,42 @@ const MAX_CHARS: usize = 10;
 /// Beside a node of this radius, a mark leaves its name free. It is scaled with smaller and larger ones.
 const MARKED_RADIUS_PX: f64 = 20.0;
 
-#[derive(PartialEq, Properties)]
-pub(super) struct ClientsProps {
-    pub(super) layout: Rc<Layout>,
-    /// By [`NodeId::index`].
-    pub(super) lifts: Rc<[f64]>,
-}
-
 /// What the clients at a node do.
 #[derive(Clone, Debug, PartialEq)]
-struct AtNode {
+pub(super) struct AtNode {
     node: usize,
     user: Option<(ClientStatus, Option<ReadReply>)>,
     workload: Option<ClientStatus>,
 }
 
-fn all(view: &View) -> Vec<AtNode> {
+pub(super) fn all(view: &View) -> Vec<AtNode> {
     let nodes = view.frame.nodes.iter();
     nodes.filter_map(|node| at_node(view, node.node)).collect()
 }
 
-/// The clients, each with the place of its box if it has one.
-fn placed(clients: Vec<AtNode>, layout: &Layout, lifts: &[f64]) -> Vec<(AtNode, Option<Area>)> {
-    let mut taken = Vec::new();
-    let place = |client: AtNode| {
-        let has_box = client.user.is_some();
-        let place = has_box
-            .then(|| place(layout, lifts, client.node, &taken))
-            .flatten();
-        taken.extend(place);
-        (client, place)
-    };
-    clients.into_iter().map(place).collect()
-}
-
-/// The boxes of the clients. They cover what is below them.
-pub(super) fn boxes(view: &View, layout: &Layout, lifts: &[f64]) -> Vec<Area> {
-    let clients = placed(all(view), layout, lifts);
-    clients.into_iter().filter_map(|(_, place)| place).collect()
-}
-
-#[component]
-pub(super) fn Clients(props: &ClientsProps) -> Html {
-    let clients = use_view(all);
-    let voice = use_view(|view| view.voice);
-    let ClientsProps { layout, lifts } = props;
-    let drawn = placed(clients, layout, lifts)
-        .into_iter()
-        .filter_map(|(client, place)| {
-            let lift = lifts.get(client.node).copied()?;
-            let center = layout.center(client.node, lift)?;
-            let html = match (&client.user, place) {
-                (Some((status, read)), Some(place)) => draw_box(
-                    client.node,
-                    words::stage::client(voice, status),
-                    status,
-                    read.as_ref(),
-                    place,
-                    (center, layout.measures.radius),
-                ),
-                (user, _) => {
-                    let status = user.as_ref().map(|(status, _)| status);
-                    mark(
-                        client.node,
-                        status.or(client.workload.as_ref())?,
-                        center,
-                        layout.measures.radius,
-                    )
-                }
-            };
-            Some(html! { <g key={client.node}>{ html }</g> })
-        });
-    html! { <g class="clients">{ for drawn }</g> }
+/// The user's client as a box if that has room, and otherwise a mark.
+pub(super) fn draw(
+    client: &AtNode,
+    voice: Voice,
+    layout: &Layout,
+    lifts: &[f64],
+    space: &mut Space,
+) -> Option<Html> {
+    let node = layout.center(client.node, *lifts.get(client.node)?)?;
+    let drawn = draw_box(client, voice, node, layout, space).or_else(|| {
+        let of_user = client.user.as_ref().map(|(status, _)| status);
+        let status = of_user.or(client.workload.as_ref())?;
+        let radius = layout.measures.radius;
+        let scale = (radius / 36.0).max(layout.measures.least / 10.9);
+        let wanted = Area::around(corner(node, radius), 24.0 * scale, 22.0 * scale);
+        Some(bubble(
+            client.node,
+            status,
+            space.take(wanted, 30.0 * scale)?,
+            scale,
+        ))
+    })?;
+    Some(html! { <g key={client.node}>{ drawn }</g> })
 }
 
 #[derive(PartialEq, Properties)]
@@ -114,7 +78,7 @@ pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
         }
         let Point { x, y } = *props.centers.get(client.node)?;
         let transform = format!("translate({x:.1} {y:.1}) scale({:.2})", props.radius / MARKED_RADIUS_PX);
-        Some(html! { <g key={client.node} {transform}>{ mark(client.node, &status, Point::default(), MARKED_RADIUS_PX) }</g> })
+        Some(html! { <g key={client.node} {transform}>{ bubble(client.node, &status, corner(Point::default(), MARKED_RADIUS_PX), 0.75) }</g> })
     });
     html! { <g class="clients">{ for drawn }</g> }
 }
@@ -194,103 +158,19 @@ fn class(status: &ClientStatus) -> &'static str {
     }
 }
 
-/// The place for the box at a node: at the leader's height, above the node, or beside it if it leads.
-fn place(layout: &Layout, lifts: &[f64], node: usize, taken: &[Area]) -> Option<Area> {
-    let column = layout.columns.get(node)?;
-    let row = layout.rows.get(column.row)?;
-    let font = layout.measures.small;
-    let height = (font * 3.4).max(38.0);
-    let is_raised = |place: usize| lifts.get(place).is_some_and(|lift| *lift > 0.0);
-    let above = |place: usize| {
-        let there = layout.columns.get(place)?;
-        let width = (there.width - 2.0).min(font * 7.2).max(font * 4.4);
-        Some(Area {
-            x: there.middle() - width / 2.0,
-            y: row.top,
-            width,
-            height,
-        })
-    };
-    let mut area = if is_raised(node) {
-        let is_free = |other: &usize| {
-            let there = layout.columns.get(*other);
-            let is_near =
-                there.is_some_and(|there| (there.row, there.side) == (column.row, column.side));
-            let area = above(*other);
-            is_near
-                && !is_raised(*other)
-                && area.is_some_and(|area| taken.iter().all(|taken| taken.x != area.x))
-        };
-        let away = |other: &usize| (layout.columns[*other].x - column.x).abs();
-        let others = (0..layout.columns.len()).filter(is_free);
-        let neighbour = others.min_by(|a, b| away(a).total_cmp(&away(b)));
-        // Left of the first column, there is room above the names.
-        let width = (layout.labels - 12.0).min(font * 7.2);
-        let is_first = column.x < layout.labels + 14.0 && layout.sides.is_empty();
-        let before_first = (is_first && width >= font * 4.8).then_some(Area {
-            x: 6.0,
-            y: row.top,
-            width,
-            height,
-        });
-        // On a phone, a side with few nodes has room behind the last one.
-        let end = column.x + column.width;
-        let mut in_row = layout
-            .columns
-            .iter()
-            .filter(|other| other.row == column.row);
-        let width_behind = (layout.size.width - end - 16.0).min(font * 7.2);
-        let after_last = (in_row.all(|other| other.x <= column.x) && width_behind >= font * 4.8)
-            .then_some(Area {
-                x: end + 8.0,
-                y: row.top,
-                width: width_behind,
-                height,
-            });
-        before_first.or(after_last).or_else(|| above(neighbour?))?
-    } else {
-        above(node)?
-    };
-    let highest = row.low - layout.measures.timer_radius() - height - 10.0;
-    area.y = (row.high - height / 2.0).min(highest).max(row.top);
-    Some(area)
-}
-
-/// A box with a line to the node. The node has this centre and radius.
+/// A box above the ways of the messages, with a line to the node at this point. Where two lines of text have no room, they
+/// stand side by side.
 fn draw_box(
-    of: usize,
-    name: &str,
-    status: &ClientStatus,
-    read: Option<&ReadReply>,
-    place: Area,
-    (node, radius): (Point, f64),
-) -> Html {
-    let Area {
-        x,
-        y,
-        width,
-        height,
-    } = place;
-    let middle = place.middle();
-    let is_above = (middle.x - node.x).abs() < 1.0;
-    // The line ends at the edge of the node.
-    let wire = if is_above {
-        format!(
-            "M{} {}V{}",
-            px(middle.x),
-            px(place.bottom()),
-            px(node.y - radius)
-        )
-    } else if middle.x < node.x {
-        format!(
-            "M{} {}H{}",
-            px(place.right()),
-            px(middle.y),
-            px(node.x - radius * 0.9)
-        )
-    } else {
-        format!("M{} {}H{}", px(x), px(middle.y), px(node.x + radius * 0.9))
-    };
+    client: &AtNode,
+    voice: Voice,
+    node: Point,
+    layout: &Layout,
+    space: &mut Space,
+) -> Option<Html> {
+    let (status, read) = client.user.as_ref()?;
+    let (measures, column) = (&layout.measures, layout.columns.get(client.node)?);
+    let row = layout.rows.get(column.row)?;
+    let name = words::stage::client(voice, status);
     let heard = match read {
         Some(ReadReply {
             value: Some(value), ..
@@ -298,20 +178,61 @@ fn draw_box(
         Some(ReadReply { value: None, .. }) => texts::stage::no_such_key().to_owned(),
         None => words::stage::client_status(status),
     };
-    let font = |text: &str| (height * 0.35).min((width - 8.0) / text_em(text).max(1.0));
-    let is_old = read.is_some_and(|read| read.is_old);
-    html! {
-        <g class={classes!("client", class(status), is_old.then_some("old"), read.map(|_| "read"))} data-testid="client" data-node={(of + 1).to_string()}>
-            <path class="client-line" d={wire} />
-            <rect x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="9" />
-            <text class="name" x={px(middle.x)} y={px(y + height * 0.31)} dy="0.36em" font-size={px(font(name))}>{ name }</text>
-            <text class="detail" x={px(middle.x)} y={px(y + height * 0.7)} dy="0.36em" font-size={px(font(&heard))}>{ heard }</text>
+    let (name_em, heard_em) = (bold_em(name), bold_em(&heard));
+    let forms = [
+        (measures.small, true),
+        (measures.least, true),
+        (measures.least, false),
+    ];
+    let (place, font, is_stacked) = forms.into_iter().find_map(|(font, is_stacked)| {
+        let (width, height) = if is_stacked {
+            ((name_em.max(heard_em).max(4.0) + 0.8) * font, 2.7 * font)
+        } else {
+            ((name_em + heard_em + 1.2) * font, 1.5 * font)
+        };
+        // Beside a leader, the box prefers the side that has fewer ways.
+        let wanted = Point {
+            x: node.x + (node.x - layout.size.width / 2.0).signum() * 0.1,
+            y: (row.high - measures.crown() - font).max(row.top) + height / 2.0,
+        };
+        let reach = width / 2.0 + measures.radius * 1.5 + font;
+        let middle = space.take(Area::around(wanted, width + font, height + 2.0), reach)?;
+        Some((Area::around(middle, width, height), font, is_stacked))
+    })?;
+    let middle = place.middle();
+    let line = |class: &'static str, text: &str, (across, down): (f64, f64)| {
+        let (x, y) = if is_stacked {
+            (middle.x, middle.y + down * font)
+        } else {
+            (middle.x + across * font, middle.y)
+        };
+        html! { <text {class} x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}>{ text }</text> }
+    };
+    let edge = node.toward(
+        middle,
+        measures.radius / (middle.x - node.x).hypot(middle.y - node.y),
+    );
+    let is_old = read.as_ref().is_some_and(|read| read.is_old);
+    Some(html! {
+        <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client" data-node={(client.node + 1).to_string()}>
+            <path class="client-line" d={format!("M{:.1} {:.1}L{:.1} {:.1}", middle.x, middle.y, edge.x, edge.y)} />
+            <rect x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(place.height)} rx="7" />
+            { line("name", name, (-heard_em / 2.0 - 0.2, -0.58)) }
+            { line("detail", &heard, (name_em / 2.0 + 0.2, 0.55)) }
         </g>
+    })
+}
+
+/// Where a node has the mark of its clients. The button of its menu is on the other side.
+fn corner(node: Point, radius: f64) -> Point {
+    Point {
+        x: node.x - radius * 0.86,
+        y: node.y - radius * 0.86,
     }
 }
 
 /// A speech bubble that points to the node.
-fn mark(of: usize, status: &ClientStatus, node: Point, radius: f64) -> Html {
+pub(super) fn bubble(of: usize, status: &ClientStatus, Point { x, y }: Point, scale: f64) -> Html {
     let glyph = match status {
         ClientStatus::Waiting(count) => {
             let text = match count {
@@ -328,9 +249,6 @@ fn mark(of: usize, status: &ClientStatus, node: Point, radius: f64) -> Html {
             html! { <path class="glyph-line" d="M-3.2-3.2 3.2 3.2M3.2-3.2-3.2 3.2" /> }
         }
     };
-    // The button of the node's menu is on the other side.
-    let (x, y) = (node.x - radius * 0.86, node.y - radius * 0.86);
-    let scale = (radius / 36.0).max(0.75);
     html! {
         <g class={classes!("badge", class(status))} data-testid="client" data-node={(of + 1).to_string()} transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
             <title>{ words::stage::client_title(status) }</title>

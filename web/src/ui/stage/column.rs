@@ -18,7 +18,7 @@ use crate::words;
 use super::card::card;
 use super::content::{Cell, Content, NodeContent, Slot};
 use super::layout::Layout;
-use super::text_width::text_em;
+use super::text_width::{fitting_font, text_em};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ColumnsProps {
@@ -80,19 +80,18 @@ fn column(props: &ColumnsProps, node: &NodeContent, system: SystemKind) -> Html 
         row.log + layout.measures.chip + 14.0
     };
     let is_down = matches!(node.state, NodeState::Down | NodeState::Removed);
+    let measures = &layout.measures;
+    let is_short = column.width < 10.0 * measures.least;
     let kept = match (node.has_empty_disk, node.has_log, node.keeps_catalog) {
         (true, ..) => words::stage::empty_disk(system),
-        (_, true, true) if layout.is_narrow() => texts::stage::kept_short(),
-        (_, true, false) if layout.is_narrow() => texts::stage::log_kept_short(),
+        (_, true, true) if is_short => texts::stage::kept_short(),
+        (_, true, false) if is_short => texts::stage::log_kept_short(),
         (_, true, true) => texts::stage::kept(),
         (_, true, false) => texts::stage::log_kept(),
         (_, false, _) => "",
     };
-    let kept_em = if layout.is_narrow() {
-        text_em(kept) + 0.5
-    } else {
-        10.0
-    };
+    let sizes = (measures.least, measures.small.min(measures.arrow * 0.8));
+    let kept_font = fitting_font(text_em(kept), column.width - 2.0, sizes);
     let has_room = !content.slots.is_empty() && layout.has_catalogs;
     let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
     let log = log(props, node, column.width);
@@ -102,9 +101,9 @@ fn column(props: &ColumnsProps, node: &NodeContent, system: SystemKind) -> Html 
             <rect class="column-body" y={px(center.y)} width={px(column.width)} height={px(end - center.y)} rx="14" />
             <g transform={format!("translate(0 {:.1})", row.log)}>
                 { log }
-                if let Some(kept) = kept {
+                if let Some((kept, font)) = kept.zip(kept_font) {
                     <text class="kept" x={px(column.width / 2.0)} y={px(layout.measures.chip + layout.measures.arrow * 0.52)} dy="0.36em"
-                        font-size={px(layout.measures.small.min(column.width / kept_em).max(9.0))}>{ kept }</text>
+                        font-size={px(font)}>{ kept }</text>
                 }
             </g>
             if layout.has_catalogs {
@@ -146,7 +145,7 @@ fn log(props: &ColumnsProps, node: &NodeContent, width: f64) -> Html {
 }
 
 /// The sign ≠ on the corner of a stack in which the logs differ.
-fn unequal(x: f64, height: f64) -> Html {
+pub(super) fn unequal(x: f64, height: f64) -> Html {
     let scale = (height / 30.0).max(0.7);
     html! {
         <g class="unequal" transform={format!("translate({x:.1} 0) scale({scale:.2})")}>
@@ -171,10 +170,10 @@ fn draw_cell(
     };
     let (entry, text, committed, synced, doomed) = match cell {
         Cell::Missing => {
-            return html! { <g {key} class="gap" data-index={key.to_string()}>{ rect("box") }</g> };
+            return html! { <g {key} class="gap" data-index={key.to_string()}><path d={format!("M{x:.1} {:.1}h{width:.1}", height - 1.0)} /></g> };
         }
         Cell::Compacted => {
-            return html! { <g {key} class="chip term-0" data-index={key.to_string()}>{ rect("box") }</g> };
+            return html! { <g {key} class="chip" data-index={key.to_string()}>{ rect("box") }</g> };
         }
         Cell::Stack {
             count,
@@ -184,7 +183,7 @@ fn draw_cell(
             let class = classes!(
                 "chip",
                 "stack",
-                format!("term-{}", term % 8),
+                (*term > 0).then(|| format!("term-{}", term % 8)),
                 (!committed).then_some("uncommitted"),
             );
             let sheet = |place: f64| {
@@ -217,13 +216,14 @@ fn draw_cell(
         (!committed).then_some("uncommitted"),
         doomed.then_some("doomed"),
     );
-    let term = has_terms.then(|| html! { <tspan class="term">{ id.term }</tspan> });
+    let term = has_terms
+        .then(|| html! { <tspan class="term">{ words::stage::short_term(id.term) }</tspan> });
     let space = if has_terms && !text.is_empty() {
         " "
     } else {
         ""
     };
-    let font = format!("{:.2}em", slot.letters(text, has_terms));
+    let font = px(content.log_font * slot.letters(text));
     html! {
         <g {key} {class} data-index={id.index.to_string()} data-entry-term={id.term.to_string()} data-value={text.clone()} {onclick}>
             if !committed { { rect("paper") } }

@@ -3,6 +3,7 @@
 mod catalog;
 mod difference;
 mod log;
+mod services;
 mod wanted_keys;
 
 use std::rc::Rc;
@@ -97,10 +98,15 @@ impl Content {
     ) -> Self {
         let widths = layout.columns.iter().map(|column| column.width);
         let narrowest = widths.filter(|width| *width > 0.0).fold(f64::MAX, f64::min);
-        let room = narrowest - 8.0;
-        let places = log::Places::of(frame, &named.entries(frame), room, layout.measures.log);
+        let room = narrowest - if layout.is_narrow() { 3.0 } else { 8.0 };
+        let for_log = log::Room {
+            width: room,
+            font: layout.measures.log,
+            least: layout.measures.least,
+        };
+        let places = log::Places::of(frame, &named.entries(frame), for_log);
         let wanted = WantedKeys::of(frame, typed, named, &places.spelled(frame, &named.values));
-        let (keys, mut values) = catalog::keys(frame, system, layout, room, &wanted);
+        let (keys, mut values) = catalog::keys(frame, system, layout, room, &wanted, named);
         let folds_difference = places.folds_difference(frame);
         let log::Places {
             slots,
@@ -131,6 +137,11 @@ impl Content {
             nodes,
         }
     }
+}
+
+/// Whether the catalogs have anything to show.
+pub(super) fn has_data(frame: &Frame) -> bool {
+    !wanted_keys::newest_keys(frame, 1).is_empty() || !services::instances(frame).is_empty()
 }
 
 /// How high a node stands: one that leads above the others, and one that only asks for votes half-way.

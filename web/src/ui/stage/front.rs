@@ -11,27 +11,18 @@ use yew::prelude::*;
 use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::entries::value;
-use crate::ui::widgets::{Pip, meter, meter_width, pips, px};
+use crate::ui::widgets::Pip;
 use crate::words;
 
 use super::appearance::is_outdated;
 use super::content::Content;
+use super::counter::{Line, Majority, draw_majority, draw_votes};
 use super::first_click::{label, use_first_click};
 use super::geometry::Area;
 use super::layout::Layout;
-use super::text_width::text_em;
 
 /// The longest value that is named.
 const MAX_CHARS: usize = 9;
-
-/// Names need pips of this width.
-const NAMED_PX: f64 = 20.0;
-
-/// Lines with smaller letters are broken.
-const SMALLEST_LETTERS_PX: f64 = 10.0;
-
-/// Smaller pips cannot be counted.
-const SMALLEST_PX: f64 = 4.5;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct FrontsProps {
@@ -49,23 +40,6 @@ enum Front {
     Majority(Majority),
 }
 
-/// Voters that have something in common, and lines about it.
-#[derive(Clone, Debug, PartialEq)]
-struct Majority {
-    /// During joint consensus, two majorities count.
-    tallies: Vec<Tally>,
-    lines: Vec<Line>,
-    /// What the colour says.
-    class: &'static str,
-}
-
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Line {
-    name: String,
-    text: String,
-    class: &'static str,
-}
-
 #[component]
 pub(super) fn Fronts(props: &FrontsProps) -> Html {
     let has_terms = props.content.has_terms;
@@ -80,28 +54,27 @@ pub(super) fn Fronts(props: &FrontsProps) -> Html {
         .filter(|leader| is_first_click && fronts.iter().all(|(node, _)| node != leader))
         .and_then(|leader| label_at(props, leader, system));
     let drawn = fronts.into_iter().filter_map(|(node, front)| {
-        let room = room(layout, node, *props.lifts.get(node)?)?;
-        Some(html! { <g key={node} data-testid={format!("front-{}", node + 1)}>{ draw(layout, &front, room) }</g> })
+        let room = layout.front(node, *props.lifts.get(node)?)?;
+        let counter = match front {
+            Front::Votes(pips) => draw_votes(&layout.measures, &pips, room),
+            Front::Majority(majority) => draw_majority(&layout.measures, &majority, room),
+        }?;
+        Some(html! { <g key={node} data-testid={format!("front-{}", node + 1)}>{ counter }</g> })
     });
     html! { <g class="fronts"><g>{ for drawn }</g><>{ label }</></g> }
 }
 
 fn label_at(props: &FrontsProps, leader: usize, system: SystemKind) -> Option<Html> {
-    let room = room(&props.layout, leader, *props.lifts.get(leader)?)?;
-    label(system, room)
-}
-
-/// The place between a raised node and its log.
-fn room(layout: &Layout, node: usize, lift: f64) -> Option<Area> {
-    let (center, column) = (layout.center(node, lift)?, layout.columns.get(node)?);
-    let row = layout.rows.get(column.row)?;
-    let y = center.y + layout.measures.radius * 1.3;
-    Some(Area {
-        x: column.x + 4.0,
-        y,
-        width: column.width - 8.0,
-        height: row.log - 4.0 - y,
-    })
+    let room = props.layout.front(leader, *props.lifts.get(leader)?)?;
+    // Its tip points at the leader from below.
+    label(
+        system,
+        Area {
+            y: room.y + 6.0,
+            height: room.height - 6.0,
+            ..room
+        },
+    )
 }
 
 fn fronts(view: &View, has_terms: bool) -> Vec<(usize, Front)> {
@@ -230,7 +203,8 @@ fn followers(view: &View, leader: &NodeFrame) -> Majority {
         ..Line::default()
     };
     Majority {
-        tallies,
+        // Boxes stand for replicas only.
+        tallies: Vec::new(),
         lines: [count].into_iter().chain(verdict).collect(),
         class,
     }
@@ -290,7 +264,7 @@ fn copies(
         _ => value(entry, MAX_CHARS),
     };
     let tallies = tallies(leader, &has_entry, frame);
-    let lines = vec![
+    let mut lines = vec![
         Line {
             name,
             text: if has_terms {
@@ -311,6 +285,10 @@ fn copies(
             ..Line::default()
         },
     ];
+    if tallies.len() > 1 {
+        // Each of two majorities has its count beside its boxes.
+        lines.pop();
+    }
     // Copies alone commit no entry of an older term (Raft §5.4.2).
     let can_commit = !is_raft(view) || entry.term() == leader.term || index <= leader.commit;
     Some(Majority {
@@ -322,154 +300,4 @@ fn copies(
         tallies,
         lines,
     })
-}
-
-fn draw(layout: &Layout, front: &Front, room: Area) -> Html {
-    match front {
-        Front::Votes(pips) => draw_votes(layout, pips, room),
-        Front::Majority(majority) => draw_majority(layout, majority, room),
-    }
-}
-
-fn centred(pips: &[(Pip, String)], size: (f64, f64), middle: f64, y: f64, class: Classes) -> Html {
-    let x = middle - meter_width(pips.len(), size) / 2.0;
-    html! { <g {class} transform={format!("translate({x:.1} {y:.1})")}>{ meter(pips, size) }</g> }
-}
-
-fn draw_votes(layout: &Layout, pips: &[(Pip, String)], room: Area) -> Html {
-    let count = pips.len().max(1) as f64;
-    let width = (room.width / count * 0.8)
-        .min(room.height * 0.62)
-        .min(layout.measures.log * 1.7);
-    let is_named = width >= NAMED_PX;
-    let size = (width, if is_named { width * 1.05 } else { width });
-    let name = |name: &String| {
-        if is_named {
-            name.clone()
-        } else {
-            String::new()
-        }
-    };
-    let pips: Vec<_> = pips
-        .iter()
-        .map(|(pip, of)| (pip.clone(), name(of)))
-        .collect();
-    let middle = room.middle();
-    centred(&pips, size, middle.x, middle.y, classes!("votes"))
-}
-
-/// A line as several ones, if it is too long.
-fn broken_line(line: &Line, room_em: f64) -> Vec<Line> {
-    if text_em(&format!("{}{}", line.name, line.text)) <= room_em {
-        return vec![line.clone()];
-    }
-    let mut parts = vec![line.name.clone()];
-    let mut start = String::new();
-    for word in texts::unbreakable(line.text.trim_start()) {
-        if text_em(&format!("{start}{word}")) > room_em {
-            parts.push(std::mem::take(&mut start).trim_end().to_owned());
-        }
-        start.push_str(word);
-    }
-    parts.push(start);
-    let class = line.class;
-    let lines = parts.into_iter().enumerate().map(|(place, part)| {
-        let (name, text) = if place == 0 {
-            (part, String::new())
-        } else {
-            (String::new(), part)
-        };
-        Line { name, text, class }
-    });
-    lines
-        .filter(|shorter| !(shorter.name.is_empty() && shorter.text.is_empty()))
-        .collect()
-}
-
-/// The lines as one, if they are about the same.
-fn joined(lines: &[Line]) -> Vec<Line> {
-    let [first, rest @ ..] = lines else {
-        return Vec::new();
-    };
-    if rest.iter().any(|line| line.class != first.class) {
-        return lines.to_vec();
-    }
-    let mut one = first.clone();
-    for line in rest {
-        one.text = format!("{} {}{}", one.text, line.name, line.text);
-    }
-    vec![one]
-}
-
-/// The height of a row of boxes, and of a line, as parts of a box and of its letters.
-const BOXES_HEIGHT: f64 = 1.4;
-
-const LINE_HEIGHT: f64 = 1.28;
-
-/// The lines, and above them as many boxes as have room.
-fn draw_majority(layout: &Layout, majority: &Majority, room: Area) -> Html {
-    let Majority {
-        tallies,
-        lines: whole,
-        class,
-    } = majority;
-    let middle = room.middle().x;
-    let most = tallies.iter().map(|tally| tally.of).max().unwrap_or(1) as f64;
-    let pip = (room.width / most * 0.78)
-        .min(room.width * 0.13)
-        .min(layout.measures.log * 1.25)
-        .min(room.height * 0.26 / tallies.len() as f64);
-    // Many voters are only counted.
-    let has_boxes = pip >= SMALLEST_PX;
-    let boxes = if has_boxes {
-        BOXES_HEIGHT * pip * tallies.len() as f64
-    } else {
-        0.0
-    };
-    let letters = |lines: &[Line], line: &Line| {
-        let height = (room.height - boxes) / lines.len() as f64 / LINE_HEIGHT;
-        let width = room.width / text_em(&format!("{}{}", line.name, line.text));
-        width.min(height).min(layout.measures.log)
-    };
-    let smallest = |lines: &[Line]| {
-        let sizes = lines.iter().map(|line| letters(lines, line));
-        sizes.fold(f64::MAX, f64::min)
-    };
-    let broken: Vec<Line> = whole
-        .iter()
-        .flat_map(|line| broken_line(line, room.width / SMALLEST_LETTERS_PX))
-        .collect();
-    let one = joined(whole);
-    // On a low stage, one line has larger letters.
-    let lines = if smallest(&one) > smallest(&broken) {
-        one
-    } else {
-        broken
-    };
-    let mut y = room.y;
-    let mut parts = Vec::new();
-    for tally in tallies.iter().filter(|_| has_boxes) {
-        let class = classes!("copies", *class);
-        let center_y = y + pip * 0.6;
-        parts.push(centred(&pips(*tally), (pip, pip), middle, center_y, class));
-        y += pip * BOXES_HEIGHT;
-    }
-    let line_height =
-        ((room.height - boxes) / lines.len() as f64).min(layout.measures.log * LINE_HEIGHT);
-    for line in &lines {
-        let font = letters(&lines, line);
-        let y_middle = px(y + line_height / 2.0);
-        y += line_height;
-        let Line {
-            name,
-            text,
-            class: of,
-        } = line;
-        parts.push(html! {
-            <text class={classes!(*of, *class)} x={px(middle)} y={y_middle} dy="0.36em" font-size={px(font)}>
-                if !name.is_empty() { <tspan class="name">{ name }</tspan> }{ text }
-            </text>
-        });
-    }
-    parts.into_iter().collect()
 }

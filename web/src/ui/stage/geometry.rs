@@ -13,6 +13,15 @@ pub(super) struct Area {
 }
 
 impl Area {
+    pub(super) fn around(middle: Point, width: f64, height: f64) -> Self {
+        Self {
+            x: middle.x - width / 2.0,
+            y: middle.y - height / 2.0,
+            width,
+            height,
+        }
+    }
+
     pub(super) fn right(&self) -> f64 {
         self.x + self.width
     }

@@ -1,4 +1,4 @@
-//! The names on the left of the columns, and the line below them.
+//! The names on the left of the columns.
 
 use std::rc::Rc;
 
@@ -8,28 +8,22 @@ use yew::prelude::*;
 use crate::session::use_view;
 use crate::texts;
 use crate::ui::widgets::px;
-use crate::words::{ending, readable, shortened};
+use crate::words::readable;
 
 use super::content::{CardRow, Content};
 use super::layout::{Layout, Row};
-use super::measures::StageKind;
-use super::named::use_named;
-use super::text_width::{letters, text_em};
-
-/// How much wider the letters of a title are.
-const BOLD: f64 = 1.05;
+use super::text_width::{bold_em, fitting_font, text_em};
 
 /// The maximum length of a key in its tooltip.
 const MAX_TITLE_CHARS: usize = 400;
 
-/// With less room than this, only the end of a key is named: there keys usually differ.
-const FEW_CHARS: usize = 8;
-
 /// The width of each letter of a key.
 const KEY_LETTER_EM: f64 = 0.605;
 
-/// Smaller letters cannot be read.
-const SMALLEST_PX: f64 = 7.0;
+/// The most lines of a key, and the height of each.
+const MAX_LINES: usize = 3;
+
+const LINE_EM: f64 = 1.12;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LabelsProps {
@@ -40,128 +34,140 @@ pub(super) struct LabelsProps {
 #[component]
 pub(super) fn Labels(props: &LabelsProps) -> Html {
     let LabelsProps { layout, content } = props;
-    let catalog = use_view(|view| match view.setup.system_kind() {
+    let system = use_view(|view| view.setup.system_kind());
+    let catalog = match system {
+        _ if content.keys.are_services => texts::stage::services(),
         // Its catalog is a list of services.
         SystemKind::Consul => texts::stage::keys(),
         _ => texts::stage::catalog(),
-    });
-    let named = use_named();
+    };
     let rows = layout
         .rows
         .iter()
-        .map(|row| names(layout, content, row, catalog, &named.keys));
-    html! { <g class="names">{ for rows }</g> }
+        .map(|row| names(layout, content, row, catalog));
+    html! { <g class={classes!("names", content.keys.are_services.then_some("services"))}>{ for rows }</g> }
 }
 
-fn names(
-    layout: &Layout,
-    content: &Content,
-    row: &Row,
-    catalog: &'static str,
-    named: &[String],
-) -> Html {
+/// The width for a name.
+fn room(layout: &Layout) -> f64 {
+    layout.labels - layout.indent() - if layout.is_narrow() { 0.0 } else { 4.0 }
+}
+
+fn names(layout: &Layout, content: &Content, row: &Row, catalog: &'static str) -> Html {
     let measures = &layout.measures;
-    let x = match (layout.is_narrow(), layout.kind) {
-        (true, _) => 5.0,
-        (false, StageKind::Page) => 14.0,
-        (false, StageKind::Projected) => measures.title * 1.4,
-    };
-    let room = layout.labels - x - if layout.is_narrow() { 2.0 } else { 6.0 };
     let title = |y: f64, name: &'static str| {
-        let font = measures.title.min(room / (text_em(name) * BOLD));
-        html! { <text class="title" x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}>{ name }</text> }
+        let font = fitting_font(
+            bold_em(name),
+            room(layout),
+            (measures.least, measures.title),
+        )?;
+        Some(
+            html! { <text class="title" x={px(layout.indent())} y={px(y)} dy="0.36em" font-size={px(font)}>{ name }</text> },
+        )
     };
-    let log = if layout.is_narrow() {
-        texts::stage::log_short()
-    } else {
-        texts::stage::log()
-    };
-    // Keys that are a little too long have smaller letters.
-    let widest = content.keys.rows.iter().map(name_em).fold(1.0, f64::max);
-    // The end of a key tells it from others. Names of objects have to be whole.
-    let has_objects = content.keys.rows.iter().any(|key| key.kind.is_some());
-    let smallest = if layout.is_narrow() && has_objects {
-        0.6
-    } else {
-        0.78
-    };
-    let font = (room / widest).clamp(measures.key * smallest, measures.key);
-    let keys = content.keys.rows.iter().enumerate().map(|(place, key)| {
-        let middle = f64::midpoint(key.span.0, key.span.1);
-        // The widest one fits exactly, but for the rounding.
-        let chars = if name_em(key) * font < room + 0.1 {
-            key.name.len()
-        } else {
-            letters(room, font).max(3)
-        };
-        let y = row.card + measures.card * middle;
-        let title = html! { <title>{ readable(&key.key, MAX_TITLE_CHARS) }</title> };
-        let whole = named.iter().find(|name| *name.as_bytes() == *key.name);
-        if let Some(whole) = whole.filter(|_| chars < key.name.len()) {
-            let height = measures.card * (key.span.1 - key.span.0);
-            let (lines, small) = broken(whole, x, (room, height), font);
-            return html! {
-                <g key={place}><text class="key-name" y={px(y)} font-size={px(small)}>{ title }{ lines }</text></g>
-            };
-        }
-        // The kind of an object stands above its name.
-        let y = if key.kind.is_some() { y + font * 0.45 } else { y };
-        let kind = key.kind.as_ref().and_then(|kind| {
-            let small = font.min(room / (texts::width(kind) as f64 * 0.58)) * 0.8;
-            (small >= SMALLEST_PX).then(|| {
-                html! { <text class="kind-name" x={px(x)} y={px(y - font * 1.1)} dy="0.36em" font-size={px(small)}>{ &**kind }</text> }
-            })
-        });
-        html! {
-            <g key={place}>
-                { kind }
-                <text class={classes!("key-name", key.kind.is_some().then_some("object"))} x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}>
-                    { title }{ name(&key.name, chars) }
-                </text>
-            </g>
-        }
-    });
+    let log = [texts::stage::log(), texts::stage::log_short()]
+        .into_iter()
+        .find_map(|name| title(row.log + measures.chip / 2.0, name));
+    let keys = content
+        .keys
+        .rows
+        .iter()
+        .map(|key| key_name(layout, row, key));
     html! {
         <g key={px(row.card)}>
-            if !content.slots.is_empty() { { title(row.log + measures.chip / 2.0, log) } }
-            if !layout.is_narrow() && layout.has_catalogs { { title(row.log + measures.chip + measures.arrow * 0.6, catalog) } }
-            { for keys }
+            if !content.slots.is_empty() { { log } }
+            if !layout.is_narrow() && layout.has_catalogs { { title(row.log + measures.chip + measures.arrow * 0.5, catalog) } }
+            <>{ for keys }</>
         </g>
     }
 }
 
-/// A whole key in two lines, broken at its last slash, and the size of the letters with which they have room.
-fn broken(key: &str, x: f64, (width, height): (f64, f64), font: f64) -> (Html, f64) {
-    let (first, second) = key.split_at(key.rfind('/').unwrap_or(0));
-    let longest_em = first.len().max(second.len()) as f64 * KEY_LETTER_EM;
-    let lines = html! {
-        <>
-            if first.is_empty() {
-                <tspan x={px(x)} dy="0.36em">{ second }</tspan>
-            } else {
-                <tspan x={px(x)} dy="-0.14em">{ first }</tspan><tspan x={px(x)} dy="1em">{ second }</tspan>
-            }
-        </>
+/// The name of a key in as many lines as it needs and its row has. The kind of an object stands above it if there is room.
+fn key_name(layout: &Layout, row: &Row, key: &CardRow) -> Html {
+    let (measures, x, room) = (&layout.measures, layout.indent(), room(layout));
+    let (style, em): (_, fn(&str) -> f64) = match key.kind {
+        _ if layout.is_narrow() => ("slim", text_em),
+        Some(_) => ("object", bold_em),
+        None => ("", |text| texts::width(text) as f64 * KEY_LETTER_EM),
     };
-    (
-        lines,
-        font.min(width / longest_em)
-            .min((height / 2.0).max(SMALLEST_PX)),
-    )
-}
-
-/// The width of a name in em. Only keys have letters of one width.
-fn name_em(key: &CardRow) -> f64 {
-    match key.kind {
-        Some(_) => text_em(&readable(&key.name, MAX_TITLE_CHARS)),
-        None => key.name.len() as f64 * KEY_LETTER_EM,
+    let name = readable(&key.name, MAX_TITLE_CHARS);
+    let height = measures.card * (key.span.1 - key.span.0);
+    let font = (room / em(&name))
+        .clamp(measures.key * 0.78, measures.key)
+        .min(height / LINE_EM)
+        .max(measures.least);
+    let max_lines = (2..=MAX_LINES)
+        .rfind(|count| *count as f64 * font * LINE_EM <= height)
+        .unwrap_or(1);
+    let lines = broken(&name, max_lines, |text| {
+        em(text.trim_end()) * font <= room + 0.1
+    });
+    let kind = key
+        .kind
+        .as_deref()
+        .filter(|_| lines.len() < max_lines)
+        .and_then(|kind| {
+            let largest = (font * 0.8).max(measures.least);
+            Some((
+                kind,
+                fitting_font(text_em(kind), room, (measures.least, largest))?,
+            ))
+        });
+    let above = if kind.is_some() { 1.0 } else { 0.0 };
+    let middle = row.card + measures.card * f64::midpoint(key.span.0, key.span.1);
+    let baseline = |line: f64| {
+        px(middle + font * (0.36 + LINE_EM * (line + (above + 1.0 - lines.len() as f64) / 2.0)))
+    };
+    let spans = lines.iter().enumerate().map(
+        |(place, line)| html! { <tspan x={px(x)} y={baseline(place as f64)}>{ line }</tspan> },
+    );
+    html! {
+        <g>
+            if let Some((kind, small)) = kind {
+                <text class="kind-name" x={px(x)} y={baseline(-1.0)} font-size={px(small)}>{ kind }</text>
+            }
+            <text class={classes!("key-name", style)} font-size={px(font)}>
+                <title>{ readable(&key.key, MAX_TITLE_CHARS) }</title><>{ for spans }</>
+            </text>
+        </g>
     }
 }
 
-fn name(key: &[u8], chars: usize) -> String {
-    if key.len() > chars && chars < FEW_CHARS {
-        ending(key, chars - 1)
-    } else {
-        shortened(key, chars)
+/// Breaks a name into lines, between its parts if possible. A name that is too long loses its beginning, because keys
+/// usually differ at their ends.
+fn broken(name: &str, max_lines: usize, fits: impl Fn(&str) -> bool) -> Vec<String> {
+    let (mut lines, mut rest) = (Vec::new(), name);
+    while !rest.is_empty() && lines.len() < max_lines {
+        let is_last = lines.len() + 1 == max_lines;
+        let sign = if is_last && !fits(rest) { "…" } else { "" };
+        let line = |start: usize| format!("{sign}{}", &rest[start..]);
+        let starts: Vec<usize> = rest
+            .char_indices()
+            .rev()
+            .map(|(start, _)| start)
+            .take_while(|start| fits(&line(*start)))
+            .collect();
+        let is_joint =
+            |start: &&usize| **start == 0 || rest[**start..].starts_with(['/', '-', '(']);
+        let joint = starts.iter().rfind(is_joint).filter(|_| !is_last);
+        let Some(&start) = joint.or(starts.last()) else {
+            break;
+        };
+        lines.insert(0, line(start));
+        rest = &rest[..start];
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_key_is_broken_before_it_is_cut() {
+        let fits = |text: &str| text.chars().count() <= 6;
+        assert_eq!(broken("/lock", 2, fits), ["/lock"]);
+        assert_eq!(broken("/shelf/4", 2, fits), ["/shelf", "/4"]);
+        assert_eq!(broken("/shelf/4", 1, fits), ["…elf/4"]);
     }
 }

@@ -5,7 +5,7 @@ use glassraft_core::base::NodeId;
 use crate::browser::Size;
 
 use super::geometry::{Area, Point};
-use super::measures::{Measures, NARROW_PX, StageKind};
+use super::measures::{LINE, Measures, NARROW_PX, StageKind};
 use super::sides::Sides;
 
 /// The factors that are tried for a stage that is too low for its usual sizes.
@@ -14,25 +14,53 @@ const SHRUNK: [f64; 10] = [1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52, 0.45, 0.38, 0
 /// On a phone, more columns than this make two rows.
 const MAX_NARROW_COLUMNS: usize = 7;
 
+/// On a phone, columns that are wider than this give the rest to a named key.
+const ROOMY_COLUMN_PX: f64 = 80.0;
+
 /// On a phone, sides of at least this height stand one above the other.
 const LOWEST_SIDE_PX: f64 = 170.0;
 
 /// The space between two sides of a partition, and inside of the box of a side; the same on a phone.
-const CUT_PX: (f64, f64) = (48.0, 22.0);
+const CUT_PX: (f64, f64) = (48.0, 8.0);
 
-const SIDE_PADDING_PX: (f64, f64) = (9.0, 3.0);
+const SIDE_PADDING_PX: (f64, f64) = (9.0, 1.5);
 
 /// Without catalogs, all else is as large as on a stage that is higher by this factor.
 const HEIGHT_WITHOUT_CATALOGS: f64 = 1.25;
 
-/// What a leader counts needs this height, in small letters: a row of boxes, and two lines. On a low stage, the catalogs
-/// give up to a third of their own for it.
-const COUNT_HEIGHT: f64 = 3.5;
+/// What a leader counts needs this height, in small letters: a row of boxes and two lines, or three on a phone. On a
+/// low stage, the catalogs give up some of their own for it.
+const COUNT_HEIGHT: (f64, f64) = (3.7, 5.0);
 
-const MAX_GIVEN: f64 = 0.34;
+/// Without catalogs, a leader stands at most so many radii above the others.
+const MAX_RISE: f64 = 3.0;
 
-/// The height of the line below the catalogs on a phone.
+/// The height of the line below the catalogs on a phone, and that of the lowest stage that has this line.
 const NOTE_PX: f64 = 28.0;
+
+const LOWEST_WITH_NOTE_PX: f64 = 340.0;
+
+/// What stands below the logs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Base {
+    #[default]
+    Catalogs,
+    /// Two lines that can say how a student's program has ended.
+    ProgramEnds,
+    Nothing,
+}
+
+/// What needs a place on the stage.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Needs {
+    pub(super) nodes: usize,
+    pub(super) sides: Sides,
+    pub(super) base: Base,
+    /// Whether a line at the top says that the nodes break rules.
+    pub(super) is_modified: bool,
+    /// The width of the longest key that the text beside the picture names.
+    pub(super) key_em: f64,
+}
 
 /// The place of a node's column.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -68,7 +96,7 @@ pub(super) struct Row {
 impl Row {
     /// The height between a leader and its log.
     fn count_height(&self, measures: &Measures) -> f64 {
-        self.log - self.high - measures.radius * 1.3
+        self.log - self.high - measures.foot() - 4.0
     }
 }
 
@@ -85,17 +113,13 @@ pub(super) struct Layout {
     /// The width of the names on the left.
     pub(super) labels: f64,
     pub(super) has_catalogs: bool,
+    /// Whether there is a line for a note below the catalogs.
+    pub(super) has_note: bool,
 }
 
 impl Layout {
-    /// The layout for a stage of this size. Students' programs have logs, and no catalogs.
-    pub(super) fn new(
-        nodes: usize,
-        sides: &Sides,
-        size: Size,
-        kind: StageKind,
-        has_catalogs: bool,
-    ) -> Self {
+    pub(super) fn new(needs: &Needs, size: Size, kind: StageKind) -> Self {
+        let (nodes, sides) = (needs.nodes, &needs.sides);
         let is_narrow = size.width < NARROW_PX;
         let all_nodes = || {
             let count = u8::try_from(nodes).unwrap_or(u8::MAX);
@@ -118,18 +142,62 @@ impl Layout {
             is_narrow,
             size,
             kind,
-            has_catalogs,
+            base: needs.base,
+            is_modified: needs.is_modified,
+            key_em: needs.key_em,
         };
         let mut tries = SHRUNK.into_iter().map(|shrunk| plan.layout(shrunk));
         let fitting = tries.find(Self::fits);
         fitting.unwrap_or_else(|| plan.layout(SHRUNK[SHRUNK.len() - 1]))
     }
 
-    /// Whether a raised node has space above the others.
+    /// Whether a raised node has space above the others, and for two lines below itself.
     fn fits(&self) -> bool {
-        let rows = self.rows.iter();
-        let mut spaces = rows.map(|row| row.low - row.high);
-        spaces.all(|space| space >= self.measures.radius * 0.55)
+        let measures = &self.measures;
+        self.rows.iter().all(|row| {
+            row.low - row.high >= measures.radius * 0.55
+                && row.count_height(measures) >= 2.0 * LINE * measures.least
+        })
+    }
+
+    /// Where the texts at the left edge begin.
+    pub(super) fn indent(&self) -> f64 {
+        match (self.is_narrow(), self.kind) {
+            (true, _) => 4.0,
+            (false, StageKind::Page) => 14.0,
+            (false, StageKind::Projected) => self.labels * 0.2,
+        }
+    }
+
+    /// The place for the title of a side. Stacked sides leave their right ends to the lost messages.
+    pub(super) fn side_title(&self, side: usize) -> Option<Area> {
+        let area = self.sides.get(side)?;
+        let row = self.rows.get(side).or(self.rows.first())?;
+        let inset = if self.is_narrow() { 6.0 } else { 14.0 };
+        let width = area.width - 2.0 * inset;
+        Some(Area {
+            x: area.x + inset,
+            y: area.y,
+            width: if self.is_stacked() {
+                width.min(self.size.width * 0.68)
+            } else {
+                width
+            },
+            height: row.top - area.y,
+        })
+    }
+
+    /// The place between a raised node and its log.
+    pub(super) fn front(&self, node: usize, lift: f64) -> Option<Area> {
+        let (center, column) = (self.center(node, lift)?, self.columns.get(node)?);
+        let y = center.y + self.measures.foot() + 2.0;
+        let inset = if self.is_narrow() { 1.0 } else { 4.0 };
+        Some(Area {
+            x: column.x + inset,
+            y,
+            width: column.width - 2.0 * inset,
+            height: self.rows.get(column.row)?.log - 2.0 - y,
+        })
     }
 
     /// Whether this is the stage of a phone.
@@ -156,7 +224,7 @@ impl Layout {
     pub(super) fn title_font(&self) -> f64 {
         match self.kind {
             StageKind::Page => self.measures.title.min(self.measures.key + 1.0).max(13.0),
-            StageKind::Projected => self.measures.title * 1.08,
+            StageKind::Projected => self.measures.title,
         }
     }
 
@@ -185,10 +253,29 @@ struct Plan {
     is_narrow: bool,
     size: Size,
     kind: StageKind,
-    has_catalogs: bool,
+    base: Base,
+    is_modified: bool,
+    key_em: f64,
 }
 
 impl Plan {
+    /// The height of the line that names the broken rules.
+    fn banner(&self) -> f64 {
+        if self.is_modified {
+            self.measures(self.size, self.size.width, 1.0).small * LINE
+        } else {
+            0.0
+        }
+    }
+
+    fn has_note(&self) -> bool {
+        if self.is_narrow {
+            !self.is_split && self.size.height >= LOWEST_WITH_NOTE_PX
+        } else {
+            self.kind == StageKind::Page && self.base == Base::Catalogs
+        }
+    }
+
     fn layout(&self, shrunk: f64) -> Layout {
         if self.is_stacked() {
             self.stacked(shrunk)
@@ -210,12 +297,16 @@ impl Plan {
 
     /// The width of the names on the left, and the free space on the right.
     fn margins(&self) -> (f64, f64) {
-        let Size { width, height } = self.size;
+        let width = self.size.width;
         match (self.is_narrow, self.kind) {
-            (true, _) => (38.0, 6.0),
+            (true, _) => {
+                let for_key = self.key_em * self.measures(self.size, width, 1.0).least + 6.0;
+                let spare = width - self.nodes as f64 * ROOMY_COLUMN_PX;
+                (for_key.min(spare).clamp(50.0, 100.0), 2.0)
+            }
             (false, StageKind::Page) => ((width * 0.108).clamp(84.0, 126.0), 14.0),
             (false, StageKind::Projected) => {
-                let unit = (width / 80.0).min(height / 31.6);
+                let unit = width / 80.0;
                 (9.9 * unit, 2.1 * unit)
             }
         }
@@ -252,7 +343,7 @@ impl Plan {
         let width = pitch - gap;
         let mut places = vec![None; self.nodes];
         let mut sides = Vec::new();
-        let mut x = labels;
+        let (mut x, top) = (labels, self.banner());
         for (index, group) in self.groups.iter().enumerate() {
             let left = x;
             x += padding;
@@ -270,9 +361,9 @@ impl Plan {
             x += padding;
             sides.push(Area {
                 x: left,
-                y: 2.0,
+                y: top + 2.0,
                 width: x - left,
-                height: self.size.height - 6.0,
+                height: self.size.height - top - self.sized((6.0, 3.0)),
             });
             if let (0, Some(bridge)) = (index, self.bridge)
                 && let Some(place) = places.get_mut(bridge.index())
@@ -287,11 +378,12 @@ impl Plan {
             }
             x += cut;
         }
-        let mut measures = self.measures(self.size, width, shrunk);
-        let tight = self.row(0.0, self.size.height, &measures);
-        let missing = COUNT_HEIGHT * measures.small - tight.count_height(&measures);
-        measures.card -= missing.clamp(0.0, MAX_GIVEN * measures.card);
-        let row = self.row(0.0, self.size.height, &measures);
+        let part = Size {
+            height: self.size.height - top,
+            ..self.size
+        };
+        let measures = self.fitted(part, width, shrunk);
+        let row = self.row(top, part.height, &measures);
         self.finish(measures, places, vec![row], sides, labels)
     }
 
@@ -305,17 +397,17 @@ impl Plan {
         let width = pitch - gap;
         let cut = if self.is_split { 10.0 } else { 0.0 };
         let count = self.groups.len().max(1) as f64;
-        let note = if self.is_split { 0.0 } else { NOTE_PX };
-        let height = (self.size.height - note - cut * (count - 1.0)) / count;
+        let note = if self.has_note() { NOTE_PX } else { 0.0 };
+        let height = (self.size.height - self.banner() - note - cut * (count - 1.0)) / count;
         let part = Size {
             width: self.size.width,
             height,
         };
-        let measures = self.measures(part, width, shrunk);
+        let measures = self.fitted(part, width, shrunk);
         let mut places = vec![None; self.nodes];
         let (mut sides, mut rows) = (Vec::new(), Vec::new());
         for (index, group) in self.groups.iter().enumerate() {
-            let top = index as f64 * (height + cut);
+            let top = self.banner() + index as f64 * (height + cut);
             let extra = self.bridge.filter(|_| index == 0);
             for (place, node) in group.iter().copied().chain(extra).enumerate() {
                 if let Some(column) = places.get_mut(node.index()) {
@@ -345,7 +437,7 @@ impl Plan {
 
     /// The sizes for a part of the stage with all its columns.
     fn measures(&self, part: Size, column: f64, shrunk: f64) -> Measures {
-        let height = if self.has_catalogs {
+        let height = if self.base == Base::Catalogs {
             part.height
         } else {
             part.height * HEIGHT_WITHOUT_CATALOGS
@@ -353,35 +445,51 @@ impl Plan {
         Measures::new(self.kind, Size { height, ..part }, column, shrunk)
     }
 
+    /// The same, with catalogs that leave room for what a leader counts.
+    fn fitted(&self, part: Size, column: f64, shrunk: f64) -> Measures {
+        let mut measures = self.measures(part, column, shrunk);
+        let free = self
+            .row(0.0, part.height, &measures)
+            .count_height(&measures);
+        measures.lower_card(self.sized(COUNT_HEIGHT) * measures.small - free);
+        measures
+    }
+
     /// The heights in a row that starts at `y`.
     fn row(&self, y: f64, height: f64, measures: &Measures) -> Row {
         let title = match (self.is_split, self.is_narrow) {
             (false, _) => 0.0,
-            (true, false) => measures.title * 2.1,
-            (true, true) => 22.0,
+            (true, false) => measures.title * 1.7,
+            (true, true) => 20.0,
         };
         // On the page, a line below the catalogs names the other keys.
-        let below = match (self.kind, self.is_narrow) {
-            (StageKind::Page, false) if self.has_catalogs => measures.key * 1.9,
-            _ => 8.0,
-        };
-        let top = y + title;
-        let end = y + height - below;
-        let (card, log) = if self.has_catalogs {
-            let card = end - 6.0 - measures.card;
-            (card, card - measures.arrow - measures.chip)
+        let below = if self.has_note() && !self.is_narrow {
+            (measures.key * 1.9).max(26.0)
         } else {
-            // Two lines can say how a program has ended.
-            (end, end - 14.0 - 3.0 * measures.small - measures.chip)
+            self.sized((8.0, 4.0))
         };
-        let space = log - top;
+        let (top, bottom) = (y + title, y + height - below);
+        let base = match self.base {
+            Base::Catalogs => measures.arrow + measures.card + self.sized((6.0, 3.0)),
+            Base::ProgramEnds => 14.0 + 3.0 * measures.small,
+            Base::Nothing => 14.0,
+        };
+        let log = bottom - base - measures.chip;
+        let rise = log - top - measures.crown() - measures.foot() - 2.0;
+        // Height that the columns have no use for is shared between the top and the bottom.
+        let spare = match self.base {
+            Base::Nothing => (rise - MAX_RISE * measures.radius).max(0.0) / 2.0,
+            _ => 0.0,
+        };
+        let air = (rise - 3.0 * measures.least).max(0.0) * 0.08 + spare;
+        let low = log - measures.foot() - 2.0 - air;
         Row {
             top,
-            high: top + measures.crown() + space * 0.05,
-            low: log - measures.timer_radius() - space * 0.06,
-            log,
-            card,
-            end,
+            high: (top + measures.crown() + air).min(low),
+            low,
+            log: log - spare,
+            card: (log + measures.chip + measures.arrow).min(bottom),
+            end: bottom,
         }
     }
 
@@ -411,91 +519,11 @@ impl Plan {
             rows,
             sides: if self.is_split { sides } else { Vec::new() },
             labels,
-            has_catalogs: self.has_catalogs,
+            has_catalogs: self.base == Base::Catalogs,
+            has_note: self.has_note(),
         }
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The stage on a desktop, a projector, a phone, in a frame, and others.
-    const SIZES: [(f64, f64, StageKind); 8] = [
-        (1036.0, 536.0, StageKind::Page),
-        (908.0, 414.0, StageKind::Page),
-        (1280.0, 506.0, StageKind::Projected),
-        (1920.0, 760.0, StageKind::Projected),
-        (390.0, 444.0, StageKind::Page),
-        (374.0, 350.0, StageKind::Page),
-        (600.0, 260.0, StageKind::Page),
-        (848.0, 446.0, StageKind::Page),
-    ];
-
-    fn sides(groups: &[&[u8]]) -> Sides {
-        let ids = |group: &&[u8]| group.iter().copied().filter_map(NodeId::new).collect();
-        Sides {
-            groups: groups.iter().map(ids).collect(),
-            bridge: None,
-        }
-    }
-
-    /// Columns side by side, none outside of the stage, and their parts one below the other.
-    fn check(layout: &Layout) {
-        let mut columns: Vec<_> = layout.columns.iter().collect();
-        columns.sort_by(|a, b| (a.row, a.x).partial_cmp(&(b.row, b.x)).expect("numbers"));
-        for pair in columns.windows(2) {
-            let is_apart = pair[0].row != pair[1].row || pair[0].x + pair[0].width <= pair[1].x;
-            assert!(is_apart, "{layout:?}");
-        }
-        for column in columns {
-            let right = column.x + column.width;
-            assert!(
-                column.width > 10.0 && right <= layout.size.width,
-                "{layout:?}"
-            );
-        }
-        for row in &layout.rows {
-            let heights = [row.top, row.high, row.low, row.log, row.card, row.end];
-            assert!(heights.is_sorted(), "{layout:?}");
-        }
-    }
-
-    #[test]
-    fn every_number_of_nodes_has_its_columns() {
-        for (width, height, kind) in SIZES {
-            for nodes in 1..=15 {
-                let size = Size { width, height };
-                for has_catalogs in [true, false] {
-                    let layout = Layout::new(nodes, &Sides::default(), size, kind, has_catalogs);
-                    assert_eq!(layout.columns.len(), nodes);
-                    check(&layout);
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn the_sides_of_a_partition_have_boxes() {
-        let splits: [(usize, &[&[u8]]); 5] = [
-            (5, &[&[1, 2, 3], &[4, 5]]),
-            (5, &[&[1, 2, 3, 4], &[5]]),
-            (3, &[&[1], &[2, 3]]),
-            (7, &[&[1, 2, 6], &[3, 4, 5, 7]]),
-            (5, &[&[1, 2], &[3], &[4, 5]]),
-        ];
-        for (width, height, kind) in SIZES {
-            for (nodes, groups) in splits {
-                let size = Size { width, height };
-                for has_catalogs in [true, false] {
-                    let layout = Layout::new(nodes, &sides(groups), size, kind, has_catalogs);
-                    assert_eq!(layout.sides.len(), groups.len(), "{groups:?} {size:?}");
-                    check(&layout);
-                    let middle = layout.center(0, 0.0).expect("a node");
-                    let side = layout.sides[layout.columns[0].side.expect("a side")];
-                    assert!(side.x < middle.x && middle.x < side.right());
-                }
-            }
-        }
-    }
-}
+mod tests;

@@ -13,6 +13,7 @@ use crate::ui::widgets::px;
 use crate::words;
 
 use super::layout::Layout;
+use super::shapes::cut_mark;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LinksProps {
@@ -30,11 +31,11 @@ struct LinkAppearance {
     is_used: bool,
     /// Whether one of the nodes is down.
     broken: bool,
-    /// Whether its settings differ from those of the run's setup.
+    /// Whether its settings differ from the usual ones.
     changed: bool,
 }
 
-/// A drawn link with settings of its own is dashed, and one that is cut is crossed. A click opens its menu. No link is
+/// A drawn link with settings of its own is dashed, and one that is cut has a break. A click opens its menu. No link is
 /// drawn between the sides of a partition.
 #[component]
 pub(super) fn Links(props: &LinksProps) -> Html {
@@ -50,12 +51,26 @@ fn looks(frame: &Frame) -> Vec<((NodeId, NodeId), LinkAppearance)> {
         let others = frame.nodes.iter().take(index);
         others.map(move |a| (a, b))
     });
+    let settings = |link: LinkOverride| LinkOverride { cut: false, ..link };
+    // If every link was changed, the fastest counts as usual, so that the others still stand out.
+    let usual = pairs
+        .clone()
+        .map(|(a, b)| settings(frame.links.get(a.node, b.node)))
+        .min_by_key(|link| {
+            (
+                *link != LinkOverride::default(),
+                link.latency.map(|latency| latency.max_us),
+            )
+        })
+        .map(|link| LinkOverride {
+            latency: link.latency,
+            ..LinkOverride::default()
+        });
     pairs
         .map(|(a, b)| {
             let there = frame.links.get(a.node, b.node);
             let back = frame.links.get(b.node, a.node);
-            let is_changed =
-                |link: LinkOverride| LinkOverride { cut: false, ..link } != LinkOverride::default();
+            let is_changed = |link| Some(settings(link)) != usual;
             let is_active = |role: Option<Role>| role.is_some_and(|role| role != Role::Follower);
             let look = LinkAppearance {
                 cut: [there.cut, back.cut],
@@ -91,18 +106,18 @@ fn line(props: &LinksProps, (a, b): (NodeId, NodeId), look: LinkAppearance) -> H
         look.changed.then_some("changed"),
         (look.cut == [true; 2]).then_some("cut")
     );
-    // If only one direction is cut, the cross is near its receiver.
-    let cross_at = match look.cut {
+    // If only one direction is cut, the mark is near its receiver.
+    let mark_at = match look.cut {
         [true, true] => Some(0.5),
         [true, false] => Some(0.7),
         [false, true] => Some(0.3),
         [false, false] => None,
     };
-    let cross = cross_at.map(|part| {
+    let mark = mark_at.map(|part| {
         let point = way.at(part);
         html! {
-            <g class="cut-mark" transform={format!("translate({} {})", px(point.x), px(point.y))}>
-                <circle r="8" /><path d="M-3.6-3.6 3.6 3.6M3.6-3.6-3.6 3.6" />
+            <g transform={format!("translate({} {})", px(point.x), px(point.y))}>
+                { cut_mark() }
             </g>
         }
     });
@@ -112,7 +127,7 @@ fn line(props: &LinksProps, (a, b): (NodeId, NodeId), look: LinkAppearance) -> H
             <title>{ words::menu::link_hint(a, b, look.cut) }</title>
             <path class="link-reach" d={d.clone()} />
             <path {class} {d} />
-            <g>{ cross }</g>
+            <g>{ mark }</g>
         </g>
     }
 }

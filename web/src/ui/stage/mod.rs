@@ -8,23 +8,30 @@ mod causes;
 mod client;
 mod column;
 mod content;
+mod counter;
 mod ends;
 mod figure;
 mod first_click;
+mod flights;
 mod front;
 mod geometry;
 mod inspector;
 mod labels;
 mod layout;
 mod leases;
+mod legend;
 mod links;
 mod logs;
+mod losses;
 mod measures;
 mod mesh;
 mod mesh_places;
 mod messages;
+mod modified;
 mod named;
+mod needs;
 mod node;
+mod node_label;
 mod note;
 mod partition;
 mod paths;
@@ -34,17 +41,20 @@ mod readable;
 mod sequence;
 mod shapes;
 mod sides;
+mod space;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) mod still;
 mod strays;
 mod switch;
 mod text_width;
 mod timer;
+mod traffic;
 mod vitals;
 mod voted;
 
 pub(crate) use bare::BarePicture;
 pub(crate) use figure::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
+pub(crate) use legend::{marks_of_columns, marks_of_network};
 pub(crate) use measures::StageKind;
 pub(crate) use mesh::is_mesh;
 pub(crate) use messages::hidden_messages;
@@ -69,11 +79,9 @@ use crate::ui::entries::{EntryId, EntryStatus};
 use crate::ui::menu::{Menu, OpenMenu};
 use crate::ui::tables::history;
 use crate::ui::widgets::px;
-use crate::words;
 
 use caption::CaptionBar;
 use causes::Causes;
-use client::Clients;
 use column::{Columns, entry_below};
 use content::{Content, Fingerprint, lift};
 use ends::Ends;
@@ -85,16 +93,17 @@ use leases::Leases;
 use links::Links;
 use logs::LogsPicture;
 use mesh::Mesh;
-use messages::Flights;
+use modified::ModifiedLabel;
 use named::use_named;
+use needs::use_needs;
 use node::Node;
 use note::Note;
-use partition::{LostAtCut, Partition};
+use partition::Partition;
 use sequence::SequencePicture;
-use sides::Sides;
 use strays::Strays;
 use switch::PictureSwitch;
 use timer::Timer;
+use traffic::Traffic;
 use vitals::Vitals;
 use voted::Voted;
 
@@ -119,7 +128,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let size = use_size(&picture);
     let switch = use_node_ref();
     let switch_width = use_size(&switch).width;
-    let (nodes, sides) = use_view(|view| (view.frame.nodes.len(), Sides::of(&view.frame)));
+    let needs = use_needs();
+    let nodes = needs.nodes;
     // The nodes of a real cluster take no clicks.
     let inert = use_view(|view| view.report().is_some());
     let pointed_at = use_state_eq(|| None::<EventId>);
@@ -150,15 +160,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let kind = props.kind;
     let shown = use_view(|view| view.picture);
     let is_network = use_view(is_mesh);
-    let has_catalogs = use_view(|view| view.setup.system_kind() != SystemKind::Maelstrom);
     // A window that becomes low changes the size of the picture, so this is asked again.
     let names_only = use_view(|view| view.page == PageView::Full) && browser::is_low_window();
-    let layout = use_memo(
-        (nodes, sides, size, has_catalogs),
-        move |(nodes, sides, size, has_catalogs)| {
-            Layout::new(*nodes, sides, *size, kind, *has_catalogs)
-        },
-    );
+    let layout = use_memo((needs, size), move |(needs, size)| {
+        Layout::new(needs, *size, kind)
+    });
     // Nodes glide to their places, but not when the size of the stage changes.
     let last_size = use_mut_ref(Size::default);
     let glides = last_size.replace(size) == size;
@@ -287,7 +293,6 @@ fn ClusterPicture(props: &ClusterPictureProps) -> Html {
                 <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)} on_entry={on_entry.clone()} on_key={on_key.clone()} />
                 <Ends layout={Rc::clone(layout)} />
                 <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
-                <LostAtCut layout={Rc::clone(layout)} />
                 <Fronts layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)} />
             }
             <g>{ each(&|node, lift| html! { <Timer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g>
@@ -295,67 +300,12 @@ fn ClusterPicture(props: &ClusterPictureProps) -> Html {
                 <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only} catalog={content.spoken(node)} open_menu={open_menu.clone()} />
             }) }</g>
             // Messages follow after the nodes in the order of the Tab key.
-            <Flights layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}
+            <Traffic layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}
                 on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
             <Strays layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} />
-            // What a client has heard is not covered.
-            <Clients layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} />
             <ModifiedLabel layout={Rc::clone(layout)} />
         </svg>
         if real.is_none() { <Note layout={Rc::clone(layout)} content={Rc::clone(&content)} /> }
         </>
-    }
-}
-
-/// The smallest letters for the names of broken rules.
-const SMALLEST_NAME_PX: f64 = 9.0;
-
-#[derive(PartialEq, Properties)]
-struct ModifiedLabelProps {
-    layout: Rc<Layout>,
-}
-
-/// Says that nodes break rules. It is a part of every exported picture.
-#[component]
-fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
-    let (names, system) = use_view(|view| (view.modifications(), view.setup.system_kind()));
-    let Layout {
-        size,
-        measures,
-        rows,
-        ..
-    } = &*props.layout;
-    let Some(row) = rows.first().filter(|_| !names.is_empty()) else {
-        return html! {};
-    };
-    let title = words::changes::about(&names, system);
-    let modified = texts::stage::modified();
-    let x = if props.layout.kind == StageKind::Page {
-        12.0
-    } else {
-        measures.title * 1.4
-    };
-    let longest = names
-        .iter()
-        .map(|name| text_em(name))
-        .fold(text_em(modified) + 0.5, f64::max);
-    let font = measures
-        .small
-        .max(13.0)
-        .min((props.layout.labels - x) / longest);
-    let first = row.log - font * (1.3 * names.len() as f64 + 1.6);
-    if props.layout.is_narrow() || font < SMALLEST_NAME_PX || first < font {
-        return html! {
-            <text class="modified end" x={px(size.width - 8.0)} y="13" data-testid="modified"><title>{ title }</title>{ modified }</text>
-        };
-    }
-    // The names of the rules stand one below the other, above that of the logs.
-    let lines = names
-        .iter()
-        .map(|name| html! { <tspan x={px(x)} dy="1.3em">{ *name }</tspan> });
-    html! {
-        <text class="modified" x={px(x)} y={px(first)} font-size={px(font)} data-testid="modified">
-            <title>{ title }</title>{ texts::stage::modified_by(modified).text() }{ for lines }
-        </text>
     }
 }

@@ -33,6 +33,8 @@ pub(super) struct Named {
     pub(super) terms: Vec<u64>,
     /// The variables of a node, by their names in the paper.
     pub(super) variables: Vec<&'static str>,
+    /// Whether the text mentions the catalogs.
+    pub(super) has_catalogs: bool,
     /// The values in the question, or in the heading if there is no question.
     topic: Vec<String>,
 }
@@ -121,6 +123,7 @@ impl Named {
         for (_, variable) in VARIABLES.iter().filter(|(said, _)| text.contains(said)) {
             add(&mut self.variables, variable);
         }
+        self.has_catalogs |= text.contains("catalog");
         let (mut follows_noun, mut last_index) = (false, None);
         let mut previous = String::new();
         for written in text.replace('–', " to ").split(' ') {

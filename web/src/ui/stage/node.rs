@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_core::base::NodeId;
-use glassraft_core::base::Role;
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
@@ -12,15 +11,13 @@ use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::texts;
 use crate::ui::menu::OpenMenu;
 use crate::ui::rules;
-use crate::ui::widgets::px;
 use crate::words::{self, Piece};
 
 use super::appearance::NodeAppearance;
 use super::layout::Layout;
-use super::measures::StageKind;
 use super::named::use_named;
+use super::node_label::NodeLabel;
 use super::shapes::node_shape;
-use super::text_width::text_em;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct NodeProps {
@@ -69,17 +66,15 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         return html! { <g /> };
     };
     let radius = layout.measures.radius;
-    let mut lines = lines(&look, voice, system, layout);
-    if *names_only || layout.is_narrow() && radius < LEGIBLE_RADIUS_PX {
-        lines.truncate(1);
-        if named.terms.contains(&look.term) && !look.state.is_down() {
-            lines.push(words::stage::term(voice, system, look.term));
-        }
-    }
-    if let Some(reason) = unknown_role {
-        lines.truncate(1);
-        lines.push(reason.to_owned());
-    }
+    let (role, term) = match (unknown_role, details(&look, voice, system)) {
+        (Some(reason), _) => (Some(reason.to_owned()), None),
+        (None, (_, term)) if *names_only => (
+            None,
+            term.filter(|_| named.terms.contains(&look.term) && !look.state.is_down()),
+        ),
+        (None, both) => both,
+    };
+    let label = NodeLabel::new(&look, role, term, layout);
     let at = (center.x + radius * 0.9, center.y - radius * 0.6);
     let NodeControls {
         onclick,
@@ -90,13 +85,13 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     html! {
         <g class={classes!("node", "at-node", look.state_name(), is_named.then_some("named"), look.outdated.then_some("outdated"))} tabindex="0" role="button"
             transform={format!("translate({:.1} {:.1})", center.x, center.y)}
-            aria-label={spoken(&look, voice, system, &lines, (cut_off_with(layout, id), catalog))}
+            aria-label={spoken(&look, voice, system, &label.texts(), (cut_off_with(layout, id), catalog))}
             data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
             data-term={look.term.to_string()} data-commit={look.commit.to_string()}
             data-applied={look.applied.to_string()} data-last={look.last.to_string()}
             {onclick} {onkeydown} {oncontextmenu}>
             { node_shape(look.state, radius) }
-            { label(&lines, &look, radius) }
+            { label.draw(&look, &layout.measures) }
             { dots(id, radius, onmore) }
         </g>
     }
@@ -180,41 +175,20 @@ pub(super) fn dots(id: NodeId, radius: f64, onclick: Callback<MouseEvent>) -> Ht
     }
 }
 
-/// A page with columns of this width has room for three lines in a node.
-const ROOMY_PX: f64 = 118.0;
-
-/// A node of this radius has room for a line below its name.
-const ROOMY_RADIUS_PX: f64 = 36.0;
-
-/// In a smaller node, a line below the name cannot be read.
-const LEGIBLE_RADIUS_PX: f64 = 17.0;
-
-/// From this number of nodes on, they have only names.
-const MANY: usize = 10;
-
-/// The texts inside a node: its name, and its role and term as far as there is space.
-fn lines(look: &NodeAppearance, voice: Voice, system: SystemKind, layout: &Layout) -> Vec<String> {
-    let name = look.node.to_string();
-    let width = layout
-        .columns
-        .iter()
-        .map(|column| column.width)
-        .fold(0.0, f64::max);
-    let role = role(look, voice, system);
-    let term = words::stage::term(voice, system, look.term);
-    // A node that joins has no term yet.
-    let is_running = !look.state.is_down() && look.state != DisplayState::Waiting;
-    // Nothing is guessed of a student's program.
+/// The role and the term of a node. Nothing is guessed of a student's program.
+fn details(
+    look: &NodeAppearance,
+    voice: Voice,
+    system: SystemKind,
+) -> (Option<String>, Option<String>) {
     let is_program = system == SystemKind::Maelstrom;
     let is_unknown = is_program && !look.reports_role;
-    match layout.columns.len() {
-        MANY.. => vec![name],
-        _ if is_unknown && matches!(look.state, DisplayState::Up(_)) => vec![name],
-        _ if is_unknown || is_program && look.term == 0 => vec![name, role],
-        _ if layout.kind == StageKind::Page && width >= ROOMY_PX => vec![name, role, term],
-        _ if is_running => vec![name, term],
-        _ => vec![name, role],
-    }
+    let has_role = !(is_unknown && matches!(look.state, DisplayState::Up(_)));
+    let has_term = !(is_unknown || is_program && look.term == 0);
+    (
+        has_role.then(|| role(look, voice, system)),
+        has_term.then(|| words::stage::term(voice, system, look.term)),
+    )
 }
 
 /// What a node is. Leading an old term takes precedence over being paused, which has a sign of its own.
@@ -241,7 +215,7 @@ fn spoken(
     look: &NodeAppearance,
     voice: Voice,
     system: SystemKind,
-    lines: &[String],
+    lines: &[&str],
     (side, catalog): (Option<String>, &str),
 ) -> String {
     let has_role = system != SystemKind::Maelstrom || look.reports_role;
@@ -259,58 +233,4 @@ fn spoken(
     }
     said.extend(words::stage::click_hint(look.state).map(str::to_owned));
     texts::series(said).text()
-}
-
-/// The texts inside a node. While the user points at it, it says what a click does.
-fn label(lines: &[String], look: &NodeAppearance, radius: f64) -> Html {
-    let action = words::stage::click_action(look.state);
-    // The sizes of the name and of the other lines, and the heights of all, as parts of the radius.
-    let (name_part, detail_part, heights) = match lines.len() {
-        3 => (0.5, 0.3, [-0.37, 0.11, 0.48]),
-        2 => (0.63, 0.42, [-0.26, 0.38, 0.0]),
-        _ => (0.72, 0.27, [0.0, 0.62, 0.0]),
-    };
-    let widest = if look.marks_term { 1.5 } else { 1.72 };
-    // A circle is narrower at its third line, and a diamond even more.
-    let third = match look.state {
-        DisplayState::Up(Role::Candidate | Role::PreCandidate) => 1.2,
-        _ => 1.45,
-    };
-    let rooms = lines.iter().skip(1).zip([widest, third]);
-    let fitting = rooms.map(|(line, room)| radius * room / text_em(line).max(1.0));
-    let detail = fitting.fold((radius * detail_part).max(9.5), f64::min);
-    let line = |(place, text): (usize, &str)| {
-        let (class, size) = match place {
-            0 => ("name", radius * name_part),
-            _ => ("detail", detail),
-        };
-        // While nodes are in different terms, each wears the colour of its own.
-        let is_marked =
-            place > 0 && place + 1 == lines.len() && look.marks_term && !look.state.is_down();
-        let colour = is_marked.then(|| {
-            let (width, height) = ((text_em(text) + 0.4) * size, 1.36 * size);
-            let (x, y) = (px(-width / 2.0), px(radius * heights[place] - height / 2.0));
-            html! { <rect class="box" {x} {y} width={px(width)} height={px(height)} rx="5" /> }
-        });
-        let term = is_marked.then(|| format!("worn term-{}", look.term % 8));
-        // The space separates the lines for screen readers.
-        html! { <><g class={term}>{ colour }<text {class} font-size={px(size)} y={px(radius * heights[place])} dy="0.36em">{ text }</text></g>{ " " }</> }
-    };
-    let click_lines = action.map(|action| match lines.len() {
-        3 => vec![(1, texts::stage::click()), (2, action)],
-        2 => vec![(1, action)],
-        // Below the name, if there is room.
-        _ if radius > ROOMY_RADIUS_PX => vec![(1, action)],
-        _ => Vec::new(),
-    });
-    let click = click_lines.into_iter().flatten().map(|(place, text)| {
-        let size = detail.min(radius * 1.72 / text_em(text));
-        html! { <text class="click-action" font-size={px(size)} y={px(radius * heights[place])} dy="0.36em">{ text }</text> }
-    });
-    html! {
-        <g class={classes!(action.map(|_| "has-click-action"))}>
-            { for lines.iter().map(String::as_str).enumerate().map(line) }
-            { for click }
-        </g>
-    }
 }

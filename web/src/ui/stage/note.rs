@@ -46,10 +46,10 @@ pub(super) fn Note(props: &NoteProps) -> Html {
         }
     });
     let keys = &content.keys;
+    if !layout.has_note {
+        return html! {};
+    }
     if layout.is_narrow() {
-        if !layout.sides.is_empty() {
-            return html! {};
-        }
         let names = keys.rows.iter().map(|row| {
             let name = readable(&row.name, MAX_KEY_CHARS);
             let kind = row.kind.as_ref();
@@ -65,7 +65,7 @@ pub(super) fn Note(props: &NoteProps) -> Html {
         };
         return html! { <p class="keys-note">{ text }</p> };
     }
-    if layout.kind == StageKind::Projected || keys.others == 0 {
+    if keys.others == 0 {
         return html! {};
     }
     let onclick = store.on_click(SessionCommand::ShowTab(Tab::Tables));

@@ -138,8 +138,8 @@ impl Layout {
 
 #[cfg(test)]
 mod tests {
+    use super::super::layout::Needs;
     use super::super::measures::StageKind;
-    use super::super::sides::Sides;
     use super::*;
     use crate::browser::Size;
 
@@ -150,7 +150,11 @@ mod tests {
             height: 536.0,
         };
         for nodes in [3, 5, 9, 15] {
-            let layout = Layout::new(nodes, &Sides::default(), size, StageKind::Page, true);
+            let needs = Needs {
+                nodes,
+                ..Needs::default()
+            };
+            let layout = Layout::new(&needs, size, StageKind::Page);
             let mut lifts = vec![0.0; nodes];
             lifts[1] = 1.0;
             for (from, to) in [(1, 0), (1, nodes - 1), (0, 1), (0, 2)] {

@@ -186,11 +186,36 @@ fn inside(kind: MessageKind, entries: u16, reject: bool, s: f64) -> Html {
 }
 
 fn letter(text: &str, s: f64) -> Html {
-    html! { <text class="glyph" font-size={px(10.5 * s)} dy="0.36em">{ text }</text> }
+    html! { <text class="glyph" font-size={px(11.0 * s)} dy="0.36em">{ text }</text> }
 }
 
 fn stroke(s: f64, d: &'static str) -> Html {
     html! { <path class="glyph-line" {d} transform={format!("scale({s:.2})")} /> }
+}
+
+/// The news of a commit, where its word has no room.
+pub(super) fn tick(scale: f64) -> Html {
+    html! {
+        <g class="tick" transform={format!("scale({scale:.2})")}>
+            <circle r="8.5" />
+            <path d="M-4 .2-1.2 3.2 4-3" />
+        </g>
+    }
+}
+
+/// The end of a message that does not arrive.
+pub(super) fn cross(scale: f64) -> Html {
+    html! {
+        <g class="cross" transform={format!("scale({:.2})", scale.max(0.7))}>
+            <circle r="8.5" />
+            <path d="M-4-4 4 4M4-4-4 4" />
+        </g>
+    }
+}
+
+/// The break in a link that is cut.
+pub(super) fn cut_mark() -> Html {
+    html! { <g class="cut-mark"><path d="M-6 7-1-7M1 7 6-7" /></g> }
 }
 
 /// The pattern of entries that are not on disk.

@@ -39,6 +39,12 @@ pub(crate) const SMALL_SCREENS: [Screen; 6] = [
     },
 ];
 
+impl Screen {
+    pub(crate) fn is_projected(self) -> bool {
+        self.kind == StageKind::Projected
+    }
+}
+
 const fn screen(name: &'static str, kind: StageKind, width: f64, height: f64) -> Screen {
     let size = Size { width, height };
     Screen {

@@ -12,7 +12,7 @@ use crate::ui::widgets::px;
 use crate::words;
 
 use super::layout::Layout;
-use super::messages::cross;
+use super::shapes::cross;
 use super::text_width::letters;
 
 #[derive(PartialEq, Properties)]

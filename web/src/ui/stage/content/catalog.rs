@@ -15,17 +15,22 @@ use crate::words::{self, beginning, ending};
 
 use super::super::layout::Layout;
 use super::super::measures::StageKind;
-use super::super::text_width::{letters, text_em};
+use super::super::named::Named;
+use super::super::text_width::{bold_em, halves, letters, text_em};
+use super::services::{Instance, instances};
 use super::wanted_keys::{MAX_KEYS, WantedKeys, newest_keys};
 
 /// From this height on, a page has room for a third key.
 const TALL_PX: f64 = 480.0;
 
-/// Below this height, a phone has room for one.
-const LOW_PX: f64 = 300.0;
+/// The height of a row with room for a value and its tag, in the smallest letters.
+const ROW_EM: f64 = 2.4;
 
 /// How much wider bold letters can be.
 const BOLD: f64 = 1.2;
+
+/// The shortest cut of a value.
+const MIN_CHARS: usize = 2;
 
 /// How many keys of other systems than etcd are counted.
 const MAX_COUNTED: usize = 100;
@@ -36,7 +41,9 @@ const SMALLEST: f64 = 0.5;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::ui::stage) struct ShownKeys {
     pub(in crate::ui::stage) rows: Vec<CardRow>,
-    /// How many more there are.
+    /// Whether the rows are services of Consul instead of keys.
+    pub(in crate::ui::stage) are_services: bool,
+    /// How many more keys there are.
     pub(in crate::ui::stage) others: usize,
     /// Whether all running nodes have the same of them.
     pub(in crate::ui::stage) are_same: bool,
@@ -83,33 +90,61 @@ pub(super) fn keys(
     layout: &Layout,
     room: f64,
     wanted: &WantedKeys,
+    named: &Named,
 ) -> (ShownKeys, Vec<Vec<ShownValue>>) {
     let is_tall = layout.kind == StageKind::Page && layout.size.height >= TALL_PX;
-    let max_rows = if is_tall && !layout.is_narrow() {
-        MAX_KEYS
-    } else if layout.is_narrow() && layout.size.height < LOW_PX {
-        1
-    } else {
-        2
+    let measures = &layout.measures;
+    let roomy_rows = measures.card / (ROW_EM * measures.least);
+    let max_rows = match roomy_rows {
+        3.0.. if is_tall && !layout.is_narrow() => MAX_KEYS,
+        2.0.. => 2,
+        _ => 1,
     };
-    let keys = wanted.first(max_rows);
+    let (mut keys, services) = (wanted.first(max_rows), instances(frame));
+    let is_wanted = |service: &&Instance| keys.is_empty() || named.values.contains(&service.id);
+    let mut listed: Vec<_> = services
+        .iter()
+        .filter(is_wanted)
+        .take(max_rows.max(2))
+        .map(|service| KeyValues::of_service(frame, service))
+        .map(|row| (Rc::clone(&row.name), row))
+        .collect();
+    let are_services = !listed.is_empty();
+    if are_services {
+        keys.clear();
+    }
+    let room = room - 2.0;
+    let smallest = (measures.second * SMALLEST).max(measures.least);
+    // A row of two lines can break a value instead of cutting it.
+    let has_two_lines = roomy_rows >= keys.len() as f64;
+    listed.extend(keys.iter().map(|key| {
+        (
+            Rc::clone(key),
+            KeyValues::fitting(frame, system, key, (room, smallest), has_two_lines),
+        )
+    }));
     let total = total(frame, &keys) + usize::from(wanted.is_typed_new);
     let mut values = vec![Vec::new(); frame.nodes.len()];
-    let mut rows = Vec::new();
-    for (place, key) in keys.iter().enumerate() {
-        let base = match place {
-            0 => layout.measures.value,
-            _ => layout.measures.second,
+    let (mut rows, count) = (Vec::new(), listed.len());
+    let are_even = are_services || roomy_rows < count as f64 * 1.25;
+    for (place, (key, of_key)) in listed.into_iter().enumerate() {
+        let base = if place == 0 && !are_services {
+            measures.value
+        } else {
+            measures.second
         };
-        let room = room - 2.0;
-        let max_chars = letters(room, layout.measures.second * SMALLEST);
-        let of_key = KeyValues::of(frame, system, key, max_chars);
+        let span = span(place, count, are_even);
+        let height = measures.card * (span.1 - span.0);
         rows.push(CardRow {
-            key: Rc::clone(key),
-            font: base.min(room / (of_key.widest_em() * BOLD)),
+            key,
+            font: base
+                .min(room / (of_key.widest_em() * BOLD))
+                .min(height - measures.least * 1.2)
+                .min(height * 0.58)
+                .max(measures.least),
             name: of_key.name,
             kind: of_key.kind,
-            span: span(place, keys.len()),
+            span,
         });
         for (of_node, value) in values.iter_mut().zip(of_key.values) {
             of_node.push(value);
@@ -118,7 +153,8 @@ pub(super) fn keys(
     let running = || frame.nodes.iter().filter(|node| node.role().is_some());
     let applied = |node: &Rc<NodeFrame>| node.applied_index();
     let shown = ShownKeys {
-        others: total.saturating_sub(rows.len()),
+        are_services,
+        others: total.saturating_sub(keys.len()),
         are_same: running().map(applied).min() == running().map(applied).max(),
         rows,
     };
@@ -167,6 +203,49 @@ impl KeyValues {
         Self {
             name,
             kind,
+            values: values.collect(),
+        }
+    }
+
+    /// The same, with values that are cut until letters of this size fit into `room`.
+    fn fitting(
+        frame: &Frame,
+        system: SystemKind,
+        key: &[u8],
+        (room, font): (f64, f64),
+        has_two_lines: bool,
+    ) -> Self {
+        let cut = |chars| Self::of(frame, system, key, chars);
+        let fits = |line: &str| bold_em(line.trim_end()) * font <= room;
+        let in_line = letters(room, font);
+        let can_be_broken = |row: &Self| {
+            row.values.iter().all(|value| {
+                fits(&value.text)
+                    || halves(&value.text).is_some_and(|lines| lines.into_iter().all(fits))
+            })
+        };
+        let mut shorter = (MIN_CHARS..=in_line + 1).rev().map(cut);
+        has_two_lines
+            .then(|| cut(2 * in_line))
+            .filter(can_be_broken)
+            .or_else(|| shorter.find(|row| row.values.iter().all(|value| fits(&value.text))))
+            .unwrap_or_else(|| cut(in_line))
+    }
+
+    fn of_service(frame: &Frame, service: &Instance) -> Self {
+        let health = || frame.nodes.iter().map(|server| service.health(server));
+        let held: Vec<Held<'_>> = health()
+            .map(|status| Some(status?.as_bytes().into()))
+            .collect();
+        let shown = health().zip(freshness(frame, SystemKind::Consul, &held));
+        let values = shown.map(|(status, freshness)| ShownValue {
+            text: status.unwrap_or(words::stage::absent(false)).to_owned(),
+            is_absent: status.is_none(),
+            freshness,
+        });
+        Self {
+            name: service.label().into_bytes().into(),
+            kind: None,
             values: values.collect(),
         }
     }
@@ -241,10 +320,12 @@ pub(in crate::ui::stage) fn background(frame: &Frame) -> usize {
     written.count()
 }
 
-/// The key that was written last has the largest row.
-fn span(place: usize, rows: usize) -> (f64, f64) {
+/// The key that was written last has the largest row, unless all are to be even.
+fn span(place: usize, rows: usize, are_even: bool) -> (f64, f64) {
     match (rows, place) {
-        (1, _) => (0.0, 1.0),
+        _ if are_even || rows == 1 => {
+            (place as f64 / rows as f64, (place + 1) as f64 / rows as f64)
+        }
         (2, 0) => (0.0, 0.6),
         (2, _) => (0.6, 1.0),
         (_, 0) => (0.0, 0.46),

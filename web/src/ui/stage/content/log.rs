@@ -36,8 +36,8 @@ const SMALLEST: f64 = 0.75;
 
 const TIGHT_PADDING_EM: f64 = 0.45;
 
-/// The space for the number of a term, in em.
-const TERM_EM: f64 = 0.75;
+/// The space between a term and a value, or around a term alone, in em.
+const TERM_GAP_EM: f64 = 0.3;
 
 /// A place in all logs.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -49,18 +49,37 @@ pub(in crate::ui::stage) struct Slot {
     pub(in crate::ui::stage) is_spelled: bool,
     /// Whether it stands for this entry and all before it.
     pub(in crate::ui::stage) is_stack: bool,
+    /// The part of the width that the term takes.
+    term_em: f64,
+    /// The smallest letters that can be read, as a part of the usual ones.
+    least: f64,
 }
 
 impl Slot {
     /// The size of the letters with which a text has room here, as a part of the usual one.
-    pub(in crate::ui::stage) fn letters(&self, text: &str, has_terms: bool) -> f64 {
+    pub(in crate::ui::stage) fn letters(&self, text: &str) -> f64 {
         if text.is_empty() {
-            return 1.0;
+            1.0
+        } else {
+            self.fitting(text_em(text)).min(1.0).max(self.least)
         }
-        let term_em = if has_terms { TERM_EM } else { 0.0 };
-        let fitting = (self.width_em - TIGHT_PADDING_EM) / (text_em(text) + term_em);
-        fitting.clamp(SMALLEST, 1.0)
     }
+
+    fn fitting(&self, value_em: f64) -> f64 {
+        self.width_em / (value_em + self.term_em + TIGHT_PADDING_EM)
+    }
+
+    fn has_room(&self, value_em: f64) -> bool {
+        self.fitting(value_em) + 0.001 >= self.least.max(SMALLEST)
+    }
+}
+
+/// The width of a log, and the usual and the smallest size of its letters, in pixels.
+#[derive(Clone, Copy)]
+pub(super) struct Room {
+    pub(super) width: f64,
+    pub(super) font: f64,
+    pub(super) least: f64,
 }
 
 /// What a node has at a place.
@@ -89,19 +108,20 @@ pub(in crate::ui::stage) enum Cell {
 /// How many entries are searched for those that Kubernetes has not written for itself.
 const MAX_SEARCHED: usize = 256;
 
-/// Below this width of a log, the older entries are not counted.
+/// Below this width of a log, the older entries are not counted, and only colours tell the terms.
 const COUNTED_EM: f64 = 6.0;
 
 /// Then only the edge of their stack is shown, so that a value has room.
 const EDGE_EM: f64 = 0.25;
 
-/// The width of a bar that has to make room. Only its colour tells its term.
-const THIN_BAR_EM: f64 = 0.3;
+/// The distance between bars that have to make room: at most in em, and at least in pixels. Only their colours tell their
+/// terms.
+const THIN_PITCH_EM: f64 = 0.55;
 
-/// The letters shrink to this part before the bars become thin, and never below this size.
-const SHRUNK_BEFORE_THIN: f64 = 0.85;
+const THINNEST_PITCH_PX: f64 = 2.5;
 
-const SMALLEST_PX: f64 = 6.0;
+/// The letters shrink to this part before the bars become thin.
+const SHRUNK_BEFORE_THIN: f64 = 0.75;
 
 /// The places of all logs.
 pub(super) struct Places {
@@ -114,10 +134,11 @@ pub(super) struct Places {
 }
 
 impl Places {
-    /// The places that fit into `room` pixels. They include the entries in which the logs differ and those that a text
-    /// names, even if that takes smaller letters than `font`.
-    pub(super) fn of(frame: &Frame, named: &NamedEntries, room: f64, font: f64) -> Self {
-        let (slots, has_terms) = slots(frame, room / font);
+    /// The places that have room. They include the entries in which the logs differ and those that a text names, even if
+    /// that takes smaller letters and thin bars.
+    pub(super) fn of(frame: &Frame, named: &NamedEntries, room: Room) -> Self {
+        let font = room.font;
+        let (slots, has_terms) = slots(frame, room.width / font, room.least / font);
         let usual = Self {
             slots,
             has_terms,
@@ -138,10 +159,10 @@ impl Places {
         let essential = named.essential();
         let mut own = usual.slots.iter().filter(|slot| !slot.is_stack);
         let newest_value = own.rfind(|slot| slot.is_spelled).map(|slot| slot.index);
-        // If not everything fits, the oldest named values give way first: the catalogs show them.
-        let mut by_age = essential.to_vec();
-        by_age.sort_unstable();
-        let fewer = (1..by_age.len()).map(|dropped| (difference, &by_age[dropped..]));
+        // If not everything fits, the values that a catalog shows give way first, and then the oldest.
+        let mut by_need = essential.to_vec();
+        by_need.sort_by_key(|index| (!is_in_catalog(frame, *index), *index));
+        let fewer = (1..by_need.len()).map(|dropped| (difference, &by_need[dropped..]));
         let wishes = [(difference, &named.indexes[..]), (difference, essential)]
             .into_iter()
             .chain(fewer)
@@ -153,17 +174,17 @@ impl Places {
             if usual.shows(frame, first, spelled) {
                 return usual;
             }
-            let fitted = |is_thin| Self::from_index(frame, first, spelled, is_thin, (room, font));
+            let fitted = |is_thin| Self::from_index(frame, first, spelled, is_thin, room);
             // The newest value stays spelled out if that costs nothing.
             let with_newest = [spelled, newest_value.as_slice()].concat();
-            let richer = Self::from_index(frame, first, &with_newest, false, (room, font));
+            let richer = Self::from_index(frame, first, &with_newest, false, room);
             let roomy = richer.filter(|places| places.font >= font).or_else(|| {
                 fitted(false).filter(|places| places.font >= font * SHRUNK_BEFORE_THIN)
             });
             // A value that is repeated is not worth smaller letters.
             let smallest = match attempt {
                 0 => font * SHRUNK_BEFORE_THIN,
-                _ => SMALLEST_PX,
+                _ => room.least,
             };
             let thin = || fitted(true).filter(|places| places.font >= smallest);
             if let Some(places) = roomy.or_else(thin) {
@@ -180,10 +201,8 @@ impl Places {
             own.find(|slot| slot.index == index)
         };
         let is_whole = |index: &u64| {
-            slot(*index).is_some_and(|slot| {
-                let needed_em = value_em(frame, *index) * SMALLEST + TIGHT_PADDING_EM;
-                slot.is_spelled && needed_em <= slot.width_em
-            })
+            slot(*index)
+                .is_some_and(|slot| slot.is_spelled && slot.has_room(value_em(frame, *index)))
         };
         slot(first).is_some() && spelled.iter().all(is_whole)
     }
@@ -195,50 +214,64 @@ impl Places {
         first: u64,
         spelled: &[u64],
         is_thin: bool,
-        (room, font): (f64, f64),
+        room: Room,
     ) -> Option<Self> {
         let last = frame.nodes.iter().map(|node| node.last_index()).max()?;
-        let thinnest_px = (THIN_BAR_EM + GAP_EM) * SMALLEST_PX;
-        if last.saturating_sub(first) as f64 * thinnest_px > room {
+        if last.saturating_sub(first) as f64 * THINNEST_PITCH_PX > room.width {
             return None;
         }
         let entries = |index: u64| frame.nodes.iter().filter_map(move |node| node.entry(index));
         let mut terms = (first..=last).flat_map(entries).map(LogEntry::term);
         let first_term = terms.next();
         let has_terms = !is_thin && terms.any(|term| Some(term) != first_term);
-        let (bar_em, around_em) = match (is_thin, has_terms) {
-            (true, _) => (THIN_BAR_EM, TIGHT_PADDING_EM),
-            (false, true) => (BAR_EM + 0.2, PADDING_EM + TERM_EM),
-            (false, false) => (BAR_EM, PADDING_EM),
-        };
-        let mut slots = Vec::new();
-        let mut left_em = 0.0;
-        for index in (first - 1).max(1)..=last {
+        let slot_at = |index: u64| {
             let is_stack = index < first;
             let is_spelled = if is_stack {
                 !is_thin
             } else {
                 spelled.contains(&index) && value_em(frame, index) > 0.0
             };
-            let width_em = match (is_stack, is_spelled) {
-                (true, true) => text_em(&words::stage::older(index)) + PADDING_EM,
-                (true, false) => EDGE_EM,
-                (false, true) => value_em(frame, index) + around_em,
-                (false, false) => bar_em,
+            let term_em = term_em(frame, index, has_terms);
+            let width_em = match (is_spelled, is_thin) {
+                (true, _) if is_stack => text_em(&words::stage::older(index)) + PADDING_EM,
+                (true, true) => value_em(frame, index) + TIGHT_PADDING_EM,
+                (true, false) => value_em(frame, index) + PADDING_EM + term_em,
+                (false, true) => THIN_PITCH_EM - GAP_EM,
+                (false, false) => BAR_EM.max(term_em),
             };
-            slots.push(Slot {
+            Slot {
                 index,
-                left_em,
+                left_em: 0.0,
                 width_em,
                 is_spelled,
                 is_stack,
-            });
-            left_em += width_em + GAP_EM;
+                term_em,
+                least: 1.0,
+            }
+        };
+        let mut slots: Vec<Slot> = ((first - 1).max(1)..=last).map(slot_at).collect();
+        let whole_em = line_up(&mut slots, GAP_EM);
+        let font = room.font.min(room.width / whole_em);
+        if font < room.least {
+            // The letters can shrink no further, so the bars and the gaps have to.
+            let words_em: f64 = slots
+                .iter()
+                .filter(|slot| slot.is_spelled)
+                .map(|slot| slot.width_em)
+                .sum();
+            let squeezed = (room.width / room.least - words_em) / (whole_em - words_em).max(GAP_EM);
+            if !is_thin || squeezed * THIN_PITCH_EM * room.least < THINNEST_PITCH_PX {
+                return None;
+            }
+            for bar in slots.iter_mut().filter(|slot| !slot.is_spelled) {
+                bar.width_em *= squeezed;
+            }
+            line_up(&mut slots, GAP_EM * squeezed);
         }
         Some(Self {
             slots,
             has_terms,
-            font: font.min(room / (left_em - GAP_EM)),
+            font: font.max(room.least),
         })
     }
 
@@ -260,12 +293,44 @@ impl Places {
             .filter(|slot| slot.is_spelled && !slot.is_stack)
             .flat_map(|slot| {
                 let entries = frame.nodes.iter().filter_map(|node| node.entry(slot.index));
-                entries.map(|entry| fitting_value(entry, slot.width_em))
+                entries.map(|entry| fitting_value(entry, slot))
             })
             .collect();
         let is_shown = |value: &&String| shown.contains(value);
         values.iter().filter(is_shown).cloned().collect()
     }
+}
+
+/// Puts the slots side by side, and returns the width of all.
+fn line_up(slots: &mut [Slot], gap_em: f64) -> f64 {
+    let mut left_em = 0.0;
+    for slot in slots {
+        slot.left_em = left_em;
+        left_em += slot.width_em + gap_em;
+    }
+    left_em - gap_em
+}
+
+/// Whether every value that the logs have at an index is in some catalog.
+fn is_in_catalog(frame: &Frame, index: u64) -> bool {
+    let entries = frame.nodes.iter().filter_map(|node| node.entry(index));
+    entries.map(Subject::of_entry).all(|subject| {
+        subject.written_key().is_none_or(|key| {
+            frame
+                .nodes
+                .iter()
+                .any(|node| node.held(key).as_deref() == subject.value())
+        })
+    })
+}
+
+/// The width of the highest term that a log has at an index, if terms are shown.
+fn term_em(frame: &Frame, index: u64, has_terms: bool) -> f64 {
+    let entries = frame.nodes.iter().filter_map(|node| node.entry(index));
+    let highest = entries.map(LogEntry::term).max().filter(|_| has_terms);
+    highest.map_or(0.0, |term| {
+        text_em(&words::stage::short_term(term)) + TERM_GAP_EM
+    })
 }
 
 /// The width of the widest value that a log has at an index.
@@ -276,15 +341,28 @@ fn value_em(frame: &Frame, index: u64) -> f64 {
 }
 
 /// The places of as many of the newest entries as have room, and whether they need the numbers of their terms.
-fn slots(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
-    let (without_stack, has_terms) = newest(frame, room_em);
+fn slots(frame: &Frame, room_em: f64, least: f64) -> (Vec<Slot>, bool) {
+    let last = frame
+        .nodes
+        .iter()
+        .map(|node| node.last_index())
+        .max()
+        .unwrap_or(0);
+    let entries = |index: u64| frame.nodes.iter().filter_map(move |node| node.entry(index));
+    let mut terms = (last.saturating_sub(MAX_SPELLED as u64)..=last)
+        .flat_map(entries)
+        .map(LogEntry::term);
+    let first_term = terms.next();
+    let has_terms = room_em >= COUNTED_EM && terms.any(|term| Some(term) != first_term);
+    let fitting = |free_em| newest(frame, last, has_terms, (free_em, least));
+    let without_stack = fitting(room_em);
     let hidden = |slots: &[Slot]| slots.first().map_or(0, |slot| slot.index - 1);
     let width_em = match hidden(&without_stack) {
         0 => return (without_stack, has_terms),
         _ if room_em < COUNTED_EM => EDGE_EM,
         count => text_em(&words::stage::older(count)) + PADDING_EM,
     };
-    let (mut slots, _) = newest(frame, room_em - width_em - GAP_EM);
+    let mut slots = fitting(room_em - width_em - GAP_EM);
     // Values that have no room become bars, and then all entries can have a place.
     if hidden(&slots) == 0 {
         return (slots, has_terms);
@@ -298,29 +376,16 @@ fn slots(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
         width_em,
         is_spelled: room_em >= COUNTED_EM,
         is_stack: true,
+        term_em: 0.0,
+        least,
     };
     slots.insert(0, stack);
     (slots, has_terms)
 }
 
 /// The places of the newest entries.
-fn newest(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
-    let last = frame
-        .nodes
-        .iter()
-        .map(|node| node.last_index())
-        .max()
-        .unwrap_or(0);
+fn newest(frame: &Frame, last: u64, has_terms: bool, (room_em, least): (f64, f64)) -> Vec<Slot> {
     let entries = |index: u64| frame.nodes.iter().filter_map(move |node| node.entry(index));
-    let nearest = (last.saturating_sub(MAX_SPELLED as u64 + MAX_BARS as u64)..=last).rev();
-    let mut terms = nearest
-        .take(MAX_SPELLED + 1)
-        .flat_map(&entries)
-        .map(LogEntry::term);
-    let first_term = terms.next();
-    let has_terms = terms.any(|term| Some(term) != first_term);
-    let term_em = if has_terms { TERM_EM } else { 0.0 };
-    let bar_em = BAR_EM + if has_terms { 0.2 } else { 0.0 };
     let mut slots = Vec::new();
     let (mut spelled, mut bars, mut used) = (0, 0, 0.0);
     let newest = || (1..=last).rev().take(MAX_SEARCHED);
@@ -341,6 +406,8 @@ fn newest(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
         let mut names =
             entries(index).filter(|entry| !matches!(Subject::of_entry(entry), Subject::Empty(_)));
         let is_spelled = spelled < MAX_SPELLED && names.next().is_some();
+        let term_em = term_em(frame, index, has_terms);
+        let bar_em = BAR_EM.max(term_em);
         let whole_em = if is_spelled {
             value_em(frame, index) + PADDING_EM + term_em
         } else {
@@ -370,6 +437,8 @@ fn newest(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
             width_em,
             is_spelled,
             is_stack: false,
+            term_em,
+            least,
         });
         // Older values are not named when a newer one had no room.
         if !is_spelled && spelled > 0 {
@@ -377,12 +446,8 @@ fn newest(frame: &Frame, room_em: f64) -> (Vec<Slot>, bool) {
         }
     }
     slots.reverse();
-    let mut left_em = 0.0;
-    for slot in &mut slots {
-        slot.left_em = left_em;
-        left_em += slot.width_em + GAP_EM;
-    }
-    (slots, has_terms)
+    line_up(&mut slots, GAP_EM);
+    slots
 }
 
 pub(super) fn cells(frame: &Frame, node: &NodeFrame, slots: &[Slot]) -> Vec<Cell> {
@@ -407,7 +472,7 @@ pub(super) fn cells(frame: &Frame, node: &NodeFrame, slots: &[Slot]) -> Vec<Cell
         Cell::Entry {
             entry: entry.clone(),
             text: if slot.is_spelled {
-                fitting_value(entry, slot.width_em)
+                fitting_value(entry, slot)
             } else {
                 String::new()
             },
@@ -428,15 +493,11 @@ fn name(entry: &LogEntry, chars: usize) -> String {
 }
 
 /// As much of a value as has room.
-fn fitting_value(entry: &LogEntry, width_em: f64) -> String {
-    let whole = name(entry, MAX_CHARS);
-    if text_em(&whole) * SMALLEST + TIGHT_PADDING_EM <= width_em {
-        return whole;
-    }
+fn fitting_value(entry: &LogEntry, slot: &Slot) -> String {
     let mut lengths = (MIN_CHARS..=MAX_CHARS)
         .rev()
         .map(|chars| name(entry, chars));
-    let fitting = lengths.find(|text| text_em(text) + PADDING_EM <= width_em + 0.01);
+    let fitting = lengths.find(|text| slot.has_room(text_em(text)));
     fitting.unwrap_or_default()
 }
 

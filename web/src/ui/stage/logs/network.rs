@@ -13,6 +13,7 @@ use crate::ui::widgets::px;
 
 use super::super::geometry::Point;
 use super::super::messages::{Mark, MovingMessage, moving};
+use super::super::shapes::cut_mark;
 use super::super::sides::SideVoters;
 use super::lane::Lane;
 use super::sheet::Sheet;
@@ -77,14 +78,14 @@ pub(super) fn faults(sheet: &Sheet) -> Html {
     });
     let cuts = cut_links(sheet).map(|link| {
         let (from, to, _) = link;
-        // The cross stands nearer to the node that is not reached.
+        // The mark stands nearer to the node that is not reached.
         let Point { x, y } = lane.at(from, to, if link.2 { 0.5 } else { 0.7 });
         html! {
             <g data-cut={format!("{from} {to}")}>
                 <title>{ cut_text(link) }</title>
                 <path class="link cut" d={lane.path(from, to)} />
-                <g class="cut-mark" transform={format!("translate({x:.1} {y:.1}) scale({:.2})", heights.font / 20.0)}>
-                    <circle r="7" /><path d="M-3-3 3 3M3-3-3 3" />
+                <g transform={format!("translate({x:.1} {y:.1}) scale({:.2})", heights.font / 20.0)}>
+                    { cut_mark() }
                 </g>
             </g>
         }

@@ -7,10 +7,9 @@ use glassraft_core::narration::recent_keys;
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::DisplayState;
 use crate::session::{Party, SessionCommand, View, use_store, use_view};
 use crate::texts;
-use crate::ui::stage::appearance::is_outdated;
+use crate::ui::stage::appearance::{display_state, is_outdated};
 use crate::ui::stage::geometry::Point;
 use crate::ui::stage::shapes::node_shape;
 use crate::ui::stage::text_width::text_em;
@@ -140,7 +139,7 @@ fn Badge(props: &BadgeProps) -> Html {
     let look = use_view(move |view| {
         let known = view.frame.node(node)?;
         let has_role = view.setup.system_kind() != SystemKind::Maelstrom || known.reports_role();
-        let state = DisplayState::of(known);
+        let state = display_state(&view.frame, known);
         Some((
             state,
             (known.term, known.commit, known.applied),

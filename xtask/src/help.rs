@@ -37,6 +37,8 @@ Builds, tests and measures Glassraft. The commands are:
                                    waitFor(() => condition).
                          --url     Use an app that `serve` is already serving, instead
                                    of building one.
+  readme                 Record the README's animation and its picture of the Logs view
+                         from the app, in the font Inter, and save them in docs/.
   bench [PART …] [--url URL]
                          Measure the download size and run the benchmarks, both natively
                          and in the browser. `loading` times a first visit, and --url

@@ -17,6 +17,7 @@ mod package;
 mod page;
 mod programs;
 mod progress;
+mod readme;
 mod run;
 mod screenshots;
 mod serve;
@@ -69,6 +70,7 @@ fn dispatch(mut args: Parser) -> Result<()> {
         "test" => test::chore(args),
         "api" => api::chore(args),
         "screenshots" => screenshots::chore(args),
+        "readme" => readme::chore(args),
         "bench" => bench::chore(args),
         "fuzz" => fuzz::chore(args),
         "claims" => claims::chore(args),

@@ -11,6 +11,7 @@ mod debian;
 mod etcd;
 mod firefox;
 mod fonts;
+pub(crate) mod inter;
 pub(crate) mod kubernetes;
 pub(crate) mod mdbook;
 mod npm;
@@ -43,6 +44,8 @@ pub(crate) enum Need {
     Package,
     /// Those that build the page, and a browser.
     Browser,
+    /// Those that build the page, a browser and ffmpeg.
+    Recording,
     /// A real etcd.
     Etcd,
     /// All of them. Not every step of the tests has to wait for etcd.
@@ -155,8 +158,11 @@ pub(crate) fn set_up(need: Need) -> Result<Tools> {
 /// Installs the missing tools that need no compiler.
 fn packaged_tools(need: Need, cache: &cache::Cache, missing: &mut Missing) -> Result<Tools> {
     let mut tools = Tools::default();
-    if matches!(need, Need::Browser | Need::Tests { .. }) {
+    if matches!(need, Need::Browser | Need::Recording | Need::Tests { .. }) {
         tools.programs = chromium::find_or_install(cache, missing)?;
+    }
+    if need == Need::Recording {
+        readers::find_or_install(cache, missing)?;
     }
     if matches!(need, Need::Tests { .. }) {
         firefox::find_or_install(cache, missing)?;

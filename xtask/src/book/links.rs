@@ -11,7 +11,7 @@ const OPENED_BY_THE_APP: [(&str, &str); 3] = [
 ];
 
 pub(super) fn is_picture(file: &str) -> bool {
-    file.rsplit('.').next() == Some("png")
+    matches!(file.rsplit('.').next(), Some("png" | "gif"))
 }
 
 /// What a link can lead to.

@@ -1,0 +1,193 @@
+//! `cargo xtask readme`: the README's animation and its picture of the Logs view, recorded from the real app.
+
+use crate::page;
+use crate::run::check;
+use crate::setup::{Need, inter, set_up};
+use crate::ui::say;
+use anyhow::{Context as _, Result, ensure};
+use glassraft_webdriver::{Browser, Session, VIEWS, View};
+use lexopt::Parser;
+use serde_json::json;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use std::time::Duration;
+
+/// The maximum size of both files together.
+const MAX_BYTES: u64 = 1_500_000;
+
+/// The time between two frames in ms, and the maximum number of frames.
+const FRAME_MS: usize = 80;
+const MAX_FRAMES: usize = 300;
+
+const LIMIT: Duration = Duration::from_secs(90);
+
+/// Stops the app's clock and its CSS animations. From then on only `tick` lets time pass, so that the animation is smooth
+/// however long a screenshot takes.
+const CLOCK: &str = "{
+    const [drawn, waiting] = [requestAnimationFrame.bind(window), new Map()];
+    let [now, last] = [0, 0];
+    performance.now = () => now;
+    window.requestAnimationFrame = draw => { waiting.set(++last, draw); return last; };
+    window.cancelAnimationFrame = id => waiting.delete(id);
+    window.tick = async ms => {
+        now += ms;
+        for (const [id, draw] of [...waiting]) if (waiting.delete(id)) draw(now);
+        await new Promise(drawn);
+        for (const animation of document.getAnimations()) {
+            const time = animation.playState === 'paused' ? animation.currentTime + ms : 0;
+            animation.pause();
+            animation.currentTime = time;
+            if (time >= animation.effect.getComputedTiming().endTime) animation.finish();
+        }
+    };
+}";
+
+const LEADER: &str = "document.querySelector('[data-testid^=node-][data-role=leader]')";
+
+pub(crate) fn chore(args: Parser) -> Result<()> {
+    crate::no_more(args)?;
+    let tools = set_up(Need::Recording)?;
+    page::build_if_stale()?;
+    let browser = Browser::open(tools.programs()?, &page::dist())?;
+    use_inter(&browser.session)?;
+    let docs = crate::root().join("docs");
+    let (picture, animation) = (docs.join("logs-view.png"), docs.join("failover.gif"));
+    take_logs_view(&browser, &picture)?;
+    let frames = crate::target().join("readme-frames");
+    if frames.exists() {
+        fs::remove_dir_all(&frames)?;
+    }
+    prepare_cluster(&browser)?;
+    record_failover(&browser.session, &frames)?;
+    encode(&frames, &animation)?;
+    let bytes = fs::metadata(&picture)?.len() + fs::metadata(&animation)?.len();
+    say(format_args!(
+        "saved {} and {} ({bytes} bytes)",
+        animation.display(),
+        picture.display()
+    ));
+    ensure!(bytes <= MAX_BYTES, "the pictures exceed {MAX_BYTES} bytes");
+    Ok(())
+}
+
+fn before_each_page(session: &Session, source: &str) -> Result<()> {
+    let command = "Page.addScriptToEvaluateOnNewDocument";
+    session
+        .developer_tools(command, &json!({ "source": source }))
+        .map(drop)
+}
+
+fn use_inter(session: &Session) -> Result<()> {
+    let folder = inter::find_or_install()?;
+    for (name, weight) in [("Regular", 400), ("Bold", 700)] {
+        let file = folder.join(format!("Inter-{name}.otf"));
+        let bytes = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
+        let face =
+            format!("new FontFace('Inter', new Uint8Array({bytes:?}), {{ weight: {weight} }})");
+        before_each_page(session, &format!("document.fonts.add({face})"))?;
+    }
+    let choose = "document.adoptedStyleSheets = [new CSSStyleSheet()];
+        document.adoptedStyleSheets[0].replaceSync(':root { --sans: Inter, sans-serif }')";
+    before_each_page(session, choose)
+}
+
+fn take_logs_view(browser: &Browser, file: &Path) -> Result<()> {
+    let session = &browser.session;
+    session.set_view(VIEWS[2])?;
+    session.go(&browser.url("#scene=a-log-is-repaired&pause=3"))?;
+    let is_shown = "['[data-testid=message-card]', '[data-answered=true]'].every(part => document.querySelector(part))";
+    session.wait_for("the rejected AppendEntries", LIMIT, is_shown)?;
+    session.screenshot(file)
+}
+
+/// Presents a quiet cluster with one value in its catalogs.
+fn prepare_cluster(browser: &Browser) -> Result<()> {
+    let session = &browser.session;
+    before_each_page(session, CLOCK)?;
+    // With this seed, only one node campaigns after the crash.
+    session.go(&browser.url("#nodes=5&seed=3"))?;
+    let input = "[data-testid=console-input]";
+    session.wait_for(
+        "the console",
+        LIMIT,
+        &format!("!!document.querySelector('{input}')"),
+    )?;
+    press(session, &["+"; 2])?;
+    for (before, line) in ["until leader", "etcdctl put /shelf/4 dune", "sleep 2"]
+        .iter()
+        .enumerate()
+    {
+        // The last character is WebDriver's Enter key.
+        session.type_into(input, &format!("{line}\u{E007}"))?;
+        let finish = "while (document.querySelectorAll('[data-testid=console-entry]').length <= arguments[0]) await tick(100)";
+        session.run(finish, &[json!(before)])?;
+    }
+    session.click("[data-testid=present]")?;
+    // After a jump in time, the caption describes the whole cluster rather than the last write.
+    press(session, &["-", "-", "Home", "End", " "])?;
+    session.set_size(View {
+        width: 960,
+        height: 540,
+        ..VIEWS[2]
+    })?;
+    let motion =
+        json!({ "features": [{ "name": "prefers-reduced-motion", "value": "no-preference" }] });
+    session.developer_tools("Emulation.setEmulatedMedia", &motion)?;
+    session.run(
+        "for (let frame = 0; frame < 40; frame++) await tick(100)",
+        &[],
+    )?;
+    session
+        .wait_for(
+            "the keys to disappear",
+            LIMIT,
+            "!document.querySelector('[data-testid=keys]')",
+        )
+        .map(drop)
+}
+
+fn press(session: &Session, keys: &[&str]) -> Result<()> {
+    let script = "for (const key of arguments[0]) {
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    }";
+    session.run(script, &[json!(keys)]).map(drop)
+}
+
+/// Saves the frames from shortly before the leader's crash until shortly after the election of the next one.
+fn record_failover(session: &Session, folder: &Path) -> Result<()> {
+    let crash = 1_500 / FRAME_MS;
+    let mut end = None;
+    for frame in 0..MAX_FRAMES {
+        if frame == crash {
+            press(session, &["l"])?;
+        }
+        let has_leader = session.eval(&format!("await tick({FRAME_MS}), {LEADER} !== null"))?;
+        session.screenshot(&folder.join(format!("{frame:03}.png")))?;
+        if frame > crash
+            && has_leader == true
+            && *end.get_or_insert(frame + 1_600 / FRAME_MS) == frame
+        {
+            break;
+        }
+    }
+    end.map(drop).context("the cluster elected no new leader")
+}
+
+fn encode(frames: &Path, file: &Path) -> Result<()> {
+    let mut ffmpeg = Command::new("ffmpeg");
+    ffmpeg.args([
+        "-v",
+        "error",
+        "-y",
+        "-framerate",
+        &format!("1000/{FRAME_MS}"),
+    ]);
+    ffmpeg.arg("-i").arg(frames.join("%03d.png"));
+    // Dithering would speckle the flat areas, and make the file much larger.
+    ffmpeg.args([
+        "-vf",
+        "split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none",
+    ]);
+    check(ffmpeg.args(["-final_delay", "200"]).arg(file))
+}

@@ -103,6 +103,11 @@ impl Caption {
         matches!(self.sentence, Sentence::Quiet(_))
     }
 
+    /// A count of votes is shown only at a pause, because the election would be over before it is read.
+    fn is_tally(&self) -> bool {
+        matches!(self.sentence, Sentence::GotVote { .. })
+    }
+
     /// The same without the number of disks, which would be out of date before it is read. The picture counts them.
     fn lasting(&self) -> Self {
         let mut lasting = self.clone();
@@ -150,6 +155,9 @@ impl CaptionScheduler {
         if force {
             return self.show_newest();
         }
+        if caption.is_tally() {
+            return;
+        }
         let rival = self.waiting.take();
         self.waiting = rival
             .filter(|earlier| Priority::of(&earlier.sentence) > priority)
@@ -165,7 +173,10 @@ impl CaptionScheduler {
                 .is_none_or(|(shown, since)| now_ms - since >= shown.time_before(next))
         };
         if let Some(next) = self.waiting.take_if(is_due) {
-            self.waiting = self.newest.clone().filter(|last| !Rc::ptr_eq(last, &next));
+            self.waiting = self
+                .newest
+                .clone()
+                .filter(|last| !Rc::ptr_eq(last, &next) && !last.is_tally());
             self.shown = Some((Rc::new(next.lasting()), now_ms));
         }
     }

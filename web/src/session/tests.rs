@@ -134,10 +134,11 @@ fn each_headline_stays_long_enough_to_be_read_and_no_commit_is_left_out() {
         assert!(pair[1].1 - pair[0].1 >= READING_MS, "{pair:?}");
         let counts = matches!(
             pair[0].0.sentence,
-            Sentence::Persisted {
-                is_counted: true,
-                ..
-            }
+            Sentence::GotVote { .. }
+                | Sentence::Persisted {
+                    is_counted: true,
+                    ..
+                }
         );
         assert!(!counts, "{pair:?}");
     }

@@ -8,6 +8,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::session::use_view;
+use crate::texts;
 use crate::ui::widgets::PtrEq;
 
 /// The context that holds these values by name.
@@ -25,17 +26,20 @@ pub(super) fn use_kept() -> Kept {
     use_context::<Kept>().unwrap_or_else(|| PtrEq(Rc::default()))
 }
 
-/// A state that begins with the value that it last had in this run, or else with `first`.
+/// A state that begins with `first`, unless it had a value in this run before the language changed.
 #[hook]
 pub(super) fn use_kept_state<T>(name: &'static str, first: T) -> UseStateHandle<T>
 where
     T: Clone + PartialEq + 'static,
 {
     let (kept, run) = (use_kept(), use_view(|view| view.runs));
-    let state = use_state_eq(|| match exchange(&kept, name, (run, first.clone())) {
-        Some((of, value)) if of == run => value,
-        _ => first,
-    });
-    exchange(&kept, name, (run, (*state).clone()));
+    let language = *use_state(texts::language);
+    let state = use_state_eq(
+        || match exchange(&kept, name, (run, language, first.clone())) {
+            Some((of, shown_in, value)) if of == run && shown_in != language => value,
+            _ => first,
+        },
+    );
+    exchange(&kept, name, (run, language, (*state).clone()));
     state
 }

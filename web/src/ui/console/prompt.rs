@@ -80,13 +80,14 @@ pub(super) fn Prompt() -> Html {
     }
 }
 
-/// The reference for the input, which takes over the unfinished line of the input that it replaces.
+/// The reference for the input, which takes over the unfinished line after a change of language.
 #[hook]
 fn use_input() -> NodeRef {
     let (input, kept) = (use_node_ref(), use_kept());
     use_effect_with(input.clone(), move |mounted| {
         if let Some(new) = mounted.cast::<HtmlTextAreaElement>()
-            && let Some(old) = exchange(&kept, INPUT, new.clone())
+            && let Some((language, old)) = exchange(&kept, INPUT, (texts::language(), new.clone()))
+            && language != texts::language()
         {
             new.set_value(&old.value());
             fit(&new);

@@ -43,15 +43,18 @@ fn through_generated(page: &Page, part: usize) -> Result<Vec<String>> {
     let mut seen = vec![format!("{part} 1:")];
     loop {
         press(page, "PageDown")?;
-        let (pause, next_part) = (
+        let next_part = format!("{} ", part + 1);
+        let onwards = [
             format!("{part} {}:", seen.len() + 1),
-            format!("{} ", part + 1),
-        );
-        let reached = format!(
-            "{}.find(it => {SHOWN}?.startsWith(it))",
-            json!([pause, next_part])
-        );
-        if page.wait_for(&pause, &reached)? == next_part {
+            format!("{part} slide:"),
+            next_part.clone(),
+        ];
+        let unseen = json!(Vec::from_iter(
+            onwards.iter().filter(|it| !seen.contains(it))
+        ));
+        let reached = format!("{unseen}.find(it => {SHOWN}?.startsWith(it))");
+        let pause: String = serde_json::from_value(page.wait_for(&unseen.to_string(), &reached)?)?;
+        if pause == next_part {
             ensure!(
                 seen.len() >= 3,
                 "a question, its answer and a proof: {seen:?}"

@@ -18,11 +18,12 @@ Builds, tests and measures Glassraft. The commands are:
                          source files lead to URL, or by default into this clone.
   package                Build the downloads into target/package/: an archive with the
                          program, a wheel for pip, and glassraft.html.
-  test [STEP…] [-- NAME…]
+  test [STEP…] [--full] [-- NAME…]
                          Run all checks and tests, or only the given steps:
-                         fmt clippy doc native api soak conformance clients build
-                         book wasm browser
+                         fmt eslint clippy doc native api soak conformance clients
+                         build book wasm browser
                          With NAME, run only the tests whose names contain it.
+                         --full checks every case where a test usually takes a sample.
   api [--record]         Compare the Rust API of glassraft-core with the released one.
                          --record adds new items to tests/api/released.txt, after which
                          they must not be removed.

@@ -8,6 +8,7 @@ mod cache;
 mod chromium;
 pub(crate) mod clients;
 mod debian;
+pub(crate) mod eslint;
 mod etcd;
 mod firefox;
 mod fonts;
@@ -117,7 +118,8 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     let time = Stopwatch::start();
     set_up(need)?;
     if need != Need::Page {
-        // A test run installs it only when it comes to the manual.
+        // A test run installs these only when it comes to their steps.
+        eslint::find_or_install()?;
         mdbook::find_or_install()?;
     }
     say(format_args!("set-up complete ({})", time.read()));

@@ -9,7 +9,7 @@ use crate::head_start::HeadStart;
 use crate::page;
 use crate::programs;
 use crate::run::{cargo, check, command};
-use crate::setup::{Need, Tools, set_up};
+use crate::setup::{self, Need, Tools, set_up};
 use crate::soak::Soak;
 use crate::ui::{Elapsed, Stopwatch, say};
 use crate::wasm;
@@ -26,11 +26,16 @@ struct Step {
     run: fn(&Shared) -> Result<()>,
 }
 
-const STEPS: [Step; 12] = [
+const STEPS: [Step; 13] = [
     Step {
         name: "fmt",
         what: "formatting",
         run: fmt,
+    },
+    Step {
+        name: "eslint",
+        what: "the linter for JavaScript",
+        run: eslint,
     },
     Step {
         name: "clippy",
@@ -109,6 +114,8 @@ struct Shared {
     tools: Tools,
     /// Run only tests whose name contains one of these. Empty: run all.
     names: Vec<String>,
+    /// Whether the tests that usually take a sample of their cases check all of them.
+    is_full: bool,
     /// Whether the random runs are one of the steps.
     has_soak: bool,
     /// The random runs, while other steps run.
@@ -117,12 +124,17 @@ struct Shared {
 
 pub(crate) fn chore(args: Parser) -> Result<()> {
     let time = Stopwatch::start();
-    let (steps, names) = parse(args)?;
+    let Choice {
+        steps,
+        names,
+        is_full,
+    } = parse(args)?;
     let mut names_of_steps = steps.iter().map(|step| step.name);
     let etcd = names_of_steps.any(|name| STEPS_WITH_ETCD.contains(&name));
     let all = Shared {
         tools: set_up(Need::Tests { etcd })?,
         names,
+        is_full,
         has_soak: steps.iter().any(|step| step.name == "soak"),
         soak: RefCell::new(None),
     };
@@ -166,13 +178,25 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
     Ok(())
 }
 
-/// The chosen steps, and the names after `--`.
-fn parse(mut args: Parser) -> Result<(Vec<&'static Step>, Vec<String>)> {
+/// What the command line asks for.
+struct Choice {
+    steps: Vec<&'static Step>,
+    /// The names after `--`.
+    names: Vec<String>,
+    is_full: bool,
+}
+
+fn parse(mut args: Parser) -> Result<Choice> {
+    let mut is_full = false;
     let mut wanted = Vec::new();
     // lexopt hides the `--` between steps and names, so read the raw arguments.
     let mut raw = args.raw_args()?;
     while let Some(word) = raw.next_if(|word| word != "--") {
-        wanted.push(word.string()?);
+        if word == "--full" {
+            is_full = true;
+        } else {
+            wanted.push(word.string()?);
+        }
     }
     let names = raw
         .skip(1)
@@ -193,11 +217,23 @@ fn parse(mut args: Parser) -> Result<(Vec<&'static Step>, Vec<String>)> {
             names.is_empty() || matches!(step.name, "native" | "wasm" | "browser")
         }
     };
-    Ok((STEPS.iter().filter(is_wanted).collect(), names))
+    Ok(Choice {
+        steps: STEPS.iter().filter(is_wanted).collect(),
+        names,
+        is_full,
+    })
 }
 
 fn fmt(_: &Shared) -> Result<()> {
     check(cargo().args(["fmt", "--all", "--check"]))
+}
+
+fn eslint(_: &Shared) -> Result<()> {
+    let modules = setup::eslint::find_or_install()?;
+    let mut eslint = command("node");
+    eslint.arg(modules.join("eslint/bin/eslint.js"));
+    eslint.args(["--config", "tests/eslint/eslint.config.cjs"]);
+    check(eslint.arg("--max-warnings=0").env("NODE_PATH", modules))
 }
 
 fn clippy(_: &Shared) -> Result<()> {
@@ -281,6 +317,7 @@ fn tests(all: &Shared, which: &[&str]) -> Command {
     tests.arg("--no-fail-fast").args(which);
     // A test that returns an error names the condition it waited for; a backtrace adds nothing.
     tests.env("RUST_LIB_BACKTRACE", "0");
+    tests.envs(all.is_full.then_some(("GLASSRAFT_FULL", "1")));
     tests.arg("--").args(&all.names);
     tests
 }
@@ -302,7 +339,7 @@ mod tests {
     use super::*;
 
     fn chosen(words: &[&str]) -> Result<(Vec<&'static str>, Vec<String>)> {
-        let (steps, names) = parse(Parser::from_args(words))?;
+        let Choice { steps, names, .. } = parse(Parser::from_args(words))?;
         Ok((steps.iter().map(|step| step.name).collect(), names))
     }
 
@@ -311,6 +348,15 @@ mod tests {
         assert_eq!(chosen(&[]).unwrap().0.len(), STEPS.len());
         assert_eq!(chosen(&["wasm", "fmt"]).unwrap().0, ["fmt", "wasm"]);
         assert!(chosen(&["frob"]).is_err());
+    }
+
+    #[test]
+    fn a_full_run_can_be_limited_to_steps_and_names() {
+        let is_full = |words: &[&str]| parse(Parser::from_args(words)).unwrap().is_full;
+        assert!(is_full(&["--full"]) && !is_full(&["browser"]));
+        assert_eq!(chosen(&["--full"]).unwrap().0.len(), STEPS.len());
+        let limited = chosen(&["browser", "--full", "--", "a"]).unwrap();
+        assert_eq!(limited, (vec!["browser"], vec!["a".to_owned()]));
     }
 
     #[test]

@@ -9,20 +9,23 @@ use crate::model::{DisplayState, Voice};
 use crate::session::{LaneNode, LaneStep};
 use crate::texts::{self, Phrase, numbers, phrase};
 use crate::ui::scenes::{command_html, text_html};
-use crate::ui::stage::{hatch, node_shape};
+use crate::ui::stage::{hatch, node_shape, text_em};
 use crate::ui::widgets::px;
 use crate::words::{self, shortened};
 
 use super::column::{Column, ColumnKind};
 
 /// The picture of a step: places are in its own units.
-const HEIGHT: f64 = 118.0;
-const SPACING: f64 = 104.0;
-const RADIUS: f64 = 29.0;
-const MIDDLE: f64 = 58.0;
+const HEIGHT: f64 = 98.0;
+const SPACING: f64 = 84.0;
+const RADIUS: f64 = 22.0;
+const MIDDLE: f64 = 47.0;
+
+/// The size of its letters. The style sheet keeps the picture wide enough for them to be read.
+const FONT: f64 = 17.0;
 
 /// The longest value below a node.
-const MAX_VALUE_CHARS: usize = 8;
+const MAX_VALUE_CHARS: usize = 7;
 
 pub(super) fn cell(
     system: SystemKind,
@@ -109,13 +112,13 @@ fn picture(system: SystemKind, step: &LaneStep) -> Html {
             <g transform={format!("translate({} {})", px(place(index)), px(MIDDLE))} class={classes!("lane-node", node.state.name())}>
                 { node_shape(node.state, RADIUS) }
                 <text class="name" dy="0.35em">{ node.node.to_string() }</text>
-                { for answer.map(|entry| bubble(entry)) }
+                { for answer.map(|entry| bubble(entry, index + 1 == step.nodes.len())) }
                 { value(node) }
             </g>
         }
     };
     html! {
-        <svg viewBox={format!("0 0 {} {}", px(width), px(HEIGHT))} role="img" aria-label={spoken(system, step)}>
+        <svg viewBox={format!("0 0 {} {}", px(width), px(HEIGHT))} font-size={px(FONT)} role="img" aria-label={spoken(system, step)}>
             { hatch() }
             { for linked.map(link) }
             { for step.nodes.iter().enumerate().map(node) }
@@ -150,17 +153,23 @@ fn heard(entry: &ConsoleEntry) -> (bool, &'static str) {
     }
 }
 
-/// What the client at the node has heard.
-fn bubble(entry: &ConsoleEntry) -> Html {
+/// What the client at the node has heard. It stands beside the crown, on a side on which the picture goes on.
+fn bubble(entry: &ConsoleEntry, is_last_node: bool) -> Html {
     let (is_ok, text) = heard(entry);
-    let (class, width) = if is_ok {
-        ("ok", 44.0)
-    } else {
-        ("failed", 60.0)
-    };
+    let class = if is_ok { "ok" } else { "failed" };
+    let width = (text_em(text) + 0.8) * FONT;
+    let side = if is_last_node { -1.0 } else { 1.0 };
+    let x = (RADIUS * 0.65 + width / 2.0) * side;
+    let pointer = format!(
+        "M{:.1} 21l{} -11h{}z",
+        RADIUS * 0.8 * side - x,
+        3.0 * side,
+        10.0 * side
+    );
     html! {
-        <g class={classes!("answer", class)} transform="translate(-34 -40)">
-            <rect x={px(-width / 2.0)} y="-10" width={px(width)} height="20" rx="7" />
+        <g class={classes!("answer", class)} transform={format!("translate({x:.1} -34)")}>
+            <path d={pointer} fill="currentcolor" />
+            <rect x={px(-width / 2.0)} y="-11" width={px(width)} height="22" rx="7" />
             <text dy="0.35em">{ text }</text>
         </g>
     }
@@ -180,9 +189,9 @@ fn value(node: &LaneNode) -> Html {
         (Some(_), false) => ("held", texts::side_by_side::value_hint()),
     };
     html! {
-        <g class={classes!("value", class)} transform="translate(0 46)">
+        <g class={classes!("value", class)} transform="translate(0 38)">
             <title>{ hint }</title>
-            <rect x="-33" y="-12" width="66" height="24" rx="5" />
+            <rect x="-39" y="-12" width="78" height="24" rx="5" />
             <text dy="0.35em">{ text }</text>
         </g>
     }

@@ -38,11 +38,12 @@ pub(super) fn moments(scene: &SceneView, scale: MomentScale, to_x: impl Fn(Micro
         };
         (x, class)
     });
-    let mut free_from = f64::NEG_INFINITY;
+    let (pitch, mut free_from) = (2.0 * radius + 3.0, 0.0);
     let moments = all.enumerate().map(|(index, (exact_x, class))| {
-        // Moments of the same instant stand side by side.
-        let x = exact_x.max(free_from + radius);
-        free_from = x + radius + 3.0;
+        // Moments of the same instant stand side by side, and each leaves room for those after it.
+        let later = (scene.played.steps.len() - 1 - index) as f64;
+        let x = exact_x.min(width - later * pitch).max(free_from);
+        free_from = x + pitch;
         html! {
             <g key={index} class={classes!("moment", class)} transform={format!("translate({x:.1} {:.1})", scale.y)}>
                 <circle r={px(radius)} />

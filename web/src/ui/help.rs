@@ -1,13 +1,17 @@
 //! The help dialog: keys and legend.
 
 use glassraft_core::base::{NodeId, Role};
+use glassraft_core::scene::Picture;
 use glassraft_core::world::{MessageKind, Packet, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{DisplayState, MessageFlag, Voice};
 use crate::session::use_view;
 use crate::texts::{self, keys};
-use crate::ui::stage::{flag_shape, marks_of_columns, marks_of_network, message_shape, node_shape};
+use crate::ui::stage::{
+    flag_shape, marks_of_columns, marks_of_logs, marks_of_network, marks_of_sequence,
+    message_shape, node_shape,
+};
 use crate::ui::widgets::{Dialog, phrase_html};
 use crate::words;
 
@@ -51,6 +55,7 @@ pub(crate) struct HelpProps {
 #[component]
 pub(crate) fn Help(props: &HelpProps) -> Html {
     let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
+    let picture = use_view(|view| view.picture);
     html! {
         <Dialog open={props.open} on_close={props.on_close.clone()} title={texts::help::title()} test_id="help-dialog">
             if props.open {
@@ -58,7 +63,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                     { keys() }
                     { shapes(voice, system) }
                     { marks(texts::help::network(), marks_of_network()) }
-                    { marks(texts::help::columns(), marks_of_columns()) }
+                    { marks_of_picture(picture, voice, system) }
                 </div>
                 <p class="note">{ texts::help::about() }</p>
             }
@@ -158,6 +163,15 @@ fn shapes(voice: Voice, system: SystemKind) -> Html {
     }
 }
 
+/// The marks that only the shown view has.
+fn marks_of_picture(picture: Picture, voice: Voice, system: SystemKind) -> Html {
+    match picture {
+        Picture::Logs => marks(texts::logs_view::label(), marks_of_logs()),
+        Picture::Sequence => marks(texts::sequence::label(), marks_of_sequence(voice, system)),
+        _ => marks(texts::help::columns(), marks_of_columns()),
+    }
+}
+
 fn marks(title: &'static str, samples: Vec<(&'static str, Html)>) -> Html {
     let items = samples.into_iter().map(|(name, shape)| item(name, shape));
     html! { <section><h3>{ title }</h3><dl class="shapes">{ for items }</dl></section> }
@@ -165,7 +179,7 @@ fn marks(title: &'static str, samples: Vec<(&'static str, Html)>) -> Html {
 
 fn item(name: &'static str, shape: Html) -> Html {
     html! {
-        <div key={name}><dt><svg class="sample" viewBox="-18 -18 36 36" width="36" height="36" aria-hidden="true">{ shape }</svg></dt><dd>{ name }</dd></div>
+        <div><dt><svg class="sample" viewBox="-18 -18 36 36" width="36" height="36" aria-hidden="true">{ shape }</svg></dt><dd>{ name }</dd></div>
     }
 }
 

@@ -234,6 +234,10 @@ fn corner(node: Point, radius: f64) -> Point {
 /// A speech bubble that points to the node.
 pub(super) fn bubble(of: usize, status: &ClientStatus, Point { x, y }: Point, scale: f64) -> Html {
     let glyph = match status {
+        // A number could not be read in a shrunken bubble, so only its tooltip counts the requests.
+        ClientStatus::Waiting(_) if scale < 1.0 => {
+            html! { <path class="glyph-line" d="M-3-3a3 3 0 1 1 3 3v1.5M0 5.5v.01" /> }
+        }
         ClientStatus::Waiting(count) => {
             let text = match count {
                 1 => "?".to_owned(),

@@ -152,6 +152,15 @@ const HEIGHT_FOR_ROLES_PX: f64 = 240.0;
 /// The lowest catalog, in the smallest letters.
 const LOWEST_CARD_EM: f64 = 2.6;
 
+/// The smallest letters that can be read, in any view. A picture that would need smaller ones has to draw less.
+pub(super) fn least_font(kind: StageKind, size: Size) -> f64 {
+    if kind == StageKind::Projected && size.width >= PROJECTOR_PX {
+        PROJECTED.least
+    } else {
+        PAGE.least
+    }
+}
+
 impl Measures {
     /// The sizes for a part of a stage with all its columns. `column` is the width of one, and `shrunk` a
     /// factor for stages that are too low.
@@ -177,11 +186,7 @@ impl Measures {
         let is_small =
             kind == StageKind::Page && part.width < SMALL.width && part.height < SMALL.height;
         let largest = if is_small { SMALL_RADIUS_PX } else { f64::MAX };
-        let least = if part.width < PROJECTOR_PX {
-            PAGE.least
-        } else {
-            base.least
-        };
+        let least = least_font(kind, part);
         let radius = (base.radius * shapes)
             .max(least * 1.2)
             .min(column * of_column)

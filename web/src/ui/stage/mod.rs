@@ -55,10 +55,12 @@ mod voted;
 pub(crate) use bare::BarePicture;
 pub(crate) use figure::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
 pub(crate) use legend::{marks_of_columns, marks_of_network};
+pub(crate) use logs::marks_of_logs;
 pub(crate) use measures::StageKind;
 pub(crate) use mesh::is_mesh;
 pub(crate) use messages::hidden_messages;
 pub(crate) use posed::question_svg;
+pub(crate) use sequence::marks_of_sequence;
 pub(crate) use shapes::{flag_shape, hatch, message_shape, node_shape};
 pub(crate) use text_width::text_em;
 

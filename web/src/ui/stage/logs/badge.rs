@@ -28,6 +28,7 @@ pub(super) struct BadgeProps {
     /// Where it is in the picture. It is drawn around the origin.
     pub(super) center: Point,
     pub(super) radius: f64,
+    pub(super) least_font: f64,
     pub(super) open_menu: Callback<OpenMenu>,
 }
 
@@ -73,7 +74,7 @@ pub(super) fn Badge(props: &BadgeProps) -> Html {
             data-applied={look.applied.to_string()} data-last={look.last.to_string()}
             {onclick} {onkeydown} {oncontextmenu}>
             <g transform={scaled(radius)}>{ node_shape(look.state, DRAWN_RADIUS_PX) }</g>
-            <text class="name" dy="0.36em" font-size={px(font)}>{ name }</text>
+            <text class="name" dy="0.36em" font-size={px(font.max(props.least_font))}>{ name }</text>
             if radius >= MENU_RADIUS_PX { { dots(id, radius, onmore) } }
         </g>
     }

@@ -153,7 +153,8 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
             area.width = card.width_em() * em.min(small * MAX_STRETCH);
         }
         let is_compared = number == 0 && !sheet.focus.compared.is_empty();
-        let html = draw_card(card, area, em.min(small), (is_compared, is_slim));
+        let font = em.min(small).max(sheet.heights.least);
+        let html = draw_card(card, area, font, (is_compared, is_slim));
         if is_stacked {
             area.y += room.height + gap;
         } else {
@@ -172,12 +173,14 @@ fn draw_card(card: &Card, area: Area, font: f64, (is_compared, is_slim): (bool, 
     } = &card.message;
     let line = |part: f64| px(area.y + area.height * if is_slim { 0.5 } else { part });
     let needed: f64 = fields.iter().map(field_em).sum();
-    let em = ((area.width - (2.0 * PADDING_EM - SPACE_EM) * font) / needed).min(font * MAX_STRETCH);
+    let em = ((area.width - (2.0 * PADDING_EM - SPACE_EM) * font) / needed)
+        .clamp(font, font * MAX_STRETCH);
     let mut left = area.x + PADDING_EM * font;
     if is_slim {
         left += (card.title_em() + SPACE_EM) * font;
     }
-    let drawn = fields.iter().map(|field| {
+    let mut is_cut = false;
+    let drawn = fields.iter().filter_map(|field| {
         let (width, indent, value_em) = if is_slim {
             (pair_em(field) * font, name_em(field) * font, 1.0)
         } else {
@@ -185,18 +188,23 @@ fn draw_card(card: &Card, area: Area, font: f64, (is_compared, is_slim): (bool, 
         };
         let x = left;
         left += width;
+        // One ellipsis stands for all fields that have no room.
+        if left > area.right() + font * 0.1 {
+            let is_first = !std::mem::replace(&mut is_cut, true);
+            return is_first.then(|| html! { <text x={px(x - font * 0.4)} y={line(0.77)} dy="0.36em">{ "…" }</text> });
+        }
         let class = classes!(
             "given",
             "start",
             (is_compared && COMPARED.contains(&field.name)).then_some("lit"),
             (*is_refusal && field.value == "false").then_some("no"),
         );
-        html! {
+        Some(html! {
             <g data-name={field.name}>
                 <text class="field-name start" x={px(x)} y={line(0.49)} dy="0.36em">{ field.name }</text>
                 <text {class} x={px(x + indent)} y={line(0.77)} dy="0.36em" font-size={px(font * value_em)}>{ &field.value }</text>
             </g>
-        }
+        })
     });
     html! {
         <g class={classes!("message-card", is_refusal.then_some("refusal"))} data-testid="message-card" role="img"

@@ -13,7 +13,7 @@ use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::columns::{Column, GAP_EM};
 use super::focus::{is_contradicted, lagging_applied};
-use super::labels::{PADDING_EM, VALUE_EM, label, value_start_em};
+use super::labels::{PADDING_EM, is_bold, label, value_start_em};
 use super::sheet::Sheet;
 
 /// The log of a node, around the middle of its row.
@@ -57,9 +57,11 @@ fn deleted(sheet: &Sheet, node: &NodeFrame) -> Html {
         if is_kept || index < step.after.first_index {
             return None;
         }
-        let (below, font) = (area(sheet, column), sheet.log_font * 0.62);
+        let (below, font) = (area(sheet, column), (sheet.log_font * 0.62).max(sheet.heights.least));
         let width = (font * (text_em(&term.to_string()) + 0.8)).min(below.width);
-        let small = Area { x: below.right() - width * 0.85, y: below.y - font * 0.7, width, height: font * 1.25 };
+        // It ends above the letters of the entry that has taken its place.
+        let (bottom, height) = ((below.y + font * 0.5).min(-sheet.log_font * 0.42), font * 1.1);
+        let small = Area { x: below.right() - width * 0.85, y: bottom - height, width, height };
         let middle = small.middle();
         Some(html! {
             <g key={index} class={classes!("chip", "deleted", "uncommitted", format!("term-{}", term % 8))} data-at={index.to_string()}>
@@ -155,8 +157,7 @@ fn cell(
         Some(value) => html! {
             <>
                 <text class="number start" x={px(area.x + PADDING_EM * font)} dy="0.36em">{ id.term }</text>
-                <text class="written start" x={px(area.x + value_start_em(entry) * font)} y={px(font * 0.36)}
-                    font-size={px(font * VALUE_EM)}>{ value }</text>
+                <text class={classes!("written", "start", is_bold(&value, named).then_some("bold"))} x={px(area.x + value_start_em(entry) * font)} dy="0.36em">{ &value }</text>
             </>
         },
     };
@@ -212,8 +213,8 @@ fn snapshot(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
         ..end
     };
     let word = texts::logs_view::snapshot();
-    let font = (sheet.log_font * VALUE_EM).min(block.width / (text_em(word) + 0.6));
-    let (text, size) = if font >= sheet.log_font * 0.55 {
+    let font = sheet.log_font.min(block.width / (text_em(word) + 0.6));
+    let (text, size) = if font >= (sheet.log_font * 0.55).max(sheet.heights.least) {
         (word, font)
     } else {
         ("S", sheet.log_font)
@@ -260,6 +261,7 @@ pub(super) fn flag(x: f64, y: f64, height: f64) -> Html {
 fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
     let cell = sheet.heights.cell();
     let (y, size) = (cell * 0.58, cell * 0.27);
+    let font = (size * 1.25).max(sheet.heights.least);
     let middle = |index: u64| {
         sheet
             .column_of(index)
@@ -285,7 +287,7 @@ fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
             <g data-mark={name} data-index={index.to_string()} data-x={px(x)}>
                 { shape }
                 if is_folded {
-                    <text class={classes!("folded", class)} x={px(x + beside)} y={px(y + size)} font-size={px(size * 1.25)}>{ index }</text>
+                    <text class={classes!("folded", class)} x={px(x + beside)} y={px(cell * 0.55)} dy="0.75em" font-size={px(font)}>{ index }</text>
                 }
             </g>
         }

@@ -8,13 +8,10 @@ use super::super::text_width::text_em;
 pub(super) const GAP_EM: f64 = 0.24;
 
 /// The width of a column that shows only terms, when room is short and when it is not. Both include the gap.
-const TIGHT_EM: f64 = 1.55;
+const TIGHT_EM: f64 = 1.35;
 const ROOMY_EM: f64 = 2.5;
 
-const FOLD_EM: f64 = 1.55;
-
-/// The size of the index above a column is at most this part of the letters in it.
-pub(super) const INDEX_EM: f64 = 0.78;
+const FOLD_EM: f64 = 1.35;
 
 /// How many of the newest indexes are offered the room that is left.
 const MAX_FILLED: usize = 48;
@@ -64,7 +61,7 @@ pub(super) struct Planner<'a> {
     wishes: &'a Wishes,
     /// The width of the widest cell at an index with its value; `None` if no cell there has one.
     label_em: &'a dyn Fn(u64) -> Option<f64>,
-    /// The narrowest column in which every term and index can be read.
+    /// The narrowest column in which every term can be read.
     tight_em: f64,
 }
 
@@ -75,11 +72,10 @@ impl<'a> Planner<'a> {
         label_em: &'a dyn Fn(u64) -> Option<f64>,
     ) -> Self {
         let term_em = text_em(&highest_term.to_string()) * 1.13 + 0.6;
-        let index_em = text_em(&(wishes.last + 1).to_string()) * INDEX_EM + 0.45;
         Self {
             wishes,
             label_em,
-            tight_em: TIGHT_EM.max(term_em).max(index_em),
+            tight_em: TIGHT_EM.max(term_em),
         }
     }
 
@@ -98,7 +94,9 @@ impl<'a> Planner<'a> {
         self.add_essential(&mut kept, room_em);
         self.add_useful(&mut kept, room_em);
         // What is left goes to the values of the newest entries, and then to older entries.
-        let roomy_em = ROOMY_EM.max(self.tight_em);
+        let roomy_em = ROOMY_EM
+            .max(self.tight_em)
+            .max(index_em(self.wishes.last + 1));
         for is_labelled in [true, false] {
             let newest = (self.wishes.oldest..=self.wishes.last).rev();
             for index in newest.take(MAX_FILLED) {
@@ -135,6 +133,11 @@ impl<'a> Planner<'a> {
     }
 }
 
+/// The width of the index above a column. Where letters are as small as they may be, it has those of the cells.
+fn index_em(index: u64) -> f64 {
+    f64::from(index.max(1).ilog10() + 1) * text_em("0") + 0.4
+}
+
 impl Kept {
     /// Gives an index a column if all columns still fit into `room_em`. Returns whether it has done so.
     fn try_add(
@@ -164,8 +167,12 @@ impl Kept {
         let mut columns = Vec::with_capacity(2 * self.0.len());
         let (mut next, mut left_em) = (1, 0.0);
         let mut push = |first: u64, last: u64, label_em: Option<f64>| {
-            let usual_em = if first < last { FOLD_EM } else { plain_em };
-            let width_em = label_em.map_or(usual_em, |em| em.max(plain_em));
+            let usual_em = if first < last {
+                FOLD_EM
+            } else {
+                plain_em.max(index_em(first))
+            };
+            let width_em = label_em.map_or(usual_em, |em| em.max(usual_em));
             columns.push(Column {
                 first,
                 last,

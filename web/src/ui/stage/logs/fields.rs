@@ -2,12 +2,16 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Configuration;
-use glassraft_core::trace::NodeFrame;
+use glassraft_core::base::{Configuration, Role};
+use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_core::world::SystemKind;
 
-use crate::texts;
+use crate::model::{DisplayState, Voice};
+use crate::{texts, words};
 
+use super::super::appearance::NodeAppearance;
 use super::super::content::KeyValues;
+use super::super::node::role;
 use super::super::text_width::text_em;
 use super::heights::Heights;
 
@@ -19,6 +23,8 @@ const NOTHING: &str = "–";
 
 #[derive(Clone, Debug)]
 pub(super) enum Field {
+    /// The role of each node in a word, and the width of the widest usual one in em.
+    Role(Rc<[String]>, f64),
     /// The buttons that choose between several leaders.
     Selector,
     /// Which of the two halves of a joint configuration a node belongs to.
@@ -31,9 +37,28 @@ pub(super) enum Field {
 }
 
 impl Field {
+    /// It has room for every role in an election, so that the logs stay in their place during one.
+    pub(super) fn roles(frame: &Frame, voice: Voice, system: SystemKind) -> Self {
+        let looks = frame
+            .nodes
+            .iter()
+            .map(|node| NodeAppearance::of(frame, node));
+        let longest = if system == SystemKind::Raft {
+            Role::Candidate
+        } else {
+            Role::PreCandidate
+        };
+        let usual_em = text_em(words::stage::role(voice, system, DisplayState::Up(longest)));
+        Self::Role(
+            looks.map(|look| role(&look, voice, system)).collect(),
+            usual_em,
+        )
+    }
+
     /// The name in the paper, or for tests and styles.
     pub(super) fn name(&self) -> &'static str {
         match self {
+            Self::Role(..) => "role",
             Self::Selector => "selector",
             Self::Membership(_) => "membership",
             Self::CurrentTerm => "currentTerm",
@@ -47,7 +72,7 @@ impl Field {
     /// The upper and the lower line of its heading. The names of the paper are broken at their capitals.
     pub(super) fn heading(&self, heights: &Heights) -> (&'static str, &'static str) {
         match self {
-            Self::Selector | Self::Catalog(..) => ("", ""),
+            Self::Role(..) | Self::Selector | Self::Catalog(..) => ("", ""),
             Self::Membership(_) => ("", texts::logs_view::configuration()),
             Self::CurrentTerm if !heights.has_tall_header => ("", "term"),
             Self::VotedFor if !heights.has_tall_header => ("", "vote"),
@@ -63,6 +88,7 @@ impl Field {
     /// What it says of a node.
     pub(super) fn text(&self, node: &NodeFrame) -> String {
         match self {
+            Self::Role(names, _) => names[node.node.index()].clone(),
             Self::Selector => String::new(),
             Self::Membership(configuration) => membership(configuration, node).to_owned(),
             Self::CurrentTerm => node.term.to_string(),
@@ -78,12 +104,14 @@ impl Field {
 
     /// The size of its letters.
     pub(super) fn font(&self, heights: &Heights) -> f64 {
-        match self {
+        let wanted = match self {
+            Self::Role(..) => (heights.small * 0.85).min(heights.font),
             Self::CurrentTerm => heights.font * 0.95,
             Self::Membership(_) => heights.small.min(heights.font),
             // Small letters cannot afford to shrink.
             _ => (heights.font * VALUE_EM).max(heights.font.min(12.0)),
-        }
+        };
+        wanted.max(heights.least)
     }
 
     pub(super) fn width(&self, heights: &Heights, nodes: &[Rc<NodeFrame>]) -> f64 {
@@ -93,6 +121,7 @@ impl Field {
         let (upper, lower) = self.heading(heights);
         let heading = text_em(upper).max(text_em(lower)) * small;
         match self {
+            Self::Role(_, usual_em) => widest.max(usual_em * self.font(heights)),
             Self::Selector => font * 1.5,
             // It has room for a usual value from the start, so that the log does not move with each write.
             Self::Catalog(..) => (widest * 1.13 + font).max(small * 5.4),

@@ -61,7 +61,13 @@ impl Focus {
         let difference = first_difference(frame);
         let progress = || nodes().filter_map(|node| self.progress(frame, node.node));
         let marked = self.compared.iter().map(|(_, index)| *index);
-        let essential = marked
+        // An entry that the text calls by its index needs a column, but can do without its value.
+        let named = self.named.essential();
+        let (by_value, by_index) = named.split_at(self.named.values.len().min(named.len()));
+        let essential = by_index
+            .iter()
+            .copied()
+            .chain(marked)
             .chain(difference)
             .chain([last])
             .chain(progress().map(|peer| peer.next_index()))
@@ -80,7 +86,7 @@ impl Focus {
         let unfolded = starts.find(|start| last < start + MAX_UNFOLDED);
         let exists = |index: &u64| (1..=last).contains(index);
         Wishes {
-            named: self.named.essential().to_vec(),
+            named: by_value.to_vec(),
             essential: essential.filter(exists).collect(),
             labelled: self
                 .named

@@ -1,10 +1,13 @@
-//! The heights of the Logs view and the sizes of its letters, in CSS pixels. They depend on the room and on the number of
-//! nodes but not on the logs, so a row stays where it is.
+//! The heights of the Logs view and the sizes of its letters, in CSS pixels. The rows depend on the room and on the number
+//! of nodes but not on the logs, so a row stays where it is.
 
 use crate::browser::Size;
 
 use super::super::geometry::Area;
-use super::super::measures::{NARROW_PX, StageKind};
+use super::super::measures::{NARROW_PX, StageKind, least_font};
+
+/// The part of the width that the logs can have beside badges of the usual size.
+const CRAMPED_SHARE: f64 = 0.65;
 
 // All of the following are multiples of the size of small letters.
 
@@ -25,6 +28,9 @@ const SLIM_GAP: f64 = 0.2;
 const TALL_HEADER_WIDTH: f64 = 36.0;
 const TWO_CARDS_WIDTH: f64 = 46.0;
 
+/// The width that two cards need in the smallest letters, as a multiple of those.
+const TWO_TIGHT_CARDS_WIDTH: f64 = 62.0;
+
 /// The cards shrink to a line each, and then they and the legend are left out, rather than make the rows lower than this.
 const ROW_WITH_CARD: f64 = 2.95;
 const ROW_WITH_SLIM_CARD: f64 = 2.05;
@@ -41,6 +47,8 @@ pub(super) struct Heights {
     pub(super) small: f64,
     /// The letters in a row.
     pub(super) font: f64,
+    /// No letters are smaller. They can be read unless the rows of a large cluster are too low for that.
+    pub(super) least: f64,
     /// The free space on the left and on the right.
     pub(super) margin: f64,
     /// Where the header ends, and whether it has two lines.
@@ -75,6 +83,7 @@ impl Heights {
         has_notice: bool,
     ) -> Self {
         let is_narrow = size.width < NARROW_PX;
+        let legible = least_font(kind, size);
         let small = match kind {
             _ if is_narrow => 11.5,
             StageKind::Page => {
@@ -87,7 +96,8 @@ impl Heights {
                 let tall = size.height / 470.0;
                 (22.0 * (size.width / 720.0).min(tall.max(tall.sqrt()))).max(12.0)
             }
-        };
+        }
+        .max(legible);
         let has_tall_header = has_notice || size.width >= TALL_HEADER_WIDTH * small;
         let header = small
             * if has_tall_header {
@@ -99,7 +109,7 @@ impl Heights {
         let rows = nodes.max(1) as f64 + 0.05;
         let pitch_with = |below: f64| (size.height - header - below) / rows;
         let is_projected = kind == StageKind::Projected && !is_narrow;
-        let is_wide = size.width >= TWO_CARDS_WIDTH * small;
+        let is_wide = size.width >= (TWO_CARDS_WIDTH * small).max(TWO_TIGHT_CARDS_WIDTH * legible);
         let whole = small * (CARD + CARD_GAP) * if is_wide { 1.0 } else { 2.0 };
         let is_slim = pitch_with(whole + legend) < ROW_WITH_CARD * small;
         let (height, gap, card) = if is_slim {
@@ -138,10 +148,12 @@ impl Heights {
         } else {
             (pitch * 0.52).min(small * 0.45 + pitch * 0.25)
         };
+        let least = legible.min(pitch * 0.72);
         Self {
             size,
             small,
-            font: font.min(small * MAX_FONT).min(size.width / 24.0),
+            font: font.min(small * MAX_FONT).min(size.width / 24.0).max(least),
+            least,
             margin,
             top,
             has_tall_header,
@@ -150,6 +162,13 @@ impl Heights {
             legend: has_legend.then_some(bottom + legend * 0.45),
             cards: has_card.then_some(cards),
         }
+    }
+
+    /// If logs of this width in em need most of the picture even in the smallest letters, the badges and fields shrink too.
+    pub(super) fn leaving_room_for(self, log_em: f64) -> Self {
+        let is_cramped = log_em * self.least > self.size.width * CRAMPED_SHARE;
+        let font = if is_cramped { self.least } else { self.font };
+        Self { font, ..self }
     }
 
     pub(super) fn is_narrow(&self) -> bool {
@@ -173,7 +192,7 @@ impl Heights {
 
     /// The radius of a badge.
     pub(super) fn radius(&self) -> f64 {
-        (self.cell() * 0.52).max((self.pitch * 0.42).min(11.0))
+        (self.cell() * 0.52).max((self.pitch * 0.44).min(self.least))
     }
 
     /// The middle of the lower line of the header, or of the upper one.

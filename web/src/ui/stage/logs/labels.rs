@@ -17,11 +17,11 @@ pub(super) const MAX_VALUE_CHARS: usize = 12;
 const MAX_NAMED_CHARS: usize = 24;
 
 /// The space on each side of a label, and between its term and its value, in em.
-pub(super) const PADDING_EM: f64 = 0.4;
-const SPACE_EM: f64 = 0.35;
+pub(super) const PADDING_EM: f64 = 0.24;
+const SPACE_EM: f64 = 0.3;
 
-/// The letters of a value, as a part of those of its term.
-pub(super) const VALUE_EM: f64 = 0.9;
+/// The most values that are bold at once.
+const MAX_BOLD: usize = 3;
 
 /// How much wider bold letters are.
 pub(super) const BOLD: f64 = 1.13;
@@ -38,6 +38,11 @@ pub(super) fn label(frame: &Frame, entry: &LogEntry, named: &NamedEntries) -> Op
     }
 }
 
+/// Bold letters pick out a few values. If a text stresses more, their rings have to do.
+pub(super) fn is_bold(value: &String, named: &NamedEntries) -> bool {
+    named.stressed.len() <= MAX_BOLD && named.stressed.contains(value)
+}
+
 /// Where the value of a cell begins, in em from its left edge.
 pub(super) fn value_start_em(entry: &LogEntry) -> f64 {
     PADDING_EM + text_em(&entry.term().to_string()) * BOLD + SPACE_EM
@@ -48,12 +53,8 @@ pub(super) fn label_em(frame: &Frame, index: u64, named: &NamedEntries) -> Optio
     let entries = frame.nodes.iter().filter_map(|node| node.entry(index));
     let widths = entries.filter_map(|entry| {
         let text = label(frame, entry, named)?;
-        let weight = if named.stressed.contains(&text) {
-            BOLD
-        } else {
-            1.0
-        };
-        Some(value_start_em(entry) + text_em(&text) * VALUE_EM * weight + PADDING_EM + GAP_EM)
+        let weight = if is_bold(&text, named) { BOLD } else { 1.0 };
+        Some(value_start_em(entry) + text_em(&text) * weight + PADDING_EM + GAP_EM)
     });
     widths.reduce(f64::max)
 }

@@ -5,6 +5,16 @@ use glassraft_core::base::NodeId;
 use super::super::geometry::Point;
 use super::heights::Heights;
 
+/// A message keeps this part of its way clear of each badge, so that those that leave together can be told apart.
+const CLEAR: f64 = 0.2;
+
+/// The size of the letter in a message, and the width of its shape, before they are scaled.
+const LETTER_PX: f64 = 11.0;
+const MESSAGE_PX: f64 = 18.0;
+
+/// A way has this many places to which a message can move aside.
+const PLACES: u8 = 12;
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Lane {
     pub(super) left: f64,
@@ -37,6 +47,37 @@ impl Lane {
             .curve(from, to)
             .map(|Point { x, y }| format!("{x:.1} {y:.1}"));
         format!("M{a}C{b} {c} {d}")
+    }
+
+    /// The factor for the shapes of messages.
+    pub(super) fn scale(&self) -> f64 {
+        (self.heights.font / 20.0).max(self.heights.least / LETTER_PX)
+    }
+
+    /// Whether a message at this point would touch one at any of the others.
+    pub(super) fn is_crowded(&self, point: Point, others: &[Point]) -> bool {
+        let distance = |other: &Point| (other.x - point.x).abs().max((other.y - point.y).abs());
+        others
+            .iter()
+            .any(|other| distance(other) < MESSAGE_PX * self.scale())
+    }
+
+    /// The place of a message that has made some progress: the nearest one on its way that is not taken, if there is one.
+    pub(super) fn place(&self, from: NodeId, to: NodeId, progress: f64, taken: &[Point]) -> Point {
+        let point = |part: f64| {
+            let Point { x, y } = self.at(from, to, CLEAR + (1.0 - 2.0 * CLEAR) * part);
+            let furthest = self.left + self.width - MESSAGE_PX * self.scale() * 0.55;
+            Point {
+                x: x.min(furthest),
+                y,
+            }
+        };
+        let others = (0..=PLACES).map(|place| f64::from(place) / f64::from(PLACES));
+        let nearest = others
+            .chain([progress])
+            .filter(|part| !self.is_crowded(point(*part), taken))
+            .min_by(|one, other| (one - progress).abs().total_cmp(&(other - progress).abs()));
+        point(nearest.unwrap_or(progress))
     }
 
     /// The point at a part of the way.

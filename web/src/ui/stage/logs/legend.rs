@@ -1,4 +1,4 @@
-//! The legend. It explains the marks that are in use, as far as one line has room.
+//! The legend. It explains the marks that are in use, as far as one line has room. The help lists all of them.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::ui::widgets::px;
 
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
-use super::cells::{body, dot, flag, triangle};
+use super::cells::{body, dot, flag, rect, triangle};
 use super::focus::{is_contradicted, lagging_applied};
 use super::sheet::Sheet;
 
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
     let Some(y) = heights.legend else {
         return html! { <g /> };
     };
-    let font = heights.small * 0.95;
+    let font = (heights.small * 0.95).max(heights.least);
     let width = |(_, text): &(Sign, String)| (SIGN_EM + text_em(text) + SPACE_EM) * font;
     let end = heights.size.width - heights.margin + SPACE_EM * font;
     let mut items = in_use(sheet, true);
@@ -56,6 +56,64 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
         })
     });
     html! { <g class="legend" aria-hidden="true" font-size={px(font)}>{ for drawn }</g> }
+}
+
+/// A sample of each mark with its meaning, within 18 units of the origin.
+pub(crate) fn marks_of_logs() -> Vec<(&'static str, Html)> {
+    use texts::logs_view as meanings;
+    let square = |side: f64| Area {
+        x: -side / 2.0,
+        y: -side / 2.0,
+        width: side,
+        height: side,
+    };
+    let centred = |of: Sign| html! { <g transform="translate(-11 0)">{ sign(of, 18.0) }</g> };
+    let (cell, letter) = (
+        square(22.0),
+        |text: &'static str| html! { <text dy="0.36em">{ text }</text> },
+    );
+    let all = [
+        ("nextIndex", centred(Sign::Next)),
+        ("matchIndex", centred(Sign::Match)),
+        ("lastApplied", centred(Sign::Applied)),
+        (meanings::entry_term(), centred(Sign::Term)),
+        (meanings::committed(), centred(Sign::Committed)),
+        (meanings::unsynced(), centred(Sign::Unsynced)),
+        (meanings::contradicted(), centred(Sign::Contradicted)),
+        (
+            meanings::deleted(),
+            html! { <g class="chip uncommitted">{ body(square(13.0), true, true) }</g> },
+        ),
+        (
+            meanings::ringed(),
+            html! { <g stroke-width="2">{ rect("ring", cell) }</g> },
+        ),
+        (
+            meanings::folded(),
+            html! { <g class="chip term-1">{ body(cell, true, false) }{ letter("⋯") }</g> },
+        ),
+        (
+            meanings::snapshot(),
+            html! { <>{ rect("block", cell) }{ letter("S") }</> },
+        ),
+        (
+            meanings::side(),
+            html! { <g class="side yes">{ rect("side-area", cell) }{ letter("A") }</g> },
+        ),
+        (
+            meanings::arrival(),
+            html! {
+                <g class="arrival" stroke-width="2"><path d="M-8-12C12-12 12 10-4 10" /><path class="tip" d="M-10 10l8-4v8z" /></g>
+            },
+        ),
+    ];
+    all.map(|(meaning, mark)| {
+        (
+            meaning,
+            html! { <g class="logs-view" font-size="15">{ mark }</g> },
+        )
+    })
+    .into()
 }
 
 /// The most important first.
@@ -101,7 +159,7 @@ fn in_use(sheet: &Sheet, names_leader: bool) -> Vec<(Sign, String)> {
 }
 
 fn sign(sign: Sign, font: f64) -> Html {
-    let side = font * 1.15;
+    let side = font * 1.25;
     let area = Area {
         x: 0.0,
         y: -side / 2.0,
@@ -117,7 +175,7 @@ fn sign(sign: Sign, font: f64) -> Html {
         Sign::Contradicted => html! { <g class="chip uncommitted">{ body(area, true, true) }</g> },
         Sign::Unsynced => html! { <g class="chip uncommitted">{ body(area, false, false) }</g> },
         Sign::Term => html! {
-            <g class="chip uncommitted">{ body(area, true, false) }<text x={px(side / 2.0)} dy="0.36em" font-size={px(size)}>{ "1" }</text></g>
+            <g class="chip uncommitted">{ body(area, true, false) }<text x={px(side / 2.0)} dy="0.36em">{ "1" }</text></g>
         },
     }
 }

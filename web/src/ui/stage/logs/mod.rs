@@ -41,6 +41,7 @@ use super::named::use_named;
 use super::shapes::hatch;
 
 pub(super) use cells::{body as cell_body, rect as cell_rect};
+pub(crate) use legend::marks_of_logs;
 
 use badge::{Badge, BadgeTimer};
 use network::Flights;
@@ -73,6 +74,7 @@ struct Shown {
     nodes: Vec<(Option<NodeId>, Rc<Configuration>, Vec<PeerProgress>)>,
     /// The number of events after the current step.
     step: Option<u64>,
+    is_lesson: bool,
     is_asking: bool,
     words: (&'static str, Voice),
 }
@@ -89,6 +91,7 @@ impl Shown {
             content: Fingerprint::of(view),
             nodes: frame.nodes.iter().map(node).collect(),
             step: throttled.step.as_ref().map(|step| step.events.end),
+            is_lesson: throttled.scene.is_some(),
             is_asking: throttled
                 .scene
                 .as_ref()
@@ -120,7 +123,7 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
         html! {
             <g key={node.number()} transform={format!("translate({:.1} {:.1})", center.x, center.y)}>
                 <BadgeTimer {node} {radius} />
-                <Badge {node} {center} {radius} open_menu={props.open_menu.clone()} />
+                <Badge {node} {center} {radius} least_font={heights.least} open_menu={props.open_menu.clone()} />
             </g>
         }
     });

@@ -21,9 +21,6 @@ use super::sheet::Sheet;
 /// The maximum number of cut links that are drawn. Those between the sides of a partition never are.
 const MAX_CUTS: usize = 12;
 
-/// A message keeps this part of its way clear of each badge, so that those that leave together can be told apart.
-const CLEAR: f64 = 0.2;
-
 /// The index of a node's side of a partition.
 pub(super) fn side_of(sheet: &Sheet, node: NodeId) -> Option<usize> {
     let mut groups = sheet.sides.groups.iter();
@@ -69,7 +66,7 @@ pub(super) fn faults(sheet: &Sheet) -> Html {
                 <title>{ crate::words::stage::side_majority(voters.is_majority) }</title>
                 <rect class="side-area" x={px(heights.margin)} y={px(top - half)} width={px(width)} height={px(bottom - top + 2.0 * half)} rx={px(width * 0.35)} />
                 <text x={px(heights.margin + width / 2.0)} y={px(f64::midpoint(top, bottom))} dy="0.36em"
-                    font-size={px((heights.small * 0.95).min(heights.font))}>{ ('A'..).nth(side).unwrap_or('?') }</text>
+                    font-size={px((heights.small * 0.95).min(heights.font).max(heights.least))}>{ ('A'..).nth(side).unwrap_or('?') }</text>
                 if first > 0 {
                     <path class="cut-line" d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, sheet.log_left - heights.small)} />
                 }
@@ -120,7 +117,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         lane, shows_all, ..
     } = *props;
     // The cut itself is drawn, so what it loses needs no cross.
-    let messages = use_view(move |view| {
+    let mut messages = use_view(move |view| {
         // The crosses of one sender would lie on top of each other, so only its latest loss has one.
         let is_superseded = |loss: &LostMessage| {
             let mut others = view.frame.lost_messages.iter();
@@ -130,31 +127,45 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
                     && !view.setup.system_kind().is_heartbeat(&other.packet)
             })
         };
+        // At the pause of a lesson, a cross that stays beside a badge would seem to be about that node.
+        let lesson = view.throttled.scene.as_ref();
+        let is_at_pause = lesson.is_some_and(|scene| scene.arrived && !scene.left);
         moving(view, shows_all, |loss| {
-            loss.reason == LossReason::Cut || is_superseded(loss)
+            is_at_pause || loss.reason == LossReason::Cut || is_superseded(loss)
         })
     });
     let (paused, voice) = use_view(|view| (!view.playing, view.voice));
     let font = lane.heights.font;
-    let marks = messages.into_iter().filter_map(|message| {
+    messages.retain(|it| it.packet.from.index().max(it.packet.to.index()) < lane.rows);
+    let mut places = Vec::new();
+    for message in &messages {
+        // Messages that move pass each other, because dodging would make them jump.
+        let taken = if paused { &places[..] } else { &[] };
+        places.push(lane.place(
+            message.packet.from,
+            message.packet.to,
+            message.fraction(),
+            taken,
+        ));
+    }
+    let marks = messages.into_iter().enumerate().map(|(number, message)| {
         let MovingMessage { sent, packet, flag, lost, .. } = message;
-        let Packet { from, to, .. } = packet;
-        if from.index().max(to.index()) >= lane.rows {
-            return None;
-        }
-        let part = CLEAR + (1.0 - 2.0 * CLEAR) * message.fraction();
-        let Point { x, y } = lane.at(from, to, part);
+        let (Packet { from, to, .. }, Point { x, y }) = (packet, places[number]);
+        let class = classes!(
+            (flag == Some(MessageFlag::Doomed)).then_some("in-vain"),
+            (paused && lane.is_crowded(places[number], &places[number + 1..])).then_some("beneath"),
+        );
         let has_way = message.news.is_some() && flag != Some(MessageFlag::Doomed);
-        Some(html! {
-            <g key={sent.0} class={(flag == Some(MessageFlag::Doomed)).then_some("in-vain")}>
+        html! {
+            <g key={sent.0} {class}>
                 if has_way { <path class="way" d={lane.path(from, to)} /> }
                 <g transform={format!("translate({x:.1} {y:.1})")}>
                     <Mark {sent} {packet} news={None} {flag} {lost} {paused} {voice} own_type={None} label={None}
-                        scale={font / 20.0} {font} is_narrow=true on_point={props.on_point.clone()}
+                        scale={lane.scale()} {font} is_narrow=true on_point={props.on_point.clone()}
                         open_menu={props.open_menu.reform(move |target| OpenMenu::new(target, (x + 10.0, y + 10.0)))} />
                 </g>
             </g>
-        })
+        }
     });
     html! { <g class="messages">{ for marks }</g> }
 }

@@ -26,9 +26,9 @@ use super::lane::Lane;
 /// The logs have at least this part of the width, however short they are.
 const LOG_SHARE: f64 = 0.47;
 
-/// The letters in the logs shrink to this part for the sake of useful columns, and to this size for essential ones.
+/// The letters in the logs shrink to this part for the sake of useful columns, and as far as they can be read for
+/// essential ones.
 const SHRUNK: f64 = 0.8;
-const SMALLEST_PX: f64 = 8.0;
 
 /// A field with its left edge and its width.
 pub(super) struct Placed {
@@ -72,13 +72,21 @@ impl Sheet {
         let is_vote = is_asking && size.width < NARROW_PX;
         let step = view.throttled.step.clone().filter(|_| !is_vote);
         let broken_rules = frame.broken_rule_names(&view.setup.options);
+        let focus = Focus::new(frame, step.as_deref(), named, selected);
+        let wishes = focus.wishes(frame);
+        let label = |index| label_em(frame, index, &focus.named);
+        let highest_term = frame.nodes.iter().map(|node| node.term).max();
+        let planner = Planner::new(&wishes, highest_term.unwrap_or(0), &label);
+        let (essential_em, useful_em) = planner.needed_em();
+        // Under a workload the need changes all the time, and the badges and fields would flicker.
+        let is_steady = frame.workload.clients == 0;
         let heights = Heights::new(
             (size, kind),
             frame.nodes.len(),
             !is_vote,
             !broken_rules.is_empty(),
-        );
-        let focus = Focus::new(frame, step.as_deref(), named, selected);
+        )
+        .leaving_room_for(if is_steady { essential_em } else { 0.0 });
         let sides = Sides::of(frame);
         let has_gutter =
             !sides.groups.is_empty() || kind == StageKind::Page && !heights.is_narrow();
@@ -86,15 +94,10 @@ impl Sheet {
         let left = badges + badge_width(&heights) + lane_width(&heights);
         let right = size.width - heights.margin - heights.small * 0.3;
 
-        let wishes = focus.wishes(frame);
-        let label = |index| label_em(frame, index, &focus.named);
-        let highest_term = frame.nodes.iter().map(|node| node.term).max();
-        let planner = Planner::new(&wishes, highest_term.unwrap_or(0), &label);
-        let (essential_em, useful_em) = planner.needed_em();
-        // Under a workload the need changes all the time, and the fields would flicker.
-        let needed = match frame.workload.clients {
-            0 => (useful_em * heights.font).max(size.width * LOG_SHARE),
-            _ => size.width * 0.55,
+        let needed = if is_steady {
+            (useful_em * heights.font).max(size.width * LOG_SHARE)
+        } else {
+            size.width * 0.55
         };
         let keys = WantedKeys::of(
             frame,
@@ -103,8 +106,8 @@ impl Sheet {
             &focus.named.values,
         );
         let [before, after] = fitting_fields(
-            frame,
-            view.setup.system_kind(),
+            view,
+            kind,
             (&keys, &named.variables),
             &heights,
             right - left - needed,
@@ -116,7 +119,8 @@ impl Sheet {
         let room = (log_right - log_left).max(1.0);
         let log_font = (room / useful_em)
             .clamp(heights.font * SHRUNK, heights.font)
-            .min((room / essential_em).max(SMALLEST_PX));
+            .min(room / essential_em)
+            .max(heights.least);
         let placed = |fields: Vec<Field>, start: f64| {
             fields.into_iter().scan(start, move |next, field| {
                 let (from, own) = (*next, width(&field));
@@ -189,12 +193,19 @@ fn lane_width(heights: &Heights) -> f64 {
 
 /// The fields before the logs and after them: those that are always shown or that the text names, and then as many as fit into `room`.
 fn fitting_fields(
-    frame: &Frame,
-    system: SystemKind,
+    view: &View,
+    kind: StageKind,
     (keys, variables): (&WantedKeys, &[&str]),
     heights: &Heights,
     room: f64,
 ) -> [Vec<Field>; 2] {
+    let (frame, system) = (Fingerprint::frame(view), view.setup.system_kind());
+    let has_roles = kind == StageKind::Projected && !heights.is_narrow();
+    let roles = has_roles.then(|| Field::roles(frame, view.voice, system));
+    // In a lesson, a key has no column while it is only in the logs.
+    let is_worth_showing = |key: &Rc<[u8]>| {
+        view.throttled.scene.is_none() || frame.nodes.iter().any(|node| node.held(key).is_some())
+    };
     let newest = frame.nodes.iter().max_by_key(|node| node.applied_index());
     let configuration = frame.leader().or(newest).map(|node| &node.configuration);
     let joint = configuration.filter(|configuration| !configuration.outgoing.is_empty());
@@ -205,6 +216,7 @@ fn fitting_fields(
             (has_room || variables.contains(&field.name())).then_some(field)
         };
         let before = [
+            roles.clone(),
             (leaders(frame).count() > 1).then_some(Field::Selector),
             joint.cloned().map(Field::Membership),
             Some(Field::CurrentTerm),
@@ -212,10 +224,14 @@ fn fitting_fields(
         ];
         let numbers = [named(3, Field::CommitIndex), named(4, Field::LastApplied)];
         let count = usize::from(extras >= 2) + extras.saturating_sub(4);
-        let catalog = keys.first(count).into_iter().map(|key| {
-            let values = KeyValues::of(frame, system, &key, MAX_VALUE_CHARS);
-            Field::Catalog(key, values)
-        });
+        let catalog = keys
+            .first(count)
+            .into_iter()
+            .filter(is_worth_showing)
+            .map(|key| {
+                let values = KeyValues::of(frame, system, &key, MAX_VALUE_CHARS);
+                Field::Catalog(key, values)
+            });
         let after = numbers.into_iter().flatten().chain(catalog);
         [
             before.into_iter().flatten().collect::<Vec<_>>(),

@@ -17,11 +17,13 @@ use super::super::column::state_class;
 use super::super::content::{Freshness, ShownValue};
 use super::super::node::role;
 use super::super::text_width::{letters, text_em};
-use super::columns::INDEX_EM;
 use super::fields::Field;
 use super::labels::BOLD;
 use super::sheet::{Placed, Sheet};
 use super::{cells, spoken};
+
+/// The size of the index above a column, as a part of the letters in it.
+const INDEX_EM: f64 = 0.78;
 
 /// The maximum length of a key in its tooltip.
 const MAX_TITLE_CHARS: usize = 400;
@@ -82,7 +84,9 @@ fn header(sheet: &Sheet) -> Html {
         px(heights.header_line(true)),
         px(heights.header_line(false)),
     );
-    let font = (heights.small * 1.07).min(sheet.log_font * INDEX_EM);
+    let font = (heights.small * 1.07)
+        .min(sheet.log_font * INDEX_EM)
+        .max(heights.least);
     let indexes = sheet.columns.iter().map(|column| {
         let (left, width) = sheet.span(column);
         let compared = &sheet.focus.compared;
@@ -168,6 +172,9 @@ fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, on_key: Option<&Callb
     };
     let (key, of_key) = match field {
         Field::Selector => return html! { <g /> },
+        Field::Role(..) => {
+            return html! { <text class="state start" x={px(*left)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>{ field.text(node) }</text> };
+        }
         Field::Catalog(key, of_key) => (Key(key.to_vec().into()), of_key),
         _ => return text,
     };
@@ -193,10 +200,13 @@ fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, on_key: Option<&Callb
     }
 }
 
-/// The state of a node in a word after its log, unless it is a usual one or there is no room.
+/// The state of a node in a word after its log, unless it is a usual one, has a field, or has no room.
 fn note(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
     let look = NodeAppearance::of(&sheet.frame, node);
-    if matches!(look.state, DisplayState::Up(Role::Follower | Role::Leader)) && !look.outdated {
+    let is_usual =
+        matches!(look.state, DisplayState::Up(Role::Follower | Role::Leader)) && !look.outdated;
+    let mut fields = sheet.fields.iter();
+    if is_usual || fields.any(|placed| matches!(placed.field, Field::Role(..))) {
         return None;
     }
     let word = role(&look, sheet.voice, sheet.system);

@@ -7,7 +7,7 @@ use glassraft_core::narration::recent_keys;
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
-use crate::session::{Party, SessionCommand, View, use_store, use_view};
+use crate::session::{Party, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::stage::appearance::{display_state, is_outdated};
 use crate::ui::stage::geometry::Point;
@@ -34,16 +34,13 @@ pub(super) struct BadgesProps {
 pub(super) fn Badges(props: &BadgesProps) -> Html {
     let BadgesProps { sheet, terms } = props;
     let (voice, _) = use_view(|view| (view.voice, view.language));
-    let broken_rules = use_view(View::modifications);
     let badges = sheet.lanes.iter().filter_map(|party| {
         let (y, key) = (sheet.y(*party)?, format!("{party:?}"));
         if let Party::Node(node) = *party {
             return Some(html! { <Badge {key} {node} sheet={Rc::clone(sheet)} /> });
         }
         let name = wording::party(voice, *party, sheet.shares_lane);
-        let room = sheet.left - sheet.em;
-        let font = sheet.em.min(room / (text_em(&name) * 1.1)).min(sheet.pitch);
-        let x = (sheet.names * 0.56).max(sheet.em * 0.5 + text_em(&name) * font * 0.55);
+        let (x, font) = fitted(sheet, &name, sheet.badges(), sheet.left - sheet.roles - sheet.em);
         Some(html! { <text {key} class="guest-name" x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}>{ name }</text> })
     });
     let chips = terms.iter().filter_map(|(node, term)| {
@@ -51,27 +48,36 @@ pub(super) fn Badges(props: &BadgesProps) -> Html {
             x: sheet.names.midpoint(sheet.left),
             y: sheet.y(Party::Node(*node))?,
         };
-        Some(html! { <g key={node.number()} data-node={node.number().to_string()}>{ chip(*term, at, sheet.chip()) }</g> })
+        Some(html! { <g key={node.number()} data-node={node.number().to_string()}>{ chip(*term, at, sheet.chip(), sheet.least) }</g> })
     });
     html! { <><g>{ for badges }</g><g class="first-terms" aria-hidden="true">{ for chips }</g>
         if sheet.shows_values() { <Values sheet={Rc::clone(sheet)} /> }
-        { modified(sheet, &broken_rules) }
     </> }
 }
 
-/// The notice in the corner above the names that the nodes break rules.
-fn modified(sheet: &Sheet, names: &[&str]) -> Option<Html> {
-    let more = if names.len() > 1 { " …" } else { "" };
-    let lines = [
-        format!("{}:", texts::stage::modified()),
-        format!("{}{more}", names.first()?),
-    ];
-    let widest = lines.iter().map(|line| text_em(line)).fold(0.0, f64::max);
-    let font = (sheet.em * 0.75).min((sheet.left - sheet.em * 0.6) / (widest * 1.1));
-    let line = |(text, y): (String, f64)| html! { <text class="modified" x={px(sheet.em * 0.5)} y={px(font * y)}>{ text }</text> };
-    Some(
-        html! { <g data-testid="modified" font-size={px(font)}>{ for lines.into_iter().zip([1.1, 2.2]).map(line) }</g> },
-    )
+/// The longest form of a key or a value that stays clear of the lanes. `cut` gives that with so many characters.
+fn shortened(sheet: &Sheet, cut: impl Fn(usize) -> String) -> String {
+    let room = if sheet.has_values {
+        sheet.left - sheet.roles
+    } else {
+        sheet.values + sheet.em * 0.8
+    };
+    let mut forms = (2..=MAX_VALUE_CHARS).rev().map(&cut);
+    forms
+        .find(|text| text_em(text) * 1.1 * sheet.least <= room)
+        .unwrap_or_else(|| cut(1))
+}
+
+/// The middle of a bold text and the size of its letters. If the smallest ones need more than `room`, the text moves
+/// away from the edge of the picture.
+fn fitted(sheet: &Sheet, text: &str, middle: f64, room: f64) -> (f64, f64) {
+    let width_em = text_em(text) * 1.1;
+    let font = (room / width_em)
+        .min(sheet.em)
+        .min(sheet.pitch)
+        .max(sheet.least);
+    let half = width_em * font / 2.0 + 1.0;
+    (middle.min(sheet.size.width - half).max(half), font)
 }
 
 #[derive(PartialEq, Properties)]
@@ -97,8 +103,8 @@ fn Values(props: &ValuesProps) -> Html {
     let (middle, room, below, key_y) = if sheet.has_values {
         let below = sheet.radius * 1.1 + sheet.em * VALUE_EM * 0.42;
         (
-            sheet.names * 0.56,
-            sheet.names * 1.02,
+            sheet.badges(),
+            sheet.names - sheet.roles,
             below,
             sheet.bottom + sheet.em * 1.2,
         )
@@ -106,21 +112,23 @@ fn Values(props: &ValuesProps) -> Html {
         let middle = sheet.size.width - sheet.em * 0.4 - sheet.values / 2.0;
         (middle, sheet.values, 0.0, sheet.em * 0.75)
     };
-    let font = |text: &str| px(sheet.em.min(room / (text_em(text) * 1.1)));
     let running = view.frame.nodes.iter().filter(|node| node.role().is_some());
     let values = running.filter_map(|node| {
-        let value = words::beginning(&node.held(&key)?, MAX_VALUE_CHARS);
+        let held = node.held(&key)?;
+        let value = shortened(sheet, |chars| words::beginning(&held, chars));
         let y = sheet.y(Party::Node(node.node))? + below;
+        let (x, font) = fitted(sheet, &value, middle, room);
         let said = words::stage::spoken_value(&key, &value, false);
         Some(html! {
-            <text key={node.node.number()} class="held-value" x={px(middle)} y={px(y)} dy="0.36em" font-size={font(&value)}
+            <text key={node.node.number()} class="held-value" x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}
                 data-node={node.node.number().to_string()}><title>{ said }</title>{ value }</text>
         })
     });
-    let name = words::ending(&key, MAX_VALUE_CHARS);
+    let name = shortened(sheet, |chars| words::ending(&key, chars));
+    let (x, font) = fitted(sheet, &name, middle, room);
     html! {
         <g class="held-values">
-            <text class="held-key" x={px(middle)} y={px(key_y)} dy="0.36em" font-size={font(&name)}>{ name }</text>
+            <text class="held-key" x={px(x)} y={px(key_y)} dy="0.36em" font-size={px(font)}>{ name }</text>
             <>{ for values }</>
         </g>
     }
@@ -155,13 +163,18 @@ fn Badge(props: &BadgeProps) -> Html {
         return html! { <g /> };
     };
     let name = node.to_string();
+    let role = (has_role || state.is_down()).then(|| {
+        if outdated {
+            words::stage::outdated(voice, system)
+        } else {
+            words::stage::role(voice, system, state).to_owned()
+        }
+    });
     let mut said = vec![name.clone()];
-    if has_role || state.is_down() {
-        said.push(words::stage::role(voice, system, state).to_owned());
-    }
+    said.extend(role.clone());
     said.extend((term > 0).then(|| words::stage::term(voice, system, term)));
     said.extend(words::stage::click_hint(state).map(str::to_owned));
-    let (radius, middle) = (sheet.radius, sheet.names * 0.56);
+    let (radius, middle) = (sheet.radius, sheet.badges());
     let (x, name_x, font) = if sheet.has_names_in_badges() {
         (middle, 0.0, radius * (1.55 / text_em(&name)).min(0.85))
     } else {
@@ -188,7 +201,17 @@ fn Badge(props: &BadgeProps) -> Html {
             data-testid={format!("node-{}", node.number())} data-role={state.name()} data-term={term.to_string()}
             data-commit={commit.to_string()} data-applied={applied.to_string()} {onclick} {onkeydown}>
             { node_shape(state, radius) }
-            <text class="name" x={px(name_x)} dy="0.36em" font-size={px(font)}>{ name }</text>
+            <text class="name" x={px(name_x)} dy="0.36em" font-size={px(font.max(sheet.least))}>{ name }</text>
+            { role.filter(|_| sheet.roles > 0.0).map(|word| role_name(&word, x, sheet)) }
         </g>
     }
+}
+
+/// The role before a badge that stands at `x`.
+fn role_name(word: &str, x: f64, sheet: &Sheet) -> Html {
+    let font = (sheet.roles / text_em(word))
+        .min(sheet.font(0.85))
+        .min(sheet.pitch)
+        .max(sheet.least);
+    html! { <text class="role-name" x={px(sheet.roles - x)} dy="0.36em" font-size={px(font)}>{ word }</text> }
 }

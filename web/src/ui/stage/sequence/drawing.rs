@@ -330,7 +330,9 @@ impl Drafter<'_> {
 
     fn band(&mut self, start: f64, ended: Option<(u64, Micros)>, room: &mut Room) {
         let (width, inset) = (self.fixed(WAIT_EM), self.fixed(0.85));
-        let font = self.sheet.em * BAND_LETTERS * self.excerpt.scale.fixed.max(0.75);
+        let font = self
+            .sheet
+            .font(BAND_LETTERS * self.excerpt.scale.fixed.max(0.75));
         // A wait that goes on needs the room of its longest label.
         let text = duration(ended.map_or(999_000, |(_, waited)| waited));
         let wish = Wish {
@@ -341,12 +343,17 @@ impl Drafter<'_> {
             side: Side::Middle,
             max_crossings: usize::MAX,
         };
+        // If waits follow each other closely, every second one has its label at its foot.
+        let rows = &[self.sheet.bottom - self.sheet.em * 0.15];
+        let place = room
+            .place(&text, &wish)
+            .or_else(|| room.place(&text, &Wish { rows, ..wish }));
         let until = ended.map_or(self.excerpt.events, |(event, _)| event);
         self.drawing.bands.push(Band {
             since: self.chart.axis.last_of(until).map_or(0, |point| point.last),
             ended,
             x: start + inset..start + width - inset,
-            label: room.place(&text, &wish).map(|at| (at, font)),
+            label: place.map(|at| (at, font)),
         });
     }
 

@@ -158,7 +158,7 @@ pub(super) fn Signs(props: &SignsProps) -> Html {
 fn sign(sign: &Sign, sheet: &Sheet) -> Html {
     let Point { x, y } = sign.at;
     match sign.kind {
-        SignKind::Term(term) => chip(term, sign.at, sheet.chip()),
+        SignKind::Term(term) => chip(term, sign.at, sheet.chip(), sheet.least),
         SignKind::Crash => {
             let d = format!(
                 "M{x:.1} {:.1}v{:.1}",
@@ -182,9 +182,9 @@ fn sign(sign: &Sign, sheet: &Sheet) -> Html {
 }
 
 /// The chip of a term, in the colour of its entries.
-pub(super) fn chip(term: u64, at: Point, height: f64) -> Html {
+pub(super) fn chip(term: u64, at: Point, height: f64, least_font: f64) -> Html {
     let (width, text) = (chip_width(term, height), term.to_string());
-    let font = height * 0.68 * (2.0 / text.len() as f64).min(1.0);
+    let font = (height * 0.68).max(least_font) * (2.0 / text.len() as f64).min(1.0);
     html! {
         <g class={classes!("term-chip", format!("term-{}", term % 8))}>
             <rect class="box" x={px(at.x - width / 2.0)} y={px(at.y - height / 2.0)} width={px(width)} height={px(height)} rx={px(height * 0.2)} />

@@ -1,13 +1,13 @@
-//! The legend, which explains what is visible, as far as it has room.
+//! The legend, which explains what is visible, as far as it has room. The help lists all marks.
 
 use glassraft_core::base::Role;
 use glassraft_core::trace::NodeState;
-use glassraft_core::world::SystemKind;
+use glassraft_core::world::{MessageKind, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};
-use crate::session::use_view;
-use crate::texts::sequence;
+use crate::session::{View, use_view};
+use crate::texts::{self, sequence};
 use crate::ui::stage::geometry::Point;
 use crate::ui::stage::text_width::text_em;
 use crate::ui::widgets::px;
@@ -42,14 +42,20 @@ enum Sample {
 pub(super) fn Legend(props: &LayerProps) -> Html {
     let LayerProps { drawing, sheet } = props;
     let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
-    let font = sheet.em * LETTERS;
+    let font = sheet.font(LETTERS);
     // The key of the values stands below the badges.
     let start = if sheet.has_values {
-        sheet.left - sheet.em * 0.6
+        sheet.left + sheet.em * 0.2
     } else {
         sheet.em
     };
     let mut ends = vec![start; sheet.legend_rows];
+    let notice = modified(&use_view(View::modifications), sheet).map(|text| {
+        ends[0] += (text_em(&text) * 1.1 + GAP_EM) * font;
+        html! {
+            <text class="modified" x={px(start)} y={px(sheet.bottom + sheet.em * 1.2)} dy="0.36em" font-size={px(font)} data-testid="modified">{ text }</text>
+        }
+    });
     let placed = entries(drawing, voice, system)
         .into_iter()
         .filter_map(|(sample, text)| {
@@ -63,7 +69,82 @@ pub(super) fn Legend(props: &LayerProps) -> Html {
             *end += width + GAP_EM * font;
             Some(entry(sample, &text, at, sheet))
         });
-    html! { <g class="sequence-legend" font-size={px(font)} aria-hidden="true">{ for placed }</g> }
+    html! { <>{ notice }<g class="sequence-legend" font-size={px(font)} aria-hidden="true">{ for placed }</g></> }
+}
+
+/// The notice that the nodes break rules. It names them if that leaves most of the line to the legend.
+fn modified(rules: &[&str], sheet: &Sheet) -> Option<String> {
+    let short = texts::stage::modified();
+    let whole = format!(
+        "{} {}",
+        texts::stage::modified_by(short).text(),
+        rules.join(", ")
+    );
+    let fits = text_em(&whole) * sheet.font(LETTERS) < sheet.width() * 0.45;
+    (!rules.is_empty()).then(|| if fits { whole } else { short.to_owned() })
+}
+
+/// A sample of each mark with its meaning, within 18 units of the origin.
+pub(crate) fn marks_of_sequence(voice: Voice, system: SystemKind) -> Vec<(&'static str, Html)> {
+    let [from, to] = [-15.0, 12.0].map(|x| Point { x, y: 0.0 });
+    let line = |tone: Tone, end: End| html! { <g class={classes!("arrow", tone.class())}>{ shape(from, to, end, 15.0) }</g> };
+    let arrow = |tone: Tone| line(tone, End::Arrives(0));
+    let lane = |state: DisplayState, class: &'static str| {
+        let width = if state.is_down() { "2" } else { "11" };
+        let drawn =
+            html! { <path class={classes!("lane", class)} d="M-15 0H15" stroke-width={width} /> };
+        (words::stage::role(voice, system, state), drawn)
+    };
+    let all = [
+        (sequence::asks_for_vote(), arrow(Tone::Vote)),
+        (sequence::replicates(), arrow(Tone::Entries)),
+        (sequence::acknowledged(), arrow(Tone::Yes)),
+        (sequence::rejected(), arrow(Tone::No)),
+        (
+            words::stage::message(voice, MessageKind::Heartbeat),
+            arrow(Tone::Heartbeat),
+        ),
+        (sequence::other_message(), arrow(Tone::Other)),
+        (
+            sequence::exchange(),
+            html! { <>{ arrow(Tone::Client) }<circle class="exchange" cy="11" r="4" /></> },
+        ),
+        (sequence::under_way(), line(Tone::Other, End::UnderWay)),
+        (sequence::lost(), line(Tone::Other, End::Lost(0))),
+        (sequence::new_term(), chip(2, Point::default(), 22.0, 15.0)),
+        (
+            sequence::current_step(),
+            html! { <circle class="step-ring" r="12" /> },
+        ),
+        (
+            sequence::wait(),
+            html! { <g class="band"><rect x="-12" y="-16" width="24" height="32" rx="5" /></g> },
+        ),
+        (
+            sequence::cut(),
+            html! { <path class="network-change fails" d="M0-15V15" /> },
+        ),
+        (
+            sequence::repaired(),
+            html! { <path class="network-change" d="M0-15V15" /> },
+        ),
+        (
+            sequence::crashes(),
+            html! { <path class="crash" d="M0-12V12" /> },
+        ),
+        lane(DisplayState::Crashed, "down"),
+        lane(DisplayState::Paused(Role::Follower), "paused"),
+        lane(DisplayState::Up(Role::Follower), "follower"),
+        lane(DisplayState::Up(Role::Candidate), "candidate"),
+        lane(DisplayState::Up(Role::Leader), "leader"),
+    ];
+    all.map(|(meaning, mark)| {
+        (
+            meaning,
+            html! { <g class="sequence" font-size="15" stroke-width="1.8">{ mark }</g> },
+        )
+    })
+    .into()
 }
 
 /// The entries, the most important first.
@@ -111,7 +192,7 @@ fn entries(drawing: &Drawing, voice: Voice, system: SystemKind) -> Vec<(Sample, 
 }
 
 fn entry(sample: Sample, text: &str, at: Point, sheet: &Sheet) -> Html {
-    let font = sheet.em * LETTERS;
+    let font = sheet.font(LETTERS);
     let right = |em: f64| Point {
         x: at.x + em * font,
         ..at
@@ -124,7 +205,7 @@ fn entry(sample: Sample, text: &str, at: Point, sheet: &Sheet) -> Html {
         Sample::Cross => {
             html! { <g class="arrow beat">{ shape(at, right(1.4), End::Lost(0), font) }</g> }
         }
-        Sample::Chip(term) => chip(term, right(0.9), font * 1.3),
+        Sample::Chip(term) => chip(term, right(0.9), font * 1.3, sheet.least),
         Sample::Lane(role) => html! {
             <path class={classes!("lane", role.name())} d={format!("M{:.1} {:.1}h{:.1}", right(0.3).x, at.y, font * 1.4)}
                 stroke-width={px(font * 0.7)} />

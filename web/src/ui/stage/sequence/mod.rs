@@ -20,4 +20,5 @@ mod placing;
 mod sheet;
 mod wording;
 
+pub(crate) use legend::marks_of_sequence;
 pub(crate) use picture::SequencePicture;

@@ -2,7 +2,7 @@
 
 use crate::browser::Size;
 use crate::session::Party;
-use crate::ui::stage::measures::{NARROW_PX, StageKind};
+use crate::ui::stage::measures::{NARROW_PX, StageKind, least_font};
 
 /// More clients of the workload than this share one lane.
 const MAX_WORKER_LANES: usize = 3;
@@ -16,11 +16,17 @@ const BADGE_EM: f64 = 0.85;
 /// The height of the value below a badge.
 pub(super) const VALUE_EM: f64 = 1.5;
 
+/// The widths of a role and of a value, in the smallest letters.
+const ROLE_WIDTH: f64 = 8.0;
+const VALUE_WIDTH: f64 = 5.0;
+
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Sheet {
     pub(super) size: Size,
     /// The size of the letters, in px.
     pub(super) em: f64,
+    /// No letters are smaller. They can be read unless the lanes of a large cluster are too close for that.
+    pub(super) least: f64,
     /// From top to bottom.
     pub(super) lanes: Vec<Party>,
     /// Whether the last lane is that of all clients of the workload.
@@ -36,7 +42,9 @@ pub(super) struct Sheet {
     pub(super) has_values: bool,
     /// The width of the column on the right in which the values stand otherwise; 0 if there is none.
     pub(super) values: f64,
-    /// The width of the column with the badges.
+    /// The width of the first column, in which a projector names the roles; 0 if there is none.
+    pub(super) roles: f64,
+    /// Where the column with the badges ends.
     pub(super) names: f64,
     /// Where the lanes begin.
     pub(super) left: f64,
@@ -44,12 +52,12 @@ pub(super) struct Sheet {
 
 impl Sheet {
     pub(super) fn new(size: Size, kind: StageKind, mut lanes: Vec<Party>) -> Self {
+        let legible = least_font(kind, size);
         let em = match kind {
-            StageKind::Page => (size.width / 54.0)
-                .min(size.height / 22.0)
-                .clamp(10.5, 15.0),
-            StageKind::Projected => (size.width / 46.0).min(size.height / 21.0).max(10.5),
-        };
+            StageKind::Page => (size.width / 54.0).min(size.height / 22.0).min(15.0),
+            StageKind::Projected => (size.width / 46.0).min(size.height / 21.0),
+        }
+        .max(legible);
         let legend_rows = if size.width < NARROW_PX && size.height > 300.0 {
             2
         } else {
@@ -77,10 +85,18 @@ impl Sheet {
             pitch * 0.37
         };
         let has_column = !has_values && pitch > em && lanes.contains(&Party::User);
-        let names = em * 4.0;
+        let has_roles = kind == StageKind::Projected && size.width >= NARROW_PX;
+        let roles = if has_roles {
+            ROLE_WIDTH * legible.max(em * 0.7)
+        } else {
+            0.0
+        };
+        let names = roles + em * 4.0;
         Self {
             size,
             em,
+            least: legible.min(pitch),
+            roles,
             lanes,
             shares_lane,
             pitch,
@@ -89,7 +105,11 @@ impl Sheet {
             legend_rows,
             radius: radius.min(em * 1.4),
             has_values,
-            values: if has_column { em * 3.8 } else { 0.0 },
+            values: if has_column {
+                (em * 3.8).max(VALUE_WIDTH * legible)
+            } else {
+                0.0
+            },
             names: names + em * 0.4,
             left: names + em * 2.2,
         }
@@ -102,6 +122,16 @@ impl Sheet {
             _ => self.lanes.binary_search(&party).ok()?,
         };
         Some(self.first_lane + place as f64 * self.pitch)
+    }
+
+    /// The middle of the column with the badges.
+    pub(super) fn badges(&self) -> f64 {
+        self.roles + (self.names - self.roles) * 0.56
+    }
+
+    /// The size of letters that should be this part of the usual ones.
+    pub(super) fn font(&self, part: f64) -> f64 {
+        (self.em * part).max(self.least)
     }
 
     /// The width of the part that scrolls.

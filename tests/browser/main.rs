@@ -20,6 +20,7 @@ mod lab;
 mod languages;
 mod learn;
 mod lecture;
+mod legibility;
 mod live;
 mod loading;
 mod logs;

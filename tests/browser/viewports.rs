@@ -11,7 +11,7 @@ use crate::page::{Page, with_page};
 use crate::scenes::{scene, skip_to, wait_for_pause};
 use crate::systems::wait_for_lanes;
 
-const fn room(name: &'static str, width: u32, height: u32) -> View {
+pub(crate) const fn room(name: &'static str, width: u32, height: u32) -> View {
     View {
         name,
         width,

@@ -1,0 +1,186 @@
+//! Every text can be read at every pause of every lesson, in each view and window: no text lies on another or under a
+//! shape, and none is too small.
+
+use std::io::Write as _;
+
+use anyhow::{Context as _, Result, ensure};
+use glassraft_core::scene::{BuiltInScene, Scene, built_in_scenes};
+use glassraft_tests::chaos::Dice;
+use glassraft_webdriver::View;
+use serde_json::{Value, json};
+
+use crate::page::{Page, with_page};
+use crate::viewports::{PHONE, room};
+
+/// `cargo xtask test --full` sets this variable to have all lessons measured.
+const FULL: &str = "GLASSRAFT_FULL";
+
+/// Otherwise this seed chooses so many lessons for each window.
+const SEED: u64 = 1;
+const SAMPLED_LESSONS: usize = 7;
+
+const PROJECTOR: View = room("1280x720", 1280, 720);
+const WINDOWS: [View; 4] = [
+    room("1440x900", 1440, 900),
+    PROJECTOR,
+    room("1024x768", 1024, 768),
+    PHONE,
+];
+
+/// The smallest letters anywhere, and while presenting on a screen that is at least as wide as [`PROJECTOR`].
+const MIN_FONT_PX: f64 = 11.0;
+const MIN_PROJECTED_FONT_PX: f64 = 16.0;
+
+/// What was found in a number of screens, each of which is one view of one pause.
+#[derive(Debug, Default)]
+struct Findings {
+    /// The size of the smallest letters in each screen.
+    smallest_px: Vec<f64>,
+    collisions: usize,
+    faults: Vec<String>,
+}
+
+impl Findings {
+    fn add(&mut self, screen: &Value) -> Option<()> {
+        self.smallest_px.push(screen["smallestPx"].as_f64()?);
+        for fault in screen["faults"].as_array()? {
+            self.collisions += usize::from(fault["kind"] != "small");
+            let (address, says) = (screen["address"].as_str()?, fault["says"].as_str()?);
+            self.faults.push(format!("{address}: {says}"));
+        }
+        Some(())
+    }
+
+    fn summary(&self) -> String {
+        let smallest = self.smallest_px.iter().copied().fold(f64::MAX, f64::min);
+        let (screens, collisions) = (self.smallest_px.len(), self.collisions);
+        format!("{screens} screens, {collisions} collisions, smallest font {smallest:.1} px")
+    }
+}
+
+/// Opens the app under the control of `walk.js`.
+fn with_walked_page(test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Result<()> {
+    with_page(test, "#scene=an-election&pause=1", |page| {
+        let scripts = concat!(include_str!("measure.js"), include_str!("walk.js"));
+        page.before_each_page(&format!("(() => {{ {scripts} }})()"))?;
+        page.open("#nodes=3&seed=1")?;
+        body(page)
+    })
+}
+
+fn measure(
+    page: &Page,
+    lessons: &[&BuiltInScene],
+    window: View,
+    is_presenting: bool,
+) -> Result<Findings> {
+    page.session().set_size(window)?;
+    page.wait_for(window.name, &format!("innerHeight === {}", window.height))?;
+    let suffix = if is_presenting { "&view=present" } else { "" };
+    let min_font_px = if is_presenting && window.width >= PROJECTOR.width {
+        MIN_PROJECTED_FONT_PX
+    } else {
+        MIN_FONT_PX
+    };
+    let mut findings = Findings::default();
+    for built_in in lessons {
+        let scene = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
+        let lesson = json!({
+            "name": built_in.name,
+            "pauses": scene.step_count() + scene.steps_with_question().count(),
+            "isTable": scene.system_kinds().len() > 1,
+        });
+        let screens = page.session().run(
+            "return legibility.measureLesson(...arguments)",
+            &[lesson, json!(suffix), json!(min_font_px)],
+        );
+        for screen in serde_json::from_value::<Vec<Value>>(screens.context(built_in.name)?)? {
+            findings.add(&screen).context("an incomplete measure")?;
+        }
+    }
+    Ok(findings)
+}
+
+/// All lessons, in the order that the seed gives them.
+fn shuffled_lessons() -> Vec<&'static BuiltInScene> {
+    let mut dice = Dice::new(SEED);
+    let mut lessons: Vec<_> = built_in_scenes().collect();
+    lessons.sort_by_cached_key(|_| dice.draw());
+    lessons
+}
+
+/// The sample deals the lessons out to the windows, so that hardly any lesson is left out altogether.
+#[test]
+fn every_text_of_a_lesson_can_be_read() -> Result<()> {
+    let all = shuffled_lessons();
+    let count = std::env::var_os(FULL).map_or(SAMPLED_LESSONS, |_| all.len());
+    let mut deck = all.into_iter().cycle();
+    with_walked_page("legibility", |page| {
+        let mut faults = Vec::new();
+        for window in WINDOWS {
+            for (is_presenting, mode) in [(false, ""), (true, ", presenting")] {
+                let lessons: Vec<_> = deck.by_ref().take(count).collect();
+                let name = window.name;
+                let findings = measure(page, &lessons, window, is_presenting)
+                    .with_context(|| format!("seed {SEED}, {name}{mode}"))?;
+                // Unlike `println!`, this is also shown if the test passes.
+                writeln!(std::io::stdout(), "{name}{mode}: {}", findings.summary())?;
+                faults.extend(
+                    findings
+                        .faults
+                        .iter()
+                        .map(|fault| format!("{name} {fault}")),
+                );
+            }
+        }
+        ensure!(faults.is_empty(), "seed {SEED}:\n{}", faults.join("\n"));
+        Ok(())
+    })
+}
+
+/// A measure that overlooked a kind of fault, a pause or a view would pass the test above, too.
+#[test]
+fn a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
+    let planted = [
+        (1, "sequence", ".name { font-size: 10px }", "of 10.0 px"),
+        (2, "logs", "[data-row='2'] { scale: 0.4 }", "has letters of"),
+        (
+            2,
+            "sequence",
+            ".meaning { letter-spacing: 2em }",
+            "overlaps",
+        ),
+        (3, "logs", ".node circle { r: 150px }", "under a shape"),
+        (
+            3,
+            "cluster",
+            ".explanation p { line-height: 0.3 }",
+            "overlaps",
+        ),
+        (
+            4,
+            "cluster",
+            ".timeline { position: fixed; inset: 0; height: 100vh; background: red; pointer-events: none }",
+            "under a shape",
+        ),
+    ];
+    with_walked_page("legibility-works", |page| {
+        let rules = planted.map(|(pause, view, rule, _)| {
+            format!(".app:has([data-pause='{pause}']):has([data-picture={view}]) {rule}")
+        });
+        let plant = "const sheet = new CSSStyleSheet();
+            sheet.replaceSync(arguments[0]);
+            document.adoptedStyleSheets.push(sheet);";
+        page.session().run(plant, &[json!(rules.concat())])?;
+        let lesson = built_in_scenes().find(|lesson| lesson.name == "an-election");
+        let mut faults = measure(page, lesson.as_slice(), WINDOWS[0], false)?.faults;
+        for (pause, view, rule, says) in planted {
+            let address = format!("&pause={pause}&picture={view}:");
+            let own: Vec<_> = faults.extract_if(.., |it| it.contains(&address)).collect();
+            let is_found = own.iter().any(|fault| fault.contains(says));
+            ensure!(is_found, "{rule} gives {own:#?}");
+        }
+        ensure!(faults.is_empty(), "these were not planted: {faults:#?}");
+        Ok(())
+    })
+}

@@ -9,6 +9,8 @@ use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use regex::Regex;
 use scraper::ElementRef;
 
+use crate::session::SceneView;
+
 use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
 use super::logs::names;
 use super::stage::Stage;
@@ -47,7 +49,7 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
                 "it has changed places".to_owned()
             }),
             check_fields(row, stage, node),
-            check_log(row, frame, node, &columns),
+            check_log(row, stage, node, &columns),
             check_marks(row, frame, node, &columns),
             check_sentences(attribute(row, "aria-label"), frame, node),
         ];
@@ -177,10 +179,12 @@ fn is_contradicted(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
 /// Each column has a box exactly if the node has an entry there, and the box looks like the last such entry.
 fn check_log(
     row: ElementRef<'_>,
-    frame: &Frame,
+    stage: &Stage<'_>,
     node: &NodeFrame,
     columns: &[Column],
 ) -> Result<(), String> {
+    let lesson = stage.view.throttled.scene.as_ref();
+    let is_asking = lesson.is_some_and(SceneView::waits_for_answer);
     let mut chips = inside(row, ".chip:not(.deleted)").into_iter();
     for column in columns {
         let held: Vec<&LogEntry> = column
@@ -214,7 +218,7 @@ fn check_log(
             (
                 "contradicted",
                 has(chip, ".struck"),
-                is_contradicted(frame, node, index),
+                !is_asking && is_contradicted(stage.frame, node, index),
             ),
         ];
         for (mark, is_shown, is_so) in marks {

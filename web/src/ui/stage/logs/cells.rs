@@ -12,7 +12,7 @@ use crate::ui::widgets::px;
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::columns::{Column, GAP_EM};
-use super::focus::{is_contradicted, lagging_applied};
+use super::focus::lagging_applied;
 use super::labels::{PADDING_EM, is_bold, label, value_start_em};
 use super::sheet::Sheet;
 
@@ -125,7 +125,7 @@ fn body_of(sheet: &Sheet, node: &NodeFrame, area: Area, entry: &LogEntry) -> Htm
     body(
         area,
         entry.index() <= node.synced,
-        is_contradicted(&sheet.frame, node, entry),
+        sheet.is_struck(node, entry),
     )
 }
 

@@ -8,7 +8,7 @@ use crate::ui::widgets::px;
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::cells::{body, dot, flag, rect, triangle};
-use super::focus::{is_contradicted, lagging_applied};
+use super::focus::lagging_applied;
 use super::sheet::Sheet;
 
 /// The width of a sign with the space after it, and the space between two items, in em.
@@ -132,7 +132,7 @@ fn in_use(sheet: &Sheet, names_leader: bool) -> Vec<(Sign, String)> {
     }
     let has_conflict = nodes().any(|node| {
         let last = node.entry(node.last_index());
-        last.is_some_and(|entry| is_contradicted(frame, node, entry))
+        last.is_some_and(|entry| sheet.is_struck(node, entry))
     });
     let others = [
         (Sign::Committed, texts::logs_view::committed(), true),

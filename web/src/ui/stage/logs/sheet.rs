@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use glassraft_core::base::NodeId;
-use glassraft_core::trace::{Frame, RaftStep};
+use glassraft_core::raft_log::LogEntry;
+use glassraft_core::trace::{Frame, NodeFrame, RaftStep};
 use glassraft_core::world::SystemKind;
 
 use crate::browser::Size;
@@ -18,7 +19,7 @@ use super::super::named::Named;
 use super::super::sides::Sides;
 use super::columns::{Column, Planner};
 use super::fields::Field;
-use super::focus::{Focus, leaders};
+use super::focus::{Focus, is_contradicted, leaders};
 use super::heights::Heights;
 use super::labels::{MAX_VALUE_CHARS, label_em};
 use super::lane::Lane;
@@ -46,6 +47,8 @@ pub(super) struct Sheet {
     pub(super) about_broken_rules: String,
     pub(super) step: Option<Rc<RaftStep>>,
     pub(super) focus: Focus,
+    /// Whether a lesson waits for an answer.
+    is_asking: bool,
     pub(super) sides: Sides,
     pub(super) heights: Heights,
     /// The left edge of the badges. The sides of a partition are shown before it.
@@ -144,6 +147,7 @@ impl Sheet {
             broken_rules,
             step,
             focus,
+            is_asking,
             sides,
             heights,
             badges,
@@ -151,6 +155,11 @@ impl Sheet {
             log_right,
             log_font,
         }
+    }
+
+    /// Whether an entry is struck out. During a question none is, because that could give the answer away.
+    pub(super) fn is_struck(&self, node: &NodeFrame, entry: &LogEntry) -> bool {
+        !self.is_asking && is_contradicted(&self.frame, node, entry)
     }
 
     /// The centre of a node's badge.

@@ -75,9 +75,10 @@ pub(crate) fn build(purpose: Purpose) -> Result<()> {
         .args(["--quiet", "--"])
         .arg(module.join("glassraft-web.wasm"));
     bundler.arg(purpose.folder());
-    if purpose == Purpose::Serve {
-        bundler.arg("--served");
-    }
+    bundler.arg(match purpose {
+        Purpose::Serve => "--served",
+        Purpose::Publish => "--small",
+    });
     check(&mut bundler)?;
     say(format_args!("built the app ({})", time.read()));
     Ok(())

@@ -7,6 +7,8 @@ mod description;
 mod files;
 mod languages;
 mod one_file;
+mod reorder;
+mod similar;
 
 use std::env;
 use std::fs;
@@ -19,7 +21,7 @@ use description::{Asset, Kind};
 use files::rename_by_content;
 
 const USAGE: &str = "\
-usage: glassraft-bundler MODULE FOLDER [--served]
+usage: glassraft-bundler MODULE FOLDER [--served | --small]
        glassraft-bundler --after-trunk
 
 MODULE is the page as cargo has compiled it. FOLDER is made anew, and works below any path of a host. It also
@@ -27,17 +29,27 @@ gets glassraft.html, the whole page in one file.
 
   --served  for a server on this machine: the page does not ask the browser to keep it, because other
             programs use the same address. There is no glassraft.html
+  --small   takes some seconds to reorder the functions of the module, so that it compresses better
   --after-trunk
             adds the languages to the page that trunk is making
 ";
+
+/// The option of [`USAGE`] that was given.
+#[derive(Clone, Copy, PartialEq)]
+enum Mode {
+    Plain,
+    Served,
+    Small,
+}
 
 fn main() -> Result<()> {
     let args: Vec<String> = env::args().skip(1).collect();
     let words: Vec<&str> = args.iter().map(String::as_str).collect();
     match words.as_slice() {
         ["--after-trunk"] => after_trunk(),
-        [module, folder] => bundle(Path::new(module), Path::new(folder), false),
-        [module, folder, "--served"] => bundle(Path::new(module), Path::new(folder), true),
+        [module, folder] => bundle(Path::new(module), Path::new(folder), Mode::Plain),
+        [module, folder, "--small"] => bundle(Path::new(module), Path::new(folder), Mode::Small),
+        [module, folder, "--served"] => bundle(Path::new(module), Path::new(folder), Mode::Served),
         _ => bail!("{USAGE}"),
     }
 }
@@ -52,7 +64,8 @@ fn after_trunk() -> Result<()> {
 }
 
 /// Makes the folder. It gets its name when it is complete, so that a server never finds half a page.
-fn bundle(module: &Path, folder: &Path, is_served: bool) -> Result<()> {
+fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
+    let is_served = mode == Mode::Served;
     let partial = folder.with_extension("partial");
     remove(&partial)?;
     fs::create_dir_all(&partial).with_context(|| format!("creating {}", partial.display()))?;
@@ -63,7 +76,7 @@ fn bundle(module: &Path, folder: &Path, is_served: bool) -> Result<()> {
     };
     // A page whose addresses begin with a slash is not kept by browsers: see start.js.
     let base = if is_served { "/" } else { "./" };
-    let program = Program::make(module, &partial)?;
+    let program = Program::make(module, &partial, mode)?;
     let script = description::script(&read("Trunk.toml")?, base, &program.js, &program.wasm)?;
     // A host that compresses the module tells only the compressed size, which the progress bar cannot use.
     let bytes = fs::metadata(partial.join(&program.wasm))?.len();
@@ -102,7 +115,7 @@ struct Program {
 
 impl Program {
     /// Writes both files into the folder.
-    fn make(module: &Path, folder: &Path) -> Result<Self> {
+    fn make(module: &Path, folder: &Path, mode: Mode) -> Result<Self> {
         let mut bindgen = Bindgen::new();
         bindgen.input_path(module).out_name("glassraft");
         bindgen.web(true)?.typescript(false).generate(folder)?;
@@ -111,6 +124,10 @@ impl Program {
             !folder.join("snippets").exists(),
             "a dependency brings JavaScript files of its own: let offline.js keep them, too"
         );
+        if mode == Mode::Small {
+            let file = folder.join("glassraft_bg.wasm");
+            fs::write(&file, reorder::for_gzip(&fs::read(&file)?)?)?;
+        }
         Ok(Self {
             js: rename_by_content(folder, "glassraft.js")?,
             wasm: rename_by_content(folder, "glassraft_bg.wasm")?,

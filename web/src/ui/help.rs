@@ -174,7 +174,7 @@ fn marks_of_picture(picture: Picture, voice: Voice, system: SystemKind) -> Html 
 
 fn marks(title: &'static str, samples: Vec<(&'static str, Html)>) -> Html {
     let items = samples.into_iter().map(|(name, shape)| item(name, shape));
-    html! { <section><h3>{ title }</h3><dl class="shapes">{ for items }</dl></section> }
+    html! { <section><h3>{ title }</h3><dl>{ for items }</dl></section> }
 }
 
 fn item(name: &'static str, shape: Html) -> Html {

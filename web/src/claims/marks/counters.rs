@@ -21,6 +21,13 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
         let said = texts(front, ":scope > text").join(" ");
         let result = match &inside(front, ".votes")[..] {
             [votes] => check_votes(*votes, stage, node),
+            _ if has(front, ".vote-count") => {
+                let voters = node.configuration.voters.len();
+                let count = stage.frame.votes(node.node).arrived.len().min(voters);
+                ensure(said == format!("{count} of {voters}"), || {
+                    format!("“{said}”, but it has {count} votes")
+                })
+            }
             _ if said.contains(" in t") => check_followers(front, &said, stage, node),
             _ => check_copies(front, &said, stage, node),
         };

@@ -9,7 +9,7 @@ use crate::words;
 
 use super::geometry::Area;
 use super::measures::{LINE, Measures};
-use super::text_width::{bold_em, text_em};
+use super::text_width::{bold_em, fitting_font, text_em};
 
 /// Smaller boxes cannot be counted.
 const SMALLEST_PX: f64 = 4.5;
@@ -75,14 +75,33 @@ pub(super) fn draw_votes(measures: &Measures, votes: &[(Pip, String)], room: Are
     let size = (room.width / boxes_wide(votes.len()))
         .min(room.height - BAR_PX)
         .min(measures.log * 1.7);
+    let middle = room.middle();
+    if size < SMALLEST_PX {
+        // Where boxes would be too small, the votes are only counted.
+        let count = votes.iter().filter(|(pip, _)| *pip == Pip::On).count();
+        let text = words::stage::side(
+            Tally {
+                count,
+                of: votes.len(),
+            },
+            false,
+        );
+        let font = fitting_font(
+            text_em(&text),
+            room.width,
+            (measures.least, measures.small.min(room.height)),
+        )?;
+        return Some(
+            html! { <text class="vote-count" x={px(middle.x)} y={px(middle.y)} dy="0.36em" font-size={px(font)}>{ text }</text> },
+        );
+    }
     let mut shown = votes.to_vec();
     if size < measures.least * NAMED_EM {
         for (_, name) in &mut shown {
             name.clear();
         }
     }
-    let middle = room.middle();
-    (size >= SMALLEST_PX).then(|| boxes(&shown, size, (middle.x, middle.y), classes!("votes")))
+    Some(boxes(&shown, size, (middle.x, middle.y), classes!("votes")))
 }
 
 /// Where room is short, the letters shrink to the least size, and then the remark and the boxes give way.

@@ -7,7 +7,7 @@ use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, MenuTarget, PageView, Voice};
-use crate::session::{SessionCommand, Store, View, use_store, use_view};
+use crate::session::{SceneView, SessionCommand, Store, View, use_store, use_view};
 use crate::texts;
 use crate::ui::menu::OpenMenu;
 use crate::ui::rules;
@@ -145,8 +145,13 @@ impl NodeControls {
     }
 }
 
-/// Whether the presented sentence names the node.
+/// Whether the presented sentence names the node. While a question is open, that sentence is not shown.
 pub(super) fn is_named(view: &View, node: NodeId) -> bool {
+    let is_asking = view
+        .throttled
+        .scene
+        .as_ref()
+        .is_some_and(SceneView::waits_for_answer);
     let narrated = || {
         let caption = view.throttled.caption.as_ref()?;
         Some(words::sentence(
@@ -155,7 +160,7 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
             &caption.sentence,
         ))
     };
-    view.page == PageView::Presenting && {
+    view.page == PageView::Presenting && !is_asking && {
         let sentence = rules::headline(view).or_else(narrated);
         sentence.is_some_and(|told| told.0.contains(&Piece::Node(node)))
     }

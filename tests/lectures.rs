@@ -117,6 +117,7 @@ fn a_lecture_is_read_as_people_type_and_save_it() {
         ),
         ("(6 min)", "(5,5 Minutes)"),
         ("\n- ", "\n\n* "),
+        ("(6 min)", "(90 s) ##"),
         ("[x]", "[X]"),
         ("Vote: ", "Vote\n\n"),
         (
@@ -139,6 +140,10 @@ fn a_mistake_is_reported_with_its_line() {
     for (parts, line, reason) in [
         ("## Lesson: an-elektion", 4, "no lesson `an-elektion'"),
         ("## Leson: an-election", 4, "`## Lesson: an-election'"),
+        ("## 2. Lesson - an-election", 4, "`## Lesson: an-election'"),
+        ("## **Lesson:** An election", 4, "`## Lesson: An election'"),
+        ("## Lesson mine.md", 4, "`## Lesson: mine.md'"),
+        ("## Tabel: 111 11 1", 4, "`## Table: 111 11 1'"),
         ("## Rule: forget-vote", 4, "`## Change: forget-vote'"),
         ("\n##Lesson: an-election", 5, "needs a blank"),
         ("## Lesson: mine.md", 4, "cannot read the file"),
@@ -180,6 +185,24 @@ fn a_mistake_is_reported_with_its_line() {
         short.line == 3 && short.reason.contains("6 minutes"),
         "{short}"
     );
+}
+
+#[test]
+fn a_title_that_only_resembles_another_part_is_a_slide() {
+    for title in [
+        "Slide: figure-8",
+        "An election",
+        "Lessons learned",
+        "Paxos (1990s)",
+        "Raft in C#",
+    ] {
+        let parts = contents(&titled(&format!("## {title}")));
+        let expected = title.trim_start_matches("Slide: ");
+        assert!(
+            matches!(&parts[1], Content::Slide(it) if it.title.to_string() == expected),
+            "{parts:?}"
+        );
+    }
 }
 
 #[test]

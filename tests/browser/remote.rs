@@ -267,6 +267,13 @@ fn the_phones_follow_slides_votes_and_takeaways() -> Result<()> {
         page.wait_for_attribute("count", "data-answered", "1")?;
         press(page, "PageUp")?;
         phone.wait_for_words("sentence", "only a side with a majority")?;
+        // Neither a key too many nor a key behind the code for latecomers costs the votes.
+        for key in ["PageDown", "q", "PageUp", "v", "q"] {
+            press(page, key)?;
+        }
+        phone.wait_for_words("question", "cluster of six")?;
+        page.wait_for_attribute("count", "data-answered", "1")?;
+        press(page, "PageUp")?;
         press(page, "PageUp")?;
         phone.wait_for_words("sentence", "The partition heals")
     })

@@ -83,6 +83,8 @@ pub(super) struct Room {
     screens: u64,
     /// The votes on the questions of the present scene, by name.
     ballots: BTreeMap<String, Ballot>,
+    /// The scene before this one with its ballots, so that one key too many in a lecture costs no votes.
+    previous: Option<(String, BTreeMap<String, Ballot>)>,
     /// The number of ballots so far.
     numbered: u64,
     /// Whether the lecturer has left the page with the code.
@@ -127,7 +129,13 @@ impl Room {
         }
         self.screens += 1;
         if screen.scene != self.screen.scene {
-            self.ballots.clear();
+            let left = (self.screen.scene.clone(), std::mem::take(&mut self.ballots));
+            let returned = self
+                .previous
+                .replace(left)
+                .filter(|(scene, _)| *scene == screen.scene);
+            self.ballots
+                .extend(returned.into_iter().flat_map(|(_, ballots)| ballots));
         }
         if let Some(question) = &screen.question
             && !self.ballots.contains_key(&question.name)

@@ -24,7 +24,7 @@ pub(crate) struct Plan {
     pub(crate) built_in: Option<&'static BuiltInLecture>,
     /// The fragment of a URL that opens the lecture at its title slide.
     pub(crate) fragment: Rc<String>,
-    /// Its part always exists.
+    /// Its part always exists. A takeaway counts as the pause after the last.
     pub(crate) place: LecturePlace,
     /// The number of the run that goes with this part; `None` while the lecturer improvises.
     pub(crate) run: Option<u64>,

@@ -16,6 +16,8 @@ pub(crate) enum Turn {
     Part(usize),
     /// To a neighbouring lesson of the course.
     Lesson(&'static BuiltInScene),
+    /// From the end of an improvised lesson back to the lecture.
+    Plan,
     /// Nothing lies in this direction.
     Nowhere,
 }
@@ -66,6 +68,7 @@ impl View {
         }
         let onwards = match self.followed_plan() {
             Some(plan) => plan.next_part().map(Turn::Part),
+            None if self.talk.plan.is_some() => Some(Turn::Plan),
             None => scene
                 .and_then(|it| next_lesson(it.lesson?))
                 .map(Turn::Lesson),
@@ -113,7 +116,7 @@ impl View {
                 (Content::Lesson(own), Some(shown)) if own == shown => Some(0),
                 (_, Some(_)) => None,
                 (Content::Slide(_), None) => is_presented.then_some(0),
-                (_, None) => scene.map(|it| it.current),
+                (_, None) => scene.map(|it| it.current + usize::from(self.talk.shows_takeaway)),
             };
             match pause.filter(|_| plan.run == Some(self.runs) && !is_covered) {
                 Some(reached) => plan.place.pause = reached,

@@ -38,7 +38,7 @@ use super::help::Help;
 use super::keys::{KeyAction, key_action};
 use super::language::InLanguage;
 use super::outline::Outline;
-use super::presenting::Presenting;
+use super::presenting::{Blank, Presenting};
 use super::side_panel::Panel;
 
 #[derive(PartialEq, Properties)]
@@ -181,6 +181,7 @@ fn Page() -> Html {
             data-nodes={start.nodes.to_string()} data-density={density_class(if is_network { 1 } else { nodes })}
             data-scene={has_scene.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
             <InLanguage>{ content }{ outline }</InLanguage>
+            <Blank />
             <Speaker />
             if sends_to_phones { <ForPhones /> }
         </div>

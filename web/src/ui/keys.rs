@@ -97,11 +97,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     if view.page != PageView::Presenting {
         return None;
     }
-    let class = view.presented_class();
-    let shows_code = class.is_some_and(|open| view.shows_code || !open.has_started);
     Some(match key {
-        // The code for the phones covers the run.
-        "t" | "T" | "i" | "I" | "n" | "N" | "z" | "Z" if shows_code => return None,
         "w" | "W" => write_value(view)?,
         "t" | "T" => ask_for_value(view),
         "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
@@ -142,7 +138,7 @@ fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
     Some(KeyAction::Send(command))
 }
 
-/// The keys of a lecturer whose class votes. Before the scene, the code for the phones takes all of them.
+/// The keys of a lecturer whose class votes.
 fn class_key(key: &str, view: &View) -> Option<SessionCommand> {
     let class = view.class.as_ref()?;
     if class.address.is_none() || view.page != PageView::Presenting {
@@ -158,7 +154,8 @@ fn class_key(key: &str, view: &View) -> Option<SessionCommand> {
         }
         "Escape" if shows_code => SessionCommand::CloseClass,
         "q" | "Q" => SessionCommand::ToggleCode,
-        "v" | "V" => SessionCommand::AskAgain,
+        "v" | "V" if !shows_code && !view.shows_slide() => SessionCommand::AskAgain,
+        "b" | "B" | "." if shows_code => SessionCommand::ToggleBlank,
         _ => return None,
     })
 }
@@ -174,7 +171,7 @@ fn answer(key: &str, scene: &SceneView) -> Option<SessionCommand> {
     let asked = scene.played.steps[pause.step].question.as_ref();
     let is_open = scene.arrived && !scene.left && !pause.answered;
     let question = asked.filter(|_| is_open)?;
-    let index = ["a", "b", "c", "d"]
+    let index = ["a", "b", "c", "d", "e", "f", "g", "h"]
         .iter()
         .position(|letter| key.eq_ignore_ascii_case(letter))?;
     (index < question.answers.len()).then_some(SessionCommand::Guess(index))
@@ -209,6 +206,7 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
         return None;
     }
     Some(match key {
+        "b" | "B" | "." if view.page == PageView::Presenting => SessionCommand::ToggleBlank,
         "f" | "F" if view.page == PageView::Full => SessionCommand::ShowPage(PageView::Presenting),
         "f" | "F" => SessionCommand::ShowPage(PageView::Full),
         "Escape" if view.page == PageView::Presenting => SessionCommand::ShowPage(PageView::Full),
@@ -265,6 +263,11 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     if view.page == PageView::Presenting && key.eq_ignore_ascii_case("s") {
         let toggle = LectureCommand::ShowSpeaker(!view.has_speaker);
         return Some(KeyAction::Send(SessionCommand::Lecture(toggle)));
+    }
+    // While the code for the phones covers the run, only its pace can be changed.
+    let class = view.presented_class();
+    if class.is_some_and(|open| view.shows_code || !open.has_started) && !matches!(key, "+" | "-") {
+        return class_key(key, &view).map(KeyAction::Send);
     }
     if view.side_by_side.is_some() {
         let command = class_key(key, &view).or_else(|| side_by_side_key(key, &view));

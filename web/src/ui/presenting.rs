@@ -19,7 +19,7 @@ use crate::ui::widgets::{key_button, use_lost_focus};
 #[component]
 pub(crate) fn Presenting() -> Html {
     let store = use_store();
-    let (scene, is_blank) = use_view(|view| (view.throttled.scene.clone(), view.blank));
+    let scene = use_view(|view| view.throttled.scene.clone());
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
     let class = use_view(|view| view.class.clone()).filter(|class| class.address.is_some());
     let is_prompted = use_view(|view| view.prompt.is_some());
@@ -72,7 +72,14 @@ pub(crate) fn Presenting() -> Html {
             { content }
             <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
                 aria-label={texts::header::stop_presenting()} onclick={leave}>{ "✕" }</button>
-            if is_blank { <div class="blank" data-testid="blank" onclick={store.on_click(SessionCommand::ToggleBlank)} /> }
         </main>
     }
+}
+
+/// Blanks the screen, whatever it shows.
+#[component]
+pub(super) fn Blank() -> Html {
+    let onclick = use_store().on_click(SessionCommand::ToggleBlank);
+    let is_blank = use_view(|view| view.blank);
+    html! { if is_blank { <div class="blank" data-testid="blank" {onclick} /> } }
 }

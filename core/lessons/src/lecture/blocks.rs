@@ -36,7 +36,9 @@ pub(super) fn blocks(source: &str) -> Result<Vec<(usize, Block)>, SceneError> {
                 skip(&mut reader, &range);
                 let words = typed.lines().filter(|it| !it.starts_with('='));
                 let whole = Vec::from_iter(words).join(" ");
-                Block::Heading(whole.trim().trim_start_matches('#').trim().to_owned())
+                let opened = whole.trim().trim_start_matches('#');
+                let closed = opened.trim_end_matches('#').strip_suffix(' ');
+                Block::Heading(closed.unwrap_or(opened).trim().to_owned())
             }
             Event::Start(Tag::Paragraph) => Block::Paragraph(reader.text(&range)?.text),
             Event::Start(Tag::List(_)) if typed.lines().any(is_answer) => {

@@ -22,8 +22,9 @@ impl<'a> Heading<'a> {
     pub(super) fn read(typed: &'a str) -> Self {
         let timed = || {
             let (before, time) = typed.strip_suffix(')')?.rsplit_once('(')?;
-            // A bare number may count slides, as in `Elections (2)`.
-            let has_unit = time.contains(char::is_alphabetic);
+            // Neither `Elections (2)` nor `Paxos (1990s)` states a time.
+            let is_decade = time.len() == 5 && time.ends_with("0s");
+            let has_unit = time.contains(char::is_alphabetic) && !is_decade;
             Some((before.trim(), seconds(time).filter(|_| has_unit)?))
         };
         let (before, seconds) = timed().unzip();
@@ -58,14 +59,16 @@ pub(super) fn unquoted(text: &str) -> &str {
     quotes.find_map(inside).unwrap_or(text)
 }
 
-/// Reads a number of minutes, such as `45`, `5 min` or `1,5 minutes`.
+/// Reads a number of minutes, such as `45`, `5 min` or `1,5 minutes`, or of seconds, such as `90 s`.
 pub(super) fn seconds(minutes: &str) -> Option<u32> {
     let small = minutes.trim().trim_end_matches('.').to_lowercase();
     let number = small.trim_end_matches(char::is_alphabetic);
-    if !["", "m", "min", "mins", "minute", "minutes"].contains(&&small[number.len()..]) {
-        return None;
-    }
+    let factor = match &small[number.len()..] {
+        unit if ["", "m"].contains(&unit) || unit.starts_with("min") => 60.0,
+        unit if unit == "s" || unit.starts_with("sec") => 1.0,
+        _ => return None,
+    };
     let value: f64 = number.trim().replace(',', ".").parse().ok()?;
-    let duration = std::time::Duration::try_from_secs_f64(value * 60.0).ok()?;
+    let duration = std::time::Duration::try_from_secs_f64(value * factor).ok()?;
     duration.as_secs().try_into().ok()
 }

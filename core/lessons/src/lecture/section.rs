@@ -87,6 +87,14 @@ impl Section {
         let heading = Heading::read(&typed);
         let located = |reason: String| SceneError::new(line, reason);
         let (content, minutes) = match heading.kind {
+            Kind::Slide
+                if typed.starts_with(heading.subject)
+                    && let Some(meant) = meant_heading(heading.subject) =>
+            {
+                return Err(located(format!(
+                    "write `## {meant}' to play this, or `## Slide: {typed}' for a slide"
+                )));
+            }
             Kind::Slide => (self.slide(&heading).map_err(located)?, SLIDE_MINUTES),
             Kind::Vote => (self.vote(&heading)?, VOTE_MINUTES),
             Kind::Lesson => lesson(heading.name()).map_err(located)?,
@@ -112,21 +120,6 @@ impl Section {
     }
 
     fn slide(&mut self, heading: &Heading<'_>) -> Result<Content, String> {
-        // A misspelt `Lesson:` must not become a slide that is first noticed in front of the class.
-        let mut words = heading
-            .subject
-            .split([' ', ':', '`'])
-            .filter(|it| !it.is_empty());
-        let last = words
-            .next_back()
-            .filter(|_| words.count() <= 1)
-            .unwrap_or_default();
-        if SceneSource::built_in(last).is_some() {
-            return Err(format!("to play this lesson, write `## Lesson: {last}'"));
-        }
-        if RuleChange::from_name(last).is_some() {
-            return Err(format!("to change this rule, write `## Change: {last}'"));
-        }
         let (title, lines) = (title_of(heading)?, std::mem::take(&mut self.lines));
         if title.spans.is_empty() {
             return Err("the slide has no title".to_owned());
@@ -171,6 +164,35 @@ impl Section {
         check_room(vote.explanation.iter()).map_err(located)?;
         play(&vote.lesson("Vote")).map_err(|error| located(error.reason))?;
         Ok(Content::Vote(vote))
+    }
+}
+
+/// The heading that a title was probably meant to be. A misspelt `Lesson:` must not become a slide that is first noticed in
+/// front of the class.
+fn meant_heading(title: &str) -> Option<String> {
+    let after = |marks: &[char]| {
+        title
+            .rsplit(marks)
+            .next()
+            .unwrap_or(title)
+            .trim_matches([' ', '*', '`'])
+    };
+    let (last_word, subject) = (after(&[' ', ':']), after(&[':']));
+    let small = title.to_lowercase();
+    let has = |beginning: &str| {
+        small
+            .split(|sign: char| !sign.is_alphabetic())
+            .any(|word| word.starts_with(beginning))
+    };
+    if SceneSource::built_in(last_word).is_some() || has("les") && is_file(last_word) {
+        Some(format!("Lesson: {last_word}"))
+    } else if RuleChange::from_name(last_word).is_some() {
+        Some(format!("Change: {last_word}"))
+    } else if has("les") && find_lesson(subject).is_ok() {
+        Some(format!("Lesson: {subject}"))
+    } else {
+        let has_logs = subject.starts_with(char::is_numeric) && subject.parse::<Table>().is_ok();
+        (has("tab") && has_logs).then(|| format!("Table: {subject}"))
     }
 }
 

@@ -22,7 +22,7 @@ use super::initial::{default_start, setup_of};
 const PLACE_KEY: &str = "glassraft.lecture";
 const CLOCK_KEY: &str = "glassraft.lecture-clock";
 
-/// A lesson opens at its last pause if it is asked for a later one.
+/// A lesson opens at its takeaway, or else at its last pause, if it is asked for a later one.
 const AT_END: SceneOpening = SceneOpening::Pause(usize::MAX, None);
 
 impl Store {
@@ -123,6 +123,7 @@ impl Store {
                 self.show_lesson(SceneSource::BuiltIn(next), SceneOpening::Start, view)?;
                 view.talk.earlier = earlier;
             }
+            Turn::Plan => self.return_to_plan(view)?,
             Turn::Nowhere => {}
         }
         Ok(())
@@ -130,10 +131,8 @@ impl Store {
 
     pub(super) fn turn_backwards(&self, turn: Turn, view: &mut View) -> Result<(), CommandError> {
         match turn {
-            Turn::Takeaway | Turn::Nowhere => {
-                view.talk.shows_takeaway = false;
-                return Ok(());
-            }
+            Turn::Takeaway => view.talk.shows_takeaway = false,
+            Turn::Plan | Turn::Nowhere => {}
             Turn::Part(index) => self.show_part(index, AT_END, view)?,
             Turn::Lesson(previous) => {
                 let mut earlier = view.talk.earlier.clone();
@@ -142,8 +141,6 @@ impl Store {
                 view.talk.earlier = earlier;
             }
         }
-        let scene = self.query(Session::scene_view);
-        view.talk.shows_takeaway = scene.is_some_and(|it| it.played.remember.is_some());
         Ok(())
     }
 
@@ -165,18 +162,24 @@ impl Store {
             other => {
                 // A new cluster waits behind a slide or a table of systems, ready for improvising.
                 let start = default_start();
-                self.replace_session(Session::fresh(start, setup_of(start))?, None, view);
-                view.picture_choice.choose(None);
+                self.present(Session::fresh(start, setup_of(start))?, view);
                 view.side_by_side = other.map(|staging| Rc::new(staging.lesson));
                 view.shows_verdicts = false;
             }
         }
         (plan.place.part, plan.run) = (index, Some(view.runs));
-        if plan.started_ms.is_none() {
+        if plan.started_ms.is_none() || index == 0 {
             plan.reset_clock(browser::epoch_ms());
         }
         (view.talk.plan, view.page) = (Some(plan), PageView::Presenting);
         Ok(())
+    }
+
+    /// Keeps an improvised run for `Z`, without a notice in front of the class.
+    fn present(&self, session: Session, view: &mut View) {
+        self.open_guided(session, view);
+        view.picture_choice.choose(None);
+        view.notice = None;
     }
 
     /// Opens a lesson at once, so that the projector shows no empty cluster in between, and no key is lost.
@@ -188,8 +191,13 @@ impl Store {
     ) -> Result<(), CommandError> {
         let mut session = Session::open_scene(lesson, opening)?;
         session.finish_opening()?;
-        self.replace_session(session, None, view);
-        view.picture_choice.choose(None);
+        let scene = session
+            .scene_view()
+            .filter(|it| it.played.remember.is_some());
+        self.present(session, view);
+        view.talk.shows_takeaway = scene.is_some_and(
+            |it| matches!(opening, SceneOpening::Pause(pause, _) if pause >= it.pauses.len()),
+        );
         view.playing = matches!(opening, SceneOpening::Start);
         Ok(())
     }

@@ -84,7 +84,8 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
             <nav class="desk-keys" aria-label={speaker::keys()}>
                 { key_button("ArrowLeft", "←", speaker::back()) }
                 if is_improvising { { key_button("0", "0", texts::plan::lecture()) } }
-                if has_class { { key_button("v", "V", speaker::ask_anew()) }{ key_button("q", "Q", speaker::phone_code()) } }
+                if has_class && !shows_slide { { key_button("v", "V", speaker::ask_anew()) } }
+                if has_class { { key_button("q", "Q", speaker::phone_code()) } }
                 if has_stage && all_keys { { lecture_keys(asks && !has_class) } }
                 if has_stage { { key_button(".", ".", speaker::dark()) } }
                 { key_button("s", "S", lecture::close()) }

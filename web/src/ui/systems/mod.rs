@@ -184,6 +184,10 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
                 _ => return,
             };
             let view = lecture.view();
+            // The key that ends a blank screen does nothing else.
+            if view.blank || event.default_prevented() {
+                return;
+            }
             if view.followed_plan().is_some() && view.shows_verdicts == is_onwards {
                 // The neighbouring part of the lecture must not take the same key.
                 event.stop_immediate_propagation();

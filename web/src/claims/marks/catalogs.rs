@@ -7,7 +7,7 @@ use glassraft_core::trace::{Frame, NodeFrame, Run};
 use glassraft_core::world::{EventId, EventKind, NodeEvent, RestoredState, SystemKind};
 use scraper::ElementRef;
 
-use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
+use super::element::{ensure, has_class, inside, is_part_of, node_in, text, texts};
 use super::stage::Stage;
 
 pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
@@ -125,13 +125,8 @@ fn check_value(
         || format!("“{shown}” is shown as new"),
     )?;
     let tags = texts(element, ".tag");
-    // A row that is too small for another line has only its colour.
-    let paper = inside(element, ".value-paper")[0];
-    let size = |name| attribute(paper, name).parse().unwrap_or(f64::MAX);
-    let is_small =
-        size("height") < if has(element, "tspan") { 52.0 } else { 36.0 } || size("width") < 50.0;
     ensure(
-        tags.iter().all(|tag| tag == "stale") && (tags.is_empty() != is_old || is_old && is_small),
+        tags.iter().all(|tag| tag == "stale") && tags.is_empty() != is_old,
         || format!("the tags of “{shown}” are {tags:?}"),
     )
 }

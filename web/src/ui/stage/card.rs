@@ -84,7 +84,7 @@ fn Value(props: &ValueProps) -> Html {
     let bar = (height * 0.07).clamp(2.0, 7.0);
     let broken = halves(&value.text).filter(|_| bold_em(&value.text) * font > *width);
     let text_height = font * if broken.is_some() { 2.1 } else { 1.0 };
-    // The tag stands beside the value or above it. In a row that is too small for both, the colour has to do.
+    // The tag stands beside the value or above it. In a row that is too small for both, it is a folded corner.
     let tag_width = tag.map_or(0.0, |tag| text_em(tag) * tag_font + 6.0);
     let is_beside = text_em(&value.text) * font + 2.0 * tag_width + 4.0 <= *width;
     let has_tag = is_beside || tag_width <= *width && tag_font * 1.15 + text_height <= *height;
@@ -110,6 +110,8 @@ fn Value(props: &ValueProps) -> Html {
             </g>
             if let Some(tag) = tag.filter(|_| has_tag) {
                 <text class="tag" x={px(width - 5.0)} y={px(tag_font * 1.05)} font-size={px(*tag_font)}>{ tag }</text>
+            } else if let Some(name) = tag {
+                <path class="tag" d={format!("M{} 0v9l-9-9z", px(*width))}><title>{ name }</title></path>
             }
         </g>
     }

@@ -77,6 +77,9 @@ pub(crate) fn marks_of_columns() -> Vec<(&'static str, Html)> {
             html! { <g class="applied"><path class="applied-line" d="M0-11V4" /><path d="M-6 3H6L0 11Z" /></g> },
         ),
         (help::newest_value(), value("value new")),
-        (help::stale_value(), value("value old")),
+        (
+            help::stale_value(),
+            html! { <>{ value("value old") }<path class="tag" d="M13-10v9l-9-9z" /></> },
+        ),
     ]
 }

@@ -82,6 +82,7 @@ fn a_projector_covers_the_verdict_and_a_task_offers_nothing_that_it_forbids() ->
         page.wait_for_text("verdict", "What is the worst")?;
         ensure!(page.count("storyboard")? == 0);
         page.click("cover-verdict")?;
+        page.wait_for_text("storyboard", "votedFor n3")?;
         page.wait_for_text("with-change", "Two nodes have led the same term")?;
         press(page, "Escape")?;
         page.attribute("panel", "class")?;

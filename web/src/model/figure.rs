@@ -23,6 +23,8 @@ pub(crate) struct FigureRow {
     pub(crate) entries: Option<Vec<FigureEntry>>,
     /// Whether the node can become leader, if the figure tells.
     pub(crate) can_win: Option<Verdict>,
+    /// Its currentTerm and votedFor, if the figure is a moment of a run.
+    pub(crate) ballot: Option<(u64, Option<NodeId>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -60,6 +62,7 @@ impl FigureRow {
             state: state_of(shown.is_leader(), false),
             entries: Some((1..).zip(log).map(entry).collect()),
             can_win: None,
+            ballot: None,
         }
     }
 }
@@ -115,6 +118,7 @@ impl Figure {
                 can_win: answered
                     .can_win(node)
                     .filter(|_| shows(TableTopic::Leaders)),
+                ballot: None,
             }
         };
         Self {
@@ -153,6 +157,7 @@ impl Figure {
                 state: own.role().map_or(DisplayState::Crashed, DisplayState::Up),
                 entries: Some(entries.map(entry).collect()),
                 can_win: None,
+                ballot: Some((own.term, own.vote)),
             }
         };
         Self {

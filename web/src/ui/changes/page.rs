@@ -86,7 +86,7 @@ fn outcome(id: &'static str, heading: &str, outcome: &Outcome) -> Html {
             <h3>{ heading }</h3>
             if let Some(rule) = &outcome.rule { <p class="followed">{ rule }</p> }
             if !outcome.decision.0.is_empty() { <p>{ phrase_html(&outcome.decision) }</p> }
-            <p>{ for outcome.values.iter().map(|value| html! { <code>{ value }</code> }) }</p>
+            <p class="compared">{ for outcome.values.iter().map(|value| html! { <code>{ value }</code> }) }</p>
             <p>{ phrase_html(&outcome.ending) }</p>
         </section>
     }

@@ -19,19 +19,30 @@ pub(super) const PITCH: f64 = 50.0;
 pub(super) const TOP: f64 = 28.0;
 pub(super) const LEFT: f64 = 64.0;
 
+/// The room for a node's term and vote.
+const BALLOT_WIDTH: f64 = 160.0;
+
 /// How much a small table is enlarged at most.
 const MAX_SCALE: f64 = 1.7;
 
 /// The figure with at least so many columns. Without a size, its rows are as high as two lines of text.
 pub(crate) fn figure_svg(figure: &Figure, columns: usize, size: Option<Size>, label: &str) -> Html {
     let shown = figure.columns().max(columns);
-    let right = LEFT + PITCH * shown as f64;
+    // A story without entries is about terms and votes.
+    let has_ballots = shown == 0 && figure.rows.iter().any(|row| row.ballot.is_some());
+    let right = LEFT
+        + if has_ballots {
+            BALLOT_WIDTH
+        } else {
+            PITCH * shown as f64
+        };
     let has_verdicts = figure.rows.iter().any(|row| row.can_win.is_some());
     let width = right + if has_verdicts { PITCH } else { 4.0 };
     let height = TOP + PITCH * figure.rows.len() as f64 + 4.0;
     let rows = figure.rows.iter().enumerate().map(|(place, row)| {
         let y = TOP + PITCH * (place as f64 + 0.5);
-        html! { <g transform={format!("translate(0 {y})")}>{ draw_row(row, right) }</g> }
+        let ballot = row.ballot.filter(|_| has_ballots).map(draw_ballot);
+        html! { <g transform={format!("translate(0 {y})")}>{ draw_row(row, right) }{ ballot }</g> }
     });
     let content = html! { <>{ draw_indexes(figure.first_index, shown) }<g font-size="26">{ for rows }</g></> };
     framed(content, Size { width, height }, size, label)
@@ -66,6 +77,19 @@ pub(super) fn draw_indexes(first: u64, count: usize) -> Html {
         html! { <text x={px(middle_of(column))} y={px(TOP - 7.0)}>{ index }</text> }
     });
     html! { <g class="header" font-size="20">{ for indexes }</g> }
+}
+
+fn draw_ballot((term, vote): (u64, Option<NodeId>)) -> Html {
+    let (x, voted) = (
+        px(LEFT + BALLOT_WIDTH / 2.0),
+        vote.map_or("null".to_owned(), |node| node.to_string()),
+    );
+    html! {
+        <g font-size="19">
+            <text x={x.clone()} y="-4">{ format!("currentTerm {term}") }</text>
+            <text {x} y="16">{ format!("votedFor {voted}") }</text>
+        </g>
+    }
 }
 
 fn middle_of(column: usize) -> f64 {

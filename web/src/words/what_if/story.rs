@@ -182,6 +182,7 @@ fn figure(
             state: state_of(node == leader, start.row(node).is_some_and(Row::is_down)),
             entries: Some(shown.map(entry).collect()),
             can_win: None,
+            ballot: None,
         }
     };
     Figure {

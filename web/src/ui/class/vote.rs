@@ -10,7 +10,7 @@ use crate::browser::{self, use_size};
 use crate::model::{ClassReport, VotePhase};
 use crate::session::{SceneView, SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::headline::{above_vote, question_context};
+use crate::ui::headline::{above_vote, headline, question_context};
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
 use crate::ui::scenes::{letter, text_html};
@@ -44,6 +44,7 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
     let VoteProps { scene, class } = props;
     let on_next = use_store().on_click(SessionCommand::NextPause);
     let phrase = use_view(above_vote);
+    let event = use_view(headline).filter(|told| Some(told) != phrase.as_ref());
     let context = use_view(question_context);
     let pause = scene.pauses[scene.current];
     let name = scene.question_name().unwrap_or_default();
@@ -54,7 +55,10 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
     let sentence = phrase.as_ref().map(phrase_html);
     let text = text_html(&question.text);
     let (lead, title) = match phase {
-        _ if pause.answered => (html! {}, html! { { for sentence } }),
+        _ if pause.answered => (
+            html! {},
+            html! { <>{ for sentence }<small>{ for event.as_ref().map(phrase_html) }</small></> },
+        ),
         VotePhase::First | VotePhase::Done => match &context {
             Some(told) => (
                 html! { <span class="context"><b>{ for sentence }</b>{ " · " }{ phrase_html(told) }</span> },

@@ -327,7 +327,7 @@ fn all_votes() -> Result<Vec<Value>> {
     let languages = glassraft_languages::all()?;
     let pieces = |text: &Text| json!([[text.to_string(), ""]]);
     let mut screens = Vec::new();
-    for lesson in built_in_scenes().filter(|each| !SceneSource::BuiltIn(*each).is_for_several()) {
+    for lesson in built_in_scenes().filter(|each| !SceneSource::BuiltIn(each).is_for_several()) {
         let mut player = ScenePlayer::new(Scene::parse(lesson.source)?)?;
         while !player.advance(|| false)? {}
         let mut played = player.into_played().1;

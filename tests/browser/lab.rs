@@ -201,7 +201,7 @@ fn a_scene_shows_what_a_broken_rule_does() -> Result<()> {
         )?;
         let modified = page.text("modified")?.unwrap_or_default();
         ensure!(
-            modified.ends_with("modified Raft:read-locally"),
+            modified.ends_with("modified Raft: read-locally"),
             "{modified}"
         );
         // The last step plays the same faults in a run of its own, with the rule.

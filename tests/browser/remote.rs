@@ -38,6 +38,15 @@ fn turn_to(page: &Page, key: &str, words: &str) -> Result<()> {
         .map(drop)
 }
 
+fn open_outline(page: &Page) -> Result<()> {
+    press(page, "o")?;
+    page.wait_for(
+        "the outline",
+        "!!document.querySelector('dialog[open] .lecture-outline')",
+    )
+    .map(drop)
+}
+
 /// Presses *Next* through a generated lesson, whose first pause is shown, up to the next part. Returns its pauses.
 fn through_generated(page: &Page, part: usize) -> Result<Vec<String>> {
     let mut seen = vec![format!("{part} 1:")];
@@ -178,12 +187,12 @@ fn one_key_returns_from_any_improvisation() -> Result<()> {
             wait_for_focus(page, "console-input")?;
             returns("F2")?;
 
-            press(page, "o")?;
+            open_outline(page)?;
             page.wait_for_attribute("part-5", "aria-current", "step")?;
             page.check_accessibility()?;
             page.click("part-7")?;
             page.wait_for_text("slide", "Raft in three sentences")?;
-            press(page, "o")?;
+            open_outline(page)?;
             page.click("end-lecture")?;
             page.attribute("present", "type")?;
             ensure!(page.count("back-to-lecture")? == 0);
@@ -214,6 +223,7 @@ fn a_dropped_lecture_is_checked_first_and_can_compare_systems() -> Result<()> {
         page.wait_for_attribute("side-by-side", "data-done", "true")?;
         press(page, "ArrowRight")?;
         page.wait_for_attribute("side-by-side", "data-covered", "false")?;
+        page.two_frames()?;
         press(page, "ArrowRight")?;
         page.wait_for_text("slide", "Questions?")?;
         press(page, "PageUp")?;
@@ -260,7 +270,7 @@ fn the_phones_follow_slides_votes_and_takeaways() -> Result<()> {
         press(page, "ArrowRight")?;
         page.wait_for_text("slide", "Raft in 15 minutes")?;
         phone.wait_for_words("sentence", "Raft in 15 minutes")?;
-        press(page, "o")?;
+        open_outline(page)?;
         page.click("part-6")?;
         phone.wait_for_words("question", "cluster of six")?;
         phone.answer(1)?;
@@ -283,7 +293,7 @@ fn the_phones_follow_slides_votes_and_takeaways() -> Result<()> {
 fn a_lecture_prints_as_one_handout_without_the_notes() -> Result<()> {
     with_page("remote-handout", "#lecture=raft-in-45-minutes", |page| {
         shown(page)?;
-        press(page, "o")?;
+        open_outline(page)?;
         page.click("lecture-handout")?;
         page.wait_for_attribute("handout", "data-ready", "true")?;
         let file = print(page, "lecture.pdf", 8.27, 11.69)?;

@@ -90,6 +90,7 @@ fn a_phone_opens_an_impossible_table_and_votes_on_it() -> Result<()> {
         page.wait_for_text("table-headline", "What can happen from here?")?;
         page.click("ask-class")?;
         page.wait_for_attribute("table-figure", "aria-label", "1123 1223 11")?;
+        page.wait_for_attribute("scene", "data-arrived", "true")?;
         page.click("answer-2")?;
         page.click("scene-next")?;
         page.wait_for_attribute("answer-2", "data-right", "true")?;

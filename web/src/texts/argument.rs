@@ -75,11 +75,21 @@ impl From<&String> for Argument {
     }
 }
 
+impl Argument {
+    /// Fluent computes with floats, and its functions here expect counts, so any other number is passed as its digits.
+    fn whole(number: i128) -> Self {
+        match u64::try_from(number) {
+            Ok(count) if count <= 1 << f64::MANTISSA_DIGITS => Self::Number(count),
+            _ => number.to_string().into(),
+        }
+    }
+}
+
 macro_rules! from_numbers {
     ($($number:ty),+) => {
         $(impl From<$number> for Argument {
             fn from(number: $number) -> Self {
-                Self::Number(number as u64)
+                Self::whole(number as i128)
             }
         })+
     };

@@ -54,7 +54,7 @@ impl Bundle {
             }),
             fluent.add_function("GROUPED", move |given, _| match given.first() {
                 Some(FluentValue::Number(number)) => in_groups(whole(number), &separator).into(),
-                _ => FluentValue::Error,
+                digits => digits.cloned().unwrap_or(FluentValue::Error),
             }),
             fluent.add_function("CAPITAL", |given, _| match given.first() {
                 Some(FluentValue::String(marked)) => markup::capitalized(marked).into(),
@@ -87,7 +87,7 @@ fn spell<'a>(
     options: &FluentArgs<'_>,
 ) -> FluentValue<'a> {
     let Some(FluentValue::Number(number)) = given.first() else {
-        return FluentValue::Error;
+        return given.first().cloned().unwrap_or(FluentValue::Error);
     };
     let place = usize::try_from(whole(number))
         .ok()

@@ -29,6 +29,14 @@ mod tests {
     use super::*;
 
     #[test]
+    fn negative_and_huge_numbers_keep_their_digits() {
+        for ttl in [-5, i64::MIN, i64::MAX] {
+            let text = crate::texts::panel::lease_grant(ttl).text();
+            assert!(text.contains(&ttl.to_string()), "{text}");
+        }
+    }
+
+    #[test]
     fn numbers_are_grouped() {
         assert_eq!(grouped(0), "0");
         assert_eq!(grouped(1_204), "1\u{202f}204");

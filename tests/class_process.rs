@@ -28,7 +28,15 @@ impl ClassProcess {
     /// # Errors
     /// The program cannot be started, or ends before.
     pub fn start(program: impl AsRef<OsStr>, options: &[&str]) -> io::Result<Self> {
-        let process = Command::new(program)
+        Self::start_command(Command::new(program), options)
+    }
+
+    /// Like [`Self::start`], with a command that passes its further arguments on to the program.
+    ///
+    /// # Errors
+    /// The command cannot be started, or ends early.
+    pub fn start_command(mut command: Command, options: &[&str]) -> io::Result<Self> {
+        let process = command
             .args(["class", "--listen", "127.0.0.1", "--no-open"])
             .args(["--port", "0", "--page-port", "0"])
             .args(options)

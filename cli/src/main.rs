@@ -19,6 +19,7 @@ mod live;
 mod logs;
 mod manual;
 mod open;
+mod open_files;
 mod output;
 mod page;
 mod practice;
@@ -73,6 +74,7 @@ const COMMANDS: [Subcommand; 16] = [
 ];
 
 fn main() -> ExitCode {
+    open_files::raise_limit();
     run_command().unwrap_or_else(|error| {
         let _stderr_closed = writeln!(std::io::stderr(), "glassraft: {error:#}");
         ExitCode::from(INVALID_INPUT)

@@ -6,6 +6,7 @@ use glassraft_tests::class_process::ClassProcess;
 use serde_json::{Value, json};
 use tungstenite::client::IntoClientRequest as _;
 use tungstenite::handshake::client::Request;
+use tungstenite::protocol::frame::{CloseFrame, coding::CloseCode};
 use tungstenite::{Error, Message, WebSocket};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_glassraft");
@@ -157,6 +158,40 @@ fn phones_vote_and_learn_the_answer_when_it_is_shown() {
 }
 
 #[test]
+fn phones_that_have_left_do_not_count() {
+    let mut class = class();
+    let mut closing = class.phone(0);
+    class
+        .projector
+        .until("a phone", |report| report["phones"] == 1);
+    let frame = CloseFrame {
+        code: CloseCode::Away,
+        reason: "".into(),
+    };
+    closing.0.close(Some(frame)).expect("the process reads");
+    class
+        .projector
+        .until("no phone", |report| report["phones"] == 0);
+    for number in 0..=1_000 {
+        class
+            .phone(number)
+            .until("the question", |view| view["open"] == 0);
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_class_can_have_more_phones_than_the_soft_limit_on_open_files() {
+    let mut shell = std::process::Command::new("sh");
+    shell.args(["-c", r#"ulimit -Sn 32 && exec "$0" "$@""#, PROGRAM]);
+    let process = ClassProcess::start_command(shell, &[]).expect("the program starts");
+    let mut phones = Vec::from_iter(
+        (0..50).map(|number| Socket::open(&process.phones, &format!("vote?{number:x}"))),
+    );
+    phones[0].until("all phones", |view| view["of"] == 50);
+}
+
+#[test]
 fn a_phone_counts_once() {
     let mut class = class();
     let mut pages = [class.phone(7), class.phone(7)];
@@ -216,10 +251,9 @@ fn phones_can_only_vote() {
     let mut other = class.phone(11);
     other
         .0
-        .send(Message::text("x".repeat(10_000)))
+        .send(Message::text("x".repeat(201)))
         .expect("the process reads");
-    let reason = other.closing_reason();
-    assert!(!reason.is_empty());
+    assert_eq!(other.closing_reason(), "the message is too long");
     let address = &class.process.phones;
     // The projector's connection is at another address, for this machine only.
     assert!(Socket::try_open(address, "class", None).is_err());

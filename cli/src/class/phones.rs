@@ -9,7 +9,8 @@ use std::time::{Duration, Instant};
 use axum::Router;
 use axum::extract::ws::{CloseFrame, Message, WebSocket, WebSocketUpgrade, close_code};
 use axum::extract::{Path, RawQuery, State};
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
+use axum::middleware::map_response;
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
 use serde_json::{Map, Value};
@@ -86,12 +87,20 @@ async fn serve(class: Class, listener: TcpListener, ended: watch::Receiver<()>) 
             get(async |state| explore(state, Path(files::INDEX.to_owned())).await),
         )
         .route("/{name}", get(explore))
+        .layer(map_response(without_keep_alive))
         .with_state(Phones {
             class,
             ended,
             files,
         });
     accept(&listener, |_| phones.clone()).await;
+}
+
+/// Idle connections would count against the server's limit, and a phone that leaves the network never closes them.
+async fn without_keep_alive(mut response: Response) -> Response {
+    let connection = response.headers_mut().entry(header::CONNECTION);
+    connection.or_insert(HeaderValue::from_static("close"));
+    response
 }
 
 async fn picture(
@@ -154,6 +163,7 @@ async fn connect(
     } = phones;
     upgrade
         .max_message_size(MAX_MESSAGE_BYTES)
+        .max_frame_size(MAX_MESSAGE_BYTES)
         .on_upgrade(async move |mut socket| {
             if !class.change(|room| room.enter(id)) {
                 let reason = format!("the class is full ({MAX_PHONES} phones)");
@@ -161,13 +171,16 @@ async fn connect(
                 return;
             }
             class.change(|room| room.languages.extend(wanted));
-            let _present = Present { class: &class, id };
+            let present = Present { class: &class, id };
             let end = tokio::select! {
                 end = follow(&class, id, wanted, &mut socket) => end.map_err(|why| (close_code::POLICY, why)),
                 _ = ended.changed() => Err((close_code::AWAY, "the class has ended")),
             };
-            if let Err((code, reason)) = end {
-                close(&mut socket, code, reason).await;
+            drop(present);
+            match end {
+                Ok(Departure::Lost) => {}
+                Ok(Departure::ClosedPage) => class.change(|room| room.quit(id)),
+                Err((code, reason)) => close(&mut socket, code, reason).await,
             }
         })
 }
@@ -193,6 +206,14 @@ impl Drop for Present<'_> {
     }
 }
 
+/// How a phone has left.
+enum Departure {
+    /// Its browser has said that the page is going away.
+    ClosedPage,
+    /// Only the connection has ended, so the phone may be asleep.
+    Lost,
+}
+
 /// Takes the votes of a phone, and tells it about the class, until it leaves.
 ///
 /// # Errors
@@ -202,7 +223,7 @@ async fn follow(
     id: PhoneId,
     language: Option<&str>,
     socket: &mut WebSocket,
-) -> Result<(), &'static str> {
+) -> Result<Departure, &'static str> {
     let mut changes = class.changes.subscribe();
     let mut seen = 0;
     let mut last = String::new();
@@ -214,7 +235,7 @@ async fn follow(
         view.late = is_late;
         let json = serde_json::to_string(&view).expect("a view is plain data");
         if json != last && socket.send(Message::text(&json)).await.is_err() {
-            return Ok(());
+            return Ok(Departure::Lost);
         }
         last = json;
         let next = async {
@@ -225,7 +246,7 @@ async fn follow(
         tokio::select! {
             changed = next => {
                 if changed.is_err() {
-                    return Ok(());
+                    return Ok(Departure::Lost);
                 }
                 is_late = false;
                 told_at = tokio::time::Instant::now();
@@ -239,8 +260,12 @@ async fn follow(
                     last.clear();
                 }
                 Some(Ok(Message::Ping(_) | Message::Pong(_))) => allowance.take()?,
-                Some(Ok(Message::Binary(_))) => return Err("the message is not a valid vote"),
-                _ => return Ok(()),
+                Some(Ok(Message::Close(Some(frame)))) if frame.code == close_code::AWAY => {
+                    return Ok(Departure::ClosedPage);
+                }
+                Some(Err(error)) if error.to_string().contains("too long") => return Err("the message is too long"),
+                Some(Ok(Message::Binary(_)) | Err(_)) => return Err("the message is not a valid vote"),
+                _ => return Ok(Departure::Lost),
             },
         }
     }

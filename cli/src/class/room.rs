@@ -7,8 +7,11 @@ use glassraft_class_protocol::{BallotView, ClassReport, PhoneView, ScreenUpdate,
 use super::compressed::Compressed;
 use super::screen::Screen;
 
-/// The maximum number of phones. Further ones are refused.
+/// The maximum number of connected phones. Further ones are refused.
 pub(super) const MAX_PHONES: usize = 1_000;
+
+/// The maximum number of answers in one vote, which include those of phones that have left.
+const MAX_VOTES: usize = 4 * MAX_PHONES;
 
 /// The maximum number of questions of a scene that are kept. The page asks few.
 const MAX_BALLOTS: usize = 200;
@@ -107,7 +110,11 @@ impl Room {
     /// A phone opens its page. Returns whether there is room for it.
     pub(super) fn enter(&mut self, id: PhoneId) -> bool {
         if self.phones.len() >= MAX_PHONES && !self.phones.contains_key(&id) {
-            return false;
+            let absent = self.phones.iter().filter(|(_, phone)| phone.pages == 0);
+            let Some((&replaced, _)) = absent.max_by_key(|(_, phone)| phone.missed) else {
+                return false;
+            };
+            self.phones.remove(&replaced);
         }
         let phone = self.phones.entry(id).or_default();
         phone.pages += 1;
@@ -115,7 +122,14 @@ impl Room {
         true
     }
 
-    /// A phone has closed its page, or sleeps.
+    /// A phone says that it is closing its page, so the class does not wait for it, unless it has another page.
+    pub(super) fn quit(&mut self, id: PhoneId) {
+        if self.phones.get(&id).is_some_and(|phone| phone.pages == 0) {
+            self.phones.remove(&id);
+        }
+    }
+
+    /// A phone's connection has ended, perhaps only because it sleeps.
     pub(super) fn leave(&mut self, id: PhoneId) {
         if let Some(phone) = self.phones.get_mut(&id) {
             phone.pages = phone.pages.saturating_sub(1);
@@ -258,7 +272,11 @@ impl Room {
         if !is_open || vote.answer >= ballot.answers {
             return false;
         }
-        ballot.votes[vote.vote].insert(phone, vote.answer);
+        let votes = &mut ballot.votes[vote.vote];
+        if votes.len() >= MAX_VOTES && !votes.contains_key(&phone) {
+            return false;
+        }
+        votes.insert(phone, vote.answer);
         if let Some(phone) = self.phones.get_mut(&phone) {
             phone.missed = 0;
         }
@@ -271,18 +289,23 @@ impl Room {
             .is_none_or(|ballot| ballot.phase == VotePhase::Done)
     }
 
-    /// The number of phones in the class. One that sleeps is in it for two questions.
+    /// The number of phones in the class. One that sleeps is in it for two questions, and one that has answered and
+    /// left until the vote closes.
     fn size(&self) -> usize {
-        let phones = self.phones.values();
-        phones
-            .filter(|phone| phone.pages > 0 || phone.missed < MAX_MISSED)
-            .count()
+        let votes = self.open_votes();
+        let has_answered = |id| votes.is_some_and(|it| it.contains_key(id));
+        let counts = |phone: &Phone| phone.pages > 0 || phone.missed < MAX_MISSED;
+        let present = self.phones.iter().filter(|(_, phone)| counts(phone));
+        self.answered() + present.filter(|(id, _)| !has_answered(*id)).count()
+    }
+
+    fn open_votes(&self) -> Option<&BTreeMap<PhoneId, usize>> {
+        let ballot = self.ballot()?;
+        Some(&ballot.votes[ballot.phase.open_vote()?])
     }
 
     fn answered(&self) -> usize {
-        self.ballot()
-            .and_then(|ballot| Some(ballot.votes[ballot.phase.open_vote()?].len()))
-            .unwrap_or(0)
+        self.open_votes().map_or(0, BTreeMap::len)
     }
 
     /// What the lecturer's page knows. The projector shows `votes`, and only the speaker's window shows `so_far`.

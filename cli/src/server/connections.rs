@@ -14,6 +14,7 @@ use tokio_rustls::TlsAcceptor;
 
 use super::authority::Corrected;
 use super::websites::refuse_websites;
+use crate::open_files::report_if_exhausted;
 
 /// The maximum number of connections to a node. Further ones are closed at once.
 const MAX_CONNECTIONS: usize = 1_000;
@@ -41,7 +42,7 @@ pub(crate) async fn accept_with(
         tokio::select! {
             accepted = listener.accept() => {
                 // An error is about this connection only, or too many files are open.
-                let Ok((stream, _)) = accepted else {
+                let Ok((stream, _)) = accepted.inspect_err(report_if_exhausted) else {
                     tokio::time::sleep(Duration::from_millis(10)).await;
                     continue;
                 };

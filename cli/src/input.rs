@@ -2,11 +2,11 @@
 
 use std::collections::VecDeque;
 use std::ffi::OsStr;
-use std::fs::File;
-use std::io::{self, BufRead, BufReader, Read as _};
+use std::fs::{File, Metadata};
+use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, ensure};
 use glassraft_core::share::limits::Size;
 use glassraft_core::share::scenario::MAX_FILE_BYTES;
 use glassraft_core::share::{self, ReadError, Session, TableStart};
@@ -15,7 +15,7 @@ use glassraft_core::trace::{Recording, Run};
 
 /// The largest file with a run: 1 GiB. One of `glassraft live` has at most 256 MiB of keys and values, some of them with
 /// escapes.
-const MAX_RUN_BYTES: usize = 1 << 30;
+pub(crate) const MAX_RUN_BYTES: usize = 1 << 30;
 
 /// Reads a recording from the text of a file or a link. A run that an earlier version has recorded is played, and a
 /// note says so if it can take another course than there.
@@ -85,9 +85,9 @@ impl Lines {
     /// # Errors
     /// The file cannot be opened.
     pub(crate) fn open(path: Option<&Path>) -> anyhow::Result<Self> {
-        let (reader, name) = open(path.unwrap_or(Path::new("-")))?;
+        let Input { reader, name, .. } = Input::open(path.unwrap_or(Path::new("-")))?;
         Ok(Self {
-            reader,
+            reader: Box::new(BufReader::new(reader)),
             name,
             encoding: None,
             waiting: VecDeque::new(),
@@ -204,14 +204,93 @@ impl Encoding {
     }
 }
 
-/// Opens a file, or standard input for `-`. Returns its name for error messages, too.
-fn open(path: &Path) -> anyhow::Result<(Box<dyn BufRead>, String)> {
-    if path == Path::new("-") {
-        return Ok((Box::new(io::stdin().lock()), "standard input".to_owned()));
+/// A file, a pipe or a part of an archive, which can be read once.
+pub(crate) struct Input<'a> {
+    /// The name for error messages.
+    pub(crate) name: String,
+    /// The number of bytes, if it is known in advance.
+    pub(crate) size: Option<u64>,
+    pub(crate) reader: Box<dyn Read + 'a>,
+}
+
+impl<'a> Input<'a> {
+    pub(crate) fn new(name: String, size: Option<u64>, reader: impl Read + 'a) -> Self {
+        Self {
+            name,
+            size,
+            reader: Box::new(reader),
+        }
     }
-    let name = path.display().to_string();
-    let file = File::open(path).with_context(|| name.clone())?;
-    Ok((Box::new(BufReader::new(file)), name))
+
+    /// Opens a file, or standard input for `-`.
+    ///
+    /// # Errors
+    /// The file cannot be opened.
+    pub(crate) fn open(path: &Path) -> anyhow::Result<Self> {
+        // Standard input has a size, too, if the shell has redirected it from a file.
+        let size = |of: &Path| {
+            of.metadata()
+                .ok()
+                .filter(Metadata::is_file)
+                .map(|it| it.len())
+        };
+        if path == Path::new("-") {
+            let redirected = size(Path::new("/dev/stdin"));
+            return Ok(Self::new(
+                "standard input".to_owned(),
+                redirected,
+                io::stdin().lock(),
+            ));
+        }
+        let name = path.display().to_string();
+        let file = File::open(path).with_context(|| name.clone())?;
+        Ok(Self::new(name, size(path), file))
+    }
+
+    /// Returns up to `count` bytes from the start, without consuming them.
+    ///
+    /// # Errors
+    /// The input cannot be read.
+    pub(crate) fn peek(&mut self, count: usize) -> anyhow::Result<Vec<u8>> {
+        let mut rest = std::mem::replace(&mut self.reader, Box::new(io::empty()));
+        let mut start = Vec::new();
+        let read = rest.by_ref().take(count as u64).read_to_end(&mut start);
+        // A terminal would wait for more input if it were read again after its end.
+        if read.with_context(|| self.name.clone())? < count {
+            rest = Box::new(io::empty());
+        }
+        self.reader = Box::new(Cursor::new(start.clone()).chain(rest));
+        Ok(start)
+    }
+
+    /// Reads everything. An input that is known to be too large is not read at all.
+    ///
+    /// # Errors
+    /// The input cannot be read, or has more than `most` bytes.
+    pub(crate) fn bytes(self, most: u64) -> anyhow::Result<Vec<u8>> {
+        let read = || {
+            let (size, mut bytes) = (self.size.unwrap_or(0), Vec::new());
+            check_size(size, most)?;
+            bytes
+                .try_reserve_exact(size.try_into()?)
+                .context("the input does not fit into memory")?;
+            self.reader.take(most + 1).read_to_end(&mut bytes)?;
+            check_size(bytes.len() as u64, most).map(|()| bytes)
+        };
+        read().context(self.name)
+    }
+}
+
+/// Compares the size of an input with its limit.
+///
+/// # Errors
+/// It has more than `most` bytes.
+pub(crate) fn check_size(size: u64, most: u64) -> anyhow::Result<()> {
+    ensure!(
+        size <= most,
+        "the input contains more than the limit of {most} bytes"
+    );
+    Ok(())
 }
 
 /// Reads a file, or standard input for `-`. Returns its name for error messages, and the text.
@@ -237,25 +316,25 @@ pub(crate) fn read_text(path: &OsStr, most: usize) -> anyhow::Result<(String, St
 /// # Errors
 /// The file cannot be read, or has more than `most` bytes.
 pub(crate) fn read_bytes(path: &OsStr, most: usize) -> anyhow::Result<(String, Vec<u8>)> {
-    let (reader, name) = open(Path::new(path))?;
-    let mut bytes = Vec::new();
-    let read = reader.take(most as u64 + 1).read_to_end(&mut bytes);
-    if read.with_context(|| name.clone())? > most {
-        bail!("{name}: the input exceeds the limit of {most} bytes");
-    }
-    Ok((name, bytes))
+    let input = Input::open(Path::new(path))?;
+    Ok((input.name.clone(), input.bytes(most as u64)?))
 }
 
-/// Reads the file of a run, or returns a link as it is. An argument is a link if it looks like one and no
-/// file has this name.
+/// An argument is a link if it looks like one and no file has this name.
+pub(crate) fn is_link(argument: &OsStr) -> bool {
+    argument
+        .to_str()
+        .is_some_and(|text| text.contains(['=', '#']))
+        && !Path::new(argument).exists()
+}
+
+/// Reads the file of a run, or returns a link as it is.
 ///
 /// # Errors
 /// The file cannot be read.
 pub(crate) fn read_file_or_link(argument: &OsStr) -> anyhow::Result<(String, String)> {
-    match argument.to_str() {
-        Some(link) if link.contains(['=', '#']) && !Path::new(argument).exists() => {
-            Ok(("LINK".to_owned(), link.to_owned()))
-        }
-        _ => read_text(argument, MAX_RUN_BYTES),
+    if is_link(argument) {
+        return Ok(("LINK".to_owned(), argument.display().to_string()));
     }
+    read_text(argument, MAX_RUN_BYTES)
 }

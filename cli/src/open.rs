@@ -12,10 +12,12 @@ use clap::{ArgMatches, Command};
 use glassraft_core::lecture::{LectureSource, is_lecture};
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{self, link};
+use glassraft_core::stdio::decode_text;
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::Recording;
 
 use crate::arguments::{path_operand, subcommand, switch, value};
+use crate::backup::Content;
 use crate::class::{Class, Listen};
 use crate::token::random_token;
 use crate::{backup, input, lecture_file, live, page, server};
@@ -38,7 +40,8 @@ Serves the app on this machine and opens a scenario, session, lesson, lecture or
 file or a link.
 
 If the file is a backup made with `etcdctl snapshot save', this subcommand also prints which keys take up the most \
-space. The app then lists the keys and can start a simulated cluster that contains them.";
+space. The app then lists the keys and can start a simulated cluster that contains them. A backup can also be a \
+gzip, ZIP or tar file, or an etcd data directory.";
 
 const NOTES: &str = "\
 A run that is too large to fit in a URL is sent to the app in pieces, and the app shows its end first. To continue a \
@@ -67,16 +70,7 @@ pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let keys_only = matches.get_flag("keys-only");
     let source: OsString = value(matches, "source")
         .context("FILE is missing; name the file or link that you want to open")?;
-    let delivery = if backup::is_backup(&source) {
-        Delivery::File(backup::describe(&source, keys_only)?.to_json())
-    } else {
-        ensure!(
-            !keys_only,
-            "--keys-only applies only to etcd backups, and {} is not one",
-            source.display()
-        );
-        delivery_of(&source)?
-    };
+    let delivery = read(&source, keys_only)?;
     let (fragment, routes) = match delivery {
         Delivery::Pieces(recording) => {
             return server::run(async || live::show(&recording, port, opens).await);
@@ -96,8 +90,34 @@ pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     server::run(async || page::serve(&class, port, (&format!("#{fragment}"), routes), opens).await)
 }
 
-fn delivery_of(source: &OsStr) -> anyhow::Result<Delivery> {
-    let (name, text) = input::read_file_or_link(source)?;
+fn read(source: &OsStr, keys_only: bool) -> anyhow::Result<Delivery> {
+    let (name, text) = if input::is_link(source) {
+        input::read_file_or_link(source)?
+    } else {
+        match backup::content_of(source.as_ref())? {
+            Content::Backup(found) => {
+                let described = backup::describe(source.as_ref(), found, keys_only)?;
+                return Ok(Delivery::File(described.to_json()));
+            }
+            Content::Other(file) => {
+                let name = file.name.clone();
+                let text =
+                    decode_text(file.bytes(input::MAX_RUN_BYTES as u64)?).with_context(|| {
+                        format!("{name} is neither an intact etcd snapshot nor a text")
+                    })?;
+                (name, text)
+            }
+        }
+    };
+    ensure!(
+        !keys_only,
+        "--keys-only applies only to etcd backups, and {} is not one",
+        source.display()
+    );
+    delivery_of(source, name, text)
+}
+
+fn delivery_of(source: &OsStr, name: String, text: String) -> anyhow::Result<Delivery> {
     let is_markdown = Path::new(source)
         .extension()
         .is_some_and(|extension| extension == "md");

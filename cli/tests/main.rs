@@ -1,6 +1,7 @@
 //! The tests that run `glassraft` as a child process. They are one program, so that they are linked only once.
 
 mod arguments;
+mod backup_files;
 mod brought;
 mod check;
 mod class;

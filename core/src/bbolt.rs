@@ -2,4 +2,6 @@
 //!
 //! [`glassraft_catalog::bbolt`] explains the design.
 
-pub use glassraft_catalog::bbolt::{Database, FileError, Pair, is_database, snapshot};
+pub use glassraft_catalog::bbolt::{
+    Database, FileError, Pair, START_BYTES, is_database, snapshot, stated_bytes,
+};

@@ -15,6 +15,7 @@ use glassraft_core::trace::{Follower, Recording, Replay, ReplayTarget, Run};
 use glassraft_core::world::{Action, SystemKind};
 
 use super::options::Options;
+use crate::input;
 
 /// How long a saved run may take to elect a leader and to answer its requests, in µs. Without a majority, it never
 /// does.
@@ -58,6 +59,7 @@ fn open_file(path: &Path, first_line: String) -> anyhow::Result<Record> {
         .open(path)?;
     file.try_lock()
         .context("the file is locked by another program, perhaps a second `glassraft live'")?;
+    input::check_size(file.metadata()?.len(), input::MAX_RUN_BYTES as u64)?;
     let mut log = Vec::new();
     file.read_to_end(&mut log)?;
     if !log.is_empty() && !log.starts_with(b"{\"glassraft\"") {

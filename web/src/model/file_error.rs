@@ -17,6 +17,8 @@ pub(crate) enum FileError {
     TooLarge,
     /// It is a damaged backup.
     Backup(bbolt::FileError),
+    /// It is compressed or an archive, and the app cannot take a backup out of it.
+    Packed,
     /// The process that was to serve it does not.
     Gone,
 }

@@ -10,6 +10,9 @@ use super::text::{readable, size};
 /// The longest name of a file.
 const MAX_CHARS: usize = 40;
 
+/// Old revisions and free pages are mentioned if they fill at least a tenth of the file, and this many bytes.
+const NOTABLE_BYTES: u64 = 64 << 10;
+
 pub(crate) fn title(shown: &Backup) -> Phrase {
     let file = Piece::Strong(readable(shown.name.as_bytes(), MAX_CHARS));
     phrase!(
@@ -42,7 +45,7 @@ pub(crate) fn notes(shown: &Backup) -> String {
             .iter()
             .map(|alarm| backup::alarm(alarm).text()),
     );
-    all.extend(outline.is_changed.then(|| backup::changed().to_owned()));
+    all.extend(file_notes(shown).into_iter().flatten());
     let differences = [
         (fit == Fit::default()).then(|| backup::whole().to_owned()),
         fit.lost_history.then(|| backup::lost_history().to_owned()),
@@ -53,4 +56,21 @@ pub(crate) fn notes(shown: &Backup) -> String {
     ];
     all.extend(differences.into_iter().flatten());
     all.join(common::sentence_gap())
+}
+
+/// Why the file is larger than its keys, and why etcd would refuse to restore it.
+fn file_notes(shown: &Backup) -> [Option<String>; 6] {
+    let (outline, storage) = (&shown.outline, shown.storage());
+    let notable =
+        |bytes| (bytes >= NOTABLE_BYTES.max(outline.file_bytes / 10)).then(|| size(bytes));
+    [
+        notable(storage.old_bytes).map(|old| backup::old_revisions(old).text()),
+        notable(storage.free_bytes).map(|free| backup::free_pages(free).text()),
+        outline.is_changed.then(|| backup::changed().to_owned()),
+        storage.lacks_hash.then(|| backup::no_hash().to_owned()),
+        storage.is_damaged.then(|| backup::damaged().to_owned()),
+        storage
+            .is_big_endian
+            .then(|| backup::big_endian().to_owned()),
+    ]
 }

@@ -17,6 +17,7 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
         Notice::UnreadableFile(FileError::Backup(error)) => {
             texts::backup::unreadable(error.to_string())
         }
+        Notice::UnreadableFile(FileError::Packed) => texts::backup::packed().into(),
         Notice::UnreadableFile(FileError::Gone) => texts::backup::gone().into(),
         Notice::UnreadableFile(FileError::NotText(error)) => {
             texts::notice::not_a_text(error.to_string())

@@ -114,3 +114,21 @@ too-large = Diese Datei ist größer als { $mebibytes } MiB. Ein so großes Back
 
 # gone = The program that was serving this file has exited. Open the file again.
 gone = Das Programm, das diese Datei bereitgestellt hat, wurde beendet. Öffne die Datei erneut.
+
+# old-revisions = Old revisions take up { $size }, which compaction followed by “etcdctl defrag” would release.
+old-revisions = Alte Revisionen belegen { $size }, die eine Kompaktierung mit anschließendem „etcdctl defrag“ freigeben würde.
+
+# free-pages = Free pages take up { $size }, which “etcdctl defrag” would release.
+free-pages = Freie Seiten belegen { $size }, die „etcdctl defrag“ freigeben würde.
+
+# no-hash = The file does not end with a checksum, so etcdutl will restore it only with “--skip-hash-check”.
+no-hash = Die Datei endet nicht mit einer Prüfsumme, daher stellt etcdutl sie nur mit „--skip-hash-check“ wieder her.
+
+# damaged = Part of the file is damaged, so restoring it is likely to fail.
+damaged = Ein Teil der Datei ist beschädigt, daher wird die Wiederherstellung wahrscheinlich scheitern.
+
+# big-endian = The file can be restored only on a big-endian machine, such as s390x.
+big-endian = Die Datei lässt sich nur auf einem Big-Endian-Rechner wie s390x wiederherstellen.
+
+# packed = The app cannot open this archive. Unpack it, and open the file that you need.
+packed = Die App kann dieses Archiv nicht öffnen. Entpacke es und öffne die gewünschte Datei.

@@ -51,3 +51,11 @@ only-largest = The search covers only the { GROUPED($count) } largest keys.
 unreadable = The backup cannot be opened: { $reason }.
 too-large = This file is larger than { $mebibytes } MiB. To open a backup of that size, run “glassraft open FILE”.
 gone = The program that was serving this file has exited. Open the file again.
+
+# Why a file is large, and what stands in the way of restoring or opening it.
+old-revisions = Old revisions take up { $size }, which compaction followed by “etcdctl defrag” would release.
+free-pages = Free pages take up { $size }, which “etcdctl defrag” would release.
+no-hash = The file does not end with a checksum, so etcdutl will restore it only with “--skip-hash-check”.
+damaged = Part of the file is damaged, so restoring it is likely to fail.
+big-endian = The file can be restored only on a big-endian machine, such as s390x.
+packed = The app cannot open this archive. Unpack it, and open the file that you need.

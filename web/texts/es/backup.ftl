@@ -114,3 +114,21 @@ too-large = Este archivo supera los { $mebibytes } MiB. Para abrir un respaldo d
 
 # gone = The program that was serving this file has exited. Open the file again.
 gone = El programa que servía este archivo ha terminado. Vuelve a abrir el archivo.
+
+# old-revisions = Old revisions take up { $size }, which compaction followed by “etcdctl defrag” would release.
+old-revisions = Las revisiones antiguas ocupan { $size }, que se liberarían con una compactación seguida de «etcdctl defrag».
+
+# free-pages = Free pages take up { $size }, which “etcdctl defrag” would release.
+free-pages = Las páginas libres ocupan { $size }, que se liberarían con «etcdctl defrag».
+
+# no-hash = The file does not end with a checksum, so etcdutl will restore it only with “--skip-hash-check”.
+no-hash = El archivo no termina con una suma de comprobación, así que etcdutl solo lo restaura con «--skip-hash-check».
+
+# damaged = Part of the file is damaged, so restoring it is likely to fail.
+damaged = Una parte del archivo está dañada, así que es probable que la restauración falle.
+
+# big-endian = The file can be restored only on a big-endian machine, such as s390x.
+big-endian = El archivo solo se puede restaurar en una máquina big-endian, como s390x.
+
+# packed = The app cannot open this archive. Unpack it, and open the file that you need.
+packed = La aplicación no puede abrir este archivo comprimido. Descomprímelo y abre el archivo que necesites.

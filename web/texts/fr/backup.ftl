@@ -114,3 +114,21 @@ too-large = Ce fichier dépasse { $mebibytes } Mio. Pour ouvrir une sauvegarde d
 
 # gone = The program that was serving this file has exited. Open the file again.
 gone = Le programme qui servait ce fichier s’est arrêté. Rouvrez le fichier.
+
+# old-revisions = Old revisions take up { $size }, which compaction followed by “etcdctl defrag” would release.
+old-revisions = Les anciennes révisions occupent { $size }, que l’on libère en compactant puis en lançant « etcdctl defrag ».
+
+# free-pages = Free pages take up { $size }, which “etcdctl defrag” would release.
+free-pages = Les pages libres occupent { $size }, que « etcdctl defrag » libérerait.
+
+# no-hash = The file does not end with a checksum, so etcdutl will restore it only with “--skip-hash-check”.
+no-hash = Le fichier ne se termine pas par une somme de contrôle : etcdutl ne le restaure donc qu’avec « --skip-hash-check ».
+
+# damaged = Part of the file is damaged, so restoring it is likely to fail.
+damaged = Une partie du fichier est endommagée : sa restauration risque donc d’échouer.
+
+# big-endian = The file can be restored only on a big-endian machine, such as s390x.
+big-endian = Le fichier ne peut être restauré que sur une machine big-endian, comme s390x.
+
+# packed = The app cannot open this archive. Unpack it, and open the file that you need.
+packed = L’application ne peut pas ouvrir cette archive. Décompressez-la, puis ouvrez le fichier voulu.

@@ -96,3 +96,21 @@ too-large = このファイルは{ $mebibytes } MiBを超えています。こ�
 
 # gone = The program that was serving this file has exited. Open the file again.
 gone = このファイルを提供していたプログラムが終了しました。ファイルを開き直してください。
+
+# old-revisions = Old revisions take up { $size }, which compaction followed by “etcdctl defrag” would release.
+old-revisions = 古いリビジョンが{ $size }を占めており、コンパクションの後に「etcdctl defrag」を実行すると解放されます。
+
+# free-pages = Free pages take up { $size }, which “etcdctl defrag” would release.
+free-pages = 空きページが{ $size }を占めており、「etcdctl defrag」で解放できます。
+
+# no-hash = The file does not end with a checksum, so etcdutl will restore it only with “--skip-hash-check”.
+no-hash = ファイルの末尾にチェックサムがないため、etcdutlで復元するには「--skip-hash-check」が必要です。
+
+# damaged = Part of the file is damaged, so restoring it is likely to fail.
+damaged = ファイルの一部が破損しているため、復元は失敗する可能性が高いです。
+
+# big-endian = The file can be restored only on a big-endian machine, such as s390x.
+big-endian = このファイルは、s390xなどのビッグエンディアンのマシンでしか復元できません。
+
+# packed = The app cannot open this archive. Unpack it, and open the file that you need.
+packed = このアーカイブはアプリでは開けません。展開してから、必要なファイルを開いてください。

@@ -114,3 +114,21 @@ too-large = Este arquivo tem mais de { $mebibytes } MiB. Para abrir um backup de
 
 # gone = The program that was serving this file has exited. Open the file again.
 gone = O programa que servia este arquivo foi encerrado. Abra o arquivo de novo.
+
+# old-revisions = Old revisions take up { $size }, which compaction followed by “etcdctl defrag” would release.
+old-revisions = As revisões antigas ocupam { $size }, que uma compactação seguida de “etcdctl defrag” liberaria.
+
+# free-pages = Free pages take up { $size }, which “etcdctl defrag” would release.
+free-pages = As páginas livres ocupam { $size }, que “etcdctl defrag” liberaria.
+
+# no-hash = The file does not end with a checksum, so etcdutl will restore it only with “--skip-hash-check”.
+no-hash = O arquivo não termina com um checksum, portanto o etcdutl só o restaura com “--skip-hash-check”.
+
+# damaged = Part of the file is damaged, so restoring it is likely to fail.
+damaged = Parte do arquivo está danificada, portanto a restauração provavelmente falhará.
+
+# big-endian = The file can be restored only on a big-endian machine, such as s390x.
+big-endian = O arquivo só pode ser restaurado em uma máquina big-endian, como s390x.
+
+# packed = The app cannot open this archive. Unpack it, and open the file that you need.
+packed = O aplicativo não consegue abrir este arquivo compactado. Descompacte-o e abra o arquivo de que você precisa.

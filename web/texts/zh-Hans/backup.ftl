@@ -96,3 +96,21 @@ too-large = 此文件超过 { $mebibytes } MiB。要打开这么大的备份，�
 
 # gone = The program that was serving this file has exited. Open the file again.
 gone = 提供此文件的程序已退出，请重新打开文件。
+
+# old-revisions = Old revisions take up { $size }, which compaction followed by “etcdctl defrag” would release.
+old-revisions = 旧的修订版本占用 { $size }，压缩后再运行“etcdctl defrag”即可释放。
+
+# free-pages = Free pages take up { $size }, which “etcdctl defrag” would release.
+free-pages = 空闲页占用 { $size }，运行“etcdctl defrag”即可释放。
+
+# no-hash = The file does not end with a checksum, so etcdutl will restore it only with “--skip-hash-check”.
+no-hash = 文件末尾没有校验和，因此 etcdutl 只有加上“--skip-hash-check”才能恢复它。
+
+# damaged = Part of the file is damaged, so restoring it is likely to fail.
+damaged = 文件有一部分已损坏，恢复很可能会失败。
+
+# big-endian = The file can be restored only on a big-endian machine, such as s390x.
+big-endian = 此文件只能在 s390x 等大端序机器上恢复。
+
+# packed = The app cannot open this archive. Unpack it, and open the file that you need.
+packed = 应用无法打开这个压缩包。请先解压，再打开所需的文件。

@@ -1,4 +1,4 @@
-//! The sizes and marks of a file. Its numbers are little-endian.
+//! The sizes and marks of a file. Its numbers have the byte order of the machine that wrote it.
 
 use std::hash::Hasher as _;
 

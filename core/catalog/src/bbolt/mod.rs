@@ -10,7 +10,7 @@ mod layout;
 mod read;
 mod write;
 
-pub use read::{Database, FileError, is_database};
+pub use read::{Database, FileError, START_BYTES, is_database, stated_bytes};
 pub use write::snapshot;
 
 pub use layout::Pair;

@@ -26,6 +26,12 @@ const PAGE_SIZES: [usize; 7] = [
     1 << 16,
 ];
 
+/// So many bytes at the start of a file contain both meta pages, whatever their size.
+pub const START_BYTES: usize = 2 << 16;
+
+/// The pages that belong to no bucket: both meta pages, and the list of free pages.
+const FIXED_PAGES: usize = 3;
+
 /// Why a file cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileError {
@@ -55,25 +61,49 @@ impl fmt::Display for FileError {
 
 impl std::error::Error for FileError {}
 
-/// Whether a file begins as one of bbolt.
+/// Whether a file begins as one of bbolt. Given [`START_BYTES`], it also recognises a file whose first page is damaged.
 #[must_use]
 pub fn is_database(start: &[u8]) -> bool {
-    start
-        .get(HEADER_BYTES..)
-        .is_some_and(|meta| meta.starts_with(&MAGIC.to_le_bytes()))
+    Order::of(start).is_some() || Meta::newest(start).is_some()
 }
 
-/// The number of `size` bytes at a place.
-fn number(bytes: &[u8], at: usize, size: usize) -> Option<u64> {
-    let digits = bytes.get(at..)?.get(..size)?.iter().rev();
-    Some(digits.fold(0, |high, low| high << 8 | u64::from(*low)))
+/// The total size of the pages of a file, according to the meta pages at its start.
+#[must_use]
+pub fn stated_bytes(start: &[u8]) -> Option<u64> {
+    Meta::newest(start).map(|meta| (meta.pages as u64).saturating_mul(meta.page_bytes as u64))
 }
 
-fn index(bytes: &[u8], at: usize, size: usize) -> Option<usize> {
-    number(bytes, at, size)?.try_into().ok()
+/// The order of the bytes in a number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Order {
+    Little,
+    Big,
+}
+
+impl Order {
+    /// The order in which a meta page has its magic number.
+    fn of(page: &[u8]) -> Option<Self> {
+        let mut both = [Self::Little, Self::Big].into_iter();
+        both.find(|order| order.number(page, HEADER_BYTES, 4) == Some(MAGIC.into()))
+    }
+
+    /// The number of `size` bytes at a place.
+    fn number(self, bytes: &[u8], at: usize, size: usize) -> Option<u64> {
+        let digits = bytes.get(at..)?.get(..size)?.iter();
+        let append = |high: u64, low: &u8| high << 8 | u64::from(*low);
+        Some(match self {
+            Self::Little => digits.rfold(0, append),
+            Self::Big => digits.fold(0, append),
+        })
+    }
+
+    fn index(self, bytes: &[u8], at: usize, size: usize) -> Option<usize> {
+        self.number(bytes, at, size)?.try_into().ok()
+    }
 }
 
 struct Meta {
+    order: Order,
     page_bytes: usize,
     root: usize,
     pages: usize,
@@ -81,17 +111,34 @@ struct Meta {
 }
 
 impl Meta {
-    fn read(file: &[u8], at: usize) -> Option<Self> {
-        let meta = file.get(at + HEADER_BYTES..)?;
-        let is_valid = is_database(&file[at..])
-            && number(meta, 4, 4)? == u64::from(VERSION)
-            && number(meta, CHECKED_BYTES, 8)? == checksum(&meta[..CHECKED_BYTES]);
+    fn read(page: &[u8]) -> Option<Self> {
+        let (order, meta) = (Order::of(page)?, page.get(HEADER_BYTES..)?);
+        let is_valid = order.number(meta, 4, 4)? == u64::from(VERSION)
+            && order.number(meta, CHECKED_BYTES, 8)? == checksum(&meta[..CHECKED_BYTES]);
         is_valid.then_some(Self {
-            page_bytes: index(meta, 8, 4).filter(|size| PAGE_SIZES.contains(size))?,
-            root: index(meta, 16, 8)?,
-            pages: index(meta, 40, 8)?,
-            transaction: number(meta, 48, 8)?,
+            order,
+            page_bytes: order
+                .index(meta, 8, 4)
+                .filter(|size| PAGE_SIZES.contains(size))?,
+            root: order.index(meta, 16, 8)?,
+            pages: order.index(meta, 40, 8)?,
+            transaction: order.number(meta, 48, 8)?,
         })
+    }
+
+    /// The newer of the valid meta pages, which transactions write in turn.
+    fn newest(file: &[u8]) -> Option<Self> {
+        let first = Self::read(file);
+        let sizes = first
+            .as_ref()
+            .map_or(PAGE_SIZES.to_vec(), |known| vec![known.page_bytes]);
+        let second = sizes
+            .into_iter()
+            .find_map(|size| Self::read(file.get(size..)?).filter(|meta| meta.page_bytes == size));
+        first
+            .into_iter()
+            .chain(second)
+            .max_by_key(|one| one.transaction)
     }
 }
 
@@ -99,7 +146,9 @@ impl Meta {
 #[derive(Debug)]
 pub struct Database {
     file: Bytes,
+    order: Order,
     page_bytes: usize,
+    root: usize,
     /// The names of the buckets, with their values.
     buckets: Vec<Pair>,
 }
@@ -110,23 +159,15 @@ impl Database {
     /// # Errors
     /// The file is none of bbolt, or is damaged.
     pub fn open(file: Bytes) -> Result<Self, FileError> {
-        let first = Meta::read(&file, 0);
-        let sizes = first
-            .as_ref()
-            .map_or(PAGE_SIZES.to_vec(), |known| vec![known.page_bytes]);
-        let second = sizes.into_iter().find_map(|size| Meta::read(&file, size));
-        // Transactions write them in turn.
-        let newest = first
-            .into_iter()
-            .chain(second)
-            .max_by_key(|one| one.transaction);
-        let meta = newest.ok_or(FileError::NoDatabase)?;
+        let meta = Meta::newest(&file).ok_or(FileError::NoDatabase)?;
         if meta.pages > file.len() / meta.page_bytes {
             return Err(FileError::CutOff);
         }
         let mut database = Self {
             file,
+            order: meta.order,
             page_bytes: meta.page_bytes,
+            root: meta.root,
             buckets: Vec::new(),
         };
         database.buckets = database.tree(meta.root)?;
@@ -137,7 +178,34 @@ impl Database {
     #[must_use]
     pub fn is_changed(&self) -> bool {
         let (pages, hash) = self.file.split_at(self.file.len() - HASH_BYTES);
-        self.file.len() % SECTOR_BYTES == HASH_BYTES && Sha256::digest(pages)[..] != *hash
+        self.has_hash() && Sha256::digest(pages)[..] != *hash
+    }
+
+    /// Whether etcd finds a hash at its end (`etcdutl/snapshot/v3_snapshot.go`, `hasChecksum`).
+    #[must_use]
+    pub fn has_hash(&self) -> bool {
+        self.file.len() % SECTOR_BYTES == HASH_BYTES
+    }
+
+    /// Whether a big-endian machine wrote it. bbolt reads only files in the byte order of its own machine.
+    #[must_use]
+    pub fn is_big_endian(&self) -> bool {
+        self.order == Order::Big
+    }
+
+    /// The size of the pages that no bucket uses. They have to be counted, because etcd saves no list of them.
+    ///
+    /// # Errors
+    /// A page of any bucket is damaged.
+    pub fn free_bytes(&self) -> Result<u64, FileError> {
+        let roots = self
+            .buckets
+            .iter()
+            .filter_map(|(_, value)| self.order.index(value, 0, 8));
+        let trees = roots.filter(|root| *root != 0).chain([self.root]);
+        let used = self.walk(trees.collect(), drop)? + FIXED_PAGES;
+        let free = (self.file.len() / self.page_bytes).saturating_sub(used);
+        Ok((free * self.page_bytes) as u64)
     }
 
     /// The pairs of a bucket, in the order of their keys; `None` if there is no such bucket.
@@ -148,64 +216,84 @@ impl Database {
         let Some((_, value)) = self.buckets.iter().find(|(key, _)| key == name) else {
             return Ok(None);
         };
-        let root = index(value, 0, 8).filter(|_| value.len() >= BUCKET_BYTES);
+        let root = self
+            .order
+            .index(value, 0, 8)
+            .filter(|_| value.len() >= BUCKET_BYTES);
         let pairs = match root.ok_or(FileError::Bucket(name))? {
-            0 => leaf(&value.slice(BUCKET_BYTES..)).ok_or(FileError::Bucket(name))?,
+            0 => leaf(self.order, &value.slice(BUCKET_BYTES..)).ok_or(FileError::Bucket(name))?,
             page => self.tree(page)?,
         };
         Ok(Some(pairs))
     }
 
-    /// No page is read twice, so the time is limited by the size of the file.
     fn tree(&self, root: usize) -> Result<Vec<Pair>, FileError> {
-        let (mut pairs, mut waiting, mut seen) = (Vec::new(), vec![root], BTreeSet::new());
+        let mut pairs = Vec::new();
+        self.walk(vec![root], |more| pairs.extend(more))?;
+        Ok(pairs)
+    }
+
+    /// Visits the leaves below some pages, and counts the pages. No page is read twice, so the time is limited by the
+    /// size of the file.
+    fn walk(
+        &self,
+        mut waiting: Vec<usize>,
+        mut visit: impl FnMut(Vec<Pair>),
+    ) -> Result<usize, FileError> {
+        let (order, mut seen) = (self.order, BTreeSet::new());
         while let Some(id) = waiting.pop() {
             let damaged = FileError::Page(id);
             let page = self.page(id).ok_or(damaged)?;
             if !(id..id + page.len() / self.page_bytes).all(|part| seen.insert(part)) {
                 return Err(damaged);
             }
-            if number(&page, 8, 2) == Some(BRANCH.into()) {
-                for at in elements(&page).ok_or(damaged)?.rev() {
-                    waiting.push(index(&page, at + 8, 8).ok_or(damaged)?);
+            if order.number(&page, 8, 2) == Some(BRANCH.into()) {
+                for at in elements(order, &page).ok_or(damaged)?.rev() {
+                    waiting.push(order.index(&page, at + 8, 8).ok_or(damaged)?);
                 }
             } else {
-                pairs.extend(leaf(&page).ok_or(damaged)?);
+                visit(leaf(order, &page).ok_or(damaged)?);
             }
         }
-        Ok(pairs)
+        Ok(seen.len())
     }
 
     /// A page with the further ones that it fills.
     fn page(&self, id: usize) -> Option<Bytes> {
         let rest = self.file.get(id.checked_mul(self.page_bytes)?..)?;
-        let size = index(rest, 12, 4)?
+        let size = self
+            .order
+            .index(rest, 12, 4)?
             .checked_add(1)?
             .checked_mul(self.page_bytes)?;
-        let page = rest.get(..size).filter(|_| index(rest, 0, 8) == Some(id))?;
+        let page = rest
+            .get(..size)
+            .filter(|_| self.order.index(rest, 0, 8) == Some(id))?;
         Some(self.file.slice_ref(page))
     }
 }
 
 /// The places of the elements of a page.
-fn elements(page: &[u8]) -> Option<impl DoubleEndedIterator<Item = usize> + use<>> {
-    let places = 0..index(page, 10, 2)?;
+fn elements(order: Order, page: &[u8]) -> Option<impl DoubleEndedIterator<Item = usize> + use<>> {
+    let places = 0..order.index(page, 10, 2)?;
     Some(places.map(|place| HEADER_BYTES + place * ELEMENT_BYTES))
 }
 
 /// The pairs of a leaf. They follow each other, so together they are no larger than the page.
-fn leaf(page: &Bytes) -> Option<Vec<Pair>> {
-    number(page, 8, 2).filter(|kind| *kind == u64::from(LEAF))?;
+fn leaf(order: Order, page: &Bytes) -> Option<Vec<Pair>> {
+    order
+        .number(page, 8, 2)
+        .filter(|kind| *kind == u64::from(LEAF))?;
     let mut end = 0;
     let pair = |at: usize| {
         let key = at
-            .checked_add(index(page, at + 4, 4)?)
+            .checked_add(order.index(page, at + 4, 4)?)
             .filter(|start| *start >= end)?;
-        let value = key.checked_add(index(page, at + 8, 4)?)?;
+        let value = key.checked_add(order.index(page, at + 8, 4)?)?;
         end = value
-            .checked_add(index(page, at + 12, 4)?)
+            .checked_add(order.index(page, at + 12, 4)?)
             .filter(|last| *last <= page.len())?;
         Some((page.slice(key..value), page.slice(value..end)))
     };
-    elements(page)?.map(pair).collect()
+    elements(order, page)?.map(pair).collect()
 }

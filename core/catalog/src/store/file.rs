@@ -6,9 +6,9 @@ use bytes::{Buf as _, Bytes};
 use prost::Message;
 
 use crate::bbolt::{self, Database, FileError, Pair};
-use glassraft_base::etcd_api::{CLUSTER_VERSION, KeyValue, Revision};
+use glassraft_base::etcd_api::{CLUSTER_VERSION, KeyValue, Permission, Revision};
 
-use super::super::auth::{FIRST_REVISION, User};
+use super::super::auth::{FIRST_REVISION, Role, User};
 use super::snapshot::{CatalogSnapshot, LeaseRecord, MAX_REVISION, VersionRecord};
 use super::{Catalog, NEVER_COMPACTED};
 
@@ -35,12 +35,12 @@ const BCRYPT: &[u8] = b"$2";
 /// `authpb.User`.
 #[derive(Message)]
 struct UserRecord {
-    #[prost(string, tag = "1")]
-    name: String,
+    #[prost(bytes = "vec", tag = "1")]
+    name: Vec<u8>,
     #[prost(bytes = "vec", tag = "2")]
     password: Vec<u8>,
-    #[prost(string, repeated, tag = "3")]
-    roles: Vec<String>,
+    #[prost(bytes = "vec", repeated, tag = "3")]
+    roles: Vec<Vec<u8>>,
     #[prost(message, optional, tag = "4")]
     options: Option<UserOptions>,
 }
@@ -49,6 +49,15 @@ struct UserRecord {
 struct UserOptions {
     #[prost(bool, tag = "1")]
     no_password: bool,
+}
+
+/// `authpb.Role`.
+#[derive(Message)]
+struct RoleRecord {
+    #[prost(bytes = "vec", tag = "1")]
+    name: Vec<u8>,
+    #[prost(message, repeated, tag = "2")]
+    permissions: Vec<Permission>,
 }
 
 /// What a database file has.
@@ -89,13 +98,13 @@ impl Catalog {
         ];
         let users = image.users.into_iter().map(|user| {
             let record = UserRecord {
-                name: user.name,
+                name: user.name.into(),
                 password: user
                     .password
                     .as_ref()
                     .map(Message::encode_to_vec)
                     .unwrap_or_default(),
-                roles: user.roles,
+                roles: user.roles.into_iter().map(Vec::from).collect(),
                 options: Some(UserOptions {
                     no_password: user.no_password,
                 }),
@@ -157,10 +166,7 @@ impl Catalog {
         leases.sort_by_key(|lease| lease.id);
         let alarms = pairs(ALARMS)?.into_iter().map(|(key, value)| (value, key));
         let auth = BTreeMap::from_iter(pairs(AUTH)?);
-        let users: Vec<User> = records(USERS, pairs(USERS)?)?
-            .into_iter()
-            .map(user)
-            .collect();
+        let users = by_name(records(USERS, pairs(USERS)?)?, user, |it| &it.name);
         let had_auth = auth
             .get(AUTH_ENABLED.as_bytes())
             .is_some_and(|value| value[..] == [1]);
@@ -179,7 +185,7 @@ impl Catalog {
                 u64::from_be_bytes(*bytes).saturating_sub(FIRST_REVISION)
             }),
             users,
-            roles: records(ROLES, pairs(ROLES)?)?,
+            roles: by_name(records(ROLES, pairs(ROLES)?)?, role, |it| &it.name),
         };
         let catalog = Self::from_image(image).ok_or(FileError::Bucket(KEYS))?;
         Ok(StoredCatalog {
@@ -262,8 +268,34 @@ fn user(record: UserRecord) -> User {
         Some(&record.password[..]).filter(|hash| !hash.is_empty() && !hash.starts_with(BCRYPT));
     User {
         password: own.and_then(|hash| Message::decode(hash).ok()),
-        name: record.name,
-        roles: record.roles,
+        name: escaped(&record.name),
+        roles: by_name(record.roles, |name| escaped(&name), |name| name),
         no_password: record.options.is_some_and(|options| options.no_password),
     }
+}
+
+fn role(record: RoleRecord) -> Role {
+    Role {
+        name: escaped(&record.name),
+        permissions: record.permissions,
+    }
+}
+
+/// Converts records, and sorts them again, because escaping a name can change its place.
+fn by_name<R, T>(stored: Vec<R>, convert: fn(R) -> T, name: fn(&T) -> &String) -> Vec<T> {
+    let mut sorted = BTreeMap::new();
+    for item in stored.into_iter().map(convert) {
+        sorted.insert(name(&item).clone(), item);
+    }
+    sorted.into_values().collect()
+}
+
+/// etcd 3.4 accepts names that are not UTF-8. Escapes such as `j\xf6rg` keep them distinct.
+fn escaped(name: &[u8]) -> String {
+    let mut text = String::new();
+    for chunk in name.utf8_chunks() {
+        text.push_str(chunk.valid());
+        text.extend(chunk.invalid().escape_ascii().map(char::from));
+    }
+    text
 }

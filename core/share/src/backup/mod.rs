@@ -2,6 +2,8 @@
 
 mod fit;
 mod outline;
+mod packing;
+mod storage;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -11,12 +13,14 @@ use serde::{Deserialize, Serialize};
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{CLUSTER_TOKEN, RestoreConfig};
 use glassraft_catalog::Catalog;
-use glassraft_catalog::bbolt::FileError;
+use glassraft_catalog::bbolt::{Database, FileError};
 use glassraft_run::{Recording, Run};
 use glassraft_world::{Action, Setup};
 
 pub use fit::Fit;
 pub use outline::{Group, KeyRow, MAX_GROUPS, MAX_ROWS, Outline, Usage};
+pub use packing::{Packing, unpack};
+pub use storage::Storage;
 
 /// The size of the cluster. The run records the snapshot once for each node.
 const NODES: u8 = 3;
@@ -28,6 +32,8 @@ pub struct Backup {
     pub name: String,
     pub outline: Outline,
     pub fit: Fit,
+    #[serde(default)]
+    storage: Storage,
     /// What the cluster starts with, in base64.
     snapshot: String,
 }
@@ -39,15 +45,24 @@ impl Backup {
     /// The file is damaged, or is not etcd's.
     pub fn read(name: &str, file: Bytes, keys_only: bool) -> Result<Self, FileError> {
         let file_bytes = file.len() as u64;
+        let database = Database::open(file.clone())?;
         let stored = Catalog::from_file(file)?;
         let outline = Outline::of(&stored, file_bytes);
+        let storage = Storage::of(&database, &stored.catalog, &outline);
         let (snapshot, fit) = Fit::of(stored, keys_only);
         Ok(Self {
             name: name.to_owned(),
             outline,
             fit,
+            storage,
             snapshot: STANDARD.encode(snapshot),
         })
+    }
+
+    /// What fills its file, and whether etcd would restore it.
+    #[must_use]
+    pub fn storage(&self) -> Storage {
+        self.storage
     }
 
     /// The text for the page.

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use glassraft_core::bbolt::is_database;
-use glassraft_core::share::backup::Backup;
+use glassraft_core::share::backup::{Backup, Packing, unpack};
 use glassraft_core::stdio::decode_text;
 use yew::prelude::*;
 
 use crate::browser::ReadFile;
-use crate::model::{FileError, Notice};
+use crate::model::{FileError, MAX_FILE_MIB, Notice};
 use crate::session::{SessionCommand, Store};
 
 #[derive(PartialEq, Properties)]
@@ -31,12 +31,21 @@ pub(crate) fn Button(props: &ButtonProps) -> Html {
     }
 }
 
+/// The backup in a packed file, or any other file as it is.
+fn unpacked(file: Vec<u8>) -> Result<Vec<u8>, FileError> {
+    if Packing::of(&file).is_none() {
+        return Ok(file);
+    }
+    let most = usize::try_from(MAX_FILE_MIB << 20).unwrap_or(usize::MAX);
+    unpack(&file, most).ok_or(FileError::Packed)
+}
+
 impl Store {
     /// Opens a text or a backup.
     pub(crate) fn open_file(&self) -> Callback<ReadFile<Vec<u8>>> {
         let store = self.clone();
         Callback::from(move |(name, content): ReadFile<Vec<u8>>| {
-            let command = content.and_then(|bytes| {
+            let command = content.and_then(unpacked).and_then(|bytes| {
                 if is_database(&bytes) {
                     let backup =
                         Backup::read(&name, bytes.into(), false).map_err(FileError::Backup)?;

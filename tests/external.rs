@@ -274,6 +274,21 @@ fn the_reports_of_members_give_the_frame_of_their_cluster() {
         assert_eq!(shown.configuration, real.configuration);
     }
 
+    // The leader's own word counts for more than that of its followers, and a learner's counts for nothing.
+    assert!(report.named_leader().is_some());
+    let mut deposed = report.clone();
+    deposed.members[leader.index()]
+        .status
+        .as_mut()
+        .expect("it responds")
+        .leader = 0;
+    assert_eq!(deposed.named_leader(), None);
+    deposed.members[leader.index()].status = None;
+    for status in deposed.members.iter_mut().flat_map(|it| &mut it.status) {
+        status.is_learner = true;
+    }
+    assert_eq!(deposed.named_leader(), None);
+
     // A silent member keeps its last keys.
     report.members[leader.index()].status = None;
     let later = report.frame(&catalogs);

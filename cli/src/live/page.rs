@@ -6,14 +6,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
+use axum::body::{HttpBody as _, to_bytes};
 use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
-use axum::extract::{Path, State};
+use axum::extract::{FromRequest, Path, Request, State};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::{get, post};
 use glassraft_core::base::NodeId;
 use glassraft_core::console::EntryId;
 use glassraft_core::share::{PackedLog, run_log};
+use glassraft_core::stdio::MAX_LINE_BYTES;
 use serde_json::json;
 
 use super::cluster::{Cluster, LineResult};
@@ -178,8 +180,41 @@ impl Purpose {
     }
 }
 
+/// The text of a request to `/lab`, which may be as long as a line of the console.
+pub(super) struct Posted(pub(super) String);
+
+impl<S: Sync> FromRequest<S> for Posted {
+    type Rejection = (StatusCode, String);
+
+    async fn from_request(request: Request, _: &S) -> Result<Self, Self::Rejection> {
+        let too_long = || {
+            let text =
+                format!("the request contains more than the limit of {MAX_LINE_BYTES} bytes\n");
+            (StatusCode::PAYLOAD_TOO_LARGE, text)
+        };
+        let body = request.into_body();
+        if body.size_hint().lower() > MAX_LINE_BYTES as u64 {
+            return Err(too_long());
+        }
+        let bytes = to_bytes(body, MAX_LINE_BYTES)
+            .await
+            .map_err(|_| too_long())?;
+        String::from_utf8(bytes.into()).map(Self).map_err(|error| {
+            (
+                StatusCode::BAD_REQUEST,
+                format!("the request is not UTF-8: {error}\n"),
+            )
+        })
+    }
+}
+
 /// Runs a console line, or takes the actions of a page.
-async fn act(State(page): State<Page>, headers: HeaderMap, uri: Uri, body: String) -> Response {
+async fn act(
+    State(page): State<Page>,
+    headers: HeaderMap,
+    uri: Uri,
+    Posted(body): Posted,
+) -> Response {
     if let Some(refusal) = refusal(&headers, &page.token) {
         return refusal;
     }

@@ -24,6 +24,10 @@ use tokio_rustls::rustls::{RootCertStore, ServerConfig};
 use tokio_rustls::{TlsAcceptor, rustls};
 
 use crate::arguments::{boolean, parsed, path_option, switch, value};
+use crate::input::Input;
+
+/// The largest file with certificates or a key.
+const MAX_PEM_BYTES: u64 = 8 << 20;
 use crate::programs::word;
 
 /// What a node offers by ALPN: gRPC, and JSON for clients that know only HTTP/1.
@@ -284,7 +288,7 @@ pub(super) fn read_key(file: &Path) -> anyhow::Result<PrivateKeyDer<'static>> {
     })
 }
 
-pub(super) fn read_authorities(file: &Path) -> anyhow::Result<RootCertStore> {
+fn read_authorities(file: &Path) -> anyhow::Result<RootCertStore> {
     let mut trusted = RootCertStore::empty();
     for authority in read_certificates(file)? {
         let added = trusted.add(authority);
@@ -306,5 +310,5 @@ pub(super) fn read_certificates(file: &Path) -> anyhow::Result<Vec<CertificateDe
 }
 
 fn read(file: &Path) -> anyhow::Result<Vec<u8>> {
-    fs::read(file).with_context(|| file.display().to_string())
+    Input::open(file)?.bytes(MAX_PEM_BYTES)
 }

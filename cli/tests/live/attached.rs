@@ -40,6 +40,11 @@ fn the_console_of_a_real_cluster_is_etcdctl() {
             "Run others in a terminal",
         ),
         ("etcdctl get 'a", "unexpected EOF"),
+        ("etcdctl --hex lock a", "Run others in a terminal"),
+        (
+            "etcdctl get a --endpoints 127.0.0.1:1",
+            "only the attached endpoints",
+        ),
         ("", "empty"),
     ] {
         let (output, exit) = live.lab(line);
@@ -67,6 +72,16 @@ fn a_real_cluster_takes_no_options_of_a_simulated_one() {
             &["--attach", "127.0.0.1:1", "--cert", "a"],
             "must be used together",
         ),
+        (&["--attach", "127.0.0.1:65536"], "from 1 to 65535"),
+        (&["--attach", "::1:1"], "[IPV6]:PORT"),
+        (
+            &["--attach=127.0.0.1:1", "--dial-timeout=5"],
+            "not a duration",
+        ),
+        (
+            &["--attach=127.0.0.1:1", "-d", "etcd.test"],
+            "add --cluster",
+        ),
         (&["--cacert", "a"], "can only be used with --attach"),
     ] {
         let output = Live::fail(options);
@@ -81,7 +96,14 @@ fn a_cluster_that_does_not_answer_is_reported() {
     let address = silent.local_addr().expect("it has an address");
     let url = format!("http://{address}");
     let mut program = Command::new(PROGRAM)
-        .args(["live", "--port", "0", "--attach", &url])
+        .args([
+            "live",
+            "--port",
+            "0",
+            "--attach",
+            &url,
+            "--command-timeout=100ms",
+        ])
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
         .spawn()
@@ -178,7 +200,7 @@ impl Secured {
 }
 
 /// What a page that is opened now is told, as soon as a condition holds for it.
-fn told(
+pub(super) fn told(
     live: &Live,
     what: &str,
     holds: impl Fn(&ClusterReport, &Catalogs) -> bool,
@@ -239,6 +261,16 @@ fn a_cluster_with_tls_and_users_is_followed_while_its_leader_dies() {
     assert_eq!(
         live.lab("./etcdctl get /secret"),
         ("/secret\nhunter2\n".to_owned(), 0)
+    );
+
+    let flags = format!(
+        "--endpoints {} --user=root:pw {}",
+        cluster.etcd.urls[1],
+        cluster.tls_flags().join(" ")
+    );
+    assert_eq!(
+        live.lab(&format!("etcdctl {flags} get /secret --print-value-only")),
+        ("hunter2\n".to_owned(), 0)
     );
 
     let (debugged, exit) = live.lab("etcdctl endpoint status --debug");
@@ -310,6 +342,7 @@ fn what_is_missing_for_a_secured_cluster_is_named() {
     let (url, flags) = (cluster.etcd.urls[0].as_str(), cluster.tls_flags());
     for (options, hint) in [
         (&["--attach", url, &flags[0]][..], "--cert and --key"),
+        (&["--attach", &url.replace("https://", "")], "requires TLS"),
         (
             &[
                 "--attach",

@@ -81,3 +81,10 @@ fn the_json_gateway_has_the_same_limit() {
     let refusal = refused(8, &too_large(3_000_005));
     assert_eq!(call("/v3/lock/lock", &lock), (429, refusal));
 }
+
+#[test]
+fn the_lab_takes_a_line_of_several_megabytes() {
+    let live = Live::start(&["--nodes", "1"]);
+    let (output, exit) = live.lab(&format!("echo {}", "a".repeat(3_000_000)));
+    assert_eq!((output.len(), exit), (3_000_001, 0));
+}

@@ -1,6 +1,8 @@
 //! `glassraft live` with real clients.
 
 mod attached;
+mod attached_members;
+mod attached_trust;
 mod backup;
 mod etcdctl;
 mod faults;

@@ -93,13 +93,12 @@ impl Session {
 
     /// Shows what the members of a real cluster report.
     fn show_members(&mut self) {
-        let remote = self.remote.as_ref();
-        let Some(reported) =
-            remote.and_then(|known| Some(known.report.as_ref()?.frame(&known.catalogs)))
-        else {
-            return;
-        };
-        self.playback.show_reported(reported);
+        if let Some(remote) = &self.remote
+            && let Some(report) = &remote.report
+        {
+            self.playback
+                .show_reported(report.frame(&remote.catalogs), report.saw_election);
+        }
     }
 
     /// Repeats the run of the process as far as it is known. If the newest moment is shown and the page

@@ -121,9 +121,10 @@ impl Playback {
     }
 
     /// Shows what the members of a real cluster report. The caption changes only with the leader.
-    pub(super) fn show_reported(&mut self, reported: Frame) {
+    pub(super) fn show_reported(&mut self, reported: Frame, saw_election: bool) {
         let leader = |frame: &Frame| frame.leader().map(|leader| (leader.node, leader.term));
-        let caption = leader(&reported).map(|(node, term)| Caption {
+        let elected = leader(&reported).filter(|_| saw_election);
+        let caption = elected.map(|(node, term)| Caption {
             sentence: Sentence::Elected { node, term },
             at: 0,
             events: 0,

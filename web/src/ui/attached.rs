@@ -12,7 +12,9 @@ use crate::texts::{phrase, real_cluster};
 use crate::ui::console::Console;
 use crate::ui::stage::Stage;
 use crate::ui::tables::CatalogTable;
-use crate::words::real_cluster::{Fact, answer, behind, commit, fill, peer, sync};
+use crate::words::real_cluster::{
+    Fact, answer, behind, cluster, commit, fill, peer, sync, unknown_role,
+};
 use crate::words::{self, size};
 
 #[component]
@@ -22,11 +24,12 @@ pub(crate) fn Attached() -> Html {
         cluster.is_some_and(|cluster| cluster.may_act)
     });
     let knows_keys = use_view(|view| view.frame.nodes.iter().any(|node| node.revision > 0));
+    let is_mixed = use_view(|view| view.report().is_some_and(|report| report.is_mixed()));
     html! {
         <main class="attached">
             <Stage />
             if may_act { <Console /> }
-            <section class="card panel"><Members />if knows_keys { <CatalogTable /> }</section>
+            <section class="card panel"><Members />if knows_keys && !is_mixed { <CatalogTable /> }</section>
         </main>
     }
 }
@@ -43,8 +46,7 @@ fn Members() -> Html {
         let state = frame.node(node).map(|known| DisplayState::of(known));
         let role = match state.filter(|known| !known.is_down()) {
             Some(known) => words::stage::role(voice, SystemKind::Etcd, known),
-            None if member.is_asked() => real_cluster::silent(),
-            None => real_cluster::not_asked(),
+            None => unknown_role(member),
         };
         Some(Fact {
             text: role.to_owned(),
@@ -83,6 +85,7 @@ fn Members() -> Html {
                 <tbody>{ for body }</tbody>
             </table>
             <div>{ for problems.map(|problem| html! { <p class="note bad">{ problem.text() }</p> }) }</div>
+            if report.is_mixed() { <p class="note bad">{ real_cluster::mixed_note() }</p> }
             if !report.members.iter().all(MemberReport::is_asked) { <p class="note">{ real_cluster::not_asked_note() }</p> }
             <p class="note">{ real_cluster::note() }</p>
         </div>
@@ -101,6 +104,10 @@ fn facts(report: &ClusterReport) -> Vec<(&'static str, Vec<Option<Fact>>)> {
         (
             real_cluster::name(),
             all(&|member| (!member.name.is_empty()).then(|| member.name.clone().into())),
+        ),
+        (
+            real_cluster::cluster(),
+            all(&|member| cluster(report, member)),
         ),
         (
             real_cluster::term(),

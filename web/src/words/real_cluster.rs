@@ -80,18 +80,47 @@ fn bound(member: &MemberReport, us: Micros, limit_us: Micros) -> Option<Fact> {
     })
 }
 
+/// What stands in place of the role of a member without a status.
+pub(crate) fn unknown_role(member: &MemberReport) -> &'static str {
+    if member.is_refusing() {
+        real_cluster::no_status()
+    } else if member.is_asked() {
+        real_cluster::silent()
+    } else {
+        real_cluster::not_asked()
+    }
+}
+
+/// The number of a member's cluster, if there are several.
+pub(crate) fn cluster(report: &ClusterReport, member: &MemberReport) -> Option<Fact> {
+    let own = member.cluster().filter(|_| report.is_mixed())?;
+    let place = report.clusters().iter().position(|id| *id == own)?;
+    Some(Fact {
+        text: (place + 1).to_string(),
+        is_bad: true,
+    })
+}
+
 /// Who leads, and the most urgent of what is wrong.
 pub(crate) fn headline(report: &ClusterReport) -> Phrase {
     if report.members.iter().all(|member| member.status.is_none()) {
+        if let Some((node, _)) = report.nodes().find(|(_, member)| member.is_refusing()) {
+            return real_cluster::refuses(node);
+        }
         let error = report.members.first().map(|member| member.error.clone());
         return real_cluster::nobody_answers(error.unwrap_or_default());
     }
+    if report.is_mixed() {
+        return with_problem(real_cluster::mixed(report.clusters().len()), report);
+    }
     let Some((id, term)) = report.named_leader() else {
-        return with_problem(real_cluster::no_leader().into(), report);
+        return with_problem(leaderless(report).into(), report);
     };
     let time = Piece::Strong(duration(report.leader_s));
     let leader = match report.nodes().find(|(_, member)| member.id == id) {
-        Some((node, member)) if member.is_asked() && member.status.is_none() => {
+        Some((node, member))
+            if member.is_asked() && member.status.is_none() && !member.is_refusing() =>
+        {
             return phrase!(
                 real_cluster::SilentLeader,
                 node,
@@ -103,6 +132,18 @@ pub(crate) fn headline(report: &ClusterReport) -> Phrase {
         None => real_cluster::other_leads(term),
     };
     with_problem(leader, report)
+}
+
+/// Why no leader is shown.
+fn leaderless(report: &ClusterReport) -> &'static str {
+    let statuses = || report.members.iter().flat_map(|member| &member.status);
+    if statuses().all(|status| status.leader == 0) {
+        real_cluster::no_leader()
+    } else if statuses().all(|status| status.is_learner) {
+        real_cluster::only_learners()
+    } else {
+        real_cluster::former_leader()
+    }
 }
 
 fn with_problem(leader: Phrase, report: &ClusterReport) -> Phrase {
@@ -126,6 +167,9 @@ fn with_problem(leader: Phrase, report: &ClusterReport) -> Phrase {
     let problems = [
         alarm,
         silent.map(|(node, member)| {
+            if member.is_refusing() {
+                return real_cluster::refuses(node);
+            }
             phrase!(
                 real_cluster::IsSilent,
                 node,
@@ -193,6 +237,23 @@ mod tests {
 
     fn with_status(change: impl Fn(&mut StatusResponse)) -> String {
         told(|report| report.members[1].status.iter_mut().for_each(&change))
+    }
+
+    #[test]
+    fn the_headline_names_no_leader_that_has_stepped_down() {
+        let text = told(|report| report.members[0].status.as_mut().expect("a status").leader = 0);
+        assert_eq!(text, real_cluster::former_leader());
+    }
+
+    #[test]
+    fn the_headline_tells_clusters_apart() {
+        let text = told(|report| {
+            for member in &mut report.members {
+                let status = member.status.as_mut().expect("a status");
+                status.header.get_or_insert_default().cluster_id = member.id;
+            }
+        });
+        assert_eq!(text, "These members belong to 2 different clusters.");
     }
 
     #[test]

@@ -135,3 +135,24 @@ minutes = { $count } min
 
 # hours = { $count } h
 hours = { $count } h
+
+# former-leader = None of the responding members knows of a leader that is still in office.
+former-leader = Keines der antwortenden Mitglieder kennt einen Leader, der noch im Amt ist.
+
+# only-learners = Only learners are reporting, and they cannot tell whether there is still a leader.
+only-learners = Nur Learner melden sich, und sie können nicht erkennen, ob es noch einen Leader gibt.
+
+# mixed = These members belong to { $count } different clusters.
+mixed = Diese Mitglieder gehören zu { $count } verschiedenen Clustern.
+
+# cluster = Cluster
+cluster = Cluster
+
+# mixed-note = Each cluster has its own terms, log and keys. To see the keys, attach to one cluster at a time.
+mixed-note = Jeder Cluster hat eigene Terms, ein eigenes Log und eigene Schlüssel. Um die Schlüssel zu sehen, verbinde dich mit jeweils nur einem Cluster.
+
+# refuses = { $node } is responding, but refuses to report its status.
+refuses = { $node } antwortet, verweigert aber die Auskunft über seinen Status.
+
+# no-status = no status
+no-status = kein Status

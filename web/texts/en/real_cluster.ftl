@@ -60,3 +60,12 @@ milliseconds = { $count } ms
 seconds = { $count } s
 minutes = { $count } min
 hours = { $count } h
+
+# Headlines, a row and a note for members that have no common leader, or that answer with an error.
+former-leader = None of the responding members knows of a leader that is still in office.
+only-learners = Only learners are reporting, and they cannot tell whether there is still a leader.
+mixed = These members belong to { $count } different clusters.
+cluster = Cluster
+mixed-note = Each cluster has its own terms, log and keys. To see the keys, attach to one cluster at a time.
+refuses = { $node } is responding, but refuses to report its status.
+no-status = no status

@@ -135,3 +135,24 @@ minutes = { $count } min
 
 # hours = { $count } h
 hours = { $count } h
+
+# former-leader = None of the responding members knows of a leader that is still in office.
+former-leader = Ninguno de los miembros que responden conoce a un líder que siga en el cargo.
+
+# only-learners = Only learners are reporting, and they cannot tell whether there is still a leader.
+only-learners = Solo informan aprendices, que no pueden saber si todavía hay un líder.
+
+# mixed = These members belong to { $count } different clusters.
+mixed = Estos miembros pertenecen a { $count } clústeres distintos.
+
+# cluster = Cluster
+cluster = Clúster
+
+# mixed-note = Each cluster has its own terms, log and keys. To see the keys, attach to one cluster at a time.
+mixed-note = Cada clúster tiene sus propios mandatos, su log y sus claves. Para ver las claves, conéctate a un solo clúster cada vez.
+
+# refuses = { $node } is responding, but refuses to report its status.
+refuses = { $node } responde, pero se niega a informar de su estado.
+
+# no-status = no status
+no-status = sin estado

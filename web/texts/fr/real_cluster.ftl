@@ -135,3 +135,24 @@ minutes = { $count } min
 
 # hours = { $count } h
 hours = { $count } h
+
+# former-leader = None of the responding members knows of a leader that is still in office.
+former-leader = Aucun des membres qui répondent ne connaît de leader encore en fonction.
+
+# only-learners = Only learners are reporting, and they cannot tell whether there is still a leader.
+only-learners = Seuls des apprenants répondent, et ils ne peuvent pas savoir s’il y a encore un leader.
+
+# mixed = These members belong to { $count } different clusters.
+mixed = Ces membres appartiennent à { $count } clusters différents.
+
+# cluster = Cluster
+cluster = Cluster
+
+# mixed-note = Each cluster has its own terms, log and keys. To see the keys, attach to one cluster at a time.
+mixed-note = Chaque cluster a ses propres mandats, son journal et ses clés. Pour voir les clés, connectez-vous à un seul cluster à la fois.
+
+# refuses = { $node } is responding, but refuses to report its status.
+refuses = { $node } répond, mais refuse de communiquer son état.
+
+# no-status = no status
+no-status = état inconnu

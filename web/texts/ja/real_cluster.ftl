@@ -135,3 +135,24 @@ minutes = { $count }分
 
 # hours = { $count } h
 hours = { $count }時間
+
+# former-leader = None of the responding members knows of a leader that is still in office.
+former-leader = 応答のあるメンバーは、どれも現職のリーダーを知りません。
+
+# only-learners = Only learners are reporting, and they cannot tell whether there is still a leader.
+only-learners = 状態を報告しているのはラーナーだけで、リーダーがまだいるかどうかは判断できません。
+
+# mixed = These members belong to { $count } different clusters.
+mixed = これらのメンバーは{ $count }個の別々のクラスターに属しています。
+
+# cluster = Cluster
+cluster = クラスター
+
+# mixed-note = Each cluster has its own terms, log and keys. To see the keys, attach to one cluster at a time.
+mixed-note = 任期、ログ、キーはクラスターごとに別です。キーを見るには、クラスターに1つずつ接続してください。
+
+# refuses = { $node } is responding, but refuses to report its status.
+refuses = { $node }は応答していますが、状態の報告を拒否しています。
+
+# no-status = no status
+no-status = 状態不明

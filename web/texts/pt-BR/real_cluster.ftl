@@ -135,3 +135,24 @@ minutes = { $count } min
 
 # hours = { $count } h
 hours = { $count } h
+
+# former-leader = None of the responding members knows of a leader that is still in office.
+former-leader = Nenhum dos membros que respondem conhece um líder que ainda esteja no cargo.
+
+# only-learners = Only learners are reporting, and they cannot tell whether there is still a leader.
+only-learners = Só aprendizes estão respondendo, e eles não sabem dizer se ainda há um líder.
+
+# mixed = These members belong to { $count } different clusters.
+mixed = Estes membros pertencem a { $count } clusters diferentes.
+
+# cluster = Cluster
+cluster = Cluster
+
+# mixed-note = Each cluster has its own terms, log and keys. To see the keys, attach to one cluster at a time.
+mixed-note = Cada cluster tem seus próprios mandatos, log e chaves. Para ver as chaves, conecte-se a um cluster de cada vez.
+
+# refuses = { $node } is responding, but refuses to report its status.
+refuses = { $node } responde, mas se recusa a informar seu estado.
+
+# no-status = no status
+no-status = sem estado

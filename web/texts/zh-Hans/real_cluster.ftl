@@ -135,3 +135,24 @@ minutes = { $count } 分钟
 
 # hours = { $count } h
 hours = { $count } 小时
+
+# former-leader = None of the responding members knows of a leader that is still in office.
+former-leader = 有响应的成员都不知道有仍在任的领导者。
+
+# only-learners = Only learners are reporting, and they cannot tell whether there is still a leader.
+only-learners = 只有学习者在报告状态，而它们无法判断是否还有领导者。
+
+# mixed = These members belong to { $count } different clusters.
+mixed = 这些成员分属 { $count } 个不同的集群。
+
+# cluster = Cluster
+cluster = 集群
+
+# mixed-note = Each cluster has its own terms, log and keys. To see the keys, attach to one cluster at a time.
+mixed-note = 每个集群都有自己的任期、日志和键。要查看键，请每次只连接一个集群。
+
+# refuses = { $node } is responding, but refuses to report its status.
+refuses = { $node } 有响应，但拒绝报告自己的状态。
+
+# no-status = no status
+no-status = 状态未知

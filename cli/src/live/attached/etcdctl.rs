@@ -1,6 +1,7 @@
 //! The console of a real cluster: it runs the etcdctl that is installed on this machine.
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::process::Stdio;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -12,7 +13,9 @@ use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWriteExt as _, BufReader};
 use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, oneshot};
 
-use super::access::Access;
+use super::access::{Access, FLAGS, variable};
+use super::poll::Watcher;
+use super::typed_flags::{Arguments, flag_in};
 use crate::live::cluster::LineResult;
 use crate::live::feed::Board;
 
@@ -58,6 +61,7 @@ const WITH_VALUES: [&str; 6] = ["del", "elect", "get", "put", "txn", "watch"];
 /// Runs commands for all pages.
 pub(super) struct Etcdctl {
     access: Access,
+    watcher: Arc<Watcher>,
     board: Arc<Board>,
     commands: Mutex<Commands>,
 }
@@ -70,9 +74,10 @@ struct Commands {
 }
 
 impl Etcdctl {
-    pub(super) fn new(access: Access, board: Arc<Board>) -> Self {
+    pub(super) fn new(access: Access, watcher: Arc<Watcher>, board: Arc<Board>) -> Self {
         Self {
             access,
+            watcher,
             board,
             commands: Mutex::default(),
         }
@@ -144,7 +149,7 @@ impl Etcdctl {
         let without_version = words
             .strip_prefix(&["ETCDCTL_API=3".to_owned()])
             .unwrap_or(&words);
-        let Some((program, arguments)) = without_version.split_first() else {
+        let Some((program, typed)) = without_version.split_first() else {
             return Err("the line is empty".to_owned());
         };
         if program_name_of(SystemKind::Etcd, program) != "etcdctl" {
@@ -152,7 +157,10 @@ impl Etcdctl {
                 "{program}: only etcdctl can be used on a real cluster"
             ));
         }
-        // etcdctl takes flags before the command, too. Then this would have to know them all.
+        let Arguments {
+            words: arguments,
+            mut flags,
+        } = Arguments::read(typed, &self.access)?;
         let command = arguments.first().map_or("", String::as_str);
         if !COMMANDS.contains(&command) {
             return Err(format!(
@@ -179,16 +187,18 @@ impl Etcdctl {
                     .to_owned(),
             );
         }
-        let url = self
-            .access
-            .urls
-            .get(node.index())
-            .ok_or_else(|| format!("--attach lists no endpoint for {node}"))?;
-        let child = Command::new("etcdctl")
-            .args(arguments)
-            .env_remove("ETCDCTL_DEBUG")
-            .envs(self.access.variables())
-            .env("ETCDCTL_ENDPOINTS", url)
+        if let Entry::Vacant(endpoints) = flags.entry("endpoints") {
+            let url = self.watcher.url_of(node);
+            endpoints.insert(url.ok_or_else(|| format!("--attach lists no endpoint for {node}"))?);
+        }
+        let mut etcdctl = Command::new("etcdctl");
+        let local = arguments.iter().filter_map(|word| Some(flag_in(word)?.0));
+        for inherited in local.chain(FLAGS).chain(["debug", "discovery-srv"]) {
+            etcdctl.env_remove(variable(inherited));
+        }
+        let child = etcdctl
+            .args(&arguments)
+            .envs(flags.iter().map(|(flag, value)| (variable(flag), value)))
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())

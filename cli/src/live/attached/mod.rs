@@ -1,41 +1,53 @@
 //! `glassraft live --attach`: the page of a real cluster.
 //!
-//! [`poll`] asks each member through a [`client`], over the [`transport`] that the flags of [`access`] describe, and reads
-//! [`latencies`] from its metrics. [`etcdctl`] is the console. Nothing is recorded, and nothing can be injected.
+//! [`poll`] asks each endpoint through a [`client`] for its status, its [`keys`] and its [`latencies`], and [`roster`]
+//! works out the members behind the endpoints. The flags of [`access`] describe each [`connection`], whose [`transport`]
+//! leaves certificates to [`trust`]. [`etcdctl`] is the console. Nothing is recorded, and nothing can be injected.
 
 mod access;
+mod address;
 mod client;
+mod connection;
 mod etcdctl;
+mod hints;
+mod keys;
 mod latencies;
 mod poll;
+mod roster;
 mod transport;
+mod trust;
+mod typed_flags;
 
+use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::time::Instant;
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, bail, ensure};
 use axum::Router;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::post;
-use glassraft_core::base::NodeId;
+use glassraft_core::base::{MAX_NODES, NodeId};
 use glassraft_core::console::text_commands_of;
+use glassraft_core::etcd_api::MemberInfo;
 use glassraft_core::share::run_log;
 use glassraft_core::world::{Setup, SystemKind};
 use tokio::net::TcpListener;
-use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
 
 use super::cluster::LineResult;
 use super::feed::Board;
 use super::options::Options;
-use super::page::{self, Followed, Purpose};
+use super::page::{self, Followed, Posted, Purpose};
 use crate::interrupt;
 use crate::server::accept;
-use access::Access;
+use access::{Access, check_count};
+use address::Address;
 use client::{Client, WRONG_PASSWORD};
 use etcdctl::Etcdctl;
 use poll::Watcher;
+use transport::Routes;
 
 pub(super) use access::AccessOptions;
 
@@ -49,32 +61,27 @@ pub(super) async fn serve(options: Options) -> anyhow::Result<()> {
     let listener = TcpListener::bind(address)
         .await
         .with_context(|| format!("cannot listen on {address} (choose another port with --port)"))?;
+    let mut routes = Routes::default();
+    let mut clients = logged_in(&access, &mut routes).await?;
     if access.finds_members() {
-        let urls = listed_urls(&access).await?;
-        access.set_urls(urls.iter().map(String::as_str))?;
+        access.addresses = listed_addresses(&clients).await?;
+        clients = logged_in(&access, &mut routes).await?;
     }
-    let clients = logged_in(&access).await?;
     if !options.listen.is_loopback() && !access.hides_values() {
         eprintln!(
             "glassraft: anyone who can reach the app can read the cluster's values; use --keys-only to hide them"
         );
     }
     let setup = Setup {
-        nodes: u8::try_from(clients.len())?,
+        nodes: u8::try_from(clients.len())?.min(MAX_NODES),
         ..Setup::default()
     };
     let (board, feed) = Board::new(&(run_log::first_line(&setup, 0) + "\n"));
     let board = Arc::new(board);
-    Watcher::start(
-        &access.urls,
-        clients,
-        access.hides_values(),
-        Arc::clone(&board),
-    )
-    .await;
-    let etcdctl = Arc::new(Etcdctl::new(access, board));
+    let watcher = Watcher::start(clients, access.hides_values(), Arc::clone(&board)).await;
+    let etcdctl = Arc::new(Etcdctl::new(access, watcher, board));
     let token = options.token.clone();
-    let run = async move |headers: HeaderMap, uri: Uri, line: String| {
+    let run = async move |headers: HeaderMap, uri: Uri, Posted(line): Posted| {
         run_line(&etcdctl, &token, &headers, &uri, line).await
     };
     let lab = Router::new().route("/lab", post(run));
@@ -88,17 +95,12 @@ pub(super) async fn serve(options: Options) -> anyhow::Result<()> {
 }
 
 /// A client for each address. Only a wrong password ends the program: a member that is down may come back.
-async fn logged_in(access: &Access) -> anyhow::Result<Vec<Client>> {
-    let last_token = watch::Sender::new(None);
-    let created = access
-        .urls
-        .iter()
-        .map(|url| Client::new(url, access, last_token.clone()));
-    let clients = created.collect::<anyhow::Result<Vec<_>>>()?;
+async fn logged_in(access: &Access, routes: &mut Routes) -> anyhow::Result<Vec<Client>> {
+    let clients = Client::all(access, routes)?;
     let logins = clients
         .iter()
         .cloned()
-        .map(|client| async move { client.log_in().await });
+        .map(|client| async move { client.log_in(Instant::now()).await });
     let results = logins.collect::<JoinSet<_>>().join_all().await;
     match results
         .into_iter()
@@ -110,25 +112,37 @@ async fn logged_in(access: &Access) -> anyhow::Result<Vec<Client>> {
     }
 }
 
-/// The first address of each member that has started, in the order of their names.
-async fn listed_urls(access: &Access) -> anyhow::Result<Vec<String>> {
-    let mut failures = Vec::new();
-    for (url, client) in access.urls.iter().zip(logged_in(access).await?) {
+/// The addresses of the members that have started, in the order of their names. The given addresses that work follow,
+/// because a member may advertise one that cannot be reached from here.
+async fn listed_addresses(clients: &[Client]) -> anyhow::Result<Vec<Address>> {
+    let (mut members, mut working, mut failures) =
+        (Vec::<MemberInfo>::new(), Vec::new(), Vec::new());
+    for client in clients {
+        let address = &client.connection().route.address;
         match client.members().await {
-            Ok(mut members) => {
-                members.sort_by(|one, other| one.name.cmp(&other.name));
-                return Ok(members
-                    .into_iter()
-                    .filter_map(|member| member.client_urls.into_iter().next())
-                    .collect());
+            Ok(mut listed) => {
+                listed.retain(|new| members.iter().all(|known| known.id != new.id));
+                listed.sort_by(|one, other| one.name.cmp(&other.name));
+                members.append(&mut listed);
+                working.push(address.clone());
             }
-            Err(error) => failures.push(format!("{url}: {error}")),
+            Err(error) => failures.push(format!("{address}: {error}")),
         }
     }
-    bail!(
+    ensure!(
+        !working.is_empty(),
         "--cluster: could not get the member list from any endpoint. {}",
         failures.join(". ")
-    )
+    );
+    check_count(members.len())?;
+    let advertised = members
+        .iter()
+        .flat_map(|member| roster::addresses_of(member, &members));
+    let mut seen = BTreeSet::new();
+    Ok(advertised
+        .chain(working)
+        .filter(|address| seen.insert(address.to_string()))
+        .collect())
 }
 
 async fn run_line(

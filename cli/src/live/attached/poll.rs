@@ -1,17 +1,19 @@
 //! Asks the members of a real cluster again and again, and tells the pages.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use glassraft_core::base::MAX_NODES;
-use glassraft_core::etcd_api::{KeyValue, MemberInfo, StatusResponse};
-use glassraft_core::kubernetes::Head;
+use glassraft_core::base::NodeId;
+use glassraft_core::etcd_api::StatusResponse;
 use glassraft_core::trace::{Catalogs, ClusterReport, MemberCatalog, MemberReport};
 use tokio::task::JoinSet;
-use tokio::time::{MissedTickBehavior, interval, sleep};
+use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
 
 use super::client::Client;
+use super::keys::first_keys;
 use super::latencies::Latencies;
+use super::roster::{self, Endpoint};
 use crate::live::feed::Board;
 
 /// The time between two questions for the status, and between two for metrics and members.
@@ -21,9 +23,8 @@ const LONG_INTERVAL: Duration = Duration::from_secs(5);
 /// After its keys, a member has a pause that is so many times as long as it took for them. It may be overloaded.
 const PAUSE_PER_READ: u32 = 20;
 
-/// How much of a value is shown, and the largest object of Kubernetes that the page gets.
-const MAX_VALUE_BYTES: usize = 1_000;
-const MAX_OBJECT_BYTES: usize = 4_000;
+/// The longest such pause after a read that has failed.
+const MAX_RETRY_PAUSE: Duration = Duration::from_secs(20);
 
 /// What the members have answered.
 pub(super) struct Watcher {
@@ -33,65 +34,75 @@ pub(super) struct Watcher {
 }
 
 struct State {
-    /// Of the members that are asked.
-    report: ClusterReport,
-    catalogs: Catalogs,
-    /// Whether the pages have older catalogs.
-    has_new_keys: bool,
-    /// The last list of members that any has given.
-    listed: Vec<MemberInfo>,
+    /// These three have an element for each client.
+    endpoints: Vec<Endpoint>,
+    catalogs: Vec<MemberCatalog>,
     /// When each has answered last, or was asked first.
     answered: Vec<Instant>,
+    /// The places of the clients that are waiting for a status.
+    waiting: BTreeSet<usize>,
+    /// What the pages were told last, and the place of the client behind each of its polled members.
+    report: ClusterReport,
+    shown: Vec<usize>,
+    /// Whether the pages have older catalogs.
+    has_new_keys: bool,
     /// The last leader with its term, and when it was seen first.
     leader: Option<((u64, u64), Instant)>,
-    rounds: u64,
 }
 
 impl Watcher {
     /// Waits for one status request to each member, so the first page has data. Background tasks then poll the members.
     pub(super) async fn start(
-        urls: &[String],
         clients: Vec<Client>,
         hides_values: bool,
         board: Arc<Board>,
-    ) {
-        let members = urls.iter().map(|url| MemberReport {
-            url: url.clone(),
-            ..MemberReport::default()
+    ) -> Arc<Self> {
+        let endpoints = clients.iter().map(|client| Endpoint {
+            report: MemberReport {
+                url: client.connection().route.address.to_string(),
+                ..MemberReport::default()
+            },
+            ..Endpoint::default()
         });
-        let state = State {
+        let places = 0..clients.len();
+        let state = Mutex::new(State {
+            endpoints: endpoints.collect(),
+            catalogs: vec![MemberCatalog::default(); clients.len()],
+            answered: vec![Instant::now(); clients.len()],
+            waiting: BTreeSet::new(),
             report: ClusterReport {
-                members: members.collect(),
                 hides_values,
                 ..ClusterReport::default()
             },
-            catalogs: Catalogs {
-                members: vec![MemberCatalog::default(); urls.len()],
-            },
+            shown: Vec::new(),
             has_new_keys: false,
-            listed: Vec::new(),
-            answered: vec![Instant::now(); urls.len()],
             leader: None,
-            rounds: 0,
-        };
+        });
         let watcher = Arc::new(Self {
             board,
             clients,
-            state: Mutex::new(state),
+            state,
         });
-        watcher.ask_all().await;
-        for place in 0..urls.len() {
+        let lists = places
+            .clone()
+            .map(|place| Arc::clone(&watcher).ask_members(place));
+        let first = lists.collect::<JoinSet<_>>();
+        watcher.ask_all().join_all().await;
+        first.join_all().await;
+        watcher.publish();
+        watcher.state().print_problems();
+        for place in places {
             tokio::spawn(Arc::clone(&watcher).follow_keys(place));
             tokio::spawn(Arc::clone(&watcher).follow_metrics(place));
         }
-        tokio::spawn(async move {
-            let mut ticks = interval(INTERVAL);
-            ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-            loop {
-                ticks.tick().await;
-                watcher.ask_all().await;
-            }
-        });
+        tokio::spawn(Arc::clone(&watcher).follow_statuses());
+        watcher
+    }
+
+    /// The endpoint of the member that the pages show as a node.
+    pub(super) fn url_of(&self, node: NodeId) -> Option<String> {
+        let url = self.state().report.members.get(node.index())?.url.clone();
+        (!url.is_empty()).then_some(url)
     }
 
     /// Nothing panics while it holds the lock.
@@ -99,121 +110,137 @@ impl Watcher {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    async fn follow_statuses(self: Arc<Self>) {
+        let mut ticks = interval(INTERVAL);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        loop {
+            ticks.tick().await;
+            // A slow member does not hold up the others. Its answer appears in a later report.
+            let _late = timeout(INTERVAL, tokio::spawn(self.ask_all().join_all())).await;
+            self.publish();
+        }
+    }
+
     /// Asks all at once, so that their indexes can be compared.
-    async fn ask_all(&self) {
-        let calls = self
-            .clients
-            .iter()
-            .cloned()
-            .enumerate()
-            .map(|(place, client)| async move {
-                let start = Instant::now();
-                (place, client.status().await, start.elapsed())
-            });
-        let answers = calls.collect::<JoinSet<_>>().join_all().await;
+    fn ask_all(self: &Arc<Self>) -> JoinSet<()> {
+        let idle = (0..self.clients.len()).filter(|place| self.state().waiting.insert(*place));
+        idle.map(|place| Arc::clone(self).ask_status(place))
+            .collect()
+    }
+
+    async fn ask_status(self: Arc<Self>, place: usize) {
+        let (before, start) = (self.state().endpoints.clone(), Instant::now());
+        let answer = self.clients[place].status().await;
         let mut state = self.state();
+        if let Ok(status) = &answer {
+            let others = (0..before.len()).filter(|other| *other != place);
+            state.endpoints[place].twins = others
+                .filter(|other| before[*other].contradicts(status))
+                .collect();
+        }
+        state.note_status(place, answer, start.elapsed());
+    }
+
+    async fn ask_members(self: Arc<Self>, place: usize) {
+        if let Ok(listed) = self.clients[place].members().await {
+            self.state().endpoints[place].listed = listed;
+        }
+    }
+
+    fn publish(&self) {
+        let mut state = self.state();
+        let (mut members, shown) = roster::members(&state.endpoints);
+        for (member, place) in members.iter_mut().zip(&shown) {
+            member.silent_s = state.answered[*place].elapsed().as_secs();
+        }
+        if std::mem::take(&mut state.has_new_keys) || shown != state.shown {
+            let catalogs = shown.iter().map(|place| state.catalogs[*place].clone());
+            self.board.show_catalogs(&Catalogs {
+                members: catalogs.collect(),
+            });
+        }
         let was_watching = state
             .report
             .members
             .iter()
             .any(|member| member.status.is_some());
-        for (place, answer, took) in answers {
-            state.note_status(place, answer, took);
-        }
+        (state.report.members, state.shown) = (members, shown);
         state.note_leader(was_watching);
-        state.rounds += 1;
-        if std::mem::take(&mut state.has_new_keys) {
-            self.board.show_catalogs(&state.catalogs);
-        }
-        self.board.show_members(&state.whole_report());
+        self.board.show_members(&state.report);
     }
 
     /// Reads the keys of a member whenever its revision has changed.
     async fn follow_keys(self: Arc<Self>, place: usize) {
-        let client = &self.clients[place];
+        let (keys_only, mut rested) = (self.state().report.hides_values, Instant::now());
         loop {
-            if client.log_in().await.is_err() {
-                sleep(LONG_INTERVAL).await;
-                continue;
-            }
-            let (is_due, keys_only) = {
-                let state = self.state();
-                let (member, known) =
-                    (&state.report.members[place], &state.catalogs.members[place]);
-                let is_new = member.revision() != known.revision() || !known.error.is_empty();
-                (member.status.is_some() && is_new, state.report.hides_values)
-            };
             let start = Instant::now();
-            if is_due {
-                let answer = client.keys(keys_only).await;
+            if self.state().endpoints[place].report.status.is_none() {
+                // The last read was slow because of this outage, so the member needs no pause after it.
+                rested = start;
+            } else if start >= rested && self.state().lacks_keys(place) {
+                let answer = first_keys(&self.clients[place], keys_only).await;
+                let pause = start.elapsed() * PAUSE_PER_READ;
+                rested = Instant::now()
+                    + answer
+                        .as_ref()
+                        .map_or(pause.min(MAX_RETRY_PAUSE), |_| pause);
                 let mut state = self.state();
-                let catalog = &mut state.catalogs.members[place];
+                let catalog = &mut state.catalogs[place];
                 catalog.error = answer.as_ref().err().cloned().unwrap_or_default();
-                if let Ok(mut keys) = answer {
-                    keys.kvs.iter_mut().for_each(shorten);
-                    catalog.keys = Some(keys);
-                }
+                catalog.keys = answer.ok().or(catalog.keys.take());
                 state.has_new_keys = true;
             }
-            sleep(INTERVAL.max(start.elapsed() * PAUSE_PER_READ)).await;
+            sleep(INTERVAL).await;
         }
     }
 
     async fn follow_metrics(self: Arc<Self>, place: usize) {
-        let (client, mut latencies) = (&self.clients[place], Latencies::default());
+        let mut latencies = Latencies::default();
         loop {
-            if let Ok(listed) = client.members().await {
-                self.state().listed = listed;
-            }
-            let metrics = client
-                .metrics()
-                .await
-                .map(|text| latencies.add(Instant::now(), &text));
-            self.state().report.members[place].metrics = metrics;
+            let text = self.clients[place].connection().metrics().await;
+            let metrics = text.map(|it| latencies.add(Instant::now(), &it));
+            self.state().endpoints[place].report.metrics = metrics;
             sleep(LONG_INTERVAL).await;
+            Arc::clone(&self).ask_members(place).await;
         }
     }
 }
 
-/// A part of an object has no name, so the page would show its bytes, and they can be a secret.
-fn shorten(kv: &mut KeyValue) {
-    match Head::read(&kv.key, &kv.value) {
-        Some(_) if kv.value.len() > MAX_OBJECT_BYTES => kv.value = "…".into(),
-        Some(_) => {}
-        None => kv.value.truncate(MAX_VALUE_BYTES),
-    }
-}
-
 impl State {
+    fn lacks_keys(&self, place: usize) -> bool {
+        let known = &self.catalogs[place];
+        let is_stale = self.endpoints[place].report.revision() != known.revision();
+        self.shown.contains(&place) && (is_stale || !known.error.is_empty())
+    }
+
     fn note_status(
         &mut self,
         place: usize,
         answer: Result<StatusResponse, String>,
         took: Duration,
     ) {
-        let member = &mut self.report.members[place];
-        match &answer {
-            Ok(status) => {
-                member.id = status.header.as_ref().map_or(0, |header| header.member_id);
-                self.answered[place] = Instant::now();
-            }
-            Err(error) if self.rounds == 0 => {
-                eprintln!(
-                    "glassraft: {} is not responding: {error}. Retrying every second",
-                    member.url
-                );
-            }
-            Err(_) => {}
+        let Endpoint {
+            report, cluster, ..
+        } = &mut self.endpoints[place];
+        if let Ok(status) = &answer {
+            (*cluster, report.id) = status
+                .header
+                .as_ref()
+                .map_or((0, 0), |it| (it.cluster_id, it.member_id));
+            self.answered[place] = Instant::now();
         }
-        member.error = answer.as_ref().err().cloned().unwrap_or_default();
-        member.status = answer.ok();
-        member.answer_us = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
-        member.silent_s = self.answered[place].elapsed().as_secs();
+        report.error = answer.as_ref().err().cloned().unwrap_or_default();
+        report.status = answer.ok();
+        report.answer_us = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
+        self.waiting.remove(&place);
     }
 
     /// No member tells since when its leader leads, so this counts from the first answer that has named it. If no
     /// member has answered before, the election can be older.
     fn note_leader(&mut self, was_watching: bool) {
+        if self.report.is_mixed() {
+            (self.leader, self.report.saw_election) = (None, false);
+        }
         let Some(named) = self.report.named_leader() else {
             return;
         };
@@ -226,34 +253,23 @@ impl State {
             .map_or(0, |(_, since)| since.elapsed().as_secs());
     }
 
-    /// Adds the names, and the members that are not asked. One that has never answered could be any of those.
-    fn whole_report(&self) -> ClusterReport {
-        let mut report = self.report.clone();
-        for listed in &self.listed {
-            let is_it = |member: &MemberReport| {
-                member.id == listed.id || member.id == 0 && listed.client_urls.contains(&member.url)
+    fn print_problems(&self) {
+        for member in self.report.members.iter().filter(|it| !it.error.is_empty()) {
+            let what = if member.is_refusing() {
+                "refuses to report its status"
+            } else {
+                "is not responding"
             };
-            for member in report.members.iter_mut().filter(|member| is_it(member)) {
-                (member.id, member.is_learner) = (listed.id, listed.is_learner);
-                member.name.clone_from(&listed.name);
-            }
+            eprintln!(
+                "glassraft: {} {what}: {}. Retrying every second",
+                member.url, member.error
+            );
         }
-        if report.members.iter().all(|member| member.id != 0) {
-            let others = self
-                .listed
-                .iter()
-                .filter(|listed| report.members.iter().all(|member| member.id != listed.id));
-            let unasked: Vec<_> = others
-                .map(|listed| MemberReport {
-                    id: listed.id,
-                    name: listed.name.clone(),
-                    is_learner: listed.is_learner,
-                    ..MemberReport::default()
-                })
-                .collect();
-            report.members.extend(unasked);
-            report.members.truncate(MAX_NODES.into());
+        if self.report.is_mixed() {
+            eprintln!(
+                "glassraft: the endpoints belong to {} different clusters",
+                self.report.clusters().len()
+            );
         }
-        report
     }
 }

@@ -1,24 +1,24 @@
 //! Connections to the members of a real cluster, with TLS or without.
 
 use std::io;
+use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::{Context as _, ensure};
-use axum::http::Uri;
 use hyper_util::rt::TokioIo;
-use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
-use tokio_rustls::rustls::client::danger::{
-    HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
-};
-use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName, UnixTime};
-use tokio_rustls::rustls::{
-    ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
-};
+use tokio_rustls::rustls::client::{Resumption, WantsClientCert};
+use tokio_rustls::rustls::pki_types::ServerName;
+use tokio_rustls::rustls::sign::{CertifiedKey, SingleCertAndKey};
+use tokio_rustls::rustls::{ClientConfig, ConfigBuilder, Error, InconsistentKeys};
+use x509_cert::der::Encode as _;
 
 use super::access::Access;
-use crate::live::tls::{key_error, provider, read_authorities, read_certificates, read_key};
+use super::address::{Address, Socket};
+use super::trust::{Parsed, Trust};
+use crate::live::tls::{key_error, provider, read_certificates, read_key};
 
 /// A connection.
 pub(super) trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
@@ -28,44 +28,57 @@ impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
 /// The way to one member.
 #[derive(Clone)]
 pub(super) struct Route {
-    /// Host and port.
-    pub(super) authority: String,
+    pub(super) address: Address,
     /// With the name that its certificate must have.
     tls: Option<(ClientConfig, ServerName<'static>)>,
 }
 
-impl Route {
-    /// Reads the files for TLS, if the address needs them.
-    pub(super) fn new(url: &str, access: &Access) -> anyhow::Result<Self> {
-        let uri: Uri = url
-            .parse()
-            .ok()
-            .with_context(|| format!("--attach: `{url}' is not a valid URL"))?;
-        let (host, has_tls) = (uri.host().unwrap_or_default(), url.starts_with("https"));
-        let port = uri.port_u16().unwrap_or(if has_tls { 443 } else { 80 });
+/// Makes routes. It reads the files for TLS only when an address needs them, and only once, because they can be pipes.
+#[derive(Default)]
+pub(super) struct Routes(Option<ClientConfig>);
+
+impl Routes {
+    pub(super) fn to(&mut self, address: Address, access: &Access) -> anyhow::Result<Route> {
+        if !address.has_tls {
+            return Ok(Route { address, tls: None });
+        }
+        if self.0.is_none() {
+            self.0 = Some(config(access)?);
+        }
         let name = access
-            .server_name()
-            .unwrap_or(host)
-            .trim_matches(['[', ']']);
-        let tls = has_tls.then(|| {
-            let known = ServerName::try_from(name.to_owned());
-            anyhow::Ok((
-                config(access)?,
-                known.with_context(|| format!("`{name}' is not a valid server name"))?,
-            ))
-        });
-        Ok(Self {
-            authority: format!("{host}:{port}"),
-            tls: tls.transpose()?,
+            .value("tls-server-name")
+            .unwrap_or(address.server_name());
+        let known =
+            ServerName::try_from(name.trim_matches(['[', ']']).to_owned()).with_context(|| {
+                format!("`{name}' is not a valid server name; choose one with --tls-server-name")
+            })?;
+        Ok(Route {
+            address,
+            tls: self.0.clone().zip(Some(known)),
         })
     }
+}
 
+impl Route {
     /// `protocol` is its name in ALPN.
     pub(super) async fn connect(self, protocol: &[u8]) -> io::Result<TokioIo<Box<dyn Stream>>> {
-        let plain = TcpStream::connect(&self.authority).await?;
-        plain.set_nodelay(true)?;
+        let plain: Box<dyn Stream> = match self.address.socket {
+            Socket::Tcp(host, port) => {
+                let stream = TcpStream::connect((host, port)).await?;
+                stream.set_nodelay(true)?;
+                Box::new(stream)
+            }
+            #[cfg(unix)]
+            Socket::Unix(path) => Box::new(tokio::net::UnixStream::connect(path).await?),
+            #[cfg(not(unix))]
+            Socket::Unix(_) => {
+                return Err(io::Error::other(
+                    "this system has no Unix sockets; use a TCP endpoint",
+                ));
+            }
+        };
         let Some((mut config, name)) = self.tls else {
-            return Ok(TokioIo::new(Box::new(plain)));
+            return Ok(TokioIo::new(plain));
         };
         config.alpn_protocols = vec![protocol.to_vec()];
         let secured = TlsConnector::from(Arc::new(config))
@@ -73,79 +86,92 @@ impl Route {
             .await?;
         Ok(TokioIo::new(Box::new(secured)))
     }
+
+    /// Finds out whether TLS is the reason why the member has closed a connection. HTTP/2 hides that reason if it is
+    /// writing at the time, so this repeats the handshake, and sends nothing after it.
+    pub(super) async fn diagnose(mut self) -> Option<String> {
+        let is_of_tls = |error: &io::Error| {
+            let cause = error.get_ref().and_then(|inner| inner.downcast_ref());
+            matches!(cause, Some(Error::AlertReceived(_)))
+        };
+        if self.tls.is_some() {
+            let mut stream = self.connect(b"h2").await.ok()?.into_inner();
+            return Some(stream.read_u8().await.err().filter(is_of_tls)?.to_string());
+        }
+        self.address.has_tls = true;
+        let advice = format!(
+            "the member requires TLS; connect to {}, and name its authority with --cacert",
+            self.address
+        );
+        let anonymous = builder(Trust::Any).ok()?.with_no_client_auth();
+        self.tls = Some((
+            anonymous,
+            self.address.server_name().to_owned().try_into().ok()?,
+        ));
+        self.connect(b"h2")
+            .await
+            .err()
+            .as_ref()
+            .is_none_or(is_of_tls)
+            .then_some(advice)
+    }
+}
+
+fn builder(trust: Trust) -> Result<ConfigBuilder<ClientConfig, WantsClientCert>, Error> {
+    let versions =
+        ClientConfig::builder_with_provider(provider()).with_safe_default_protocol_versions()?;
+    Ok(versions
+        .dangerous()
+        .with_custom_certificate_verifier(Arc::new(trust)))
 }
 
 fn config(access: &Access) -> anyhow::Result<ClientConfig> {
-    let versions =
-        ClientConfig::builder_with_provider(provider()).with_safe_default_protocol_versions()?;
-    let builder = if access.skips_verification() {
-        versions
-            .dangerous()
-            .with_custom_certificate_verifier(Arc::new(AnyCertificate))
-    } else {
-        versions.with_root_certificates(
-            access
-                .file("cacert")
-                .map_or_else(system_authorities, read_authorities)?,
-        )
+    let verifying = builder(trust(access)?)?;
+    let mut config = match access.file("cert").zip(access.file("key")) {
+        Some((certificate, key)) => {
+            verifying.with_client_cert_resolver(Arc::new(identity(certificate, key)?))
+        }
+        None => verifying.with_no_client_auth(),
     };
-    let Some((certificate, key)) = access.file("cert").zip(access.file("key")) else {
-        return Ok(builder.with_no_client_auth());
-    };
-    let identified = builder.with_client_auth_cert(read_certificates(certificate)?, read_key(key)?);
-    identified.map_err(|error| key_error(error, certificate, key))
+    // A resumed session would skip the checks, although a certificate may have expired in the meantime.
+    config.resumption = Resumption::disabled();
+    Ok(config)
 }
 
-fn system_authorities() -> anyhow::Result<RootCertStore> {
-    let mut trusted = RootCertStore::empty();
-    trusted.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+fn trust(access: &Access) -> anyhow::Result<Trust> {
+    if access.skips_verification() {
+        return Ok(Trust::Any);
+    }
+    if let Some(file) = access.file("cacert") {
+        let all: Result<_, _> = read_certificates(file)?.iter().map(Parsed::new).collect();
+        return all
+            .map(Trust::Only)
+            .with_context(|| file.display().to_string());
+    }
+    let installed = rustls_native_certs::load_native_certs().certs;
+    let trusted: Vec<_> = installed.iter().flat_map(Parsed::new).collect();
     ensure!(
         !trusted.is_empty(),
         "this computer has no trusted certificate authorities; use --cacert to name the one that etcd uses"
     );
-    Ok(trusted)
+    Ok(Trust::Only(trusted))
 }
 
-/// The verifier for `--insecure-skip-tls-verify`. It checks neither the certificate nor the signatures of the handshake.
-#[derive(Debug)]
-struct AnyCertificate;
-
-impl ServerCertVerifier for AnyCertificate {
-    fn verify_server_cert(
-        &self,
-        _: &CertificateDer<'_>,
-        _: &[CertificateDer<'_>],
-        _: &ServerName<'_>,
-        _: &[u8],
-        _: UnixTime,
-    ) -> Result<ServerCertVerified, Error> {
-        Ok(ServerCertVerified::assertion())
+/// The client's certificate with its key. rustls would refuse to compare them for X.509 version 1, which
+/// `openssl x509 -req` writes and etcd accepts.
+fn identity(certificate: &Path, key: &Path) -> anyhow::Result<SingleCertAndKey> {
+    let chain = read_certificates(certificate)?;
+    let signer = provider().key_provider.load_private_key(read_key(key)?).with_context(|| {
+        format!("the key in {} cannot be used; it must be RSA with 2048 to 4096 bits, P-256, P-384 or Ed25519", key.display())
+    })?;
+    let own = Parsed::new(&chain[0]).with_context(|| certificate.display().to_string())?;
+    let certified = own.fields.subject_public_key_info().to_der().ok();
+    if signer.public_key().as_deref() != certified.as_deref() {
+        return Err(key_error(
+            InconsistentKeys::KeyMismatch.into(),
+            certificate,
+            key,
+        ));
     }
-
-    fn verify_tls12_signature(
-        &self,
-        _: &[u8],
-        _: &CertificateDer<'_>,
-        _: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        Ok(HandshakeSignatureValid::assertion())
-    }
-
-    fn verify_tls13_signature(
-        &self,
-        _: &[u8],
-        _: &CertificateDer<'_>,
-        _: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        Ok(HandshakeSignatureValid::assertion())
-    }
-
-    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        let mut schemes = provider()
-            .signature_verification_algorithms
-            .supported_schemes();
-        // etcd's `--auto-tls` makes such keys, which ring cannot check.
-        schemes.push(SignatureScheme::ECDSA_NISTP521_SHA512);
-        schemes
-    }
+    Ok(CertifiedKey::new(chain, signer).into())
 }

@@ -132,13 +132,48 @@ impl ClusterReport {
             .filter_map(|member| member.status.as_ref())
     }
 
-    /// The identifier and the term of the newest leader that a member names.
+    /// The identifiers of the clusters to which the responding members belong, in the order of the nodes.
+    #[must_use]
+    pub fn clusters(&self) -> Vec<u64> {
+        let mut clusters = Vec::new();
+        for id in self.members.iter().filter_map(MemberReport::cluster) {
+            if !clusters.contains(&id) {
+                clusters.push(id);
+            }
+        }
+        clusters
+    }
+
+    /// Whether the members belong to different clusters, whose terms, indexes and keys cannot be compared.
+    #[must_use]
+    pub fn is_mixed(&self) -> bool {
+        self.clusters().len() > 1
+    }
+
+    /// The members that can be in the same cluster as this one, including itself.
+    pub fn peers(&self, member: &MemberReport) -> impl Iterator<Item = (NodeId, &MemberReport)> {
+        let own = member.cluster();
+        self.nodes()
+            .filter(move |(_, other)| own.zip(other.cluster()).is_none_or(|(a, b)| a == b))
+    }
+
+    /// The identifier and the term of the newest leader that a voter names, unless that leader says that it has stepped
+    /// down. Learners do not count, because they never time out, and so name their last leader for ever. Members of
+    /// different clusters have no common leader.
     #[must_use]
     pub fn named_leader(&self) -> Option<(u64, u64)> {
-        let named = self.statuses().filter(|status| status.leader != 0);
-        named
+        let named = self
+            .statuses()
+            .filter(|status| status.leader != 0 && !status.is_learner);
+        let (id, term) = named
             .map(|status| (status.leader, status.raft_term))
-            .max_by_key(|(_, term)| *term)
+            .max_by_key(|(_, term)| *term)?;
+        let own = self
+            .node_of(id)
+            .and_then(|node| self.members[node.index()].status.as_ref());
+        let has_stepped_down =
+            own.is_some_and(|status| status.raft_term >= term && status.leader != id);
+        (!has_stepped_down && !self.is_mixed()).then_some((id, term))
     }
 
     /// The node that shows a member.
@@ -148,10 +183,13 @@ impl ClusterReport {
         found.map(|(node, _)| node)
     }
 
-    /// How many entries a member has not applied, of those that any has committed.
+    /// How many entries a member has not applied, of those that any member of its cluster has committed.
     #[must_use]
     pub fn lag(&self, member: &MemberReport) -> Option<u64> {
-        let committed = self.statuses().map(|status| status.raft_index).max()?;
+        let statuses = self
+            .peers(member)
+            .filter_map(|(_, peer)| peer.status.as_ref());
+        let committed = statuses.map(|status| status.raft_index).max()?;
         Some(committed.saturating_sub(member.applied()?))
     }
 
@@ -165,24 +203,24 @@ impl ClusterReport {
     /// The state of the cluster, as far as its members report it.
     #[must_use]
     pub fn frame(&self, catalogs: &Catalogs) -> Frame {
-        let group = |is_learner: bool| {
-            let own = self
-                .nodes()
-                .filter(|(_, member)| member.learns() == is_learner);
-            own.map(|(node, _)| node).collect()
-        };
-        let configuration = Rc::new(Configuration {
-            voters: group(false),
-            outgoing: Vec::new(),
-            learners: group(true),
-        });
         let nodes = self.nodes().map(|(node, member)| {
+            let group = |is_learner: bool| {
+                let own = self
+                    .peers(member)
+                    .filter(|(_, peer)| peer.learns() == is_learner);
+                own.map(|(peer, _)| peer).collect()
+            };
             let mut frame = member.frame(node, catalogs.members.get(node.index()));
-            frame.configuration = Rc::clone(&configuration);
-            frame.leader = member
-                .status
-                .as_ref()
-                .and_then(|status| self.node_of(status.leader));
+            frame.configuration = Rc::new(Configuration {
+                voters: group(false),
+                outgoing: Vec::new(),
+                learners: group(true),
+            });
+            let named = member.status.as_ref().map_or(0, |status| status.leader);
+            let leader = self
+                .peers(member)
+                .find(|(_, peer)| named != 0 && peer.id == named);
+            frame.leader = leader.map(|(peer, _)| peer);
             if let Some((_, term)) = self
                 .named_leader()
                 .filter(|(id, _)| !member.is_asked() && *id == member.id)
@@ -215,6 +253,18 @@ impl MemberReport {
     #[must_use]
     pub fn is_asked(&self) -> bool {
         !self.url.is_empty()
+    }
+
+    /// The identifier of its cluster, while it reports its status.
+    #[must_use]
+    pub fn cluster(&self) -> Option<u64> {
+        Some(self.status.as_ref()?.header.as_ref()?.cluster_id)
+    }
+
+    /// Whether it responds with one of etcd's errors instead of its status, for example because it requires a login.
+    #[must_use]
+    pub fn is_refusing(&self) -> bool {
+        self.status.is_none() && self.error.starts_with("etcdserver: ")
     }
 
     /// Its applied index. Before etcd 3.4, the status has none.

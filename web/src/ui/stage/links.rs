@@ -39,7 +39,15 @@ struct LinkAppearance {
 /// drawn between the sides of a partition.
 #[component]
 pub(super) fn Links(props: &LinksProps) -> Html {
-    let looks = use_view(|view| looks(&view.frame));
+    let looks = use_view(|view| {
+        let mut all = looks(&view.frame);
+        // Members of different real clusters have no link.
+        if let Some(report) = view.report().filter(|report| report.is_mixed()) {
+            let cluster = |node: &NodeId| report.members.get(node.index())?.cluster();
+            all.retain(|((a, b), _)| cluster(a) == cluster(b));
+        }
+        all
+    });
     let lines = looks
         .into_iter()
         .map(|(ends, look)| line(props, ends, look));

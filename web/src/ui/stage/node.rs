@@ -45,7 +45,13 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let id = *id;
     let (look, voice, system) = use_view(move |view| {
         let node = view.frame.node(id);
-        let look = node.map(|node| NodeAppearance::of(&view.frame, node));
+        let mut look = node.map(|node| NodeAppearance::of(&view.frame, node));
+        // The terms of different clusters say nothing about each other.
+        if let Some(own) = &mut look
+            && view.report().is_some_and(|report| report.is_mixed())
+        {
+            (own.outdated, own.marks_term) = (false, false);
+        }
         (look, view.voice, view.setup.system_kind())
     });
     let unknown_role = use_view(move |view| {
@@ -54,11 +60,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
             .and_then(|report| report.members.get(id.index()));
         let silent = member.filter(|known| known.status.is_none())?;
         let is_leader = view.frame.node(id)?.role().is_some();
-        match (silent.is_asked(), is_leader) {
-            (true, _) => Some(texts::real_cluster::silent()),
-            (false, false) => Some(texts::real_cluster::not_asked()),
-            (false, true) => None,
-        }
+        (!is_leader).then(|| words::real_cluster::unknown_role(silent))
     });
     let is_named = use_view(move |view| is_named(view, id));
     let (store, named) = (use_store(), use_named());

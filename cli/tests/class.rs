@@ -165,7 +165,7 @@ fn phones_that_have_left_do_not_count() {
         .projector
         .until("a phone", |report| report["phones"] == 1);
     let frame = CloseFrame {
-        code: CloseCode::Away,
+        code: CloseCode::Library(4000),
         reason: "".into(),
     };
     closing.0.close(Some(frame)).expect("the process reads");

@@ -55,6 +55,10 @@ const MAX_MESSAGE_BYTES: usize = 200;
 /// The maximum number of messages from a phone in a second. A student taps less often.
 const MAX_MESSAGES: u32 = 20;
 
+/// The code with which the script of a phone says that its page is being closed. The standard code for "going away"
+/// would not do, because Chromium also sends that for a page that only sleeps.
+const PAGE_CLOSED: u16 = 4000;
+
 /// The shortest time between two messages to a phone about the others. It learns of its own vote at once.
 const MESSAGE_INTERVAL: Duration = Duration::from_millis(250);
 
@@ -208,7 +212,7 @@ impl Drop for Present<'_> {
 
 /// How a phone has left.
 enum Departure {
-    /// Its browser has said that the page is going away.
+    /// It has said that its page is being closed.
     ClosedPage,
     /// Only the connection has ended, so the phone may be asleep.
     Lost,
@@ -260,7 +264,7 @@ async fn follow(
                     last.clear();
                 }
                 Some(Ok(Message::Ping(_) | Message::Pong(_))) => allowance.take()?,
-                Some(Ok(Message::Close(Some(frame)))) if frame.code == close_code::AWAY => {
+                Some(Ok(Message::Close(Some(frame)))) if frame.code == PAGE_CLOSED => {
                     return Ok(Departure::ClosedPage);
                 }
                 Some(Err(error)) if error.to_string().contains("too long") => return Err("the message is too long"),

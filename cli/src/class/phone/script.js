@@ -7,6 +7,8 @@
   var FIRST_WAIT = 500, LONGEST_WAIT = 5000;
   // A connection that has said nothing for so long after a tap is broken, in ms.
   var NO_REPLY = 4000;
+  // The WebSocket code that tells the server to stop counting this phone.
+  var PAGE_CLOSED = 4000;
 
   // The messages of web/texts/*/phone.ftl, by language.
   var WORDS = {/*words*/};
@@ -233,6 +235,7 @@
   $("explore").firstChild.onclick = explore;
   document.addEventListener("visibilitychange", wake);
   window.addEventListener("online", wake);
+  window.addEventListener("pagehide", function (event) { if (socket && !event.persisted) { socket.close(PAGE_CLOSED); } });
   window.addEventListener("pageshow", function (event) { if (event.persisted) { wake(); } });
   connect();
 })();

@@ -1,9 +1,10 @@
 //! Slow, full and lying disks.
 
-use glassraft_core::base::HaltReason;
+use glassraft_core::base::{Behaviour, HaltReason};
+use glassraft_core::console::BlockingConsole;
 use glassraft_core::etcd_api::{Error, Response};
 use glassraft_core::trace::NodeState;
-use glassraft_core::world::{DiskChange, DurationRange, EventKind, NodeEvent};
+use glassraft_core::world::{DiskChange, DurationRange, EventKind, NodeEvent, Setup};
 use glassraft_tests::{Lab, get, put};
 
 use super::{change_disk, events_since, others};
@@ -28,6 +29,58 @@ fn slow_disks_of_the_followers_delay_a_commit() {
     assert!(lab.outcome(id).is_ok());
     let took_us = lab.run.now() - start;
     assert!((780_000..1_200_000).contains(&took_us), "{took_us} µs");
+}
+
+/// Types lines on three nodes, of which n2 leads in term 1. Each must succeed.
+fn play(behaviour: Behaviour, lines: &str) {
+    let setup = Setup {
+        nodes: 3,
+        behaviour,
+        ..Setup::default()
+    };
+    let mut console = BlockingConsole::new(setup, 5).unwrap();
+    for line in ["until leader n2 and quiet"]
+        .into_iter()
+        .chain(lines.split("; "))
+    {
+        let output = console.run_line(line).unwrap();
+        assert!(
+            line.ends_with('&') || output.ends_with("[exit 0]\n"),
+            "{line}: {output}"
+        );
+    }
+    assert_eq!(console.observer().first_violation(), None);
+}
+
+/// Neither further writes nor reads make it send anything. Older runs keep their leader.
+#[test]
+fn a_leader_with_a_stalled_disk_is_replaced_once_it_has_to_write() {
+    let load =
+        "etcdctl put a 1 --endpoints n2 &; etcdctl get a --endpoints n2 &; sleep 0.5; ".repeat(12);
+    let stall = format!("disk n2 sync 60s; sleep 5; expect leader n2; {load}");
+    play(
+        Behaviour::PRESENT,
+        &format!("{stall}expect role n2 follower; etcdctl put a 2 --endpoints n1"),
+    );
+    play(Behaviour(7), &format!("{stall}expect leader n2"));
+}
+
+#[test]
+fn a_leader_stays_while_its_syncs_are_shorter_than_the_election_timeout() {
+    let load = "etcdctl put a 1 --endpoints n2 &; sleep 0.3; ".repeat(30);
+    play(
+        Behaviour::PRESENT,
+        &format!("disk n2 sync 600ms; {load}expect term = 1 on all"),
+    );
+}
+
+#[test]
+fn a_follower_with_a_stalled_disk_starts_no_election() {
+    play(
+        Behaviour::PRESENT,
+        "disk n3 sync 10s; etcdctl put a 1 --endpoints n2; sleep 1; kill n1 n2; sleep 8; \
+         expect role n3 follower; until role n3 candidate within 4s",
+    );
 }
 
 /// The entry is committed because a majority reports it as synced. Then these nodes crash.

@@ -64,6 +64,12 @@ pub enum Change {
     /// Consul reads fields in any case, and refuses those that it would pass over. Redis publishes only the classes of
     /// events that are asked for, and `FLUSHALL` empties its disk.
     NothingIgnored,
+    /// During a long sync, a member of etcd counts no ticks and sends no messages, so a leader can be replaced.
+    StalledDisk,
+    /// `consul kv get -keys -separator=""` lists whole keys.
+    ConsulEmptySeparator,
+    /// `zkCli.sh` reports the end of a `connect` that follows a `close`.
+    ConnectAfterClose,
 }
 
 impl Change {
@@ -88,13 +94,16 @@ impl Change {
             Self::MessagesForMembers => Behaviour(5),
             Self::WholeMaelstrom => Behaviour(6),
             Self::NothingIgnored => Behaviour(7),
+            Self::StalledDisk | Self::ConsulEmptySeparator | Self::ConnectAfterClose => {
+                Behaviour(8)
+            }
         }
     }
 }
 
 impl Behaviour {
     /// The behaviour of new runs.
-    pub const PRESENT: Self = Self(7);
+    pub const PRESENT: Self = Self(8);
 
     /// The first behaviour that is still simulated as it was.
     pub const FIRST_EXACT: Self = Self(3);

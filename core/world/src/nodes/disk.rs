@@ -30,6 +30,8 @@ struct Batch {
     /// The cause of the first write.
     cause: Option<EventId>,
     is_lie: bool,
+    /// The duration of the sync; 0 until it starts.
+    sync_us: Micros,
 }
 
 /// The disk of a node, with the writes that are not durable yet.
@@ -61,6 +63,11 @@ impl Disk {
 
     pub(crate) fn is_full(&self) -> bool {
         self.full
+    }
+
+    /// The whole duration of the running sync; 0 while the disk is idle.
+    pub(crate) fn running_sync_us(&self) -> Micros {
+        self.syncing.sync_us
     }
 
     pub(crate) fn change(&mut self, change: DiskChange) {
@@ -99,6 +106,7 @@ impl Disk {
             writes,
             cause,
             is_lie,
+            ..
         } = std::mem::take(&mut self.syncing);
         let next_us = (self.waiting.writes > 0).then(|| self.start_sync());
         self.check();
@@ -133,9 +141,9 @@ impl Disk {
     fn start_sync(&mut self) -> Micros {
         self.syncing = std::mem::take(&mut self.waiting);
         self.syncing.is_lie = self.lies;
-        if self.lies {
-            return 0;
+        if !self.lies {
+            self.syncing.sync_us = self.random.draw(self.sync);
         }
-        self.random.draw(self.sync)
+        self.syncing.sync_us
     }
 }

@@ -211,6 +211,14 @@ impl<S: Parts> NodeHost<'_, S> {
         }
     }
 
+    /// The whole duration of the sync that the disk is busy with; 0 while it is idle.
+    #[inline]
+    pub fn running_sync_us(&self) -> Micros {
+        self.environment.nodes[self.node.index()]
+            .disk
+            .running_sync_us()
+    }
+
     /// Starts a write to the node's database, for which nothing waits. Returns how long it takes; `None` if it will not
     /// be durable.
     pub fn write_to_database(&mut self) -> Option<Micros> {

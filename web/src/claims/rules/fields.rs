@@ -1,7 +1,7 @@
 //! The fields of the messages that a step produces, held to what their sender has.
 
 use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{MessageKind as Kind, RaftMessage};
+use glassraft_core::world::{MessageKind as Kind, RaftMessage, SystemKind};
 
 use crate::words::fields::{Field, of};
 
@@ -12,8 +12,12 @@ pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
     if facts.is_waking() || facts.is.role().is_none() {
         return Vec::new();
     }
+    // A leader's messages wait only in etcd, and only for a slow disk. They are judged in the step that produces them.
+    let may_have_stalled = facts.run.setup().system_kind() == SystemKind::Etcd
+        && facts.was.machine.sync_latency.is_some();
     let is_own = |message: &&RaftMessage| {
-        !facts.has_synced() || message.packet.kind.is_from_leader() && facts.led()
+        !facts.has_synced()
+            || message.packet.kind.is_from_leader() && facts.led() && !may_have_stalled
     };
     let mut errors = Vec::new();
     for message in facts.sent.iter().filter(is_own).chain(facts.waiting) {

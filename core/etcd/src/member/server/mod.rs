@@ -13,6 +13,7 @@ mod node_loop;
 mod raft_node;
 mod requests;
 mod snapshots;
+mod stall;
 mod storage;
 mod watches;
 
@@ -36,6 +37,7 @@ use leases::Lessor;
 use raft_node::RaftNode;
 use requests::OpenRequests;
 use snapshots::Snapshots;
+use stall::Stall;
 use watches::WatchStreams;
 
 pub use conf_change::HEALTH_INTERVAL_US;
@@ -45,6 +47,7 @@ pub(crate) use requests::IncomingRequest;
 pub(crate) struct Server {
     identity: Rc<Identity>,
     raft: RaftNode,
+    stall: Stall,
     catalog: Catalog,
     /// The index of the last applied entry.
     applied: u64,
@@ -116,6 +119,7 @@ impl Server {
         });
         let mut server = Self {
             raft,
+            stall: Stall::new(&identity),
             catalog: Catalog::new(),
             applied: 0,
             db_size_bytes: 0,

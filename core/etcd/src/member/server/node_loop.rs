@@ -16,6 +16,8 @@
 //!     apply its committed entries to the catalog
 //! ```
 //!
+//! A long sync holds up the ticks and the messages (`stall.rs`).
+//!
 //! To follow a write from its client to the catalog, read on in this order:
 //!
 //! 1. `requests/mod.rs` turns a request into a proposal;
@@ -40,6 +42,20 @@ impl Server {
         self.clock = clock;
         self.snapshots.check_transfers(&mut self.raft, host.now());
         self.write_database_if_due(host);
+        if self.stall.admit_tick() {
+            self.tick_raft(host);
+            self.stall.wait_for(host.running_sync_us());
+        } else if self
+            .reported
+            .election_timeout_at
+            .is_some_and(|at| at <= host.now())
+        {
+            // The timer stands still, so it expires later than was reported.
+            self.report_election_timer(host);
+        }
+    }
+
+    fn tick_raft(&mut self, host: &mut Host<'_>) {
         if !self.may_start_election() {
             return;
         }
@@ -98,6 +114,7 @@ impl Server {
         if let Some((snapshot, first)) = synced.compacted {
             host.emit(NodeEvent::Compacted { snapshot, first });
         }
+        send(self.stall.end(), host);
         let mut own_vote = None;
         for messages in synced.messages {
             if messages.first().is_some_and(|first| first.to == first.from) {
@@ -141,6 +158,7 @@ impl Server {
                 break;
             }
         }
+        self.stall.wait_for(host.running_sync_us());
         self.snapshots.drop_received();
         self.report_election_timer(host);
         self.schedule_wake(host);
@@ -150,7 +168,8 @@ impl Server {
     ///
     /// 1. The node starts to write its new entries, its term and its vote to the disk.
     /// 2. A leader sends its messages at once, so that the disks of its followers work while its own
-    ///    does (thesis §10.2.1). All other messages wait for the write. A vote and the
+    ///    does (thesis §10.2.1), unless it is still waiting for a long sync of an earlier write.
+    ///    All other messages wait for the write. A vote and the
     ///    acknowledgement of an entry are promises, and the node must know them after a crash: if it
     ///    voted twice in a term, there could be two leaders, and if it forgot an entry, a committed
     ///    write could be lost.
@@ -165,7 +184,8 @@ impl Server {
         let read_states = ready.take_read_states();
         let (mut at_once, mut after_write) = self.take_messages(&mut ready);
         let must_wait = ready.must_sync() || self.raft.log().is_writing();
-        note_messages(host, &mut at_once, false);
+        let is_stalled = self.stall.is_waiting() && self.raft.is_leader();
+        note_messages(host, &mut at_once, is_stalled);
         note_messages(host, &mut after_write, must_wait);
 
         // 1. Persist. The messages come back if no write is pending, so that they have nothing to wait for.
@@ -174,7 +194,11 @@ impl Server {
 
         // 2. Send.
         self.fill_snapshots(&mut at_once, host.now());
-        send(at_once, host);
+        if is_stalled {
+            self.stall.hold(at_once);
+        } else {
+            send(at_once, host);
+        }
 
         // 3. Apply.
         self.report_commit(host);

@@ -90,6 +90,7 @@ impl Topic {
             Self::Operations => &[
                 "a-node-joins",
                 "a-rolling-upgrade",
+                "a-stalled-disk",
                 "the-majority-is-lost",
                 "what-kubernetes-keeps",
                 "kubernetes-without-a-majority",

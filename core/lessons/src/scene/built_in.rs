@@ -62,6 +62,7 @@ const RAFT: &[BuiltInScene] = scenes!["scenes":
     "a-fencing-token",
     "two-transactions-race",
     "a-rolling-upgrade",
+    "a-stalled-disk",
     "the-majority-is-lost",
     "what-kubernetes-keeps",
     "kubernetes-without-a-majority",

@@ -9,7 +9,7 @@ use glassraft_core::promises::Verdict;
 /// The exit status if a promise was broken.
 const BROKEN: u8 = 1;
 
-/// Prints each broken promise to standard error. Returns the exit status.
+/// Prints each broken or undecided promise to standard error. Returns the exit status.
 pub(crate) fn report(observer: &RunObserver) -> ExitCode {
     let mut status = ExitCode::SUCCESS;
     let promised = observer
@@ -24,6 +24,13 @@ pub(crate) fn report(observer: &RunObserver) -> ExitCode {
         let _stderr_closed = writeln!(
             std::io::stderr(),
             "glassraft: {name} was broken by event {at}: {evidence}"
+        );
+    }
+    for promise in observer.undecided() {
+        let name = promise.name();
+        let _stderr_closed = writeln!(
+            std::io::stderr(),
+            "glassraft: {name} is undecided, because not everything in this run could be checked"
         );
     }
     status

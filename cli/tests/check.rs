@@ -307,3 +307,97 @@ fn files_of_other_systems_get_the_same_verdict() {
         "{said}"
     );
 }
+
+/// The two events of an operation on a key-value store.
+fn kv(operation: &str, key: &str, value: &str) -> String {
+    ["invoke", "ok"]
+        .map(|kind| {
+            format!("{{:process 0, :type :{kind}, :f :{operation}, :key {key}, :value {value}}}\n")
+        })
+        .concat()
+}
+
+#[track_caller]
+fn assert_verdict(history: &str, verdict: &str) {
+    let output = output(&["check", "-"], history.as_bytes());
+    assert_eq!(
+        text(&output.stdout),
+        format!("standard input\t{verdict}\n"),
+        "{history:.400}"
+    );
+}
+
+#[test]
+fn values_and_keys_of_different_types_differ() {
+    for (one, other) in [
+        ("5", "\"5\""),
+        ("5", "5.0"),
+        (":a", "\":a\""),
+        ("true", "\"true\""),
+    ] {
+        for (read, verdict) in [(one, "linearizable"), (other, "not linearizable")] {
+            assert_verdict(&(kv("put", "1", one) + &kv("get", "1", read)), verdict);
+            assert_verdict(&(kv("put", one, "1") + &kv("get", read, "1")), verdict);
+            let register = format!(
+                "0 :invoke :write {one}\n0 :ok :write {one}\n0 :invoke :read nil\n0 :ok :read {read}"
+            );
+            assert_verdict(&register, verdict);
+        }
+    }
+}
+
+#[test]
+fn no_key_is_forgotten() {
+    let puts: String = (0..10_002)
+        .map(|key| kv("put", &key.to_string(), "1"))
+        .collect();
+    assert_verdict(&(puts + &kv("get", "0", "2")), "not linearizable");
+}
+
+/// Any order of the appends could precede the read, and there are too many to try.
+#[test]
+fn a_search_that_is_too_long_is_undecided() {
+    let mut history = String::new();
+    for kind in ["invoke", "ok"] {
+        history.extend((0..9).map(|n| {
+            format!("{{:process {n}, :type :{kind}, :f :append, :key 1, :value \"{n}\"}}\n")
+        }));
+    }
+    assert_verdict(&(history + &kv("get", "1", "\"wrong\"")), "undecided");
+}
+
+#[test]
+fn an_error_is_short_and_names_the_real_problem() {
+    let mut cases = vec![
+        (
+            "{:process 3, :type :invoke, :f :acquire}".to_owned(),
+            ":acquire' is not a supported",
+        ),
+        (kv("append", "1", "5"), "only a string can be appended"),
+        (
+            kv("put", "1", &format!("[{}]", "é ".repeat(9_000))),
+            "is not a single value",
+        ),
+    ];
+    for (open, close) in [
+        ("[", "]"),
+        ("(", ")"),
+        ("#{", "}"),
+        ("{:a ", "}"),
+        ("#a ", ""),
+    ] {
+        let deep = format!("{}1{}", open.repeat(30_000), close.repeat(30_000));
+        let histories = [
+            kv("put", &deep, "1"),
+            format!("0 :invoke :write {deep}"),
+            format!("INFO jepsen.util - 0 :fail :cas {deep}"),
+        ];
+        cases.extend(histories.map(|history| (history, "line 1: a value is nested more than 100")));
+    }
+    for (history, error) in cases {
+        let output = output(&["check", "-"], history.as_bytes());
+        let said = text(&output.stderr);
+        assert!(said.contains(error) && said.len() < 500, "{said:.500}");
+        assert_eq!(output.status.code(), Some(2));
+    }
+}

@@ -4,6 +4,7 @@ mod arguments;
 mod backup_files;
 mod brought;
 mod check;
+mod check_generated;
 mod class;
 mod exec;
 mod grade;

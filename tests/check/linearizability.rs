@@ -393,3 +393,40 @@ fn a_conflict_is_shown_by_the_fewest_operations() {
     assert_eq!(smallest_conflict(&operations(&done)), [6, 10]);
     assert!(smallest_conflict(&operations(&done[..5])).is_empty());
 }
+
+/// Passes an operation that overlaps no other one. `start` and the next number are its times.
+fn complete(checker: &mut LinearizabilityChecker, start: u64, done: Done) {
+    checker.start(start, &done.spans(), possible_effects(&done));
+    checker.end(start, start + 1, Outcome::Ok(done.effect()));
+}
+
+#[test]
+fn a_wrong_read_of_a_forgotten_key_does_not_pass() {
+    let mut checker = LinearizabilityChecker::new();
+    complete(&mut checker, 0, Done::Put(0, 1));
+    for key in 1..10_003_u64 {
+        checker.start(
+            2 * key,
+            &[KeySpan::key(&key.to_string().into())],
+            Vec::new(),
+        );
+        checker.end(2 * key, 2 * key + 1, Outcome::Failed);
+    }
+    complete(&mut checker, 30_000, Done::Get(0, Some(2)));
+    assert_eq!(checker.verdict(), Linearizability::Undecided);
+}
+
+#[test]
+fn an_operation_that_never_ends_does_not_stop_the_check() {
+    let mut checker = LinearizabilityChecker::new();
+    let stuck = Done::Put(0, 1);
+    checker.start(0, &stuck.spans(), possible_effects(&stuck));
+    for number in 1..100 {
+        complete(
+            &mut checker,
+            2 * number,
+            Done::Get(0, (number == 20).then_some(2)),
+        );
+    }
+    assert!(matches!(checker.verdict(), Linearizability::No { .. }));
+}

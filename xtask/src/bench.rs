@@ -15,8 +15,9 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 10] = [
-    "world", "catalog", "memory", "tasks", "harm", "live", "class", "wasm", "loading", "frames",
+const PARTS: [&str; 11] = [
+    "world", "catalog", "memory", "tasks", "harm", "growth", "live", "class", "wasm", "loading",
+    "frames",
 ];
 
 const TESTS: &str = "glassraft-tests";
@@ -66,6 +67,12 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
             TESTS,
             "harm",
             "a search for shorter harmful runs of each change to the paper's Raft",
+        ),
+        (
+            "growth",
+            "glassraft",
+            "growth",
+            "the cost of ten times the input",
         ),
         (
             "live",

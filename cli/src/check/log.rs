@@ -7,9 +7,9 @@
 //! ```
 
 use anyhow::{Context as _, bail, ensure};
-use clojure_reader::edn;
 
 use super::event::{Event, EventKind, check_named_process};
+use super::nesting::read_value;
 
 /// The part of Jepsen that logs operations.
 const LOGGER: &str = "jepsen.util";
@@ -59,7 +59,7 @@ fn read_line(number: usize, line: &str, is_log: bool) -> anyhow::Result<Option<E
     let operation = keyword
         .strip_prefix(':')
         .context("the operation is missing")?;
-    let (value, after_value) = match edn::read(rest) {
+    let (value, after_value) = match read_value(rest)? {
         Ok((value, error)) => (Some(value), error),
         // The error can stand in place of the value, in any words.
         Err(_) if matches!(kind, EventKind::Fail | EventKind::Info) => (None, rest),

@@ -8,10 +8,11 @@
 //! The maps follow each other, or are the elements of one vector.
 
 use anyhow::{Context as _, anyhow, bail};
-use clojure_reader::edn::{self, Edn};
+use clojure_reader::edn::Edn;
 use clojure_reader::error::{Code, Error};
 
 use super::event::{Event, EventKind, check_named_process};
+use super::nesting::read_value;
 
 /// Whether a file begins with a map, or with a vector of maps.
 pub(super) fn is_start(text: &str) -> bool {
@@ -46,7 +47,8 @@ pub(super) fn read(text: &str) -> anyhow::Result<Vec<Event<'_>>> {
             (Some('('), None) if events.is_empty() => end = Some(')'),
             (first, Some(_)) if first == end => end = None,
             _ => {
-                let (value, after) = edn::read(rest).map_err(|error| not_edn(line, &error))?;
+                let parsed = read_value(rest).with_context(|| format!("line {line}"))?;
+                let (value, after) = parsed.map_err(|error| not_edn(line, &error))?;
                 let event = read_event(line, &value);
                 events.extend(event.with_context(|| format!("line {line}"))?);
                 line += line_breaks(rest, after);

@@ -1,31 +1,36 @@
 //! `glassraft check`: judges recorded histories of clients.
 //!
 //! A history is read as [`event::Event`]s, from lines ([`log`]) or from maps ([`maps`]). [`operation`] says what
-//! they mean for the contents of the store, and the checker of the core searches for an order.
+//! they mean for the contents of the store, and [`history`] pairs them into the operations on each key. After
+//! [`hindsight`] has simplified these, the checker of the core searches for an order.
 
 mod event;
+mod hindsight;
+mod history;
 mod log;
 mod maps;
+mod nesting;
 mod operation;
 
-use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use anyhow::{Context as _, bail, ensure};
-use bytes::Bytes;
+use anyhow::{Context as _, anyhow, bail, ensure};
 use clap::{ArgMatches, Command};
-use glassraft_core::check::{KeySpan, Linearizability, LinearizabilityChecker, Outcome};
+use glassraft_core::check::Linearizability;
 
 use crate::arguments::{one_of, option, path_operand, repeatable, subcommand, value, values};
 use crate::input;
 use crate::output::Output;
 
-use event::Event;
-use operation::{Format, Moment};
+use history::History;
+use operation::Format;
 
 /// The largest file: 1 GiB, which is more than ten million operations.
 const MAX_HISTORY_BYTES: usize = 1 << 30;
+
+/// The longest error message.
+const MAX_ERROR_BYTES: usize = 300;
 
 /// The names of the formats, each with an event.
 const FORMATS: [(&str, Format, &str); 2] = [
@@ -88,7 +93,8 @@ pub(crate) fn check(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let mut output = Output::new();
     for file in files {
         let (name, text) = input::read_text(&file, MAX_HISTORY_BYTES)?;
-        let verdict = match judge(&text, format).with_context(|| name.clone())? {
+        let judged = judge(&text, format).map_err(|error| shortened(&error));
+        let verdict = match judged.with_context(|| name.clone())? {
             Linearizability::Yes => "linearizable",
             Linearizability::No { .. } => "not linearizable",
             Linearizability::Undecided => "undecided",
@@ -122,72 +128,22 @@ fn judge(text: &str, format: Option<Format>) -> anyhow::Result<Linearizability> 
         None => Format::Jepsen,
     });
     let mut history = History::default();
-    for (number, event) in (1..).zip(&events) {
+    for (number, event) in (1..).zip(events) {
         let added = format
-            .read(event)
-            .and_then(|moment| history.add(number, event, moment));
+            .read(&event)
+            .and_then(|moment| history.add(number, &event, moment));
         added.with_context(|| format!("line {}", event.line))?;
     }
-    Ok(history.finish())
+    Ok(history.verdict())
 }
 
-/// A history up to an event.
-#[derive(Default)]
-struct History {
-    checker: LinearizabilityChecker,
-    /// The operation of each process that has not ended.
-    open: BTreeMap<u64, OpenOperation>,
-}
-
-struct OpenOperation {
-    /// The number of its first event, by which the checker knows it.
-    id: u64,
-    line: usize,
-    name: String,
-    key: Bytes,
-}
-
-impl History {
-    fn add(&mut self, number: u64, event: &Event<'_>, moment: Moment) -> anyhow::Result<()> {
-        let process = event.process;
-        match moment {
-            Moment::Start { key, effects } => {
-                if let Some(OpenOperation { line, .. }) = self.open.get(&process) {
-                    bail!(
-                        "process {process} invokes an operation while its operation from line {line} is still pending"
-                    );
-                }
-                let spans = [KeySpan::key(&key)];
-                self.checker.start(number, &spans, effects);
-                let operation = OpenOperation {
-                    id: number,
-                    line: event.line,
-                    name: event.operation.clone(),
-                    key,
-                };
-                self.open.insert(process, operation);
-            }
-            Moment::End { key, outcome } => {
-                let started = self
-                    .open
-                    .remove(&process)
-                    .context("this response has no matching invocation from the same process")?;
-                let line = started.line;
-                ensure!(
-                    started.name == event.operation && key.is_none_or(|key| key == started.key),
-                    "this response does not match the operation that the process invoked on line {line}"
-                );
-                self.checker.end(started.id, number, outcome);
-            }
-        }
-        Ok(())
+/// Leaves out the middle of an error message that quotes a long value.
+fn shortened(error: &anyhow::Error) -> anyhow::Error {
+    let text = format!("{error:#}");
+    if text.len() <= MAX_ERROR_BYTES {
+        return anyhow!(text);
     }
-
-    /// The verdict. What has not ended may still take effect.
-    fn finish(mut self) -> Linearizability {
-        for operation in self.open.into_values() {
-            self.checker.end(operation.id, u64::MAX, Outcome::Unknown);
-        }
-        self.checker.verdict()
-    }
+    let head = &text[..text.floor_char_boundary(MAX_ERROR_BYTES / 2)];
+    let tail = &text[text.ceil_char_boundary(text.len() - MAX_ERROR_BYTES / 2)..];
+    anyhow!("{head}…{tail}")
 }

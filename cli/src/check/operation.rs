@@ -1,6 +1,6 @@
 //! What an event says about the contents of a store.
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, bail, ensure};
 use bytes::Bytes;
 use clojure_reader::edn::Edn;
 use glassraft_core::check::{Effect, KeySpan, Outcome, Pair, Step};
@@ -8,8 +8,12 @@ use glassraft_core::etcd_api::{Compare, CompareTarget, TargetUnion};
 
 use super::event::{Event, EventKind};
 
-/// The key of a history with only one register.
-const REGISTER: Bytes = Bytes::from_static(b"register");
+/// The key of a history with only one register. No other register has an empty key.
+const REGISTER: Bytes = Bytes::new();
+
+/// Precedes the values of a key-value store that are not strings, so that `5` differs from `"5"`. No UTF-8 text contains
+/// this byte.
+const NOT_A_STRING: u8 = 0xff;
 
 /// What a history is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,8 +27,8 @@ pub(super) enum Format {
 /// A part of an operation.
 #[derive(Debug)]
 pub(super) enum Moment {
-    /// The client starts an operation. It can have these effects; a read has none.
-    Start { key: Bytes, effects: Vec<Effect> },
+    /// The client starts an operation. It can have this effect; a read has none.
+    Start { key: Bytes, effect: Option<Effect> },
     /// The operation ended. It was about this key, if the event says so.
     End {
         key: Option<Bytes>,
@@ -42,8 +46,10 @@ impl Format {
         match event.kind {
             EventKind::Invoke => {
                 let (key, effect) = self.effect(event, true)?;
-                let effects = if is_read(event) { vec![] } else { vec![effect] };
-                Ok(Moment::Start { key, effects })
+                Ok(Moment::Start {
+                    key,
+                    effect: (!is_read(event)).then_some(effect),
+                })
             }
             EventKind::Ok => {
                 let (key, effect) = self.effect(event, true)?;
@@ -64,6 +70,16 @@ impl Format {
     /// The key of an operation, and what the operation did to it.
     fn effect(self, event: &Event<'_>, succeeded: bool) -> anyhow::Result<(Bytes, Effect)> {
         let operation = &*event.operation;
+        let known = match self {
+            Self::Jepsen => ["read", "write", "cas"],
+            Self::Kv => ["get", "put", "append"],
+        };
+        ensure!(
+            known.contains(&operation),
+            "`{} :{operation}' is not a supported operation; this format has :{}",
+            event.kind,
+            known.join(", :")
+        );
         let not_read_yet = Edn::Nil;
         let value = match &event.value {
             Some(value) => value,
@@ -71,7 +87,10 @@ impl Format {
             None => bail!("`:value' is missing"),
         };
         let (key, value) = match self {
-            Self::Jepsen => split_key(operation, value),
+            Self::Jepsen => {
+                let (key, value) = split_key(operation, value);
+                (key.or(event.key.as_ref()), value)
+            }
             Self::Kv => {
                 let key = event.key.as_ref();
                 (Some(key.context("`:key' is missing")?), value)
@@ -82,10 +101,10 @@ impl Format {
             Some(key) => self.content(key)?.unwrap_or_default(),
             None => REGISTER,
         };
-        let steps = match (self, operation) {
-            (Self::Jepsen, "read") | (Self::Kv, "get") => vec![read(&key, self.content(value)?)],
-            (Self::Jepsen, "write") | (Self::Kv, "put") => vec![write(&key, self.content(value)?)],
-            (Self::Jepsen, "cas") => {
+        let steps = match operation {
+            "read" | "get" => vec![read(&key, self.content(value)?)],
+            "write" | "put" => vec![write(&key, self.content(value)?)],
+            "cas" => {
                 let [old, new] = pair(value)
                     .with_context(|| format!("`{value}' does not have the form `[OLD NEW]'"))?;
                 let compared = compared(&key, self.content(old)?, succeeded);
@@ -95,7 +114,11 @@ impl Format {
                     vec![compared]
                 }
             }
-            (Self::Kv, "append") => {
+            _ => {
+                ensure!(
+                    matches!(value, Edn::Str(_) | Edn::Nil),
+                    "only a string can be appended, not `{value}'"
+                );
                 let text = self.content(value)?;
                 let appended = text.map(|text| Step::Appended {
                     key: key.clone(),
@@ -103,7 +126,6 @@ impl Format {
                 });
                 appended.into_iter().collect()
             }
-            _ => bail!("`{} :{operation}' is not a supported operation", event.kind),
         };
         Ok((key, Effect(steps)))
     }
@@ -119,7 +141,15 @@ impl Format {
             Edn::Vector(_) | Edn::List(_) | Edn::Map(_) | Edn::Set(_) => {
                 bail!("`{value}' is not a single value")
             }
-            _ => Some(value.to_string().into()),
+            _ => {
+                let text = match value {
+                    // It would otherwise print `5.0` as the integer `5`.
+                    Edn::Double(number) => format!("{:?}", number.0),
+                    _ => value.to_string(),
+                };
+                let mark = (self == Self::Kv).then_some(NOT_A_STRING);
+                Some(mark.into_iter().chain(text.bytes()).collect())
+            }
         })
     }
 }

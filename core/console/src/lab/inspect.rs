@@ -251,9 +251,14 @@ fn promises(run: &Run, observer: &RunObserver) -> String {
             not_promised += &format!("not promised: {broken}\n");
         }
     }
-    let promises = match all - violated.len() {
+    let undecided = observer
+        .undecided()
+        .into_iter()
+        .map(|promise| format!("{} undecided", promise.name()));
+    let others: Vec<String> = violated.into_iter().chain(undecided).collect();
+    let promises = match all - others.len() {
         kept if kept == all => format!("promises: all {all} kept{checked}\n"),
-        kept => format!("promises: {}; {kept} kept{checked}\n", violated.join(", ")),
+        kept => format!("promises: {}; {kept} kept{checked}\n", others.join(", ")),
     };
     promises + &not_promised
 }

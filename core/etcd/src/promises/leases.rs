@@ -15,7 +15,7 @@ use glassraft_world::raft_log::LogEntry;
 
 use super::log::ObservedLog;
 
-/// The maximum number of leases. With more, etcd may revoke them late, and none is judged.
+/// The maximum number of leases. With more, etcd may revoke them late, so their lifetime is undecided.
 const MAX_LEASES: usize = 500;
 
 /// How late a leader may revoke a lease, in µs, besides the delays that depend on the time to live. It
@@ -69,7 +69,8 @@ pub(super) struct LeaseChecker {
     leases: BTreeMap<i64, ObservedLease>,
     /// No lease can be overdue before this time.
     next_check: Micros,
-    is_off: bool,
+    /// Whether there have been more than [`MAX_LEASES`].
+    pub(super) is_off: bool,
 }
 
 impl LeaseChecker {

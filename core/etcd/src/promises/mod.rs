@@ -66,7 +66,7 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::RestoreConfig;
 use glassraft_base::{MAX_NODES, Micros, NodeId};
-use glassraft_world::promises::{Checker, GivenAnswer, Reporter};
+use glassraft_world::promises::{Checker, GivenAnswer, Promise, Reporter};
 use glassraft_world::{Action, Event, EventId, EventKind, MessageFault};
 
 use cluster::ClusterChecker;
@@ -160,6 +160,11 @@ impl Checker for EtcdChecker {
         let (revisions, leases) = (&mut cluster.revisions, &mut cluster.leases);
         revisions.respond(told.node, told.request, told.response, report);
         leases.respond(told.response, told.asked_at, told.at, led_since);
+    }
+
+    fn is_undecided(&self, promise: Promise) -> bool {
+        promise == Promise::LeaseLifetime
+            && self.clusters.iter().any(|cluster| cluster.leases.is_off)
     }
 
     fn copy(&self) -> Box<dyn Checker> {

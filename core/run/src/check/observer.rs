@@ -101,6 +101,21 @@ impl RunObserver {
         self.verdicts.get(promise)
     }
 
+    /// The promises for which no violation was found, but whose checks could not judge everything. This may search for
+    /// an order of the latest operations, so call it for a report rather than after every event.
+    #[must_use]
+    pub fn undecided(&self) -> Vec<Promise> {
+        let held = self
+            .verdicts()
+            .filter(|(promise, verdict)| verdict.is_held() && promise.is_promised_by(self.system));
+        held.map(|(promise, _)| promise)
+            .filter(|promise| match promise {
+                Promise::Linearizability => !self.linearizability.has_order(),
+                _ => self.checker.is_undecided(*promise),
+            })
+            .collect()
+    }
+
     /// The system that is judged.
     #[must_use]
     pub fn system_kind(&self) -> SystemKind {

@@ -215,7 +215,8 @@ pub fn soak_with_changes(seed: u64, options: SoakOptions, changes: RuleChanges) 
         elections: judged.elections,
         operations: observer.linearizability.judged(),
         watched: judged.watched,
-        is_undecided: observer.linearizability.verdict() == Linearizability::Undecided,
+        is_undecided: observer.linearizability.verdict() == Linearizability::Undecided
+            || !observer.undecided().is_empty(),
         has_anomaly: !Promise::Linearizability.is_promised_by(system)
             && !observer.verdict(Promise::Linearizability).is_held(),
         broken: first_broken(run, observer),

@@ -22,6 +22,11 @@ pub trait Checker: Any + Debug {
         true
     }
 
+    /// Whether the check of a promise has reached a limit, so that it may have missed a violation.
+    fn is_undecided(&self, _: Promise) -> bool {
+        false
+    }
+
     /// How many answers to clients it has judged by itself. The order of operations is judged for all systems.
     fn judged_answers(&self) -> u64 {
         0

@@ -1,6 +1,6 @@
 //! The operations on keys, each group of connected keys by itself.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 
@@ -9,7 +9,7 @@ use super::keys::{Contents, KeySpan};
 use super::search::{Found, Search};
 
 /// The maximum number of keys that are remembered. Beyond that, the contents of those without open operations are
-/// forgotten, and count as unknown.
+/// forgotten, and count as unknown, so the verdict can no longer be *yes*.
 const MAX_KEYS: usize = 10_000;
 
 /// Whether the operations are linearizable.
@@ -23,7 +23,7 @@ pub enum Linearizability {
         /// The end of the operation.
         at: u64,
     },
-    /// The search for an order was too long.
+    /// The search for an order was too long, or there were too many keys to remember.
     Undecided,
 }
 
@@ -53,6 +53,7 @@ pub struct LinearizabilityChecker {
     verdict: Linearizability,
     /// The contents before the first operation are unknown, not empty.
     starts_unknown: bool,
+    is_optimistic: bool,
 }
 
 impl LinearizabilityChecker {
@@ -71,6 +72,19 @@ impl LinearizabilityChecker {
         }
     }
 
+    /// A faster checker for a finished history that begins without any keys. Its verdict holds once every operation has
+    /// ended.
+    ///
+    /// Operations with unknown outcomes can often explain a response in many ways, of which this checker follows only a
+    /// few. If it has left out some and finds no order, the verdict is *undecided*, and [`Self::new`] may know more.
+    #[must_use]
+    pub fn optimistic() -> Self {
+        Self {
+            is_optimistic: true,
+            ..Self::default()
+        }
+    }
+
     /// The number of operations that ended with a response.
     #[must_use]
     pub fn judged(&self) -> u64 {
@@ -81,6 +95,16 @@ impl LinearizabilityChecker {
     #[must_use]
     pub fn verdict(&self) -> Linearizability {
         self.verdict
+    }
+
+    /// Whether an order explains all responses, even those whose verdict waits for an operation in flight.
+    pub(super) fn has_order(&self) -> bool {
+        let busy: BTreeSet<&u64> = self.in_flight.values().collect();
+        let mut searches = busy
+            .into_iter()
+            .filter_map(|group| self.groups.get(group)?.search.as_ref());
+        self.verdict == Linearizability::Yes
+            && searches.all(|search| search.find_early() == Found::Order)
     }
 
     /// An operation starts. It can read and write the keys in `spans`, and will have one of
@@ -149,10 +173,14 @@ impl LinearizabilityChecker {
         let is_busy =
             |group: &KeyGroup| group.search.as_ref().is_none_or(|search| !search.is_idle());
         groups.retain(|_, group| is_busy(group));
+        let known = self.keys.len() + self.ranges.len();
         self.keys.retain(|_, group| groups.contains_key(group));
         self.ranges.retain(|_, group| groups.contains_key(group));
         self.keys_kept = self.keys.len();
-        self.starts_unknown = true;
+        if self.keys.len() + self.ranges.len() < known {
+            self.starts_unknown = true;
+            self.add_verdict(Linearizability::Undecided);
+        }
     }
 
     fn groups_in(&self, span: &KeySpan) -> Vec<u64> {
@@ -172,7 +200,7 @@ impl LinearizabilityChecker {
             Contents::empty()
         };
         let group = KeyGroup {
-            search: Some(Search::new(contents)),
+            search: Some(Search::new(contents, self.is_optimistic)),
         };
         self.next_group += 1;
         self.groups.insert(self.next_group, group);

@@ -77,6 +77,15 @@ impl ClientChecker {
         }
     }
 
+    /// Whether an order explains all responses, even those whose verdict waits for a request in flight.
+    pub(crate) fn has_order(&self) -> bool {
+        !self.is_undecided
+            && self
+                .clusters
+                .iter()
+                .all(|cluster| cluster.checker.has_order())
+    }
+
     /// The number of operations that ended with a response.
     #[must_use]
     pub fn judged(&self) -> u64 {

@@ -24,6 +24,29 @@ pub enum Outcome {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Effect(pub Vec<Step>);
 
+/// An operation that may still need a place.
+#[derive(Clone, Debug)]
+pub(super) struct OpenOperation {
+    /// The keys that it can read or write.
+    pub(super) spans: Vec<KeySpan>,
+    /// One of these happened.
+    pub(super) effects: Vec<Effect>,
+    /// Whether the operation certainly took effect.
+    pub(super) is_certain: bool,
+}
+
+impl OpenOperation {
+    /// The key, if the operation is about one.
+    pub(super) fn single_key(&self) -> Option<&Bytes> {
+        let key = self.spans.first()?.single_key()?;
+        let is_same = |span: &KeySpan| span.single_key() == Some(key);
+        self.spans.iter().all(is_same).then_some(key)
+    }
+}
+
+/// Open operations with their starts.
+pub(super) type Open<'a> = Vec<(u64, &'a OpenOperation)>;
+
 /// A part of an operation's effect.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Step {
@@ -62,6 +85,14 @@ pub enum Step {
     },
 }
 
+/// The puts on which an operation can depend.
+pub(super) enum Need<'a> {
+    /// Those that give this key this value.
+    Value(&'a Bytes, &'a Bytes),
+    /// All in a range.
+    Any(KeySpan),
+}
+
 impl Effect {
     /// The contents after the effect; `None` if the client would have seen something else.
     pub(super) fn apply(&self, before: &Contents) -> Option<Contents> {
@@ -78,6 +109,50 @@ impl Effect {
             Step::Put { pair, .. } => pair.mod_revision,
             _ => None,
         })
+    }
+
+    /// The value that the operation leaves for good, if its last step is a put.
+    pub(super) fn final_value(&self) -> Option<&Bytes> {
+        match self.0.last()? {
+            Step::Put { pair, .. } if !pair.is_leased => pair.value.as_ref(),
+            _ => None,
+        }
+    }
+
+    /// The puts that could make the operation possible, if they came just before it.
+    pub(super) fn needs(&self) -> Vec<Need<'_>> {
+        let mut needs = Vec::new();
+        for step in &self.0 {
+            match step {
+                Step::Read { pairs, .. } => {
+                    needs.extend(pairs.iter().map(|(key, pair)| match &pair.value {
+                        Some(value) => Need::Value(key, value),
+                        None => Need::Any(KeySpan::key(key)),
+                    }))
+                }
+                Step::Compared {
+                    compares,
+                    succeeded,
+                } => {
+                    needs.extend(
+                        compares
+                            .iter()
+                            .map(|compare| match expected_value(compare) {
+                                Some(value) if *succeeded => Need::Value(&compare.key, value),
+                                _ => Need::Any(KeySpan::new(&compare.key, &compare.range_end)),
+                            }),
+                    );
+                }
+                Step::Counted { span, .. } => needs.push(Need::Any(span.clone())),
+                Step::Appended { key, .. }
+                | Step::Put {
+                    key,
+                    pair: Pair { value: None, .. },
+                } => needs.push(Need::Any(KeySpan::key(key))),
+                Step::Put { .. } | Step::Deleted { .. } => {}
+            }
+        }
+        needs
     }
 
     /// The key to which the operation appends, if that is all it does.
@@ -218,6 +293,18 @@ impl Step {
                 true
             }
         }
+    }
+}
+
+/// The value that a condition requires of its key, if only one will do.
+fn expected_value(compare: &Compare) -> Option<&Bytes> {
+    match (compare.target(), compare.result(), &compare.target_union) {
+        (CompareTarget::Value, CompareResult::Equal, Some(TargetUnion::Value(value)))
+            if compare.range_end.is_empty() =>
+        {
+            Some(value)
+        }
+        _ => None,
     }
 }
 

@@ -24,13 +24,15 @@
 //!
 //! # When
 //! A response is judged at once, unless many operations have ended since the start of one that is
-//! still in flight. Then it is judged once that operation has ended.
+//! still in flight. Then it is judged once that operation has ended, or the number of waiting
+//! responses has doubled.
 //!
 //! # Limits
 //! The search for the place of one operation ends after a fixed number of tries, and a search can
 //! have a fixed number of operations without an end. Beyond that the keys are
 //! [`Linearizability::Undecided`] for the rest of the run. Of many keys, those without open operations
-//! are forgotten: their next operations are judged as if they had any contents.
+//! are forgotten: their next operations are judged as if they had any contents, so the verdict is
+//! *undecided* at best.
 
 mod checker;
 mod clients;
@@ -38,6 +40,7 @@ mod effect;
 mod keys;
 mod requests;
 mod search;
+mod unanswered;
 mod window;
 
 pub use checker::{Linearizability, LinearizabilityChecker};

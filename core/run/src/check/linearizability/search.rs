@@ -8,10 +8,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bytes::Bytes;
-
-use super::effect::{Effect, Outcome};
+use super::effect::{Effect, Open, OpenOperation, Outcome};
 use super::keys::{Content, Contents, KeySpan, Pair};
+use super::unanswered::UnansweredPuts;
 
 /// The maximum number of effects that are tried to place one operation. If there is no result then, the verdict
 /// is open.
@@ -21,11 +20,19 @@ const MAX_TRIES: u32 = 10_000;
 /// still in flight. If there are more, they are judged once that operation has ended.
 const MAX_EARLY: usize = 8;
 
-/// The maximum number of operations that have not ended, or of which no client knows the outcome.
+/// An operation may stay in flight for ever, so the ends that wait for it are also judged when there are this many, and
+/// each time their number has doubled.
+const FIRST_OVERDUE: usize = 64;
+
+/// The maximum number of operations that have not ended, or of which no client knows the outcome. [`UnansweredPuts`] do
+/// not count.
 const MAX_UNCERTAIN: usize = 1_000;
 
 /// The maximum number of orders that two searches can have together when they are joined.
 const MAX_JOINED: usize = 1_000;
+
+/// The maximum number of orders with the same result that an optimistic search keeps.
+const MAX_ALIKE: usize = 2;
 
 /// Whether the operations have an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,26 +41,6 @@ pub(super) enum Found {
     NoOrder,
     /// The search was too long.
     Undecided,
-}
-
-/// An operation that may still need a place.
-#[derive(Clone, Debug)]
-struct OpenOperation {
-    /// The keys that it can read or write.
-    spans: Vec<KeySpan>,
-    /// One of these happened.
-    effects: Vec<Effect>,
-    /// Whether the operation certainly took effect.
-    is_certain: bool,
-}
-
-impl OpenOperation {
-    /// The key, if the operation is about one.
-    fn single_key(&self) -> Option<&Bytes> {
-        let key = self.spans.first()?.single_key()?;
-        let is_same = |span: &KeySpan| span.single_key() == Some(key);
-        self.spans.iter().all(is_same).then_some(key)
-    }
 }
 
 /// All that matters of an order of operations.
@@ -112,14 +99,22 @@ pub(super) struct Search {
     /// The possible orders up to the last settled end.
     orders: BTreeSet<Order>,
     operations: BTreeMap<u64, OpenOperation>,
+    /// These are not among the `operations`.
+    unanswered: UnansweredPuts,
+    /// The number of waiting ends at which they are judged next.
+    overdue_at: usize,
     /// The operations that took effect and are not settled: end and start.
     ends: BTreeMap<u64, u64>,
     /// The operations whose outcome will be known later.
     in_flight: BTreeSet<u64>,
+    /// Whether the search keeps only [`MAX_ALIKE`] orders, and judges no end before it is settled.
+    is_optimistic: bool,
+    /// Whether possible orders were dropped, so that finding none proves nothing.
+    has_dropped: bool,
 }
 
 impl Search {
-    pub(super) fn new(contents: Contents) -> Self {
+    pub(super) fn new(contents: Contents, is_optimistic: bool) -> Self {
         let order = Order {
             contents,
             linearized: Vec::new(),
@@ -128,8 +123,12 @@ impl Search {
         Self {
             orders: BTreeSet::from([order]),
             operations: BTreeMap::new(),
+            unanswered: UnansweredPuts::default(),
+            overdue_at: FIRST_OVERDUE,
             ends: BTreeMap::new(),
             in_flight: BTreeSet::new(),
+            is_optimistic,
+            has_dropped: false,
         }
     }
 
@@ -150,6 +149,8 @@ impl Search {
         }
         self.orders = orders;
         self.operations.extend(other.operations);
+        self.unanswered.join(other.unanswered);
+        self.has_dropped |= other.has_dropped;
         self.ends.extend(other.ends);
         self.in_flight.extend(other.in_flight);
         true
@@ -177,7 +178,11 @@ impl Search {
                 operation.is_certain = true;
                 self.ends.insert(end, start);
             }
-            Outcome::Unknown if !operation.effects.is_empty() => {}
+            Outcome::Unknown if !operation.effects.is_empty() => {
+                if self.unanswered.insert(start, operation) {
+                    self.operations.remove(&start);
+                }
+            }
             Outcome::Unknown | Outcome::Failed => {
                 self.operations.remove(&start);
             }
@@ -185,11 +190,36 @@ impl Search {
     }
 
     /// Whether there is an order for some outcome of the operations in flight. While one is in flight,
-    /// ends after its start are considered only if they are few.
+    /// ends after its start are considered only if they are few, or overdue.
     pub(super) fn find(&mut self) -> Found {
         let settled = self.settle();
-        if settled != Found::Order || self.ends.len() > MAX_EARLY {
+        if settled == Found::NoOrder && self.has_dropped {
+            return Found::Undecided;
+        }
+        if settled != Found::Order || self.is_optimistic {
             return settled;
+        }
+        if self.ends.len() <= MAX_EARLY {
+            self.overdue_at = FIRST_OVERDUE;
+            return self.find_early();
+        }
+        if self.ends.len() >= self.overdue_at {
+            self.overdue_at = 2 * self.ends.len();
+            // A search that is too long now may succeed once the outcomes are known.
+            if self.find_early() == Found::NoOrder {
+                return Found::NoOrder;
+            }
+        }
+        Found::Order
+    }
+
+    /// Whether the ends that are not settled have an order, for some outcome of the operations in flight.
+    pub(super) fn find_early(&self) -> Found {
+        if self.ends.len() > MAX_EARLY {
+            // Settling forgets each operation that it has placed, which is faster for many of them.
+            let mut search = self.clone();
+            search.in_flight.clear();
+            return search.settle();
         }
         let mut orders = self.orders.clone();
         for (&end, &start) in &self.ends {
@@ -216,14 +246,36 @@ impl Search {
             }
             self.orders = orders;
             self.forget(start);
+            if self.is_optimistic && self.orders.len() > MAX_ALIKE {
+                self.drop_alike();
+            }
             self.forget_assumed();
         }
         Found::Order
     }
 
+    /// Of the orders with the same result, keeps those that use the fewest uncertain operations.
+    fn drop_alike(&mut self) {
+        let mut orders: Vec<Order> = std::mem::take(&mut self.orders).into_iter().collect();
+        orders.sort_by_key(|order| order.assumed.len());
+        let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+        for order in orders {
+            let count = counts
+                .entry((order.linearized.clone(), order.contents.clone()))
+                .or_default();
+            *count += 1;
+            if *count > MAX_ALIKE {
+                self.has_dropped = true;
+            } else {
+                self.orders.insert(order);
+            }
+        }
+    }
+
     /// Removes an operation that has its place in every order.
     fn forget(&mut self, start: u64) {
         self.operations.remove(&start);
+        self.unanswered.remove(start);
         let orders = std::mem::take(&mut self.orders)
             .into_iter()
             .map(|mut order| {
@@ -250,7 +302,7 @@ impl Search {
 
     /// Whether no operation is open that can still take effect.
     pub(super) fn is_idle(&self) -> bool {
-        self.operations.is_empty()
+        self.operations.is_empty() && self.unanswered.is_empty()
     }
 
     /// The orders in which an operation has its place when it ends. `None` if the search is too
@@ -280,7 +332,11 @@ impl Search {
             if !best.insert(&order) {
                 continue;
             }
-            for (next, operation) in candidates(&order, &open) {
+            let puts = self
+                .unanswered
+                .needed_by(&open, end, |other| order.has(other));
+            let relevant = [&open[..], &puts].concat();
+            for (next, operation) in candidates(&order, &open).into_iter().chain(puts) {
                 for effect in &operation.effects {
                     tries += 1;
                     if tries > MAX_TRIES {
@@ -290,7 +346,7 @@ impl Search {
                         continue;
                     };
                     let order = order.with(next, operation.is_certain, contents);
-                    if (operation.is_certain || is_needed(operation, &order, &open, &mut tries))
+                    if (operation.is_certain || is_needed(operation, &order, &relevant, &mut tries))
                         && self.can_still_be_read(effect, &order)
                     {
                         queue.insert((order.assumed.len(), order));
@@ -323,6 +379,7 @@ impl Search {
         let can_write_start_of = |read: &[u8]| {
             let mut effects = missing().flat_map(|operation| &operation.effects);
             effects.any(|effect| effect.can_write_start_of(key, read))
+                || self.unanswered.can_write_start_of(key, read)
         };
         let certain = missing().filter(|operation| operation.is_certain);
         let mut reads = certain.filter_map(|operation| operation.effects[0].read_value(key));
@@ -358,9 +415,6 @@ fn merged(a: &[u64], b: &[u64]) -> Vec<u64> {
     all.sort_unstable();
     all
 }
-
-/// Open operations by start.
-type Open<'a> = Vec<(u64, &'a OpenOperation)>;
 
 /// The operations that can have the next place. Of uncertain ones with the same effects, only the
 /// first, and of puts with known revisions, only the one with the lowest.

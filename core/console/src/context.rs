@@ -34,6 +34,8 @@ pub(crate) struct CommandContext<'a> {
     pub(crate) sessions: &'a mut BTreeMap<NodeId, RequestId>,
     /// The variables of the shell.
     pub(crate) variables: &'a mut Variables,
+    /// The number of commands such as `etcdctl lock` inside which this one runs.
+    pub(crate) depth: u32,
     /// Starts a command that another command runs.
     pub(crate) start_nested: fn(&mut CommandContext<'_>, &[String]) -> Box<dyn Process>,
 }
@@ -51,6 +53,7 @@ impl CommandContext<'_> {
             files: self.files,
             sessions: self.sessions,
             variables: self.variables,
+            depth: self.depth,
             start_nested: self.start_nested,
         }
     }

@@ -85,6 +85,7 @@ impl SharedState {
             files: &mut self.files,
             sessions: &mut self.sessions,
             variables: &mut self.variables,
+            depth: 0,
             start_nested,
         }
     }

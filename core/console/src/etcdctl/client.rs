@@ -162,7 +162,9 @@ impl ClientState {
     }
 
     fn poll_command(&mut self, context: &mut CommandContext<'_>) -> Option<ClientEvent> {
-        let output = self.nested.as_mut()?.poll(context, &mut self.printed)?;
+        let mut inner = context.with_input(context.input);
+        inner.depth += 1;
+        let output = self.nested.as_mut()?.poll(&mut inner, &mut self.printed)?;
         self.nested = None;
         self.printed.extend(output.lines);
         Some(ClientEvent::CommandExited(output.exit))

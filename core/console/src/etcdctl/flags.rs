@@ -19,7 +19,7 @@ pub(crate) enum Kind {
     Uint,
     Text,
     Duration,
-    /// Texts separated by commas.
+    /// Texts separated by commas. Those of a repeated flag add up.
     List,
 }
 
@@ -256,7 +256,14 @@ impl FlagSet {
             flag: flag.spelled(),
             why,
         })?;
-        self.values.insert(flag.name, value);
+        match self.values.get_mut(flag.name) {
+            Some(list) if flag.kind == Kind::List && !list.is_empty() => {
+                if !value.is_empty() {
+                    list.extend([",", &value]);
+                }
+            }
+            _ => _ = self.values.insert(flag.name, value),
+        }
         Ok(())
     }
 

@@ -12,6 +12,7 @@
 //!
 //! Comments name the files and functions of etcd 3.7.4 that a part follows.
 
+mod address;
 mod client;
 mod command_line;
 mod commands;
@@ -29,11 +30,11 @@ mod stdin;
 
 pub use go::time::parse_duration_us;
 
-use glassraft_base::NodeId;
 use glassraft_base::stdio::{CommandOutput, StdStream, lines};
 
 use super::context::{CommandContext, Started};
 use super::shell::variables::Variables;
+use address::node_at;
 use client::{ClientOptions, ClientState, Endpoint};
 use command_line::{ParsedCommand, bad_args, usage_error};
 use login::{Login, PROMPT};
@@ -75,7 +76,7 @@ pub(crate) fn start(
         command.flags.read_environment(context.variables)?;
     }
     // etcdctl reports invalid arguments before invalid global flags.
-    let program = program(&command)?;
+    let program = program(&command, context.variables)?;
     if command.spec.tool == Tool::Etcdutl {
         // It has no client.
         let mut client = ClientState::new(ClientOptions::local(context.node), Stdin::empty());
@@ -145,14 +146,14 @@ fn check_api_version(variables: &Variables) -> Result<(), CommandOutput> {
 }
 
 /// The program of a command.
-fn program(command: &ParsedCommand<'_>) -> ProgramResult {
+fn program(command: &ParsedCommand<'_>, variables: &Variables) -> ProgramResult {
     match command.spec.tool {
-        Tool::Etcdctl => client_program(command),
+        Tool::Etcdctl => client_program(command, variables),
         Tool::Etcdutl => file_program(command),
     }
 }
 
-fn client_program(command: &ParsedCommand<'_>) -> ProgramResult {
+fn client_program(command: &ParsedCommand<'_>, variables: &Variables) -> ProgramResult {
     match command.spec.path {
         "alarm disarm" => maintenance::alarm_disarm(command),
         "alarm list" => maintenance::alarm_list(command),
@@ -198,7 +199,7 @@ fn client_program(command: &ParsedCommand<'_>) -> ProgramResult {
         "user passwd" => auth::user_password(command),
         "user revoke-role" => auth::user_revoke(command),
         "version" => maintenance::version(Tool::Etcdctl),
-        "watch" => watch::watch(command),
+        "watch" => watch::watch(command, variables),
         "completion" => completion(command),
         "check datascale" => without_use(command, "all nodes share the memory of one process"),
         "make-mirror" if command.arguments().len() != 1 => {
@@ -257,30 +258,6 @@ fn without_use(command: &ParsedCommand<'_>, why: &str) -> ProgramResult {
     let (tool, path) = (command.spec.tool.name(), command.spec.path);
     let message = format!("Error: `{tool} {path}' does not apply to the simulation: {why}");
     Err(CommandOutput::failure(message, exit::ERROR))
-}
-
-/// The node that an IP address stands for: 10.0.0.2 is n2, and others are the nodes at their places in the list.
-fn node_at_ip(host: &str, place: usize) -> Option<NodeId> {
-    let parts: Option<Vec<u8>> = host.split('.').map(|part| part.parse().ok()).collect();
-    match parts?[..] {
-        [10, 0, 0, node] => NodeId::new(node),
-        [_, _, _, _] => NodeId::new(u8::try_from(place + 1).ok()?),
-        _ => None,
-    }
-}
-
-/// The node at an address. Examples have the addresses of their own machines: `localhost` is the node of the prompt, and
-/// its ports 22379 and 32379 are those of etcd's `Procfile`.
-fn node_at(address: &str, place: usize, beside: NodeId) -> Option<NodeId> {
-    let address = address.strip_prefix("http://").unwrap_or(address);
-    let (host, port) = address.split_once(':').unwrap_or((address, "2379"));
-    match (host, port) {
-        ("localhost" | "127.0.0.1", "2379") => Some(beside),
-        ("localhost" | "127.0.0.1", "22379") => NodeId::new(2),
-        ("localhost" | "127.0.0.1", "32379") => NodeId::new(3),
-        (_, "2379") => NodeId::parse(host).or_else(|| node_at_ip(host, place)),
-        _ => None,
-    }
 }
 
 /// The endpoints in `--endpoints`. The default is the node of the prompt.

@@ -19,6 +19,9 @@ use super::words;
 /// How many commands may run another: `timeout 5 retry 2 …`.
 const MAX_DEPTH: u32 = 8;
 
+/// How many commands of `etcdctl` may run another: `etcdctl lock a etcdctl lock b …`.
+const MAX_NESTED_TOOLS: u32 = 32;
+
 /// How many words after `timeout` may be its own.
 const MAX_TIMEOUT_WORDS: usize = 32;
 
@@ -95,6 +98,10 @@ pub(crate) fn start_session_line(context: &mut CommandContext<'_>, line: &str) -
 
 /// Starts a command that another command runs.
 pub(crate) fn start_nested(context: &mut CommandContext<'_>, words: &[String]) -> Box<dyn Process> {
+    if context.depth >= MAX_NESTED_TOOLS {
+        let message = format!("etcdctl: nested more than {MAX_NESTED_TOOLS} deep");
+        return Box::new(CommandOutput::failure(message, 1));
+    }
     let tokens: Vec<Token> = words.iter().map(|word| Token::word(word)).collect();
     match start(context, &tokens) {
         Started::Ended(output) => Box::new(output),

@@ -53,9 +53,26 @@ pub(super) fn services(words: &[String], beside: NodeId) -> Result<Command, Stri
     }
 }
 
+/// The options that describe a service.
+const SERVICE_OPTIONS: [&str; 5] = ["address", "id", "name", "port", "tag"];
+
+/// Why the console refuses `consul services` with these arguments: they name a file that defines a service.
+pub(super) fn refusal(arguments: &[String]) -> Option<String> {
+    let ([group, command], rest) = arguments.split_first_chunk()?;
+    let option = match (group.as_str(), command.as_str()) {
+        ("services", "register") => "-name",
+        ("services", "deregister") => "-id",
+        _ => return None,
+    };
+    let flags = Flags::parse(rest, &[], &SERVICE_OPTIONS).ok()?;
+    let file = flags.arguments.first()?;
+    Some(format!(
+        "Error: cannot read {file}, because the simulated consul has no files; use options such as {option} instead"
+    ))
+}
+
 fn register(words: &[String], beside: NodeId) -> Result<Command, String> {
-    let options = ["address", "id", "name", "port", "tag"];
-    let flags = Flags::parse(words, &[], &options)?;
+    let flags = Flags::parse(words, &[], &SERVICE_OPTIONS)?;
     let name = flags.get("name").to_owned();
     if name.is_empty() {
         let problem = "Service registration requires at least one argument or flags.";

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::http::{KeyPair, Method, Request, indented, to_json};
 use crate::state::base64_text;
-use glassraft_base::NodeId;
+use glassraft_base::{Behaviour, Change, NodeId};
 
 use super::command::{Command, Printed};
 use super::flags::Flags;
@@ -24,10 +24,11 @@ pub(super) fn parse(
     words: &[String],
     beside: NodeId,
     input: Option<&str>,
+    behaviour: Behaviour,
 ) -> Result<Command, Stop> {
     let (name, rest) = words.split_first().ok_or("")?;
     match name.as_str() {
-        "get" => Ok(get(rest, beside)?),
+        "get" => Ok(get(rest, beside, behaviour)?),
         "put" => put(rest, beside, input),
         "delete" => Ok(delete(rest, beside)?),
         _ => Ok(export(rest, beside)?),
@@ -55,7 +56,7 @@ fn only_key(flags: &Flags, may_be_empty: bool) -> Result<String, String> {
     }
 }
 
-fn get(words: &[String], beside: NodeId) -> Result<Command, String> {
+fn get(words: &[String], beside: NodeId, behaviour: Behaviour) -> Result<Command, String> {
     let switches = ["base64", "detailed", "keys", "recurse"];
     let flags = Flags::parse(words, &switches, &["separator"])?;
     let (names, tree) = (flags.has("keys"), flags.has("recurse"));
@@ -64,7 +65,7 @@ fn get(words: &[String], beside: NodeId) -> Result<Command, String> {
     let request = Request::get(path(&key)).flag("stale", flags.has("stale"));
     let request = if names {
         let separator = match flags.get("separator") {
-            "" => "/",
+            "" if !flags.has("separator") || !behaviour.has(Change::ConsulEmptySeparator) => "/",
             separator => separator,
         };
         request.flag("keys", true).with("separator", separator)

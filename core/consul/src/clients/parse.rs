@@ -1,7 +1,7 @@
 //! From a command line to a program, and what the line means to those who judge it.
 
 use crate::http::DATACENTER;
-use glassraft_base::NodeId;
+use glassraft_base::{Behaviour, NodeId};
 use glassraft_world::KeyAccess;
 
 use super::import::Import;
@@ -15,6 +15,7 @@ pub(super) fn program(
     words: &[String],
     beside: NodeId,
     input: Option<&str>,
+    behaviour: Behaviour,
 ) -> Result<(NodeId, Box<dyn Task>), Stop> {
     let (name, rest) = words.split_first().ok_or("")?;
     if name == "curl" {
@@ -28,7 +29,7 @@ pub(super) fn program(
             let import = Import::parse(&rest[1..], beside, input)?;
             return Ok((import.node, Box::new(import)));
         }
-        "kv" => kv::parse(rest, beside, input)?,
+        "kv" => kv::parse(rest, beside, input, behaviour)?,
         "services" => catalog::services(rest, beside)?,
         "catalog" => catalog::catalog(rest, beside)?,
         "members" => catalog::members(rest, beside)?,
@@ -65,7 +66,9 @@ pub fn refusal(arguments: &[String]) -> Option<String> {
         .flat_map(|word| word.splitn(2, '='));
     let is_flag = |word: &str| ["-datacenter", "--datacenter"].contains(&word);
     match words.by_ref().find(|word| is_flag(word)).and(words.next()) {
-        None | Some("" | DATACENTER) => lock::refusal(arguments),
+        None | Some("" | DATACENTER) => {
+            lock::refusal(arguments).or_else(|| catalog::refusal(arguments))
+        }
         Some(name) => Some(format!(
             "The simulation has no data centre {name}, only {DATACENTER}"
         )),
@@ -73,9 +76,9 @@ pub fn refusal(arguments: &[String]) -> Option<String> {
 }
 
 /// The node whose agent a command line with input asks.
-pub(super) fn node(words: &[String], beside: NodeId) -> NodeId {
+pub(super) fn node(words: &[String], beside: NodeId, behaviour: Behaviour) -> NodeId {
     // Any text stands for the input, and an empty list is valid JSON, too.
-    let program = program(words, beside, Some("[]"));
+    let program = program(words, beside, Some("[]"), behaviour);
     program.map_or(beside, |(node, _)| node)
 }
 

@@ -1,6 +1,6 @@
 //! A program whose command line needs the standard input.
 
-use glassraft_base::NodeId;
+use glassraft_base::{Behaviour, NodeId};
 use glassraft_world::Outcome;
 
 use super::input::Stop;
@@ -15,16 +15,18 @@ const MAX_INPUT_BYTES: usize = 1 << 20;
 pub(super) struct Reader {
     words: Vec<String>,
     beside: NodeId,
+    behaviour: Behaviour,
     lines: Vec<String>,
     /// The program with its input.
     task: Option<Box<dyn Task>>,
 }
 
 impl Reader {
-    pub(super) fn new(words: &[String], beside: NodeId) -> Self {
+    pub(super) fn new(words: &[String], beside: NodeId, behaviour: Behaviour) -> Self {
         Self {
             words: words.to_vec(),
             beside,
+            behaviour,
             lines: Vec::new(),
             task: None,
         }
@@ -34,7 +36,7 @@ impl Reader {
     fn run(&mut self, steps: &mut Steps) {
         let input: String = self.lines.iter().map(|line| format!("{line}\n")).collect();
         steps.typed(parse::typed(&self.words, Some(&input)));
-        match parse::program(&self.words, self.beside, Some(&input)) {
+        match parse::program(&self.words, self.beside, Some(&input), self.behaviour) {
             Ok((_, mut task)) => {
                 task.start(steps);
                 self.task = Some(task);

@@ -50,11 +50,12 @@ pub(super) fn launch(
     words: &[String],
     client: Option<u32>,
 ) {
-    let program = parse::program(words, beside, None);
+    let behaviour = world.environment.behaviour;
+    let program = parse::program(words, beside, None, behaviour);
     let needs_input = matches!(program, Err(Stop::NeedsInput));
     let node = match &program {
         Ok((node, _)) => *node,
-        Err(_) => parse::node(words, beside),
+        Err(_) => parse::node(words, beside, behaviour),
     };
     let typed = parse::typed(words, None);
     let started = ProgramEvent::Started(words.into());
@@ -67,7 +68,7 @@ pub(super) fn launch(
     let (task, ending) = match program {
         Ok((_, task)) => (task, None),
         Err(Stop::NeedsInput) => {
-            let reader = Reader::new(words, beside);
+            let reader = Reader::new(words, beside, behaviour);
             (Box::new(reader) as Box<dyn Task>, None)
         }
         Err(Stop::Ending(text, status)) => {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::ZooKeeper;
 use crate::request::{ErrorCode, Read, Request, Response, Write};
-use glassraft_base::RequestId;
+use glassraft_base::{Change, RequestId};
 use glassraft_world::{Environment, Outcome, ProgramEvent, World};
 
 use super::arguments::Mistake;
@@ -13,7 +13,7 @@ use super::commands::{Step, parse};
 use super::connection::{send_later, send_waiting};
 use super::known::COMMANDS;
 use super::older_forms::renewed;
-use super::print::{self, Deletion, Print};
+use super::print::{self, Deletion, Print, Then};
 use super::state::user;
 use super::state::{MAX_HISTORY, Pending, PromptState, User};
 
@@ -79,6 +79,7 @@ fn run_line(world: &mut World<ZooKeeper>, id: RequestId, words: &Rc<[String]>) {
 
 fn do_step(world: &mut World<ZooKeeper>, id: RequestId, step: Step) {
     let environment = &mut world.environment;
+    let reports_connect = environment.behaviour.has(Change::ConnectAfterClose);
     let Some(client) = environment.programs.get_mut(id) else {
         return;
     };
@@ -88,6 +89,11 @@ fn do_step(world: &mut World<ZooKeeper>, id: RequestId, step: Step) {
     let is_closed = client.state.session.shown == PromptState::Closed;
     let text = match step {
         Step::Ask(_, Print::Closed(then)) if is_closed => {
+            if matches!(then, Then::Connect(..)) && reports_connect {
+                // The end of the line is otherwise reported along with the end of the old session.
+                let node = client.node;
+                environment.emit_output(id, node, String::new(), Some(Outcome::Done));
+            }
             go_on(environment, id, &then);
             return;
         }

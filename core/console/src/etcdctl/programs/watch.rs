@@ -10,6 +10,7 @@ use crate::etcdctl::flags::FlagSet;
 use crate::etcdctl::go::argify::argify;
 use crate::etcdctl::go::strconv::quote;
 use crate::etcdctl::program::{LateError, Program, ProgramResult};
+use crate::shell::variables::Variables;
 use glassraft_base::etcd_api::{
     Error, StreamRequest, StreamResponse, WatchCreateRequest, WatchProgressRequest, WatchRequest,
     WatchRequestUnion, WatchResponse,
@@ -22,12 +23,26 @@ const MAX_WAITING_EVENTS: usize = 10_000;
 
 const NO_KEY: &str = "bad number of arguments";
 
-pub(crate) fn watch(command: &ParsedCommand<'_>) -> ProgramResult {
-    let mut watch = Watch::default();
+pub(crate) fn watch(command: &ParsedCommand<'_>, variables: &Variables) -> ProgramResult {
+    let exported = |name| variables.exported(name).filter(|value| !value.is_empty());
+    let (key, end) = (
+        exported("ETCDCTL_WATCH_KEY"),
+        exported("ETCDCTL_WATCH_RANGE_END"),
+    );
+    if let (None, Some(end)) = (key, end) {
+        let shown = quote(end.as_bytes());
+        return Err(bad_args(format!(
+            "ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END={shown}"
+        )));
+    }
+    let mut watch = Watch {
+        exported_range: key.into_iter().chain(end).map(str::to_owned).collect(),
+        ..Watch::default()
+    };
     if command.flags.is_set("interactive") {
         watch.interactive = true;
     } else {
-        match parse_watch(command.words, &command.flags) {
+        match parse_watch(command.words, &command.flags, &watch.exported_range) {
             Ok((create, nested)) => {
                 watch.create = Some(create);
                 watch.command = nested;
@@ -46,6 +61,7 @@ pub(crate) fn watch(command: &ParsedCommand<'_>) -> ProgramResult {
 fn parse_watch(
     words: &[String],
     flags: &FlagSet,
+    exported_range: &[String],
 ) -> Result<(WatchCreateRequest, Vec<String>), String> {
     let mut arguments = flags.arguments.as_slice();
     let mut command = &[][..];
@@ -55,6 +71,11 @@ fn parse_watch(
             return Err("bad number of arguments (found separator --, but no commands)".to_owned());
         }
         arguments = &arguments[..arguments.len().saturating_sub(command.len())];
+    }
+    if arguments.is_empty() {
+        arguments = exported_range;
+    } else if !exported_range.is_empty() {
+        return Err(format!("{NO_KEY} (found conflicting environment key)"));
     }
     let prefix = flags.is_set("prefix");
     let (key, range_end) = match arguments {
@@ -81,6 +102,8 @@ fn parse_watch(
 struct Watch {
     /// Whether to read watch requests from standard input (`-i`).
     interactive: bool,
+    /// The key and the end of the range, as far as the environment has them. They replace the arguments.
+    exported_range: Vec<String>,
     /// The watch of the command line, until it is sent.
     create: Option<WatchCreateRequest>,
     /// The number of the open stream.
@@ -151,9 +174,10 @@ impl Watch {
             None => client.print_error(&format!(
                 "Invalid command: {line} (watch and progress supported)"
             )),
-            Some("watch") if words.len() < 2 => client.print_error(&format!(
-                "Invalid command {line} (command type or key is not provided)"
-            )),
+            Some("watch") if words.len() < 2 && self.exported_range.is_empty() => client
+                .print_error(&format!(
+                    "Invalid command {line} (command type or key is not provided)"
+                )),
             Some("watch") => {
                 let (command, rest) = find_command(Tool::Etcdctl, &words);
                 let flags: Vec<_> = command.own_flags().collect();
@@ -161,7 +185,7 @@ impl Watch {
                     Ok(flags) => flags,
                     Err(error) => return client.fail(error, BAD_ARGS),
                 };
-                match parse_watch(&words, &flags) {
+                match parse_watch(&words, &flags, &self.exported_range) {
                     Ok((create, _)) => self.send(WatchRequestUnion::Create(create), client)?,
                     Err(why) if why.starts_with("bad number") => {
                         return client.fail(why, BAD_ARGS);

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role, text};
-use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter};
+use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter, changed_keys};
 use glassraft_world::{Event, EventKind, NodeEvent};
 
 use super::{ConsulContents, State};
 
-/// How many terms are remembered, and how many states.
+/// How many terms are remembered.
 const MAX_REMEMBERED: usize = 1_000;
 
 /// Checks the promises of Consul at every event.
@@ -18,9 +18,9 @@ pub struct ConsulChecker {
     /// The leader of each term.
     leaders: FirstSeen<u64, NodeId, MAX_REMEMBERED>,
     /// The state after an entry of the log.
-    states: FirstSeen<u64, State, MAX_REMEMBERED>,
-    /// The index of each node's last state.
-    indexes: BTreeMap<NodeId, u64>,
+    states: EqualStates<u64, State>,
+    /// Each node's last state.
+    latest: BTreeMap<NodeId, State>,
     /// The state after the newest entry.
     newest: State,
     /// The keys whose holders were invalidated, and when their lock delay ends.
@@ -60,11 +60,21 @@ impl Checker for ConsulChecker {
 impl ConsulChecker {
     /// Servers that have applied the same entries have the same state.
     fn compare(&mut self, node: NodeId, state: &State, report: &mut Reporter<'_>) {
-        if self.indexes.insert(node, state.index) == Some(state.index) {
+        if self
+            .latest
+            .get(&node)
+            .is_some_and(|last| last.index == state.index)
+        {
             return;
         }
+        // Changes are found much faster between two states of the same node, because these share their memory.
+        if let Some(last) = self.latest.insert(node, state.clone())
+            && last.index == self.newest.index
+        {
+            self.newest = last;
+        }
         let index = state.index;
-        if let Some((first, at)) = self.states.other(&index, state, node, report.event) {
+        if let Some((first, at)) = self.states.other(index, state, node, report.event) {
             let evidence = format!(
                 "{node}'s state at index {index} differs from {first}'s (event {})",
                 at.0
@@ -96,14 +106,13 @@ impl ConsulChecker {
                 report.violation(Promise::LockDelay, evidence);
             }
         }
-        let sessions = self.newest.sessions.values();
-        let ended = sessions.filter(|session| !state.sessions.contains_key(session.id.as_str()));
+        let ended = changed_keys(&self.newest.sessions, &state.sessions)
+            .filter(|id| !state.sessions.contains_key(*id))
+            .filter_map(|id| self.newest.sessions.get(id));
         for session in ended {
             let free_at = now + session.lock_delay_ms() * 1_000;
-            let keys = self.newest.keys.iter();
-            let held = keys.filter(|(_, entry)| entry.session.as_deref() == Some(&session.id));
-            self.delayed
-                .extend(held.map(|(key, _)| (Rc::clone(key), free_at)));
+            let held = self.newest.keys.held_by(&session.id).into_iter();
+            self.delayed.extend(held.map(|(key, _)| (key, free_at)));
         }
         self.delayed.retain(|_, free_at| *free_at > now);
         self.newest = state.clone();

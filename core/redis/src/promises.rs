@@ -1,12 +1,12 @@
 //! The promises of Redis.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter};
+use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter};
 use glassraft_world::{Event, EventKind, NodeEvent};
 
 use super::{Keyspace, LongId, RedisContents};
 
-/// How many epochs, and how many positions in the histories, are remembered.
+/// How many epochs are remembered.
 const MAX_REMEMBERED: usize = 1_000;
 
 /// Checks the promises of Redis at every event.
@@ -15,7 +15,7 @@ pub struct RedisChecker {
     /// The primary of each epoch.
     primaries: FirstSeen<u64, NodeId, MAX_REMEMBERED>,
     /// The keys at a position in a history.
-    positions: FirstSeen<(u64, LongId), Keyspace, MAX_REMEMBERED>,
+    positions: EqualStates<(u64, LongId), Keyspace>,
 }
 
 impl Checker for RedisChecker {
@@ -60,7 +60,7 @@ impl RedisChecker {
         };
         let position = (server.offset, server.history);
         let data = &server.data;
-        if let Some((first, at)) = self.positions.other(&position, data, node, report.event) {
+        if let Some((first, at)) = self.positions.other(position, data, node, report.event) {
             let evidence = format!(
                 "{node}'s keys at offset {} differ from {first}'s (event {})",
                 server.offset, at.0

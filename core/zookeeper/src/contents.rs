@@ -6,7 +6,7 @@ use glassraft_base::text::tenths;
 use glassraft_base::{Fact, LocalTime, Micros, NodeContents, NodeId, Wording, wording};
 
 use super::ids::SessionId;
-use super::server::Server;
+use super::server::{Phase, Server};
 use super::tree::{DataTree, Lifetime};
 use super::watches::Watches;
 
@@ -33,7 +33,8 @@ pub struct ZooKeeperContents {
 
 impl ZooKeeperContents {
     pub(super) fn of(server: &Server, time: &LocalTime) -> Self {
-        let sessions = server.tree.sessions();
+        let leads = matches!(server.phase, Phase::Leading(_));
+        let sessions = server.tree.sessions().take_while(|_| leads);
         let expiries = sessions.filter_map(|(session, _)| {
             let expiry_ms = server.expiry(session)?;
             Some((session, time.when(expiry_ms * 1_000)))

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use glassraft_base::NodeId;
-use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter};
+use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventKind, NodeEvent};
 
 use super::{DataTree, ZooKeeperContents, Zxid};
 
-/// How many changes of each log, and how many trees, are remembered.
+/// How many changes of each log are remembered.
 const MAX_REMEMBERED: usize = 1_000;
 
 /// Checks the promises of ZooKeeper at every event.
@@ -19,7 +19,7 @@ pub struct ZooKeeperChecker {
     /// The committed changes by their place in the log.
     committed: FirstSeen<u64, LogEntry, MAX_REMEMBERED>,
     /// The nodes after a change.
-    trees: FirstSeen<Zxid, DataTree, MAX_REMEMBERED>,
+    trees: EqualStates<Zxid, DataTree>,
 }
 
 /// What a server has said of itself.
@@ -28,8 +28,8 @@ struct ServerHistory {
     log: BTreeMap<u64, LogEntry>,
     /// The place of the last committed change.
     commit: u64,
-    /// The last change whose tree was compared.
-    compared: Option<Zxid>,
+    /// The last tree that was compared.
+    compared: Option<DataTree>,
 }
 
 impl Checker for ZooKeeperChecker {
@@ -90,20 +90,18 @@ impl ZooKeeperChecker {
     fn compare(&mut self, node: NodeId, tree: &DataTree, report: &mut Reporter<'_>) {
         let zxid = tree.zxid();
         let server = self.servers.entry(node).or_default();
-        if server.compared.replace(zxid) == Some(zxid) {
+        if server.compared.as_ref().map(DataTree::zxid) == Some(zxid) {
             return;
         }
-        if let Some((first, at)) = self.trees.other(&zxid, tree, node, report.event) {
+        let earlier = server.compared.replace(tree.clone());
+        if let Some((first, at)) = self.trees.other(zxid, tree, node, report.event) {
             let evidence = format!(
                 "{node}'s znodes after change {zxid} differ from {first}'s (event {})",
                 at.0
             );
             report.violation(Promise::PrefixProperty, evidence);
         }
-        let mut ephemerals = tree.ephemerals();
-        if let Some((session, path)) =
-            ephemerals.find(|(session, _)| tree.session(*session).is_none())
-        {
+        if let Some((session, path)) = tree.orphan(earlier.as_ref()) {
             let evidence =
                 format!("{node} still has {path}, although its session {session} is closed");
             report.violation(Promise::EphemeralLifetime, evidence);

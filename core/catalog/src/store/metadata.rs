@@ -1,7 +1,8 @@
 //! The replicated state beside the key-value pairs: leases, alarms, users and roles.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+use imbl::{OrdMap, OrdSet};
 
 use glassraft_base::etcd_api::{AlarmMember, Key};
 
@@ -11,7 +12,7 @@ use super::super::auth::AuthStore;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Metadata {
     /// By identifier.
-    pub(crate) leases: BTreeMap<i64, Arc<Lease>>,
+    pub(crate) leases: OrdMap<i64, Arc<Lease>>,
     /// The active alarms, ascending by type and member, without duplicates.
     pub(crate) alarms: Vec<AlarmMember>,
     pub(crate) auth: Arc<AuthStore>,
@@ -22,14 +23,14 @@ pub(crate) struct Metadata {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lease {
     ttl: i64,
-    keys: BTreeSet<Key>,
+    keys: OrdSet<Key>,
 }
 
 impl Lease {
     pub(crate) fn new(ttl: i64) -> Self {
         Self {
             ttl,
-            keys: BTreeSet::new(),
+            keys: OrdSet::new(),
         }
     }
 

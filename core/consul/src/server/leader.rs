@@ -98,6 +98,7 @@ impl Server {
             }
             return;
         };
+        let sessions_before = self.state.sessions.len();
         let mut released = Vec::new();
         let reply = self.state.apply(index, &command, &mut released);
         self.lock_delays.retain(|_, until| *until > effects.now_ms);
@@ -120,9 +121,11 @@ impl Server {
             }
         }
         let sessions = &self.state.sessions;
-        leadership
-            .sessions
-            .retain(|id, _| sessions.contains_key(id));
+        if sessions.len() < sessions_before {
+            leadership
+                .sessions
+                .retain(|id, _| sessions.contains_key(id));
+        }
         if let Some(caller) = leadership.writes.remove(&index) {
             self.respond(caller, write_response(reply), effects);
         }

@@ -3,8 +3,10 @@
 use std::ops::Bound;
 use std::rc::Rc;
 
-use imbl::OrdMap;
 use imbl::ordmap::DiffItem;
+use imbl::{OrdMap, OrdSet};
+
+use glassraft_world::promises::{Replicated, maps_stay_equal};
 
 use super::operation::{KeyOperation, Verb};
 
@@ -33,8 +35,20 @@ pub struct Keys {
     entries: OrdMap<Rc<str>, Rc<KeyEntry>>,
     /// The index at which a key was deleted.
     tombstones: OrdMap<Rc<str>, u64>,
+    /// The same tombstones, oldest first.
+    tombstones_by_age: OrdSet<(u64, Rc<str>)>,
+    /// The session and the key of each entry that is locked.
+    locks: OrdSet<(Rc<str>, Rc<str>)>,
     /// The index of the last change of any key.
     index: u64,
+}
+
+impl Replicated for Keys {
+    fn stay_equal(before: [&Self; 2], now: [&Self; 2]) -> bool {
+        now[0].index == now[1].index
+            && maps_stay_equal(before, now, |keys| &keys.entries)
+            && maps_stay_equal(before, now, |keys| &keys.tombstones)
+    }
 }
 
 /// Why an operation has no effect.
@@ -122,8 +136,8 @@ impl Keys {
         let found = entries.iter().map(|(_, entry)| entry.modify_index);
         let deleted = self
             .tombstones
-            .iter()
-            .filter(|(key, _)| key.starts_with(prefix));
+            .range::<_, str>((Bound::Included(prefix), Bound::Unbounded))
+            .take_while(|(key, _)| key.starts_with(prefix));
         let newest = found.chain(deleted.map(|(_, index)| *index)).max();
         newest.unwrap_or(self.index).max(1)
     }
@@ -280,22 +294,46 @@ impl Keys {
         entry.modify_index = index;
         self.index = index;
         let entry = Rc::new(entry);
-        self.entries.insert(Rc::clone(&key), Rc::clone(&entry));
+        if let Some(old) = self.entries.insert(Rc::clone(&key), Rc::clone(&entry)) {
+            self.forget_lock(&key, &old);
+        }
+        if let Some(session) = &entry.session {
+            self.locks.insert((Rc::clone(session), Rc::clone(&key)));
+        }
         (key, entry)
     }
 
     fn delete(&mut self, index: u64, key: &str) -> Vec<Pair> {
-        if self.entries.remove(key).is_some() {
+        if let Some((name, old)) = self.entries.remove_with_key(key) {
             self.index = index;
-            self.tombstones.insert(key.into(), index);
-            if self.tombstones.len() > MAX_TOMBSTONES {
-                let oldest = self.tombstones.iter().min_by_key(|(_, at)| **at);
-                if let Some(oldest) = oldest.map(|(name, _)| Rc::clone(name)) {
-                    self.tombstones.remove(&oldest);
-                }
+            self.forget_lock(&name, &old);
+            if let Some(earlier) = self.tombstones.insert(Rc::clone(&name), index) {
+                self.tombstones_by_age.remove(&(earlier, Rc::clone(&name)));
+            }
+            self.tombstones_by_age.insert((index, name));
+            if self.tombstones.len() > MAX_TOMBSTONES
+                && let Some((_, oldest)) = self.tombstones_by_age.remove_min()
+            {
+                self.tombstones.remove(&oldest);
             }
         }
         Vec::new()
+    }
+
+    fn forget_lock(&mut self, key: &Rc<str>, old: &KeyEntry) {
+        if let Some(session) = &old.session {
+            self.locks.remove(&(Rc::clone(session), Rc::clone(key)));
+        }
+    }
+
+    /// The keys whose lock a session holds.
+    pub(crate) fn held_by(&self, session: &str) -> Vec<Pair> {
+        let first: (Rc<str>, Rc<str>) = (session.into(), "".into());
+        let own = self
+            .locks
+            .range(first..)
+            .take_while(|(holder, _)| **holder == *session);
+        own.flat_map(|(_, key)| self.with_key(key)).collect()
     }
 
     /// Releases or deletes the keys whose lock a session holds, as the session has ended. Returns them.
@@ -305,12 +343,7 @@ impl Keys {
         session: &str,
         is_deleting: bool,
     ) -> Vec<Rc<str>> {
-        let held: Vec<Pair> = self
-            .entries
-            .iter()
-            .filter(|(_, entry)| entry.session.as_deref() == Some(session))
-            .map(|(key, entry)| (Rc::clone(key), Rc::clone(entry)))
-            .collect();
+        let held = self.held_by(session);
         for (key, entry) in &held {
             if is_deleting {
                 self.delete(index, key);

@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use imbl::OrdMap;
 
+use glassraft_world::promises::{Replicated, maps_stay_equal};
+
 use super::catalog::{Catalog, CheckStatus};
 use super::command::{Command, Registration};
 use super::keys::{KeyEntry, Keys, Pair, Refusal};
@@ -26,6 +28,22 @@ pub struct State {
     pub sessions_index: u64,
     /// Nodes, services and checks.
     pub catalog: Catalog,
+}
+
+impl Replicated for State {
+    fn stay_equal(before: [&Self; 2], now: [&Self; 2]) -> bool {
+        let [one, other] =
+            now.map(|state| (state.index, state.sessions_index, state.catalog.index));
+        one == other
+            && Keys::stay_equal(
+                before.map(|state| &state.keys),
+                now.map(|state| &state.keys),
+            )
+            && maps_stay_equal(before, now, |state| &state.sessions)
+            && maps_stay_equal(before, now, |state| &state.catalog.nodes)
+            && maps_stay_equal(before, now, |state| &state.catalog.services)
+            && maps_stay_equal(before, now, |state| &state.catalog.checks)
+    }
 }
 
 /// What a command answers.

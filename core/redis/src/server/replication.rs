@@ -115,7 +115,8 @@ impl Replication {
     /// The commands after an offset; `None` if the backlog does not reach back so far.
     pub(super) fn since(&self, offset: u64) -> Option<Vec<CommandLine>> {
         let is_known = (self.backlog_after..=self.offset).contains(&offset);
-        let newer = self.backlog.iter().filter(|(after, _)| *after > offset);
+        let older = self.backlog.partition_point(|(after, _)| *after <= offset);
+        let newer = self.backlog.range(older..);
         is_known.then(|| newer.map(|(_, command)| command.clone()).collect())
     }
 

@@ -5,6 +5,7 @@
 
 mod apply;
 mod change;
+mod compare;
 mod data_tree;
 mod paths;
 mod prepare;

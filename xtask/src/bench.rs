@@ -22,6 +22,48 @@ const PARTS: [&str; 11] = [
 
 const TESTS: &str = "glassraft-tests";
 
+/// The parts that Cargo runs, each with its package, its target and what it measures.
+const NATIVE: &[(&str, &str, &str, &str)] = &[
+    ("world", TESTS, "world", "the simulation, in a native build"),
+    (
+        "catalog",
+        TESTS,
+        "catalog",
+        "the catalog on its own, in a native build",
+    ),
+    (
+        "memory",
+        TESTS,
+        "memory_of_a_run",
+        "the memory used by a run and by a catalog, in a native build",
+    ),
+    (
+        "tasks",
+        TESTS,
+        "tasks",
+        "how often tasks are solved by accident, and the time to check 60 links",
+    ),
+    (
+        "harm",
+        TESTS,
+        "harm",
+        "a search for shorter harmful runs of each change to the paper's Raft",
+    ),
+    (
+        "growth",
+        "glassraft",
+        "growth",
+        "the cost of ten times the input",
+    ),
+    (
+        "live",
+        "glassraft",
+        "live",
+        "live clusters compared with a real etcd",
+    ),
+    ("class", "glassraft", "class", "a class with 300 phones"),
+];
+
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
     let mut wanted = Vec::new();
     let mut url = None;
@@ -42,46 +84,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     let tools = set_up(Need::Tests {
         etcd: is_wanted("live"),
     })?;
-    for (part, package, bench, what) in [
-        ("world", TESTS, "world", "the simulation, in a native build"),
-        (
-            "catalog",
-            TESTS,
-            "catalog",
-            "the catalog on its own, in a native build",
-        ),
-        (
-            "memory",
-            TESTS,
-            "memory_of_a_run",
-            "the memory used by a run and by a catalog, in a native build",
-        ),
-        (
-            "tasks",
-            TESTS,
-            "tasks",
-            "how often tasks are solved by accident, and the time to check 60 links",
-        ),
-        (
-            "harm",
-            TESTS,
-            "harm",
-            "a search for shorter harmful runs of each change to the paper's Raft",
-        ),
-        (
-            "growth",
-            "glassraft",
-            "growth",
-            "the cost of ten times the input",
-        ),
-        (
-            "live",
-            "glassraft",
-            "live",
-            "live clusters compared with a real etcd",
-        ),
-        ("class", "glassraft", "class", "a class with 300 phones"),
-    ] {
+    for &(part, package, bench, what) in NATIVE {
         if is_wanted(part) {
             say(what);
             if package != TESTS {

@@ -128,7 +128,7 @@ impl Effect {
                     needs.extend(pairs.iter().map(|(key, pair)| match &pair.value {
                         Some(value) => Need::Value(key, value),
                         None => Need::Any(KeySpan::key(key)),
-                    }))
+                    }));
                 }
                 Step::Compared {
                     compares,

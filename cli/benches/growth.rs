@@ -9,7 +9,7 @@ use std::time::Instant;
 const MAX_FACTOR: f64 = 15.0;
 
 /// The name of a case, its system, and its lines. Each line is repeated with every number in place of `#`.
-const SCRIPTS: [(&str, &str, &[&str]); 13] = [
+const SCRIPTS: [(&str, &str, &[&str]); 14] = [
     ("keys", "etcd", &["etcdctl put k# v"]),
     ("leases", "etcd", &["etcdctl lease grant 9000"]),
     ("keys", "redis", &["SET k# v"]),
@@ -33,6 +33,11 @@ const SCRIPTS: [(&str, &str, &[&str]); 13] = [
         "sessions",
         "consul",
         &["curl -X PUT localhost:8500/v1/session/create"],
+    ),
+    (
+        "sessions with a TTL",
+        "consul",
+        &[r#"curl -X PUT -d '{"TTL":"9000s"}' localhost:8500/v1/session/create"#],
     ),
     ("services", "consul", &["consul services register -name s#"]),
 ];

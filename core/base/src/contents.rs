@@ -23,6 +23,12 @@ pub trait NodeContents: Any + fmt::Debug {
 
     /// Whether both are of the same type and equal.
     fn equals(&self, other: &dyn NodeContents) -> bool;
+
+    /// The contents that these stand for, if they are only built on demand.
+    #[doc(hidden)]
+    fn in_full(&self) -> Option<&dyn NodeContents> {
+        None
+    }
 }
 
 /// Something that a node holds, in the words of its system.
@@ -61,7 +67,8 @@ impl Contents {
     /// The contents, if they are of this type.
     #[must_use]
     pub fn get<T: NodeContents>(&self) -> Option<&T> {
-        (&*self.0 as &dyn Any).downcast_ref()
+        let own = (&*self.0 as &dyn Any).downcast_ref();
+        own.or_else(|| (self.0.in_full()? as &dyn Any).downcast_ref())
     }
 
     /// A line for the trace.
@@ -98,6 +105,6 @@ impl Contents {
 
 impl PartialEq for Contents {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0) || self.0.equals(&*other.0)
+        Rc::ptr_eq(&self.0, &other.0) || self.0.equals(other.0.in_full().unwrap_or(&*other.0))
     }
 }

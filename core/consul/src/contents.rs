@@ -1,7 +1,10 @@
 //! What frames show of a node.
 
+use std::rc::Rc;
+
 use glassraft_base::text::tenths;
 use glassraft_base::{Fact, Micros, NodeContents, NodeId, Wording, wording};
+use glassraft_world::ListsDeadlines;
 
 use super::message::Liveness;
 use super::state::State;
@@ -27,9 +30,15 @@ pub struct ConsulContents {
     pub blocked_queries: usize,
 }
 
-impl ConsulContents {
-    /// Whether frames would show the same. The state is the same if its index is.
-    pub(super) fn is_same_as(&self, other: &Self) -> bool {
+impl ListsDeadlines for ConsulContents {
+    type Key = Rc<str>;
+
+    fn set_deadlines(&mut self, deadlines: impl Iterator<Item = (Rc<str>, Micros)>) {
+        self.sessions_end_at = deadlines.map(|(id, at)| (id.to_string(), at)).collect();
+    }
+
+    /// The state is the same if its index is.
+    fn is_otherwise_same(&self, other: &Self) -> bool {
         let parts = |contents: &Self| {
             (
                 contents.state.index,
@@ -40,7 +49,6 @@ impl ConsulContents {
             )
         };
         parts(self) == parts(other)
-            && self.sessions_end_at == other.sessions_end_at
             && self.lock_delays == other.lock_delays
             && self.members == other.members
     }

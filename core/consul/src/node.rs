@@ -5,8 +5,8 @@ use raft::eraftpb::ConfState;
 use glassraft_base::{Clock, LocalTime, Micros, NodeId, Role};
 use glassraft_world::raft_log::{EntryPool, LogStorage};
 use glassraft_world::{
-    Node, NodeClock, NodeEvent, NodeHost, Parts, PeerProgress, RandomPurpose, RandomStream, Setup,
-    ShownContents, System, World,
+    LazyContents, Node, NodeClock, NodeEvent, NodeHost, Parts, PeerProgress, RandomPurpose,
+    RandomStream, Setup, ShownContents, System, World,
 };
 
 use super::Consul;
@@ -133,8 +133,7 @@ impl ConsulNode {
         }
         if let Program::Running(server) = &self.program {
             let contents = contents_of(server, &self.clock.time);
-            self.shown
-                .update(contents, ConsulContents::is_same_as, host);
+            self.shown.update(contents, LazyContents::is_same_as, host);
             // A message that waits in the inbox has not reached Raft, which therefore has not ignored it either.
             let is_deferred = is_idle && !server.inbox.is_empty();
             match (is_deferred, server.raft.role()) {
@@ -154,21 +153,17 @@ impl ConsulNode {
     }
 }
 
-fn contents_of(server: &Server, time: &LocalTime) -> ConsulContents {
+fn contents_of(server: &Server, time: &LocalTime) -> LazyContents<ConsulContents> {
     let virtual_time = |at_ms: &u64| time.when(at_ms * 1_000);
     let leadership = server.leadership.as_ref();
-    let sessions = leadership
-        .into_iter()
-        .flat_map(|leadership| &leadership.sessions);
+    let sessions = leadership.map(|leadership| &leadership.sessions);
     let contact = server.last_contact_ms.filter(|_| !server.is_leader());
-    ConsulContents {
+    let unlisted = ConsulContents {
         state: server.state.clone(),
         leader: server.reported.leader,
         is_leader: server.is_leader(),
         last_contact_at: contact.as_ref().map(virtual_time),
-        sessions_end_at: sessions
-            .map(|(id, at_ms)| (id.to_string(), virtual_time(at_ms)))
-            .collect(),
+        sessions_end_at: Vec::new(),
         lock_delays: server
             .lock_delays
             .iter()
@@ -178,7 +173,8 @@ fn contents_of(server: &Server, time: &LocalTime) -> ConsulContents {
             .map(|node| (node, server.membership.liveness(node)))
             .collect(),
         blocked_queries: server.calls.blocked.len(),
-    }
+    };
+    LazyContents::new(unlisted, sessions, *time)
 }
 
 impl Node<Consul> for ConsulNode {

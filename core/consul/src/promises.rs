@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role, text};
 use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter, changed_keys};
-use glassraft_world::{Event, EventKind, NodeEvent};
+use glassraft_world::{Event, EventKind, LazyContents, NodeEvent};
 
 use super::{ConsulContents, State};
 
@@ -43,7 +43,7 @@ impl Checker for ConsulChecker {
                 }
             }
             NodeEvent::Updated(contents) => {
-                if let Some(contents) = contents.get::<ConsulContents>() {
+                if let Some(contents) = LazyContents::<ConsulContents>::unlisted(contents) {
                     self.compare(*node, &contents.state, report);
                     self.check_locks(&contents.state, event.at, report);
                 }

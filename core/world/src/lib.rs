@@ -81,7 +81,9 @@ pub use event::{Event, EventKind, LossReason, StreamEvent};
 pub use ids::{EventId, Slot};
 pub use measurements::Measurements;
 pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};
-pub use nodes::{Node, NodeClock, NodeHost, ShownContents, report_start};
+pub use nodes::{
+    Deadlines, LazyContents, ListsDeadlines, Node, NodeClock, NodeHost, ShownContents, report_start,
+};
 pub use note::{Note, PeerProgress, ProgressState};
 pub use packet::{MessageKind, Packet, RaftMessage};
 pub use raft_message::{LEASE_REQUEST, LEASE_RESPONSE, notes_of_outgoing};

@@ -4,9 +4,10 @@ use std::cmp::Reverse;
 
 use glassraft_base::text::tenths;
 use glassraft_base::{Fact, LocalTime, Micros, NodeContents, NodeId, Wording, wording};
+use glassraft_world::{LazyContents, ListsDeadlines};
 
 use super::ids::SessionId;
-use super::server::{Phase, Server};
+use super::server::Server;
 use super::tree::{DataTree, Lifetime};
 use super::watches::Watches;
 
@@ -32,32 +33,39 @@ pub struct ZooKeeperContents {
 }
 
 impl ZooKeeperContents {
-    pub(super) fn of(server: &Server, time: &LocalTime) -> Self {
-        let leads = matches!(server.phase, Phase::Leading(_));
-        let sessions = server.tree.sessions().take_while(|_| leads);
-        let expiries = sessions.filter_map(|(session, _)| {
-            let expiry_ms = server.expiry(session)?;
-            Some((session, time.when(expiry_ms * 1_000)))
-        });
-        Self {
+    pub(super) fn of(server: &Server, time: &LocalTime) -> LazyContents<Self> {
+        let unlisted = Self {
             state: server.state(),
             is_serving: server.is_serving(),
             epoch: server.storage.files.current_epoch,
-            expiries: expiries.collect(),
+            expiries: Vec::new(),
             tree: server.tree.clone(),
             watches: server.watches.clone(),
             clients: server.connected_sessions(),
             synced_followers: server.synced_followers(),
-        }
+        };
+        LazyContents::new(unlisted, server.expiries(), *time)
+    }
+}
+
+impl ListsDeadlines for ZooKeeperContents {
+    type Key = SessionId;
+
+    /// A session is shown once its creation is committed.
+    fn lists(&self, session: &SessionId) -> bool {
+        self.tree.session(*session).is_some()
     }
 
-    /// Whether frames would show the same. A tree has changed if its last change is another one.
-    pub(super) fn is_same_as(&self, other: &Self) -> bool {
+    fn set_deadlines(&mut self, deadlines: impl Iterator<Item = (SessionId, Micros)>) {
+        self.expiries = deadlines.collect();
+    }
+
+    /// A tree has changed if its last change is another one.
+    fn is_otherwise_same(&self, other: &Self) -> bool {
         let position = |contents: &Self| (contents.tree.zxid(), contents.tree.changes);
         position(self) == position(other)
             && (&self.state, self.epoch, &self.clients)
                 == (&other.state, other.epoch, &other.clients)
-            && self.expiries == other.expiries
             && self.synced_followers == other.synced_followers
             && self.watches == other.watches
     }
@@ -65,7 +73,7 @@ impl ZooKeeperContents {
 
 impl NodeContents for ZooKeeperContents {
     fn summary(&self) -> String {
-        let (nodes, sessions) = (self.tree.len(), self.tree.sessions().count());
+        let (nodes, sessions) = (self.tree.len(), self.tree.session_count());
         let (state, zxid) = (&self.state, self.tree.zxid());
         format!("{state} zxid={zxid} nodes={nodes} sessions={sessions}")
     }

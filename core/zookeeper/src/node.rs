@@ -2,8 +2,8 @@
 
 use glassraft_base::{Clock, Micros, NodeId};
 use glassraft_world::{
-    DurableState, Node, NodeClock, NodeEvent, NodeHost, Parts, Setup, ShownContents, System, World,
-    report_start,
+    DurableState, LazyContents, Node, NodeClock, NodeEvent, NodeHost, Parts, Setup, ShownContents,
+    System, World, report_start,
 };
 
 use super::ZooKeeper;
@@ -98,8 +98,7 @@ impl ZooKeeperNode {
         }
         if let Some(server) = &self.server {
             let contents = ZooKeeperContents::of(server, &self.clock.time);
-            self.shown
-                .update(contents, ZooKeeperContents::is_same_as, host);
+            self.shown.update(contents, LazyContents::is_same_as, host);
         }
         self.schedule(host);
     }

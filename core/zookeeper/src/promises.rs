@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use glassraft_base::NodeId;
 use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Event, EventKind, NodeEvent};
+use glassraft_world::{Event, EventKind, LazyContents, NodeEvent};
 
 use super::{DataTree, ZooKeeperContents, Zxid};
 
@@ -52,7 +52,7 @@ impl Checker for ZooKeeperChecker {
             }
             NodeEvent::Committed { index } => self.commit(*node, *index, report),
             NodeEvent::Updated(contents) => {
-                if let Some(contents) = contents.get::<ZooKeeperContents>() {
+                if let Some(contents) = LazyContents::<ZooKeeperContents>::unlisted(contents) {
                     self.compare(*node, &contents.tree, report);
                 }
             }

@@ -45,7 +45,7 @@ impl Server {
         let leadership = self.leadership.as_ref();
         let sessions = leadership
             .into_iter()
-            .flat_map(|leadership| leadership.sessions.values().copied());
+            .filter_map(|leadership| leadership.sessions.next_ms());
         let held = self.calls.held.iter().map(|call| call.until_ms);
         let forwarded = self.calls.forwarded.values().map(|call| call.until_ms);
         let blocked = self.calls.blocked.iter().map(|read| read.until_ms);

@@ -11,6 +11,7 @@ use crate::state::{
 };
 use crate::{address, duration, uuid};
 use glassraft_base::NodeId;
+use glassraft_world::promises::changed_keys;
 
 use super::state::{Caller, Server};
 
@@ -98,7 +99,7 @@ impl Server {
             }
             return;
         };
-        let sessions_before = self.state.sessions.len();
+        let sessions_before = self.state.sessions.clone();
         let mut released = Vec::new();
         let reply = self.state.apply(index, &command, &mut released);
         self.lock_delays.retain(|_, until| *until > effects.now_ms);
@@ -121,10 +122,10 @@ impl Server {
             }
         }
         let sessions = &self.state.sessions;
-        if sessions.len() < sessions_before {
-            leadership
-                .sessions
-                .retain(|id, _| sessions.contains_key(id));
+        for id in changed_keys(&sessions_before, sessions) {
+            if !sessions.contains_key(id) {
+                leadership.sessions.remove(id);
+            }
         }
         if let Some(caller) = leadership.writes.remove(&index) {
             self.respond(caller, write_response(reply), effects);
@@ -181,12 +182,10 @@ impl Server {
         let Some(leadership) = &mut self.leadership else {
             return;
         };
-        let now_ms = effects.now_ms;
-        let due: Vec<Rc<str>> = leadership
-            .sessions
-            .extract_if(.., |_, at| *at <= now_ms)
-            .map(|(id, _)| id)
-            .collect();
+        let due = leadership.sessions.due(effects.now_ms);
+        for id in &due {
+            leadership.sessions.remove(id);
+        }
         for id in due {
             effects.log(format!("agent.server: Session TTL expired: session={id}"));
             let command = Command::DestroySession(id.to_string());

@@ -10,6 +10,7 @@ use crate::message::Body;
 use crate::snapshot::Snapshot;
 use crate::state::{Command, State};
 use glassraft_base::{Behaviour, NodeId, Role};
+use glassraft_world::Deadlines;
 
 use super::raft_node::RaftNode;
 
@@ -86,7 +87,7 @@ pub(crate) struct Leadership {
     /// When each follower last answered.
     pub(crate) contacts: BTreeMap<NodeId, u64>,
     /// When each session with a TTL ends, unless it is renewed.
-    pub(crate) sessions: BTreeMap<Rc<str>, u64>,
+    pub(crate) sessions: Deadlines<Rc<str>>,
     /// The writes that are not committed, by index.
     pub(crate) writes: BTreeMap<u64, Caller>,
     /// The number of checks whether it still leads.

@@ -7,12 +7,14 @@
 //! Scheduled events name the incarnation of their node. A crash cancels them by starting the
 //! next incarnation, so nothing has to be removed from the queue.
 
+mod deadlines;
 mod disk;
 mod host;
 mod lifecycle;
 mod state;
 mod timers;
 
+pub use deadlines::{Deadlines, LazyContents, ListsDeadlines};
 pub(crate) use disk::Disk;
 pub use host::{Node, NodeHost};
 pub use state::{NodeClock, ShownContents, report_start};

@@ -144,9 +144,12 @@ impl Server {
             }
             Phase::Leading(leading) => {
                 let timeout_ms = leading.proposed.session(session);
-                let expiry = leading.expiries.get_mut(&session);
-                if let (Some(timeout_ms), Some(expiry)) = (timeout_ms, expiry) {
-                    *expiry = expiry_ms(now_ms, timeout_ms);
+                if let Some(timeout_ms) = timeout_ms
+                    && leading.expiries.contains(&session)
+                {
+                    leading
+                        .expiries
+                        .insert(session, expiry_ms(now_ms, timeout_ms));
                     return true;
                 }
                 false

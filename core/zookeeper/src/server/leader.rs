@@ -7,7 +7,7 @@ use crate::ids::{SessionId, Zxid};
 use crate::message::Body;
 use crate::storage::Written;
 use glassraft_base::{NodeId, Role};
-use glassraft_world::NodeEvent;
+use glassraft_world::{Deadlines, NodeEvent};
 
 use super::state::{
     CONTAINERS_MS, Leading, Learner, Phase, Progress, Server, Stage, TICK_MS, expiry_ms,
@@ -34,7 +34,7 @@ impl Server {
             halves: 0,
             proposed: self.tree.clone(),
             outstanding: VecDeque::new(),
-            expiries: BTreeMap::new(),
+            expiries: Deadlines::default(),
             next_containers_ms: now_ms + CONTAINERS_MS,
         }));
         effects.log("state: leading");

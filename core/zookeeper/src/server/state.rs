@@ -11,7 +11,7 @@ use crate::storage::Storage;
 use crate::tree::{Change, DataTree};
 use crate::watches::Watches;
 use glassraft_base::{NodeId, Role};
-use glassraft_world::NodeEvent;
+use glassraft_world::{Deadlines, NodeEvent};
 
 /// The settings of the sample configuration, in ms and in ticks.
 pub(super) const TICK_MS: u64 = 2_000;
@@ -133,7 +133,7 @@ pub(crate) struct Leading {
     /// expired session.
     pub(super) outstanding: VecDeque<Outstanding>,
     /// When each session expires.
-    pub(super) expiries: BTreeMap<SessionId, u64>,
+    pub(super) expiries: Deadlines<SessionId>,
     pub(super) next_containers_ms: u64,
 }
 
@@ -321,10 +321,10 @@ impl Server {
         synced.map(|(node, _)| *node).collect()
     }
 
-    /// When a session expires, in ms; `None` unless the server leads.
-    pub(crate) fn expiry(&self, session: SessionId) -> Option<u64> {
+    /// When each session expires; `None` unless the server leads.
+    pub(crate) fn expiries(&self) -> Option<&Deadlines<SessionId>> {
         match &self.phase {
-            Phase::Leading(leading) => leading.expiries.get(&session).copied(),
+            Phase::Leading(leading) => Some(&leading.expiries),
             _ => None,
         }
     }

@@ -23,7 +23,7 @@ impl Server {
                     .map_or(silence_ms, |at| at.min(silence_ms))
             }
             Phase::Leading(leading) if leading.stage == Stage::Broadcast => {
-                let expiries = leading.expiries.values().copied();
+                let expiries = leading.expiries.next_ms().into_iter();
                 let others = [leading.next_half_ms, leading.next_containers_ms];
                 expiries.chain(others).min().unwrap_or(u64::MAX)
             }
@@ -128,9 +128,9 @@ impl Server {
         };
         let expired: Vec<(SessionId, Option<u64>)> = leading
             .expiries
-            .iter()
-            .filter(|(_, at_ms)| **at_ms <= now_ms)
-            .map(|(session, _)| (*session, leading.proposed.session(*session)))
+            .due(now_ms)
+            .into_iter()
+            .map(|session| (session, leading.proposed.session(session)))
             .collect();
         for (session, timeout_ms) in expired {
             effects.log(format!(

@@ -85,6 +85,10 @@ impl DataTree {
             .map(|(session, timeout)| (*session, *timeout))
     }
 
+    pub(crate) fn session_count(&self) -> usize {
+        self.sessions.len()
+    }
+
     /// The timeout of a session in ms; `None` if it is not open.
     #[must_use]
     pub fn session(&self, session: SessionId) -> Option<u64> {

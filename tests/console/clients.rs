@@ -122,3 +122,9 @@ fn a_property_whose_check_reaches_a_limit_is_undecided() {
     lines.push("show");
     assert_prints(SystemKind::Etcd, &lines, "Lease Lifetime undecided");
 }
+
+#[test]
+fn restart_starts_a_redis_server_that_was_shut_down() {
+    let lines = ["SHUTDOWN", "restart n1", "sleep 1", "PING"];
+    assert_prints(SystemKind::Redis, &lines, "PONG");
+}

@@ -257,6 +257,14 @@ impl Node<Redis> for RedisNode {
         self.sentinel.is_some()
     }
 
+    fn lacks_server(&self) -> bool {
+        self.sentinel.is_some() && self.server.is_none()
+    }
+
+    fn restart_server(&mut self, host: &mut NodeHost<'_, Redis>) {
+        self.start_server(host);
+    }
+
     fn next_tick_us(&self) -> Micros {
         self.tick_us
     }

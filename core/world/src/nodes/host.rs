@@ -12,6 +12,14 @@ pub trait Node<S: Parts> {
     /// Whether the program runs. It may be paused.
     fn is_running(&self) -> bool;
 
+    /// Whether the node's server has ended while another of its programs still runs. Frames show such a node as down.
+    fn lacks_server(&self) -> bool {
+        false
+    }
+
+    /// Starts the server that the node lacks, and leaves its other programs alone.
+    fn restart_server(&mut self, _: &mut NodeHost<'_, S>) {}
+
     /// Whether the node has left its cluster for good.
     fn is_removed(&self) -> bool {
         false

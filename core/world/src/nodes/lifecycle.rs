@@ -23,6 +23,8 @@ impl<S: System> World<S> {
             S::check_restart(self, node)
         } else if self.is_paused(node) {
             Err(ActionError::AlreadyPaused(node))
+        } else if self.members[node.index()].lacks_server() {
+            Ok(())
         } else {
             Err(ActionError::AlreadyUp(node))
         }
@@ -66,6 +68,11 @@ impl<S: System> World<S> {
     }
 
     pub(crate) fn restart(&mut self, node: NodeId) {
+        let member = &mut self.members[node.index()];
+        if member.lacks_server() {
+            member.restart_server(&mut self.environment.host(node));
+            return;
+        }
         S::prepare_restart(self, node);
         let tick_us = self.members[node.index()].next_tick_us();
         let environment = &mut self.environment;

@@ -183,6 +183,15 @@ impl Event {
         self.annotation.notes()
     }
 
+    /// The messages that were made with this event, and that leave once their sender's disk has synced.
+    #[doc(hidden)]
+    pub fn waiting_messages(&self) -> impl Iterator<Item = RaftMessage> {
+        self.notes().iter().filter_map(|note| match note {
+            Note::Waiting(message) => Some(*message),
+            _ => None,
+        })
+    }
+
     /// The node whose Raft step begins with this event.
     #[doc(hidden)]
     #[must_use]

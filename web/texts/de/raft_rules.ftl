@@ -760,3 +760,6 @@ starts = { $node } startet als Follower in *Term { $term }*, und sein Log endet 
 
 # resumes = { $node } works through the messages that arrived while it could not run.
 resumes = { $node } arbeitet die Nachrichten ab, die eingetroffen sind, während er nicht laufen konnte.
+
+# holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
+holds-back = { $node } bereitet eine Nachricht an { $to } vor, hält sie aber zurück, bis das Schreiben auf die Platte beendet ist.

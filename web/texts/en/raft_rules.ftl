@@ -305,3 +305,4 @@ releases = { $node } finishes a disk write and sends the messages that waited fo
 goes-down = { $node } goes down and keeps only what is on its disk: *term { $term }*, its vote, and its log up to index { $last }.
 starts = { $node } starts as a follower in *term { $term }*, and its log ends at index { $last }.
 resumes = { $node } works through the messages that arrived while it could not run.
+holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.

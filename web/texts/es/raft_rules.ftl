@@ -760,3 +760,6 @@ starts = { $node } arranca como seguidor en el *mandato { $term }*, y su log ter
 
 # resumes = { $node } works through the messages that arrived while it could not run.
 resumes = { $node } procesa los mensajes que llegaron mientras no podía ejecutarse.
+
+# holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
+holds-back = { $node } prepara un mensaje para { $to }, pero lo retiene hasta que termine su propia escritura en disco.

@@ -760,3 +760,6 @@ starts = { $node } démarre comme suiveur au *mandat { $term }*, et son journal 
 
 # resumes = { $node } works through the messages that arrived while it could not run.
 resumes = { $node } traite les messages arrivés pendant qu’il ne pouvait pas s’exécuter.
+
+# holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
+holds-back = { $node } prépare un message pour { $to }, mais le retient jusqu’à la fin de sa propre écriture sur disque.

@@ -760,3 +760,6 @@ starts = { $node }は*任期{ $term }*のフォロワーとして起動します
 
 # resumes = { $node } works through the messages that arrived while it could not run.
 resumes = { $node }は、動けなかった間に届いたメッセージを順に処理します。
+
+# holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
+holds-back = { $node }は{ $to }へのメッセージを用意しますが、自分のディスクへの書き込みが終わるまで送りません。

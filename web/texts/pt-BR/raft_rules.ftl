@@ -760,3 +760,6 @@ starts = { $node } inicia como seguidor no *mandato { $term }*, e seu log termin
 
 # resumes = { $node } works through the messages that arrived while it could not run.
 resumes = { $node } processa as mensagens que chegaram enquanto ele não podia executar.
+
+# holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
+holds-back = { $node } prepara uma mensagem para { $to }, mas a retém até terminar sua própria gravação em disco.

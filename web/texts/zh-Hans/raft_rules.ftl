@@ -760,3 +760,6 @@ starts = { $node } 以跟随者身份启动，处于*任期 { $term }*，日志�
 
 # resumes = { $node } works through the messages that arrived while it could not run.
 resumes = { $node } 逐一处理在它无法运行期间到达的消息。
+
+# holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
+holds-back = { $node } 准备好了发给 { $to } 的消息，但要等自己写盘完成后才发出。

@@ -8,7 +8,7 @@ use crate::{Frame, NodeFrame};
 use glassraft_base::{Micros, NodeId, Role, TimerKind};
 use glassraft_raft::RuleChanges;
 use glassraft_world::{
-    Action, Event, EventId, EventKind, MessageKind, NodeEvent, Note, PeerProgress, RaftMessage,
+    Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage,
 };
 
 use super::Run;
@@ -200,13 +200,8 @@ impl OpenStep {
     }
 
     fn waiting(&self) -> Vec<RaftMessage> {
-        let notes = self.events.iter().flat_map(Event::notes);
-        let mut waiting: Vec<RaftMessage> = notes
-            .filter_map(|note| match note {
-                Note::Waiting(message) => Some(*message),
-                _ => None,
-            })
-            .collect();
+        let messages = self.events.iter().flat_map(Event::waiting_messages);
+        let mut waiting: Vec<RaftMessage> = messages.collect();
         // The raft crate produces them in hash order.
         waiting.sort_by_key(|message| message.packet.to);
         waiting

@@ -17,6 +17,8 @@ use glassraft_core::world::{
 
 use crate::claims::moment::is_majority;
 
+use super::held::HeldMessages;
+
 /// Consul puts messages aside for a few ms after a pause or a jump of its clock. It notices the latter at its next input.
 const WAKING_US: Micros = 200_000;
 
@@ -28,6 +30,7 @@ pub(super) struct History {
     /// For each candidate, the first answer of each voter since it last asked.
     answers: BTreeMap<NodeId, BTreeMap<NodeId, bool>>,
     woke_at: BTreeMap<NodeId, Micros>,
+    pub(super) messages: HeldMessages,
 }
 
 impl History {
@@ -148,6 +151,25 @@ impl<'a> Facts<'a> {
         }
     }
 
+    /// What the node got and had when it made a message, if it has held that message back until this step.
+    pub(super) fn when_made(&self, message: &RaftMessage) -> Option<Self> {
+        let mut released = self.history.messages.released.iter();
+        let held = released.find(|it| it.message == *message && self.has_synced())?;
+        let frames = held.frames.each_ref();
+        let [was, is] = frames.map(|frame| &**frame.node(self.node).expect("the node exists"));
+        Some(Self {
+            frames,
+            was,
+            is,
+            got: held.got,
+            events: Vec::new(),
+            sent: Vec::new(),
+            waiting: &[],
+            answers: BTreeMap::new(),
+            ..*self
+        })
+    }
+
     pub(super) fn is_paper(&self) -> bool {
         self.run.setup().system_kind() == SystemKind::Raft
     }
@@ -209,6 +231,11 @@ impl<'a> Facts<'a> {
     pub(super) fn sends(&self, kind: MessageKind, to: NodeId) -> Option<&RaftMessage> {
         self.produced()
             .find(|it| (it.packet.kind, it.packet.to) == (kind, to))
+    }
+
+    /// Like [`Self::sends`], but the message must not wait for the disk.
+    pub(super) fn sends_now(&self, kind: MessageKind, to: NodeId) -> Option<&RaftMessage> {
+        self.sends(kind, to).filter(|it| self.sent.contains(it))
     }
 
     pub(super) fn sends_any(&self, kind: MessageKind) -> bool {

@@ -1,7 +1,7 @@
 //! The fields of the messages that a step produces, held to what their sender has.
 
 use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{MessageKind as Kind, RaftMessage, SystemKind};
+use glassraft_core::world::{MessageKind as Kind, RaftMessage};
 
 use crate::words::fields::{Field, of};
 
@@ -12,12 +12,10 @@ pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
     if facts.is_waking() || facts.is.role().is_none() {
         return Vec::new();
     }
-    // A leader's messages wait only in etcd, and only for a slow disk. They are judged in the step that produces them.
-    let may_have_stalled = facts.run.setup().system_kind() == SystemKind::Etcd
-        && facts.was.machine.sync_latency.is_some();
     let is_own = |message: &&RaftMessage| {
         !facts.has_synced()
-            || message.packet.kind.is_from_leader() && facts.led() && !may_have_stalled
+            || message.packet.kind.is_from_leader() && facts.led()
+            || facts.when_made(message).is_some()
     };
     let mut errors = Vec::new();
     for message in facts.sent.iter().filter(is_own).chain(facts.waiting) {
@@ -28,10 +26,13 @@ pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
         if facts.is_paper() && names != in_paper(message, facts) {
             errors.push(format!("{} has the fields {names:?}", shown.name));
         }
+        // A message that was held back carries the values of the step that made it.
+        let earlier = facts.when_made(message);
+        let then = earlier.as_ref().unwrap_or(facts);
         let untrue = shown
             .fields
             .iter()
-            .filter(|field| holds(field, message, facts) != Some(true));
+            .filter(|field| holds(field, message, then) != Some(true));
         errors.extend(untrue.map(|field| format!("{} has {field:?}", shown.name)));
     }
     errors

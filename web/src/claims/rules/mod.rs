@@ -10,12 +10,14 @@
 //! - `values`: the comparisons and changes beside the rules;
 //! - `sentences` and `notes`: the claims of the headline, and of the line about the paper;
 //! - `fields`: the fields of messages;
+//! - `held`: when the messages were made that a stalled leader holds back;
 //! - `runs`: runs that reach the rare rules.
 
 mod changed;
 mod checks;
 mod facts;
 mod fields;
+mod held;
 mod notes;
 mod runs;
 mod sentences;
@@ -29,7 +31,7 @@ use glassraft_core::narration::Sentence;
 use glassraft_core::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
 use glassraft_core::systems::raft::{RuleChange, RuleChanges};
 use glassraft_core::trace::{Frame, RaftStepTracker, Run};
-use glassraft_core::world::{EventId, SystemKind};
+use glassraft_core::world::{EventId, MessageKind, SystemKind};
 
 use crate::session::Store;
 use crate::ui::headline;
@@ -64,6 +66,7 @@ impl Verdicts {
             let before = frame.clone();
             frame.apply(event);
             history.observe(event, &frame);
+            history.messages.observe(event, &before, &frame);
             if event.begins_raft_step().is_some() {
                 start = before.clone();
             }
@@ -159,6 +162,26 @@ fn each_step_of_etcd_is_explained_and_each_rule_is_met() {
     verdicts.judge_run(&runs::with_late_messages(), "late messages");
     verdicts.conclude("etcd");
     verdicts.assert_met(Group::ALL.iter().flat_map(|group| group.rules()).copied());
+}
+
+#[test]
+fn each_step_of_a_leader_with_a_stalled_disk_is_explained() {
+    let mut verdicts = Verdicts::default();
+    for missed in [3, 20] {
+        for reply in [MessageKind::HeartbeatResponse, MessageKind::AppendResponse] {
+            verdicts.judge_run(
+                &runs::with_stall(missed, reply),
+                &format!("{reply:?} after {missed}"),
+            );
+        }
+    }
+    verdicts.conclude("Stalls");
+    assert!(
+        verdicts
+            .sentences
+            .iter()
+            .any(|said| said.contains("holds it back"))
+    );
 }
 
 #[test]

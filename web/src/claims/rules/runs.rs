@@ -119,6 +119,34 @@ fn hold(run: &mut Run, kind: MessageKind, node: NodeId) -> Action {
     released
 }
 
+/// A leader's disk stalls just before a `reply` arrives from a follower that has missed some writes.
+pub(super) fn with_stall(missed: u64, reply: MessageKind) -> Run {
+    let mut run = busy(missed);
+    let leader = until(&mut run, |frame| Some(frame.leader()?.node));
+    let node = NodeId::first(2)
+        .find(|it| *it != leader)
+        .expect("only one of two nodes leads");
+    let has_committed =
+        |index: u64| move |frame: &Frame| (frame.max_commit() >= index).then_some(());
+    until(&mut run, has_committed(2));
+    act(&mut run, Action::Crash { node });
+    let index = run.frame().max_commit() + missed;
+    until(&mut run, has_committed(index));
+    act(&mut run, Action::Restart { node });
+    let release = hold(&mut run, reply, node);
+    let mut console = Console::new();
+    console.submit(
+        &mut run,
+        leader,
+        &format!("disk {leader} sync 500ms..600ms"),
+    );
+    console.submit(&mut run, leader, "etcdctl put k v");
+    run.advance(run.now() + STEP_US);
+    act(&mut run, release);
+    run.advance(run.now() + 1_500 * STEP_US);
+    run
+}
+
 /// A snapshot arrives after the one that replaced it, and a vote after its sender was removed.
 pub(super) fn with_late_messages() -> Run {
     let mut run = busy(0);

@@ -89,14 +89,22 @@ fn back_up(
         Some(hint) => walk.departs(phrase!(raft_rules::NoteSkip, index = hint, term)),
     }
     let lowered = after.next_index();
-    Some(if walk.produced(MessageKind::Snapshot).is_some() {
+    let sentence = if walk.produced(MessageKind::Snapshot).is_some() {
         walk.pass(Rule::SendSnapshot, [compacted(walk, after)]);
         phrase!(raft_rules::BacksUpToSnapshot, node, from, index)
     } else if walk.produced(MessageKind::Append).is_some() {
         phrase!(raft_rules::Retries, node, from, index, next = lowered)
     } else {
         phrase!(raft_rules::BacksUp, node, from, index, next = lowered)
-    })
+    };
+    Some(held_back(walk, from).unwrap_or(sentence))
+}
+
+/// Replaces a sentence about a message that cannot leave yet, because the leader's disk has stalled.
+fn held_back(walk: &Walk<'_>, to: NodeId) -> Option<Phrase> {
+    let (node, step) = (walk.node, walk.step);
+    let is_held = step.sent.is_empty() && step.waiting.iter().any(|it| it.packet.to == to);
+    is_held.then(|| phrase!(raft_rules::HoldsBack, node, to))
 }
 
 /// Which of its three cases applies. `term` is XTerm, or 0 if the follower's log is too short.
@@ -255,16 +263,30 @@ fn reaches(walk: &Walk<'_>, append: &Packet) -> String {
 }
 
 fn send(walk: &mut Walk<'_>) -> Option<Phrase> {
+    // A sync that changes no follower's progress only releases messages on which earlier steps have decided.
+    let step = walk.step;
+    if step.trigger == RaftTrigger::Synced && step.progress_before == step.progress_after {
+        return None;
+    }
+    let (to, sentence) = produce(walk)?;
+    Some(held_back(walk, to).unwrap_or(sentence))
+}
+
+/// The receiver of the step's main message, and the sentence that says that it is sent.
+fn produce(walk: &mut Walk<'_>) -> Option<(NodeId, Phrase)> {
     let node = walk.node;
     if let Some(order) = walk.produced(MessageKind::TimeoutNow) {
         walk.decide(Rule::Transfer, []);
-        return Some(phrase!(raft_rules::HandsOver, node, to = order.to));
+        return Some((
+            order.to,
+            phrase!(raft_rules::HandsOver, node, to = order.to),
+        ));
     }
     if let Some(&Packet { to, index, .. }) = walk.produced(MessageKind::Snapshot) {
         let progress = walk.step.progress(to).1?;
         walk.decide(Rule::SendSnapshot, [compacted(walk, progress)]);
         walk.departs(raft_rules::note_whole_snapshot());
-        return Some(phrase!(raft_rules::SendsSnapshot, node, to, index));
+        return Some((to, phrase!(raft_rules::SendsSnapshot, node, to, index)));
     }
     let append = walk.produced(MessageKind::Append)?;
     let received = walk.step.received().map(|message| message.packet.kind);
@@ -274,11 +296,14 @@ fn send(walk: &mut Walk<'_>) -> Option<Phrase> {
     let (to, index, term) = (append.to, u64::from(append.index), append.log_term);
     if append.entries == 0 {
         walk.decide(Rule::ProbeAgain, []);
-        return Some(phrase!(raft_rules::Probes, node, to, index, term));
+        return Some((to, phrase!(raft_rules::Probes, node, to, index, term)));
     }
     walk.decide(Rule::Send, [reaches(walk, append)]);
     let entries = named_entries(walk.after, &(index + 1..=index + u64::from(append.entries)));
-    Some(phrase!(raft_rules::Sends, node, to, entries, index, term))
+    Some((
+        to,
+        phrase!(raft_rules::Sends, node, to, entries, index, term),
+    ))
 }
 
 /// A snapshot has had no reply for long, or Consul has learned that a connection is closed.

@@ -19,7 +19,7 @@ pub(super) const OF_LEADERS: &[Claim] = &[
         "Y has rejected prevLogIndex {number}, so X lowers Y's nextIndex to {number} and tries again from there.",
         &[Rule::BackUp],
         |f, a| {
-            let retry = f.from().and_then(|from| f.sends(Kind::Append, from));
+            let retry = f.from().and_then(|from| f.sends_now(Kind::Append, from));
             lowers(f, a)
                 && retry.is_some_and(|retry| u64::from(retry.packet.index) + 1 == a.number(1))
         },
@@ -136,7 +136,24 @@ pub(super) const OF_LEADERS: &[Claim] = &[
     (
         "X hands over its leadership by telling {text} to start an election at once.",
         &[Rule::Transfer],
-        |f, a| node(f, a.text(0)).is_some_and(|to| f.sends(Kind::TimeoutNow, to).is_some()),
+        |f, a| node(f, a.text(0)).is_some_and(|to| f.sends_now(Kind::TimeoutNow, to).is_some()),
+    ),
+    (
+        "X prepares a message for {text}, but holds it back until its own disk write has finished.",
+        &[
+            Rule::BackUp,
+            Rule::Send,
+            Rule::SendSnapshot,
+            Rule::ProbeAgain,
+            Rule::Transfer,
+        ],
+        |f, a| {
+            f.led()
+                && f.sent.is_empty()
+                && f.waiting
+                    .iter()
+                    .any(|it| Some(it.packet.to) == node(f, a.text(0)))
+        },
     ),
     (
         "X steps down because it has not heard from a majority recently.",
@@ -157,7 +174,7 @@ fn lowers(f: &Facts<'_>, a: &Args<'_>) -> bool {
 fn sends_snapshot(f: &Facts<'_>, to: NodeId) -> Option<u64> {
     let is_needed = f.progress(to)[1]?.next_index() < f.is.first_index;
     Some(
-        f.sends(Kind::Snapshot, to)
+        f.sends_now(Kind::Snapshot, to)
             .filter(|_| is_needed)?
             .packet
             .index
@@ -166,7 +183,7 @@ fn sends_snapshot(f: &Facts<'_>, to: NodeId) -> Option<u64> {
 }
 
 fn sent_entries(f: &Facts<'_>, to: &str, index: u64, term: u64) -> Option<u64> {
-    let append = f.sends(Kind::Append, node(f, to)?)?.packet;
+    let append = f.sends_now(Kind::Append, node(f, to)?)?.packet;
     ([append.index, append.log_term].map(u64::from) == [index, term])
         .then_some(append.entries.into())
 }

@@ -20,4 +20,4 @@ mod synchronization;
 mod ticks;
 mod words;
 
-pub(super) use state::{Phase, Server};
+pub(super) use state::Server;

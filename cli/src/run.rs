@@ -180,8 +180,9 @@ fn print_result(
                     },
                 });
             summary.verdicts = verdicts.collect();
-            write!(output, "{summary}");
-            Ok(())
+            let undecided = played.observer.undecided();
+            let names: Vec<&str> = undecided.iter().map(|promise| promise.name()).collect();
+            summary.write(output, &names)
         }
         Some(Format::Text | Format::JsonLines) | None => Ok(()),
     }

@@ -3,7 +3,7 @@
 
 use glassraft_core::promises::{Promise, Verdict};
 use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::etcd::promises::MAX_REMEMBERED;
+use glassraft_core::systems::etcd::promises::{MAX_REMEMBERED, MAX_TERMS};
 use glassraft_core::world::{Action, NodeEvent};
 
 use super::history::{History, catalog, change, entry, node};
@@ -19,6 +19,17 @@ fn two_leaders_in_one_term_violate_election_safety() {
         evidence,
         "n2 is the leader of term 3, which already had n1 as its leader (event 0)"
     );
+}
+
+#[test]
+fn an_election_in_a_forgotten_term_is_undecided() {
+    let mut history = History::default();
+    for term in 1..=MAX_TERMS as u64 + 1 {
+        history.leads(1, term);
+    }
+    assert_eq!(history.checks.undecided(), []);
+    history.leads(2, 1);
+    assert_eq!(history.checks.undecided(), [Promise::ElectionSafety]);
 }
 
 /// A repeated event for the same leader and term is no new election.
@@ -365,7 +376,7 @@ fn only_the_first_violation_is_kept_and_others_are_counted() {
     assert!(!verdict.is_violated_at(glassraft_core::world::EventId(first.0 - 1)));
 }
 
-/// The checker remembers a limited number of entries, and assumes that older ones match.
+/// The checker remembers a limited number of entries, so a property that depends on older ones is undecided.
 #[test]
 fn the_newest_entries_of_a_long_log_are_compared() {
     let mut history = History::default();
@@ -375,6 +386,7 @@ fn the_newest_entries_of_a_long_log_are_compared() {
         history.appends(1, &[entry]);
         history.appends(2, &[entry]);
     }
+    assert_eq!(history.checks.undecided(), []);
     for entry in &log[..1_500] {
         history.appends(4, &[entry]);
     }
@@ -391,6 +403,10 @@ fn the_newest_entries_of_a_long_log_are_compared() {
     history.acts(Action::Wipe { node: node(4) });
     history.appends(3, &[&entry(1, 1, "forgotten")]);
     history.applies(3, 1, &[]);
+    assert_eq!(
+        history.checks.undecided(),
+        [Promise::LogMatching, Promise::StateMachineSafety]
+    );
     history.assert_no_violation();
     let event = history.appends(2, &[&entry(length + 1, 2, "a")]);
     history.appends(1, &[&entry(length + 1, 2, "a")]);

@@ -292,4 +292,9 @@ fn the_summary_counts() {
     ] {
         assert!(text.lines().any(|other| other == line), "{line}\n{text}");
     }
+    let mut open = String::new();
+    summary
+        .write(&mut open, &["election safety", "log matching"])
+        .unwrap();
+    assert_eq!(open, text.replace(": kept", ": undecided"));
 }

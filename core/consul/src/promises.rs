@@ -38,6 +38,9 @@ impl Checker for ConsulChecker {
                 term,
                 ..
             } => {
+                if self.leaders.has_forgotten(term) {
+                    report.undecided(Promise::ElectionSafety);
+                }
                 if let Some(first) = self.leaders.other(term, node, *node, report.event) {
                     report.two_leaders(*term, first, *node);
                 }

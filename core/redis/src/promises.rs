@@ -30,6 +30,9 @@ impl Checker for RedisChecker {
                 term,
                 ..
             } if *term > 0 => {
+                if self.primaries.has_forgotten(term) {
+                    report.undecided(Promise::OnePrimary);
+                }
                 if let Some((first, at)) = self.primaries.other(term, node, *node, report.event) {
                     let evidence = format!(
                         "{node} became the primary of epoch {term}, which already had {first} as its primary \

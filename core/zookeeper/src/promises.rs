@@ -28,6 +28,10 @@ struct ServerHistory {
     log: BTreeMap<u64, LogEntry>,
     /// The place of the last committed change.
     commit: u64,
+    /// The place up to which the log has been checked. Unlike `commit`, it survives a restart.
+    checked: u64,
+    /// The last place that was dropped because the log was too long.
+    forgotten: u64,
     /// The last tree that was compared.
     compared: Option<DataTree>,
 }
@@ -44,7 +48,7 @@ impl Checker for ZooKeeperChecker {
                 server.compared = None;
             }
             NodeEvent::Crashed(durable) => server.replace(durable.from, &durable.restored),
-            NodeEvent::LogReset { .. } => server.log.clear(),
+            NodeEvent::LogReset { .. } => server.replace(0, &[]),
             NodeEvent::Appended { entries } => {
                 if let Some(first) = entries.first() {
                     server.replace(first.index(), entries);
@@ -75,7 +79,15 @@ impl ZooKeeperChecker {
         if before >= index {
             return;
         }
+        let checked = server.checked;
+        server.checked = checked.max(index);
+        if server.forgotten.min(index) > checked {
+            report.undecided(Promise::TotalOrder);
+        }
         for (place, entry) in server.log.range(before + 1..=index) {
+            if *place > checked && self.committed.has_forgotten(place) {
+                report.undecided(Promise::TotalOrder);
+            }
             if let Some((first, at)) = self.committed.other(place, entry, node, report.event) {
                 let evidence = format!(
                     "{node} and {first} committed different changes at log position {place} (event {})",
@@ -113,11 +125,16 @@ impl ServerHistory {
     /// Replaces the log from an index on.
     fn replace(&mut self, from: u64, entries: &[LogEntry]) {
         self.log.split_off(&from);
+        let kept = from.saturating_sub(1);
+        self.checked = self.checked.min(kept);
+        self.forgotten = self.forgotten.min(kept);
         let entries = entries.iter();
         self.log
             .extend(entries.map(|entry| (entry.index(), entry.clone())));
-        while self.log.len() > MAX_REMEMBERED {
-            self.log.pop_first();
+        while self.log.len() > MAX_REMEMBERED
+            && let Some((place, _)) = self.log.pop_first()
+        {
+            self.forgotten = place;
         }
     }
 }

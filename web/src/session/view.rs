@@ -140,6 +140,8 @@ pub(crate) struct ThrottledView {
     pub(crate) prepared: usize,
     /// The promises, each with its first violation.
     pub(crate) promises: Vec<(Promise, Option<Violation>)>,
+    /// The promises whose checks have reached a limit in this run.
+    pub(crate) undecided: Vec<Promise>,
     /// Why a student's program has broken a promise, before or after the shown moment.
     pub(crate) explanation: Option<Rc<Explanation>>,
     /// The requests of kube-apiserver to write objects for its users, oldest first.

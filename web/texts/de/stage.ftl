@@ -290,3 +290,6 @@ may-be-old = { $reads ->
 
 # broken = ✕ violated: { $promise }
 broken = ✕ verletzt: { $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = offen: { $promise }

@@ -159,3 +159,4 @@ may-be-old = { $reads ->
    *[other] { GROUPED($reads) } reads may be stale
 }
 broken = ✕ violated: { $promise }
+promise-undecided = undecided: { $promise }

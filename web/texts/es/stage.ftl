@@ -299,3 +299,6 @@ may-be-old = { $reads ->
 
 # broken = ✕ violated: { $promise }
 broken = ✕ se violó: { $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = sin decidir: { $promise }

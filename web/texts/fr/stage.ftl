@@ -302,3 +302,6 @@ may-be-old = { $reads ->
 
 # broken = ✕ violated: { $promise }
 broken = ✕ violation : { $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = verdict indécis : { $promise }

@@ -269,3 +269,6 @@ may-be-old = 読み取り{ GROUPED($reads) }件は古い値の可能性
 
 # broken = ✕ violated: { $promise }
 broken = ✕ 違反：{ $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = 未判定：{ $promise }

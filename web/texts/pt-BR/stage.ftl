@@ -299,3 +299,6 @@ may-be-old = { $reads ->
 
 # broken = ✕ violated: { $promise }
 broken = ✕ violação: { $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = indefinido: { $promise }

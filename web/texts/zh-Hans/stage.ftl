@@ -275,3 +275,6 @@ may-be-old = { GROUPED($reads) } 次读取可能是旧值
 
 # broken = ✕ violated: { $promise }
 broken = ✕ 违反：{ $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = 未能判定：{ $promise }

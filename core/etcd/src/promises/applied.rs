@@ -34,6 +34,19 @@ pub(super) struct AppliedEntries {
 }
 
 impl AppliedEntries {
+    pub(super) fn has_forgotten(&self, index: u64) -> bool {
+        self.entries.has_forgotten(index)
+    }
+
+    /// Whether a limit prevents the check of a snapshot at this index.
+    pub(super) fn cannot_check_snapshot(&self, index: u64) -> bool {
+        let lacks_digest = self
+            .entries
+            .get(index)
+            .is_some_and(|entry| entry.keyspace.is_none());
+        self.has_forgotten(index) || lacks_digest && self.keyspace.is_too_large
+    }
+
     /// Checks the changes that a node made when it applied the entry at `index`.
     pub(super) fn apply(
         &mut self,
@@ -124,6 +137,7 @@ struct KeyspaceDigest {
     revision: i64,
     /// Whether the keyspace is unknown: a change was missed, or there are too many keys.
     is_unknown: bool,
+    is_too_large: bool,
 }
 
 impl Default for KeyspaceDigest {
@@ -133,6 +147,7 @@ impl Default for KeyspaceDigest {
             sum: 0,
             revision: 1,
             is_unknown: false,
+            is_too_large: false,
         }
     }
 }
@@ -168,6 +183,7 @@ impl KeyspaceDigest {
         };
         self.sum = self.sum.wrapping_sub(replaced.unwrap_or_default());
         if self.versions.len() > MAX_KEYS_COMPARED {
+            self.is_too_large = true;
             self.forget();
         }
     }

@@ -175,6 +175,11 @@ impl ClusterChecker {
                 }
                 self.check_durability(node, *index, now, report);
                 let observed = self.nodes.get(node.index());
+                if self.applied.has_forgotten(*index)
+                    || observed.is_some_and(|it| it.log.has_forgotten(*index))
+                {
+                    report.undecided(Promise::StateMachineSafety);
+                }
                 let entry = observed.and_then(|observed| observed.log.entry(*index));
                 let evidence = self
                     .applied
@@ -255,6 +260,9 @@ impl ClusterChecker {
 
     /// Election Safety: a term has one leader.
     fn check_election(&mut self, node: NodeId, term: u64, report: &mut Reporter<'_>) {
+        if self.leaders.has_forgotten(&term) {
+            report.undecided(Promise::ElectionSafety);
+        }
         if let Some(first) = self.leaders.other(&term, &node, node, report.event) {
             report.two_leaders(term, first, node);
         }
@@ -301,6 +309,9 @@ impl ClusterChecker {
         index: u64,
         report: &mut Reporter<'_>,
     ) {
+        if self.committed.log().has_forgotten(index) || node.log.has_forgotten(index) {
+            report.undecided(Promise::LeaderCompleteness);
+        }
         let missing = self
             .committed
             .find_missing(leader, node.term, &node.log, index);
@@ -371,6 +382,9 @@ impl ClusterChecker {
         let Some(term) = own.entry(index).map(LogEntry::term) else {
             return;
         };
+        if self.nodes.iter().any(|it| it.log.has_forgotten(index)) {
+            report.undecided(Promise::LogMatching);
+        }
         let differing = self.nodes().find(|(_, ObservedNode { log, .. })| {
             log.entry(index).map(LogEntry::term) == Some(term) && !own.is_same_through(log, index)
         });
@@ -415,6 +429,9 @@ impl ClusterChecker {
     /// A snapshot replaced the catalog of a node, and its log up to the snapshot's index.
     fn restore(&mut self, node: NodeId, restored: &RestoredState, report: &mut Reporter<'_>) {
         self.node_mut(node).revision = restored.revision;
+        if self.applied.cannot_check_snapshot(restored.index) {
+            report.undecided(Promise::StateMachineSafety);
+        }
         if let Some(evidence) = self.applied.restore(restored, node) {
             report.violation(Promise::StateMachineSafety, evidence);
         }

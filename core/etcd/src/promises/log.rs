@@ -43,6 +43,10 @@ impl ObservedLog {
         self.entries.last()
     }
 
+    pub(super) fn has_forgotten(&self, index: u64) -> bool {
+        self.entries.has_forgotten(index)
+    }
+
     pub(super) fn get(&self, index: u64) -> Option<&ObservedEntry> {
         self.entries.get(index)
     }

@@ -42,7 +42,7 @@
 //! # Limits
 //! The checks remember the newest [`MAX_REMEMBERED`] entries of each log, of the committed and of the
 //! applied entries, the leaders of the newest [`MAX_TERMS`] terms, and the digests of
-//! [`MAX_KEYS_COMPARED`] keys. Forgotten data counts as correct. Within these limits no violation is
+//! [`MAX_KEYS_COMPARED`] keys. A check that needs forgotten data is undecided. Within these limits no violation is
 //! missed or made up, except by a collision of digests. For logs of that length, the checks of five nodes
 //! take 20 MiB, and those of fifteen 40 MiB.
 

@@ -11,7 +11,7 @@ use glassraft_world::promises::{Promise, Reporter};
 
 use super::digest;
 
-/// The maximum size of the remembered revisions. Older ones are forgotten, and count as correct.
+/// The maximum size of the remembered revisions. Older ones are forgotten, and a check that needs them is undecided.
 const MAX_BYTES: usize = 16 << 20;
 
 /// The size of a change without its key and value.
@@ -46,6 +46,8 @@ struct AcknowledgedPut {
 pub(super) struct RevisionLog {
     /// The number of the first remembered revision.
     first: i64,
+    /// The last revision that was dropped for lack of room.
+    forgotten: i64,
     revisions: VecDeque<Revision>,
     bytes: usize,
     acknowledged: BTreeMap<i64, AcknowledgedPut>,
@@ -61,6 +63,11 @@ impl RevisionLog {
     /// The last revision that a node has applied.
     fn last(&self) -> i64 {
         self.first + i64::try_from(self.revisions.len()).unwrap_or(i64::MAX) - 1
+    }
+
+    /// Whether a revision was dropped for lack of room.
+    pub(super) fn has_forgotten(&self, revision: i64) -> bool {
+        (1..=self.forgotten).contains(&revision)
     }
 
     fn get(&self, revision: i64) -> Option<&Revision> {
@@ -92,6 +99,9 @@ impl RevisionLog {
             return;
         };
         self.check_acknowledged(revision, changes, node, report);
+        if self.has_forgotten(revision) {
+            report.undecided(Promise::SameRevisions);
+        }
         let digest = digest::changes(changes.iter().map(|change| &**change));
         match self.get(revision) {
             Some(known) if known.digest != digest => {
@@ -126,6 +136,7 @@ impl RevisionLog {
             && let Some(oldest) = self.revisions.pop_front()
         {
             self.bytes -= size(&oldest.changes);
+            self.forgotten = self.first;
             self.first += 1;
         }
     }
@@ -175,6 +186,9 @@ impl RevisionLog {
                 self.acknowledged.insert(revision, acknowledged);
                 if self.acknowledged.len() > MAX_RESPONSES {
                     self.acknowledged.pop_first();
+                }
+                if self.has_forgotten(revision) {
+                    report.undecided(Promise::Durability);
                 }
                 if let Some(known) = self.get(revision) {
                     self.check_acknowledged(revision, &known.changes, known.node, report);

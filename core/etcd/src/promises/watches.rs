@@ -65,6 +65,12 @@ impl WatchChecker {
                 }
             }
             StreamEvent::Received(response) => {
+                if let StreamResponse::Watch(watched) = &**response
+                    && let Some(stream) = self.streams.get(&id)
+                    && stream.needs_forgotten(watched, revisions)
+                {
+                    report.undecided(Promise::ReliableWatch);
+                }
                 if let StreamResponse::Watch(response) = &**response
                     && let Some(stream) = self.streams.get_mut(&id)
                     && let Some(revision) = stream.receive((now, resumed_at), response, revisions)
@@ -84,6 +90,21 @@ impl WatchChecker {
 }
 
 impl Stream {
+    /// Whether the check of a response needs revisions that are no longer remembered.
+    fn needs_forgotten(&self, response: &WatchResponse, revisions: &RevisionLog) -> bool {
+        let is_behind = |watcher: &Watcher| revisions.has_forgotten(watcher.next);
+        let is_any_behind = match self.watchers.get(&response.watch_id) {
+            Some(watcher) => is_behind(watcher),
+            None => response.watch_id == ALL_WATCHERS && self.watchers.values().any(is_behind),
+        };
+        let mut previous = response
+            .events
+            .iter()
+            .filter_map(|event| event.prev_kv.as_ref());
+        is_any_behind && !response.canceled
+            || previous.any(|pair| revisions.has_forgotten(pair.mod_revision))
+    }
+
     /// Returns the revision at which a watcher got something else than the changes of its keys.
     fn receive(
         &mut self,

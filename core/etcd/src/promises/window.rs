@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 /// The maximum number of items in each list of recent entries. Older ones are forgotten, and
-/// count as equal to anything.
+/// a check that needs them is undecided.
 pub const MAX_REMEMBERED: usize = 65_536;
 
 /// Up to [`MAX_REMEMBERED`] items with consecutive indexes.
@@ -11,6 +11,8 @@ pub const MAX_REMEMBERED: usize = 65_536;
 pub(super) struct RecentItems<T> {
     /// The index before the first item.
     base: u64,
+    /// The last index that was dropped for lack of room, unless it has been removed since.
+    forgotten: u64,
     items: VecDeque<T>,
 }
 
@@ -18,6 +20,7 @@ impl<T> Default for RecentItems<T> {
     fn default() -> Self {
         Self {
             base: 0,
+            forgotten: 0,
             items: VecDeque::new(),
         }
     }
@@ -32,6 +35,11 @@ impl<T> RecentItems<T> {
     /// The index of the last item; the base if there is none.
     pub(super) fn last(&self) -> u64 {
         self.base + self.items.len() as u64
+    }
+
+    /// Whether the item at an index was dropped for lack of room.
+    pub(super) fn has_forgotten(&self, index: u64) -> bool {
+        (1..=self.forgotten).contains(&index)
     }
 
     pub(super) fn get(&self, index: u64) -> Option<&T> {
@@ -49,7 +57,10 @@ impl<T> RecentItems<T> {
     pub(super) fn push(&mut self, item: T) -> Option<T> {
         let is_full = self.items.len() >= MAX_REMEMBERED;
         let oldest = is_full.then(|| self.items.pop_front()).flatten();
-        self.base += u64::from(oldest.is_some());
+        if oldest.is_some() {
+            self.base += 1;
+            self.forgotten = self.base;
+        }
         self.items.push_back(item);
         oldest
     }
@@ -66,11 +77,13 @@ impl<T> RecentItems<T> {
         let dropped = usize::try_from(index - self.base - 1).unwrap_or(usize::MAX);
         self.items.drain(..dropped.min(self.items.len()));
         self.base = index - 1;
+        self.forgotten = 0;
     }
 
     /// Removes all items. The next one will have the index `base + 1`.
     pub(super) fn reset(&mut self, base: u64) {
         self.base = base;
+        self.forgotten = self.forgotten.min(base);
         self.items.clear();
     }
 }

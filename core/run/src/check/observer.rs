@@ -111,7 +111,9 @@ impl RunObserver {
         held.map(|(promise, _)| promise)
             .filter(|promise| match promise {
                 Promise::Linearizability => !self.linearizability.has_order(),
-                _ => self.checker.is_undecided(*promise),
+                _ => {
+                    self.verdicts.undecided.contains(promise) || self.checker.is_undecided(*promise)
+                }
             })
             .collect()
     }

@@ -168,6 +168,16 @@ impl Summary {
 
 impl fmt::Display for Summary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.write(f, &[])
+    }
+}
+
+impl Summary {
+    /// Writes the summary, in which the promises with these names are undecided unless they are broken.
+    ///
+    /// # Errors
+    /// The output has failed.
+    pub fn write(&self, f: &mut dyn fmt::Write, undecided: &[&str]) -> fmt::Result {
         let Requests {
             ok,
             failed,
@@ -204,6 +214,9 @@ impl fmt::Display for Summary {
         }
         for Verdict { promise, broken_by } in &self.verdicts {
             match broken_by {
+                None if undecided.contains(&promise.as_str()) => {
+                    writeln!(f, "promise    {promise}: undecided")?
+                }
                 None => writeln!(f, "promise    {promise}: kept")?,
                 Some(EventId(id)) => writeln!(f, "promise    {promise}: broken by event {id}")?,
             }

@@ -36,6 +36,11 @@ impl<K: Ord + Clone, V: PartialEq + Clone, const MAX: usize> FirstSeen<K, V, MAX
         (first != value).then_some((*first_node, *first_at))
     }
 
+    /// Whether a place is too old to be compared.
+    pub fn has_forgotten(&self, place: &K) -> bool {
+        self.0.len() == MAX && self.0.keys().next().is_some_and(|oldest| place < oldest)
+    }
+
     /// The newest place at which a node was.
     pub fn last(&self) -> Option<&K> {
         self.0.last_key_value().map(|(place, _)| place)
@@ -59,6 +64,7 @@ mod tests {
         assert_eq!(seen.other(&8, &"b", two, EventId(4)), None);
         assert_eq!(seen.other(&9, &"b", two, EventId(5)), None);
         // The oldest place is forgotten.
+        assert!(seen.has_forgotten(&7) && !seen.has_forgotten(&8));
         assert_eq!(seen.other(&7, &"c", one, EventId(6)), None);
         assert_eq!(seen.last(), Some(&9));
     }

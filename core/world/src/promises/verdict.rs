@@ -1,6 +1,6 @@
 //! The verdicts on the promises.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::EventId;
 use glassraft_base::NodeId;
@@ -42,6 +42,8 @@ impl Verdict {
 #[derive(Clone, Debug, Default)]
 pub struct Verdicts {
     violated: BTreeMap<Promise, Verdict>,
+    /// The promises for which a check needed something that it no longer remembered.
+    pub undecided: BTreeSet<Promise>,
     /// The number of violations of any promise.
     pub violations: u64,
 }
@@ -61,6 +63,11 @@ pub struct Reporter<'a> {
 }
 
 impl Reporter<'_> {
+    /// Reports that the present event cannot be checked against a promise, because a limit has been reached.
+    pub fn undecided(&mut self, promise: Promise) {
+        self.verdicts.undecided.insert(promise);
+    }
+
     /// Reports that the present event breaks a promise.
     pub fn violation(&mut self, promise: Promise, evidence: String) {
         self.verdicts.violations += 1;

@@ -14,17 +14,29 @@ pub(crate) fn Promises() -> Html {
         use_view(|view| (view.throttled.promises.clone(), view.throttled.unchecked));
     let store = use_store();
     let judged = use_view(|view| view.throttled.judged);
+    let mut undecided = use_view(|view| view.throttled.undecided.clone());
+    // Linearizability is also listed for the systems that do not promise it.
+    undecided.extend(judged.is_undecided.then_some(Promise::Linearizability));
     let has_order = verdicts
         .iter()
         .all(|(promise, broken)| *promise != Promise::Linearizability || broken.is_none());
     let has_judged = has_order && judged.count + judged.may_be_old > 0;
-    let operations = words::stage::judged(judged.count, judged.may_be_old, judged.is_undecided);
+    let operations = words::stage::judged(
+        judged.count,
+        judged.may_be_old,
+        undecided.contains(&Promise::Linearizability),
+    );
     let pill = |(promise, violation): (Promise, Option<Violation>)| {
         let name = words::panel::promise(promise);
         let Some(violation) = violation else {
+            let label = if undecided.contains(&promise) {
+                texts::stage::promise_undecided(name).text()
+            } else {
+                format!("✓ {name}")
+            };
             return html! {
                 <li key={promise.name()} class="pill" title={words::promises::statement(promise)} data-testid="promise" data-broken="false">
-                    { format!("✓ {name}") }
+                    { label }
                 </li>
             };
         };

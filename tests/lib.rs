@@ -16,6 +16,8 @@ pub mod real_etcd;
 pub mod recorded;
 pub mod recordings;
 pub mod transcripts;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod workloads;
 
 use glassraft_core::base::{Micros, NodeId, RequestId, Role};
 use glassraft_core::console::{Console, ConsoleEntry, EntryId};

@@ -153,3 +153,92 @@ fn an_earlier_run_has_no_services() {
     );
     assert!(cluster.logged()[0].starts_with("there is no node lin-kv: "));
 }
+
+/// Sends the fields of a request as they are written, and returns the line with the reply.
+fn call_exactly(cluster: &mut Cluster, service: &str, fields: &str) -> String {
+    cluster.print(
+        n(1),
+        &format!(r#"{{"dest":"{service}","body":{{{fields}}}}}"#),
+        false,
+    );
+    cluster.run_for(10_000);
+    let mut events = cluster.run.trace().since(EventId(0)).rev();
+    let reply = events.find_map(|(_, event)| match &event.kind {
+        EventKind::Node {
+            event: NodeEvent::Heard(line),
+            ..
+        } => Some(line.to_string()),
+        _ => None,
+    });
+    reply.expect("the service answers")
+}
+
+#[test]
+fn values_come_back_as_written_and_are_compared_by_content() {
+    for service in ["lin-kv", "seq-kv", "lww-kv"] {
+        for (value, same, other) in [
+            (
+                "[1267650600228229401496703205377]",
+                "[ 1267650600228229401496703205377 ]",
+                "[1267650600228229401496703205378]",
+            ),
+            (
+                "1766185906.2658947",
+                "1.7661859062658947e9",
+                "1766185906.265895",
+            ),
+            (
+                r#"{"b": "é", "a": 1}"#,
+                r#"{"a":1,"b":"\u00e9"}"#,
+                r#"{"a":"1","b":"é"}"#,
+            ),
+            ("1.0", "1.00", "1"),
+        ] {
+            let mut cluster = Cluster::new(listener);
+            let mut ask = |fields: &str| call_exactly(&mut cluster, service, fields);
+            // This reaches both replicas of lww-kv.
+            for _ in 0..20 {
+                ask(&format!(r#""type":"write","key":{value},"value":{value}"#));
+            }
+            for (fields, expected) in [
+                (format!(r#""type":"read","key":{same}"#), value),
+                (format!(r#""type":"read","key":{other}"#), r#""code":20"#),
+                (
+                    format!(r#""type":"cas","key":{same},"from":{other},"to":0"#),
+                    r#""code":22"#,
+                ),
+                (
+                    format!(r#""type":"cas","key":{same},"from":{same},"to":0"#),
+                    "cas_ok",
+                ),
+            ] {
+                let reply = ask(&fields);
+                assert!(reply.contains(expected), "{fields}: {reply}");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_earlier_run_keeps_its_rounded_numbers() {
+    let mut cluster = Cluster::with(
+        listener,
+        Setup {
+            behaviour: Behaviour(7),
+            ..Setup::of_system(SystemKind::Maelstrom)
+        },
+    );
+    call_exactly(
+        &mut cluster,
+        "lin-kv",
+        r#""type":"write","key":1,"value":[1267650600228229401496703205377, 2]"#,
+    );
+    assert_eq!(
+        call_exactly(
+            &mut cluster,
+            "lin-kv",
+            r#""type":"read","key":1,"msg_id":4"#
+        ),
+        r#"{"src":"lin-kv","dest":"n1","body":{"type":"read_ok","value":[1.2676506002282294e+30,2],"in_reply_to":4}}"#
+    );
+}

@@ -70,6 +70,9 @@ pub enum Change {
     ConsulEmptySeparator,
     /// `zkCli.sh` reports the end of a `connect` that follows a `close`.
     ConnectAfterClose,
+    /// Maelstrom's services return values exactly as they were written. Its clients tell the text "5" from the number 5,
+    /// and never poll from a negative offset.
+    ExactValues,
 }
 
 impl Change {
@@ -94,9 +97,10 @@ impl Change {
             Self::MessagesForMembers => Behaviour(5),
             Self::WholeMaelstrom => Behaviour(6),
             Self::NothingIgnored => Behaviour(7),
-            Self::StalledDisk | Self::ConsulEmptySeparator | Self::ConnectAfterClose => {
-                Behaviour(8)
-            }
+            Self::StalledDisk
+            | Self::ConsulEmptySeparator
+            | Self::ConnectAfterClose
+            | Self::ExactValues => Behaviour(8),
         }
     }
 }

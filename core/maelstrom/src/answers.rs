@@ -12,15 +12,17 @@ use std::ops::RangeInclusive;
 use serde_json::{Deserializer, Value};
 
 use glassraft_base::Micros;
-use glassraft_base::text::{shorten, tenths};
+use glassraft_base::text::tenths;
 use glassraft_world::promises::{Promise, Reporter};
-use glassraft_world::{Event, EventId, EventKind, NodeEvent, Outcome, Workload};
+use glassraft_world::{Event, EventId, EventKind, Exercise, NodeEvent, Outcome, Workload};
 
 use super::calm::Calm;
+use super::counter::Counter;
+use super::exact::{distinct, in_one_line};
 use super::operations::{Answer, Asked};
 use super::request;
 
-/// How many identifiers, numbers and additions are remembered.
+/// How many identifiers, numbers and additions are remembered. After that, the verdict is undecided.
 const MAX_REMEMBERED: usize = 65_536;
 
 /// Whole numbers up to this one are the same in every language.
@@ -46,8 +48,8 @@ const OTHER_REQUESTS: [&str; 10] = [
 /// The final reads come as long after a fault as [`Calm`] demands, but messages are lost for a moment longer.
 const FINAL_GRACE_US: Micros = 1_000_000;
 
-/// Up to so many additions with an open outcome, a final read has to be a sum that they can make.
-const MAX_UNCERTAIN: usize = 12;
+/// Why a final read that lacks an update proves nothing.
+const TOO_EARLY: &str = "a final read lacks an update, but the nodes had not had 10 seconds without faults to pass it on";
 
 /// What a client waits for.
 #[derive(Clone, Debug, PartialEq)]
@@ -75,10 +77,10 @@ impl Question {
 
     fn parse(body: &Value) -> Option<Self> {
         Some(match body["type"].as_str()? {
-            "echo" => Self::Echo(plain(&body["echo"])?),
+            "echo" => Self::Echo(request::text(plain(&body["echo"])?)),
             "generate" => Self::Identifier,
-            "broadcast" => Self::Broadcast(plain(&body["message"])?),
-            "add" if body["delta"].is_null() => Self::Insert(plain(&body["element"])?),
+            "broadcast" => Self::Broadcast(distinct(plain(&body["message"])?)),
+            "add" if body["delta"].is_null() => Self::Insert(distinct(plain(&body["element"])?)),
             "add" => Self::Add(body["delta"].as_i64()?),
             "read" if body["key"].is_null() => Self::Read,
             _ => return None,
@@ -97,14 +99,23 @@ impl Question {
     }
 }
 
-/// A text or a whole number, as the console shows it. Of other values, right programs can answer other texts.
-fn plain(value: &Value) -> Option<String> {
+/// The value, if it is a text or a whole number. Of other values, right programs can answer other texts.
+fn plain(value: &Value) -> Option<&Value> {
     let is_number = || {
         value
             .as_i64()
             .is_some_and(|number| number.unsigned_abs() <= MAX_NUMBER)
     };
-    (value.is_string() || is_number()).then(|| request::text(value))
+    (value.is_string() || is_number()).then_some(value)
+}
+
+/// What a request asks to broadcast, or to add to a set.
+fn offer(asked: &Asked) -> Option<&Value> {
+    match asked.kind() {
+        "broadcast" => asked.body.get("message"),
+        "add" => asked.body.get("element"),
+        _ => None,
+    }
 }
 
 /// Checks the answers of all programs.
@@ -125,6 +136,14 @@ pub(super) struct AnswerChecker {
     counter: Counter,
     judged: BTreeSet<Promise>,
     answers: u64,
+    /// How many requests that were not refused have offered each number.
+    offered: BTreeMap<String, u64>,
+    /// Whether a value was offered that is not among these.
+    has_unknown_offers: bool,
+    /// Why promises could not be checked completely.
+    pub(super) undecided: BTreeMap<Promise, String>,
+    /// The first violation that consists only of an update that has not arrived yet.
+    pub(super) late: Option<EventId>,
 }
 
 impl AnswerChecker {
@@ -138,12 +157,13 @@ impl AnswerChecker {
         {
             self.crashed_at = Some(event.at);
             self.numbers.clear();
-            self.counter.confirmed.clear();
+            self.counter.forget();
         }
     }
 
     pub(super) fn begin_test(&mut self, workload: &Workload) {
         self.is_final = workload.maelstrom.is_final;
+        self.has_elements |= workload.exercise == Some(Exercise::GSet);
     }
 
     pub(super) fn judges(&self, promise: Promise) -> bool {
@@ -156,6 +176,17 @@ impl AnswerChecker {
     }
 
     pub(super) fn ask(&mut self, asked: &Asked) {
+        match offer(asked).map(plain) {
+            Some(Some(value)) if self.offered.len() < MAX_REMEMBERED => {
+                *self.offered.entry(distinct(value)).or_default() += 1
+            }
+            Some(Some(_)) => {
+                self.has_unknown_offers = true;
+                self.reach_limit(self.list_promise());
+            }
+            Some(None) => self.has_unknown_offers = true,
+            None => {}
+        }
         let Some(question) = Question::of(asked) else {
             return;
         };
@@ -169,15 +200,25 @@ impl AnswerChecker {
     }
 
     pub(super) fn hear(&mut self, asked: &Asked, answer: &Answer<'_>, reporter: &mut Reporter<'_>) {
+        if answer.outcome == Outcome::Refused
+            && let Some(count) =
+                offer(asked).and_then(|value| self.offered.get_mut(&distinct(value)))
+        {
+            *count = count.saturating_sub(1);
+        }
         let Some(question) = Question::of(asked) else {
             return;
         };
         match (&question, answer.outcome) {
             (Question::Add(delta), Outcome::Refused) => self.counter.undo(*delta),
-            (Question::Add(delta), Outcome::Unknown)
-                if self.counter.uncertain.len() <= MAX_UNCERTAIN =>
-            {
-                self.counter.uncertain.push(*delta);
+            (Question::Add(delta), Outcome::Unknown) => {
+                let is_known = self.counter.leave_open(*delta);
+                if !is_known {
+                    self.give_up(
+                        Promise::ExactCounter,
+                        "too many additions have an unknown outcome",
+                    );
+                }
             }
             (Question::Other, Outcome::Refused) => self.unclear -= 1,
             _ => {}
@@ -201,41 +242,81 @@ impl AnswerChecker {
             }
             Question::Identifier => self.check_identifier(answer.text, reporter),
             Question::Broadcast(number) | Question::Insert(number) => {
-                if outlived && self.numbers.len() < MAX_REMEMBERED {
+                if self.numbers.len() == MAX_REMEMBERED {
+                    self.reach_limit(self.list_promise());
+                } else if outlived {
                     self.numbers.push((number, answer.at, reporter.event));
                 }
             }
+            Question::Add(_) if self.counter.confirmations() == MAX_REMEMBERED => {
+                self.reach_limit(Promise::ExactCounter)
+            }
             Question::Add(delta) if outlived => self.counter.confirm(delta, answer.at),
             Question::Read if self.unclear == 0 => self.check_read(asked, answer.text, reporter),
+            Question::Read if asked.is_of_workload => {
+                self.give_up_reads("a request of an unknown type may have changed the data")
+            }
             Question::Echo(_) | Question::Add(_) | Question::Read | Question::Other => {}
+        }
+    }
+
+    fn give_up(&mut self, promise: Promise, reason: &str) {
+        self.undecided
+            .entry(promise)
+            .or_insert_with(|| reason.to_owned());
+    }
+
+    /// Leaves the promises undecided that are judged by reads.
+    pub(super) fn give_up_reads(&mut self, reason: &str) {
+        for promise in [self.list_promise(), Promise::ExactCounter] {
+            if self.judges(promise) {
+                self.give_up(promise, reason);
+            }
+        }
+    }
+
+    fn reach_limit(&mut self, promise: Promise) {
+        self.give_up(
+            promise,
+            &format!("the checks remember only {MAX_REMEMBERED} requests"),
+        );
+    }
+
+    fn list_promise(&self) -> Promise {
+        if self.has_elements {
+            Promise::CompleteSet
+        } else {
+            Promise::CompleteBroadcast
         }
     }
 
     /// No identifier is given twice.
     fn check_identifier(&mut self, identifier: &str, reporter: &mut Reporter<'_>) {
-        if self.identifiers.len() == MAX_REMEMBERED {
-            return;
-        }
-        if let Some(first) = self
-            .identifiers
-            .insert(identifier.to_owned(), reporter.event)
-        {
+        if let Some(first) = self.identifiers.get(identifier) {
             let (identifier, event) = (shown(identifier), first.0);
             let evidence = format!("{identifier} had already been issued (event {event})");
             reporter.violation(Promise::UniqueIdentifiers, evidence);
+        } else if self.identifiers.len() < MAX_REMEMBERED {
+            self.identifiers
+                .insert(identifier.to_owned(), reporter.event);
+        } else {
+            self.reach_limit(Promise::UniqueIdentifiers);
         }
     }
 
     /// Checks the value of a counter, which comes first, and a list of numbers. A program can answer with both.
-    fn check_read(&self, asked: &Asked, text: &str, reporter: &mut Reporter<'_>) {
+    fn check_read(&mut self, asked: &Asked, text: &str, reporter: &mut Reporter<'_>) {
         let values = Deserializer::from_str(text).into_iter::<Value>();
         for (place, value) in values.map_while(Result::ok).enumerate() {
             match value {
-                Value::Number(value) if place == 0 && self.judges(Promise::ExactCounter) => {
-                    self.check_counter(value.as_i64(), asked, reporter);
+                Value::Number(_) | Value::String(_)
+                    if place == 0 && self.judges(Promise::ExactCounter) =>
+                {
+                    self.check_counter(&value, asked, reporter);
                 }
                 Value::Array(list) => {
-                    let list = list.iter().map(request::text).collect();
+                    let list = list.iter().map(distinct).collect();
+                    self.check_origin(&list, asked, reporter);
                     return self.check_numbers(&list, asked, reporter);
                 }
                 _ => {}
@@ -243,43 +324,103 @@ impl AnswerChecker {
         }
     }
 
-    fn check_counter(&self, value: Option<i64>, asked: &Asked, reporter: &mut Reporter<'_>) {
+    fn check_counter(&mut self, value: &Value, asked: &Asked, reporter: &mut Reporter<'_>) {
+        let is_in = |range: &RangeInclusive<i128>| {
+            value
+                .as_i64()
+                .is_some_and(|number| range.contains(&number.into()))
+        };
         let range = self.counter.range(|at| self.is_known(at, asked));
-        let sums = self.counter.sums(&range).filter(|_| self.is_final);
-        if let Some(value) = value.map(i128::from)
-            && (!range.contains(&value) || sums.as_ref().is_some_and(|all| !all.contains(&value)))
-        {
-            let expected = if let Some(all) = sums.filter(|_| range.contains(&value)) {
-                let texts: Vec<String> = all.iter().map(i128::to_string).collect();
-                shown(&texts.join(" or "))
-            } else if range.start() == range.end() {
-                range.start().to_string()
-            } else {
-                format!("{} to {}", range.start(), range.end())
-            };
-            let evidence = format!("{} returned {value} instead of {expected}", asked.node);
-            reporter.violation(Promise::ExactCounter, evidence);
+        let allowed = if self.is_final && is_in(&range) {
+            self.counter.sums(range)
+        } else {
+            vec![range]
+        };
+        if allowed.iter().any(is_in) {
+            if asked.is_final
+                && !self
+                    .counter
+                    .sums(self.counter.range(|at| at <= asked.at))
+                    .iter()
+                    .any(is_in)
+            {
+                self.give_up(Promise::ExactCounter, TOO_EARLY);
+            }
+            return;
         }
+        if is_in(&self.counter.range(|_| false)) {
+            self.late.get_or_insert(reporter.event);
+        }
+        let parts = allowed.iter().map(|part| match (part.start(), part.end()) {
+            (least, most) if least == most => least.to_string(),
+            (least, most) => format!("{least} to {most}"),
+        });
+        let (found, expected) = (
+            shown(&value.to_string()),
+            shown(&parts.collect::<Vec<_>>().join(" or ")),
+        );
+        let evidence = format!("{} returned {found} instead of {expected}", asked.node);
+        reporter.violation(Promise::ExactCounter, evidence);
     }
 
-    fn check_numbers(&self, list: &BTreeSet<String>, asked: &Asked, reporter: &mut Reporter<'_>) {
-        let mut known = self
+    /// A list holds only what clients have sent.
+    fn check_origin(
+        &mut self,
+        list: &BTreeSet<String>,
+        asked: &Asked,
+        reporter: &mut Reporter<'_>,
+    ) {
+        if self.has_unknown_offers || self.offered.is_empty() && !asked.is_of_workload {
+            return;
+        }
+        let Some(stray) = list
+            .iter()
+            .find(|number| self.offered.get(*number).is_none_or(|count| *count == 0))
+        else {
+            return;
+        };
+        let why = if self.offered.contains_key(stray) {
+            "although the request to add it was rejected"
+        } else if self.offered.contains_key(stray.trim_matches('"')) {
+            "which is a text, although the client sent a number"
+        } else {
+            "which no client sent"
+        };
+        self.judged.insert(self.list_promise());
+        reporter.violation(
+            self.list_promise(),
+            format!("{} returned {}, {why}", asked.node, shown(stray)),
+        );
+    }
+
+    /// A list holds all that its node has had enough time to learn.
+    fn check_numbers(
+        &mut self,
+        list: &BTreeSet<String>,
+        asked: &Asked,
+        reporter: &mut Reporter<'_>,
+    ) {
+        let promise = self.list_promise();
+        let Some((number, at, event)) = self
             .numbers
             .iter()
-            .take_while(|(_, at, _)| self.is_known(*at, asked));
-        if let Some((number, at, event)) = known.find(|(number, ..)| !list.contains(number)) {
+            .find(|(number, ..)| !list.contains(number))
+        else {
+            return;
+        };
+        if self.is_known(*at, asked) {
             let seconds = tenths(asked.at - at);
             let (node, number) = (asked.node, shown(number));
             let evidence = format!(
                 "{node} is missing {number}, which was acknowledged {seconds} earlier (event {})",
                 event.0
             );
-            let promise = if self.has_elements {
-                Promise::CompleteSet
-            } else {
-                Promise::CompleteBroadcast
-            };
+            if reporter.verdicts.get(promise).is_held() {
+                self.late.get_or_insert(reporter.event);
+            }
             reporter.violation(promise, evidence);
+        } else if asked.is_final && *at <= asked.at {
+            self.give_up(promise, TOO_EARLY);
         }
     }
 
@@ -292,78 +433,5 @@ impl AnswerChecker {
 
 /// A text of a program in one short line.
 fn shown(text: &str) -> String {
-    shorten(&text.escape_debug().to_string(), MAX_CHARS)
-}
-
-/// The additions to a counter.
-#[derive(Clone, Debug, Default)]
-struct Counter {
-    /// All that can have been executed.
-    begun: Sums,
-    /// The sums up to each confirmed addition, with its time.
-    confirmed: Vec<(Micros, Sums)>,
-    /// The first additions whose outcome is open.
-    uncertain: Vec<i64>,
-}
-
-/// Those of additions, and those of the negative and of the positive ones alone.
-#[derive(Clone, Copy, Debug, Default)]
-struct Sums {
-    negative: i128,
-    positive: i128,
-}
-
-impl Sums {
-    fn add(&mut self, delta: i64) {
-        if delta < 0 {
-            self.negative += i128::from(delta);
-        } else {
-            self.positive += i128::from(delta);
-        }
-    }
-}
-
-impl Counter {
-    fn begin(&mut self, delta: i64) {
-        self.begun.add(delta);
-    }
-
-    fn undo(&mut self, delta: i64) {
-        if delta < 0 {
-            self.begun.negative -= i128::from(delta);
-        } else {
-            self.begun.positive -= i128::from(delta);
-        }
-    }
-
-    fn confirm(&mut self, delta: i64, at: Micros) {
-        if self.confirmed.len() < MAX_REMEMBERED {
-            let mut sums = self
-                .confirmed
-                .last()
-                .map_or(Sums::default(), |(_, sums)| *sums);
-            sums.add(delta);
-            self.confirmed.push((at, sums));
-        }
-    }
-
-    /// The values within a range, if only the additions with an open outcome make it wide, and they are few.
-    fn sums(&self, range: &RangeInclusive<i128>) -> Option<BTreeSet<i128>> {
-        let sizes = self.uncertain.iter().map(|delta| i128::from(*delta).abs());
-        let is_known = sizes.clone().sum::<i128>() == range.end() - range.start();
-        (is_known && self.uncertain.len() <= MAX_UNCERTAIN).then(|| {
-            sizes.fold(BTreeSet::from([*range.start()]), |sums, size| {
-                sums.iter().flat_map(|sum| [*sum, sum + size]).collect()
-            })
-        })
-    }
-
-    /// The values that a node can read. Each addition that it may not know counts or does not.
-    fn range(&self, is_known: impl Fn(Micros) -> bool) -> RangeInclusive<i128> {
-        let count = self.confirmed.partition_point(|(at, _)| is_known(*at));
-        let known = count
-            .checked_sub(1)
-            .map_or(Sums::default(), |last| self.confirmed[last].1);
-        self.begun.negative + known.positive..=self.begun.positive + known.negative
-    }
+    in_one_line(text, MAX_CHARS)
 }

@@ -12,7 +12,7 @@ use glassraft_world::{
 };
 
 use super::message::{self, Body};
-use super::reply::{examine, long_identifier, understand};
+use super::reply::{disambiguate, examine, is_odd_text, long_identifier, understand};
 use super::request::{self, text, value};
 use super::state::{Client, ClientTimer};
 use super::{INFO, Maelstrom};
@@ -85,6 +85,12 @@ fn send_request(world: &mut World<Maelstrom>, id: RequestId, words: Vec<String>)
         .as_ref()
         .map_or_else(|_| String::new(), |body| text(&body["type"]));
     client.is_keyless = body.as_ref().is_ok_and(|body| body["key"].is_null());
+    client.echoes_text = body.as_ref().is_ok_and(|body| body["echo"].is_string());
+    let written = body.iter().flat_map(|body| [&body["value"], &body["to"]]);
+    environment
+        .clients
+        .odd_texts
+        .extend(written.filter(|new| is_odd_text(new)).map(text));
     let (request, timeout_us) = (client.requests, client.timeout_us);
     let broadcasts = matches!(client.test, Some((Some(Exercise::Broadcast), _)));
     let needs_topology = is_whole && (broadcasts || client.asked == "broadcast");
@@ -247,7 +253,9 @@ fn on_reply(environment: &mut Environment<Maelstrom>, id: RequestId, line: &str)
     let Ok(Reply { mut body }) = serde_json::from_str(line) else {
         return;
     };
-    if let Some(identifier) = long_identifier(&body, line) {
+    if environment.behaviour.has(Change::ExactValues) {
+        disambiguate(&mut body, line, client, &environment.clients.odd_texts);
+    } else if let Some(identifier) = long_identifier(&body, line) {
         body.fields.insert("id".to_owned(), identifier.into());
     }
     let (text, outcome) = if is_whole(environment) {
@@ -281,7 +289,10 @@ fn end_request(
     let (node, client) = (program.node, &mut program.state);
     (client.waits, client.held) = (false, None);
     if outcome == Outcome::Done {
-        environment.clients.mix.learn(client, &text);
+        environment
+            .clients
+            .mix
+            .learn(client, &text, environment.behaviour);
         client.known = match &client.sent[..] {
             [name, key] if name == "read" => value(&text).map(|value| (key.clone(), value)),
             [_, key, .., value] => Some((key.clone(), value.clone())),

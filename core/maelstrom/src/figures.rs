@@ -136,6 +136,8 @@ pub struct Figures {
     reads: BTreeSet<(Micros, NodeId)>,
     /// How long broadcasts took to be confirmed, and reads to be answered.
     answers_us: [Vec<Micros>; 2],
+    /// The mean time that a client waits between a response and its next request.
+    think_us: Micros,
     /// The delay of the message in each slot.
     delays_us: BTreeMap<Slot, Micros>,
     /// The sender and the delay of the message that a program is about to hear.
@@ -192,11 +194,27 @@ impl Figures {
     #[must_use]
     pub fn measure(&self, figure: Figure) -> Option<Measure> {
         let value = self.get(figure)?;
-        let of_network = self.busy_us().and_then(|_| self.of_network(figure));
+        let if_idle = self.busy_us().and_then(|_| match figure {
+            Figure::Messages => self.at_full_rate(value),
+            _ => self.of_network(figure),
+        });
         Some(Measure {
             value,
-            least: of_network.unwrap_or(value),
+            least: if_idle.unwrap_or(value),
         })
+    }
+
+    /// The messages per operation if every answer had come at once. Clients that wait make fewer requests, while a
+    /// program with a timer sends as many messages as ever.
+    fn at_full_rate(&self, messages: u64) -> Option<u64> {
+        let answers = self.answers_us.iter().flatten();
+        let mean_us = answers
+            .clone()
+            .sum::<Micros>()
+            .checked_div(answers.count() as u64)?;
+        messages
+            .saturating_mul(self.think_us)
+            .checked_div(self.think_us + mean_us)
     }
 
     /// Compares a figure with its limit.
@@ -232,6 +250,7 @@ impl Figures {
             *self = Self {
                 earlier,
                 topology: workload.maelstrom.topology,
+                think_us: workload.think.min_us.midpoint(workload.think.max_us),
                 ..Self::default()
             };
         }

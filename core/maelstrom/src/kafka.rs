@@ -7,14 +7,14 @@ use std::collections::{BTreeMap, VecDeque};
 use serde_json::Value;
 
 use glassraft_base::RequestId;
-use glassraft_base::text::shorten;
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{EventId, Exercise, Outcome, Workload};
 
+use super::exact::{distinct, in_one_line};
 use super::operations::{Answer, Asked};
 use super::request::text;
 
-/// How many messages are remembered. After that, nothing is judged.
+/// How many messages are remembered. After that, the verdict is undecided.
 const MAX_MESSAGES: usize = 65_536;
 
 /// How many positions of clients in one log are kept for pictures of the past.
@@ -22,6 +22,9 @@ pub const MAX_POSITIONS: usize = 1_024;
 
 /// The longest key or message in the evidence.
 const MAX_CHARS: usize = 24;
+
+/// The anomaly of a message after the last one that was polled.
+const UNSEEN: &str = "unseen";
 
 /// A message that a client has heard to be at an offset.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,6 +76,8 @@ pub struct Logs {
     messages: usize,
     /// Whether the present workload has logs.
     is_tested: bool,
+    /// The event at which the final polls turned out not to have reached the end of a log.
+    pub(super) late: Option<EventId>,
     judged: u64,
 }
 
@@ -86,6 +91,12 @@ impl Logs {
         self.judged
     }
 
+    /// Why not all answers were judged.
+    pub(super) fn undecided(&self) -> Option<String> {
+        (self.messages == MAX_MESSAGES)
+            .then(|| format!("the checks remember only {MAX_MESSAGES} messages"))
+    }
+
     pub(super) fn begin_test(&mut self, workload: &Workload) {
         self.is_tested = workload.exercise == Some(Exercise::Kafka);
     }
@@ -94,7 +105,7 @@ impl Logs {
         if asked.kind() == "send" && self.messages < MAX_MESSAGES {
             self.messages += 1;
             let log = self.logs.entry(text(&asked.body["key"])).or_default();
-            let sends = log.sends.entry(text(&asked.body["msg"])).or_default();
+            let sends = log.sends.entry(distinct(&asked.body["msg"])).or_default();
             sends.possible += 1;
             sends.last = Some(asked.event);
             sends.is_of_workload = asked.is_of_workload;
@@ -141,11 +152,11 @@ impl Logs {
         for (key, messages) in &logs {
             let pairs = messages.as_array().map_or(&[][..], Vec::as_slice);
             let from = asked.body["offsets"][key].as_i64();
-            // A program can know a log from an earlier run.
-            if let Some(log) = self.logs.get_mut(key) {
-                let result = log.poll((asked.client, from), pairs, answer.event);
-                self.report(key, result, reporter);
-            }
+            // No client has sent anything to an unknown log, so it has to be empty.
+            let mut unknown = Log::default();
+            let log = self.logs.get_mut(key).unwrap_or(&mut unknown);
+            let result = log.poll((asked.client, from), pairs, answer.event);
+            self.report(key, result, reporter);
         }
     }
 
@@ -157,14 +168,19 @@ impl Logs {
             .filter(|_| self.is_tested && self.messages < MAX_MESSAGES);
         if let Some((key, anomaly)) = logs.find_map(|(key, log)| Some((key.clone(), log.missed()?)))
         {
+            if anomaly.1.starts_with(UNSEEN) {
+                self.late.get_or_insert(reporter.event);
+            }
             self.report(&key, Err(anomaly), reporter);
         }
     }
 
     fn report(&mut self, key: &str, result: Result<(), Anomaly>, reporter: &mut Reporter<'_>) {
         if let Err((offset, what)) = result {
-            self.anomaly
-                .get_or_insert_with(|| (key.to_owned(), offset, reporter.event));
+            if self.anomaly.is_none() {
+                self.logs.entry(key.to_owned()).or_default();
+                self.anomaly = Some((key.to_owned(), offset, reporter.event));
+            }
             reporter.violation(Promise::OrderedLogs, format!("log {}, {what}", shown(key)));
         }
     }
@@ -172,7 +188,7 @@ impl Logs {
 
 impl Log {
     fn send(&mut self, asked: &Asked, answer: &Answer<'_>) -> Result<(), Anomaly> {
-        let message = text(&asked.body["msg"]);
+        let message = distinct(&asked.body["msg"]);
         if answer.outcome == Outcome::Refused {
             let sends = self.sends.entry(message.clone()).or_default();
             sends.possible = sends.possible.saturating_sub(1);
@@ -217,7 +233,7 @@ impl Log {
                 continue;
             };
             self.polled.insert(client, offset);
-            self.place(offset, &text(&pair[1]), event)?;
+            self.place(offset, &distinct(&pair[1]), event)?;
             if let Some(placed) = self
                 .offsets
                 .get_mut(&offset)
@@ -297,7 +313,7 @@ impl Log {
         };
         let (offset, all) = offsets.find(|(_, all)| all[0].polled.is_none() && is_due(&all[0]))?;
         let is_passed = offsets.any(|(_, later)| later[0].polled.is_some());
-        let name = if is_passed { "lost-write" } else { "unseen" };
+        let name = if is_passed { "lost-write" } else { UNSEEN };
         let (message, event) = (shown(&all[0].message), all[0].event.0);
         Some((
             *offset,
@@ -347,5 +363,5 @@ fn skip(offset: i64, placed: &Placed, poll: EventId) -> Anomaly {
 }
 
 fn shown(word: &str) -> String {
-    shorten(&word.escape_debug().to_string(), MAX_CHARS)
+    in_one_line(word, MAX_CHARS)
 }

@@ -10,11 +10,13 @@
 //! - `report.rs`: what a program says of itself on standard error;
 //! - `services.rs`: messages to and from services, and `stores.rs`: what these answer;
 //! - `clients.rs`: the clients of a node, with `request.rs`, `reply.rs`, and `mix.rs`: what workloads ask;
+//! - `exact.rs`: values exactly as a program wrote them;
 //! - `state.rs`: what the world keeps of clients and services.
 //!
 //! What judges:
 //! - `promises.rs`: what Raft promises, judged by the reports. It calls the other checks;
 //! - `answers.rs`: the simple workloads, and `calm.rs`: since when no fault hinders them;
+//! - `counter.rs`: the values that a counter can have, and `first_reads.rs`: reads before the first write;
 //! - `operations.rs`: requests with their answers, the end of a test, and its availability;
 //! - `kafka.rs`: logs and offsets;
 //! - `transactions/`: isolation;
@@ -26,7 +28,10 @@
 mod answers;
 mod calm;
 mod clients;
+mod counter;
+mod exact;
 pub mod figures;
+mod first_reads;
 mod hints;
 pub mod kafka;
 pub mod line;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use glassraft_base::Micros;
+use glassraft_base::{Behaviour, Change, Micros};
 use glassraft_world::{Exercise, Operation, RandomStream};
 
 use super::state::{Client, Consumer, Mix};
@@ -77,13 +77,15 @@ impl Mix {
     }
 
     /// Notes the answer to the last request of a client of the workload.
-    pub(super) fn learn(&mut self, client: &mut Client, answer: &str) {
+    pub(super) fn learn(&mut self, client: &mut Client, answer: &str, behaviour: Behaviour) {
         let consumer = &mut client.consumer;
         let parsed = || serde_json::from_str::<Value>(answer).unwrap_or_default();
         match &client.sent[..] {
             [name, key, _] if name == "send" => self.note(key, answer.parse().unwrap_or(-1)),
             [name, key] if name == "committed" => {
-                let committed = parsed()[key].as_i64().unwrap_or(0);
+                // Many programs list -1 if nothing is committed.
+                let is_offset = |offset: &i64| *offset >= 0 || !behaviour.has(Change::ExactValues);
+                let committed = parsed()[key].as_i64().filter(is_offset).unwrap_or(0);
                 consumer.positions.entry(key.clone()).or_insert(committed);
             }
             [name, ..] if name == "poll" => {

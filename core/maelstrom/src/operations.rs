@@ -25,7 +25,7 @@ pub(super) struct Asked {
     pub(super) body: Value,
     /// Whether a client of the workload has sent it.
     pub(super) is_of_workload: bool,
-    is_final: bool,
+    pub(super) is_final: bool,
 }
 
 impl Asked {
@@ -82,6 +82,8 @@ pub(super) struct Operations {
     /// A final read that was answered without its content.
     empty_read: Option<String>,
     availability_ppm: u32,
+    /// Whether each node that was asked for a final read has answered one.
+    final_reads: BTreeMap<NodeId, bool>,
 }
 
 impl Operations {
@@ -146,6 +148,7 @@ impl Operations {
 
     fn start(&mut self, workload: &Workload) {
         let options = workload.maelstrom;
+        self.final_reads.clear();
         self.finishing = options
             .is_final
             .then(|| (BTreeSet::new(), workload.clients));
@@ -176,9 +179,19 @@ impl Operations {
         } else {
             tally.failure.get_or_insert_with(words);
         }
+        if asked.is_final {
+            *self.final_reads.entry(asked.node).or_default() |= answer.outcome == Outcome::Done;
+        }
         if asked.is_final && answer.text.starts_with(MALFORMED) {
             self.empty_read.get_or_insert_with(words);
         }
+    }
+
+    /// A node whose final reads have all failed.
+    pub(super) fn unread_node(&self) -> Option<NodeId> {
+        self.final_reads
+            .iter()
+            .find_map(|(node, has_answered)| (!has_answered).then_some(*node))
     }
 
     /// The verdict on the availability, once: when the last request of a test has ended.

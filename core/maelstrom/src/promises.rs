@@ -3,18 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{NodeId, Role};
-use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter};
+use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter, Verdict, Verdicts};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, EventKind, NodeEvent};
 
 use super::answers::AnswerChecker;
 use super::figures::Figures;
+use super::first_reads::FirstReads;
 use super::kafka::Logs;
 use super::operations::{Operations, Step};
 use super::report::Report;
 use super::transactions::Transactions;
 
-/// How many terms and committed entries are remembered.
+/// How many terms and committed entries are remembered. After that, the verdict is undecided.
 const MAX_REMEMBERED: usize = 65_536;
 
 /// Checks the reports of all programs, and what they answer.
@@ -27,6 +28,9 @@ pub struct ProgramChecker {
     logs: BTreeMap<NodeId, ReportedLog>,
     answers: AnswerChecker,
     operations: Operations,
+    first_reads: FirstReads,
+    /// The terms that have had a leader, up to [`MAX_REMEMBERED`].
+    led_terms: BTreeSet<u64>,
     /// The logs of the workload `kafka`.
     pub kafka: Logs,
     pub transactions: Transactions,
@@ -113,6 +117,58 @@ impl Checker for ProgramChecker {
 }
 
 impl ProgramChecker {
+    /// The promises that could not be checked completely, each with the reason. If one of them is not violated, its
+    /// verdict is undecided.
+    #[must_use]
+    pub fn undecided(&self) -> BTreeMap<Promise, String> {
+        let beyond = |count: usize, what: &str| {
+            (count == MAX_REMEMBERED)
+                .then(|| format!("the checks remember only {MAX_REMEMBERED} {what}"))
+        };
+        let others = [
+            (
+                Promise::ElectionSafety,
+                beyond(self.led_terms.len(), "terms"),
+            ),
+            (
+                Promise::LeaderCompleteness,
+                beyond(self.committed.len(), "entries"),
+            ),
+            (
+                Promise::StateMachineSafety,
+                beyond(self.committed.len(), "entries"),
+            ),
+            (Promise::OrderedLogs, self.kafka.undecided()),
+            (Promise::Isolation, self.transactions.undecided().cloned()),
+            (Promise::Linearizability, self.first_reads.undecided()),
+        ];
+        let reasons = others
+            .into_iter()
+            .filter_map(|(promise, reason)| Some((promise, reason?)));
+        reasons.chain(self.answers.undecided.clone()).collect()
+    }
+
+    /// Judges the latest transactions, which are otherwise checked only in batches and at the end of a test. Call it on
+    /// a copy when a run ends at the event `last`. Returns the evidence of a new violation of [`Promise::Isolation`].
+    pub fn conclude(&mut self, last: EventId) -> Option<String> {
+        let mut verdicts = Verdicts::default();
+        self.transactions.analyse(&mut Reporter {
+            event: last,
+            verdicts: &mut verdicts,
+        });
+        match verdicts.get(Promise::Isolation) {
+            Verdict::Violated { evidence, .. } => Some(evidence.clone()),
+            Verdict::Held => None,
+        }
+    }
+
+    /// Whether the first violation, at this event, consists only of an update that had not arrived yet, so that a
+    /// correct program could cause it on a busy computer.
+    #[must_use]
+    pub fn is_only_late(&self, violation: EventId) -> bool {
+        [self.answers.late, self.kafka.late].contains(&Some(violation))
+    }
+
     /// Passes what clients do to the checks of answers.
     fn judge_operations(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
         match self.operations.observe(reporter.event, event) {
@@ -125,12 +181,14 @@ impl ProgramChecker {
             }
             Some(Step::Asked(asked)) => {
                 self.answers.ask(&asked);
+                self.first_reads.ask(&asked);
                 self.kafka.ask(&asked);
                 self.transactions.ask(&asked);
                 self.figures.ask(&asked);
             }
             Some(Step::Answered(asked, answer)) => {
                 self.answers.hear(&asked, &answer, reporter);
+                self.first_reads.hear(&asked, &answer, reporter);
                 self.kafka.hear(&asked, &answer, reporter);
                 self.transactions.hear(&asked, &answer, reporter);
                 self.figures.hear(&asked, &answer);
@@ -141,6 +199,10 @@ impl ProgramChecker {
             self.figures.is_finished = true;
             self.judged.insert(Promise::Availability);
             self.transactions.analyse(reporter);
+            if let Some(node) = self.operations.unread_node() {
+                self.answers
+                    .give_up_reads(&format!("no final read at {node} has succeeded"));
+            }
             match shortfall.0 {
                 Some(evidence) => reporter.violation(Promise::Availability, evidence),
                 None => self.kafka.finish(reporter),
@@ -153,6 +215,9 @@ impl ProgramChecker {
             return;
         };
         self.judged.insert(Promise::ElectionSafety);
+        if report.raft_role() == Some(Role::Leader) && self.led_terms.len() < MAX_REMEMBERED {
+            self.led_terms.insert(term);
+        }
         if report.raft_role() == Some(Role::Leader)
             && let Some(first) = self.leaders.other(&term, &node, node, reporter.event)
         {

@@ -1,5 +1,7 @@
 //! What the reply of a program means to its client.
 
+use std::collections::BTreeSet;
+
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
@@ -7,6 +9,7 @@ use serde_json::{Value, json};
 use glassraft_base::text::shorten;
 use glassraft_world::{Exercise, Outcome};
 
+use super::exact::{Fields, canonical, needs_quotes};
 use super::message::Body;
 use super::request::{NO_VALUE, text};
 use super::state::Client;
@@ -44,6 +47,38 @@ pub(super) fn long_identifier(body: &Body, line: &str) -> Option<String> {
     body.fields.get("id").filter(|id| id.is_f64())?;
     let reply: Reply<'_> = serde_json::from_str(line).ok()?;
     Some(reply.body.id.get().to_owned())
+}
+
+/// Whether a client would print a text just as it prints some other value.
+pub(super) fn is_odd_text(value: &Value) -> bool {
+    needs_quotes(value) || value == NO_VALUE
+}
+
+/// Rewrites an answer that would otherwise be printed like a different one, because the checks see only what is printed.
+pub(super) fn disambiguate(
+    body: &mut Body,
+    line: &str,
+    client: &Client,
+    written: &BTreeSet<String>,
+) {
+    let name = match &*client.asked {
+        "echo" => "echo",
+        "generate" => "id",
+        // The clients of sets and counters refuse a text anyway.
+        "read" if client.test.is_none_or(|(exercise, _)| exercise.is_none()) => "value",
+        _ => return,
+    };
+    let Some(value) = body.fields.get_mut(name).filter(|value| !value.is_null()) else {
+        return;
+    };
+    let is_expected = client.echoes_text || name == "value" && written.contains(&text(value));
+    if is_odd_text(value) && !is_expected {
+        *value = value.to_string().into();
+    } else if !value.is_string() && name == "id" {
+        *value = canonical(Fields::of_body(line).json(name)).into();
+    } else if !value.is_string() && client.echoes_text {
+        *value = format!("{value} (not a text)").into();
+    }
 }
 
 /// What a reply says, and what that means for the request.

@@ -77,6 +77,12 @@ pub struct Report {
 }
 
 impl Report {
+    /// Whether a line of standard error is a report.
+    #[must_use]
+    pub fn is_report(line: &str) -> bool {
+        ReportLine::parse(line).is_some()
+    }
+
     /// The role, if it is one of Raft's.
     #[doc(hidden)]
     pub fn raft_role(&self) -> Option<Role> {

@@ -3,15 +3,16 @@
 
 use std::rc::Rc;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use glassraft_base::NodeId;
+use glassraft_base::{Change, NodeId};
 use glassraft_world::{
     Environment, EventId, EventKind, NodeEvent, ScheduledEvent, Service, ServiceMessage, Staleness,
     World,
 };
 
 use super::Maelstrom;
+use super::exact::{Fields, canonical};
 use super::state::ClientTimer;
 
 /// The maximum number of such messages that are under way. Further ones are lost.
@@ -69,13 +70,22 @@ pub(super) fn on_service_arrival(world: &mut World<Maelstrom>, sent: EventId) {
         return;
     }
     let (service, state) = (message.service, &mut environment.clients);
-    let envelope: Value = serde_json::from_str(&message.line).unwrap_or_default();
-    let request = &envelope["body"];
-    let (mut body, stale) = state
+    let is_exact = environment.behaviour.has(Change::ExactValues);
+    let rounded = (!is_exact).then(|| {
+        serde_json::from_str::<Value>(&message.line)
+            .unwrap_or_default()
+            .to_string()
+    });
+    let request = Fields::of_body(rounded.as_deref().unwrap_or(&message.line));
+    let key = if is_exact {
+        canonical(request.json("key"))
+    } else {
+        request.json("key").to_owned()
+    };
+    let (reply, stale) = state
         .stores
-        .serve((service, node), request, &mut state.random);
-    body["in_reply_to"] = request["msg_id"].clone();
-    let reply = json!({"src": service.name(), "dest": node.to_string(), "body": body});
-    let line = reply.to_string().into();
+        .serve((service, node), key, &request, &mut state.random);
+    let (name, body) = (service.name(), reply.body(&request));
+    let line = format!(r#"{{"src":"{name}","dest":"{node}","body":{body}}}"#).into();
     send_service_message(environment, node, (service, line), Some(Served(stale)));
 }

@@ -1,6 +1,6 @@
 //! What the world keeps of clients and services.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, RequestId};
@@ -25,6 +25,8 @@ pub(crate) struct Clients {
     pub(super) topologies: BTreeMap<NodeId, Topology>,
     /// The programs that have not confirmed them, with the time at which they heard them.
     pub(super) unconfirmed: BTreeMap<NodeId, Micros>,
+    /// The texts that users have written to keys although they look like other values, such as "5".
+    pub(super) odd_texts: BTreeSet<String>,
     pub(super) stores: Stores,
     /// The messages to and from services, by the event that has sent them.
     pub(super) under_way: BTreeMap<EventId, (NodeId, Rc<ServiceMessage>)>,
@@ -44,6 +46,7 @@ impl Clients {
             mix,
             topologies: BTreeMap::new(),
             unconfirmed: BTreeMap::new(),
+            odd_texts: BTreeSet::new(),
             stores: Stores::default(),
             under_way: BTreeMap::new(),
             random,
@@ -99,6 +102,8 @@ pub(crate) struct Client {
     pub(super) asked: String,
     /// Whether the open request names no key, so that several workloads can have answered it.
     pub(super) is_keyless: bool,
+    /// Whether its last request was to echo a text.
+    pub(super) echoes_text: bool,
     /// The time after which it gives up a request.
     pub(super) timeout_us: Micros,
     /// A key and its value, as a client of the workload has seen them last.
@@ -121,6 +126,7 @@ impl Client {
             waits: false,
             asked: String::new(),
             is_keyless: false,
+            echoes_text: false,
             timeout_us: TIMEOUT_US,
             known: None,
             sent: Vec::new(),

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, VecDeque};
 use petgraph::algo::kosaraju_scc;
 use petgraph::graph::DiGraph;
 
-/// From how many edges a cycle is searched. Each search can visit all transactions of a component.
+/// From how many edges a cycle is searched. Each search can visit all transactions of a component. The limit hides no
+/// violation, because in the most general kind of cycle that a model forbids, the first search succeeds.
 const MAX_SEARCHES: usize = 500;
 
 /// Why a transaction has to precede another.
@@ -67,6 +68,36 @@ pub(super) fn shortest(
         }
     }
     best
+}
+
+/// The shortest cycle in which no anti-dependency directly follows another.
+pub(super) fn shortest_nonadjacent(links: &[Link]) -> Option<Vec<Link>> {
+    // Each transaction gets a twin, at which anti-dependencies arrive and from which none leaves.
+    let mut doubled = Vec::new();
+    for link in links {
+        let (from, to, why) = (2 * link.from, 2 * link.to, link.why);
+        if why.is_anti() {
+            doubled.push(Link {
+                from,
+                to: to + 1,
+                why,
+            });
+        } else {
+            doubled.extend([
+                Link { from, to, why },
+                Link {
+                    from: from + 1,
+                    to,
+                    why,
+                },
+            ]);
+        }
+    }
+    let mut cycle = shortest(&doubled, Dependency::is_anti, |_| true)?;
+    for link in &mut cycle {
+        (link.from, link.to) = (link.from / 2, link.to / 2);
+    }
+    Some(cycle)
 }
 
 /// Searches breadth-first for the way back to the start of a link.

@@ -8,8 +8,8 @@ use glassraft_world::{EventId, Outcome};
 /// One read or write. Keys and values are whole numbers, as in Maelstrom.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Access {
-    /// The key, and its list, or its value as a list of one. Empty if it has none.
-    Read(i64, Vec<i64>),
+    /// The key, its values, and whether they came as a list. A register has at most one value.
+    Read(i64, Vec<i64>, bool),
     Write(i64, i64),
     Append(i64, i64),
 }
@@ -23,11 +23,13 @@ impl Access {
     fn parse(step: &Value) -> Option<Self> {
         let key = step[1].as_i64()?;
         Some(match (step[0].as_str()?, &step[2]) {
-            ("r", Value::Null) => Self::Read(key, Vec::new()),
-            ("r", Value::Array(list)) => {
-                Self::Read(key, list.iter().map(Value::as_i64).collect::<Option<_>>()?)
-            }
-            ("r", value) => Self::Read(key, vec![value.as_i64()?]),
+            ("r", Value::Null) => Self::Read(key, Vec::new(), false),
+            ("r", Value::Array(list)) => Self::Read(
+                key,
+                list.iter().map(Value::as_i64).collect::<Option<_>>()?,
+                true,
+            ),
+            ("r", value) => Self::Read(key, vec![value.as_i64()?], false),
             ("w", value) => Self::Write(key, value.as_i64()?),
             ("append", value) => Self::Append(key, value.as_i64()?),
             _ => return None,
@@ -36,7 +38,15 @@ impl Access {
 
     pub(super) fn key(&self) -> i64 {
         match self {
-            Self::Read(key, _) | Self::Write(key, _) | Self::Append(key, _) => *key,
+            Self::Read(key, ..) | Self::Write(key, _) | Self::Append(key, _) => *key,
+        }
+    }
+
+    /// Whether this step of a reply belongs to that step of the request.
+    pub(super) fn answers(&self, asked: &Self) -> bool {
+        match (self, asked) {
+            (Self::Read(key, ..), Self::Read(wanted, ..)) => key == wanted,
+            _ => self == asked,
         }
     }
 
@@ -61,35 +71,40 @@ pub(super) struct Transaction {
 }
 
 impl Transaction {
-    /// The reads that are its first access to their key, if it has succeeded.
-    pub(super) fn outer_reads(&self) -> impl Iterator<Item = (i64, &[i64])> {
-        let all = self
-            .accesses
-            .iter()
-            .enumerate()
-            .filter(|_| self.ended.is_some());
-        all.filter_map(|(place, access)| match access {
-            Access::Read(key, values) => {
-                let is_first = self.accesses[..place]
-                    .iter()
-                    .all(|earlier| earlier.key() != *key);
-                is_first.then_some((*key, &values[..]))
-            }
+    /// The value that it read from a register before it did anything else with it.
+    pub(super) fn first_read(&self, key: i64) -> Option<i64> {
+        match self.accesses.iter().find(|access| access.key() == key)? {
+            Access::Read(_, values, _) if self.ended.is_some() => values.last().copied(),
             _ => None,
-        })
+        }
+    }
+
+    /// The values that it writes to a key before one of its steps, the latest first.
+    pub(super) fn writes_before(&self, step: usize, key: i64) -> impl Iterator<Item = i64> {
+        let earlier = self.accesses[..step].iter().rev();
+        earlier
+            .filter(move |access| access.key() == key)
+            .filter_map(Access::written)
     }
 
     /// The last value that it writes to a key.
     pub(super) fn final_write(&self, key: i64) -> Option<i64> {
-        let of_key = self.accesses.iter().filter(|access| access.key() == key);
-        of_key.rev().find_map(Access::written)
+        self.writes_before(self.accesses.len(), key).next()
+    }
+
+    /// The transaction as the evidence names it.
+    pub(super) fn name(&self) -> String {
+        let event = self.ended.unwrap_or(self.began).0;
+        format!("[{}] at {} (event {event})", self.text(), self.node)
     }
 
     /// Its steps as they are typed, with what it has read: `r 1 = 3, w 2 4`.
-    pub(super) fn text(&self, has_lists: bool) -> String {
+    pub(super) fn text(&self) -> String {
         let steps = self.accesses.iter().map(|access| match access {
-            Access::Read(key, _) if self.ended.is_none() => format!("r {key}"),
-            Access::Read(key, values) => format!("r {key} = {}", version(values, has_lists)),
+            Access::Read(key, ..) if self.ended.is_none() => format!("r {key}"),
+            Access::Read(key, values, is_list) => {
+                format!("r {key} = {}", version(values, *is_list))
+            }
             Access::Write(key, value) => format!("w {key} {value}"),
             Access::Append(key, value) => format!("append {key} {value}"),
         });

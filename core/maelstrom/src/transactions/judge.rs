@@ -1,19 +1,25 @@
 //! What each consistency model forbids.
 
+use std::collections::BTreeSet;
+
 use crate::operations::{Answer, Asked};
 use glassraft_base::NodeId;
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{ConsistencyModel, EventId, Exercise, Outcome, Workload};
 
+use super::analysis::Analysis;
 use super::cycles::{self, Dependency, Link};
-use super::dependencies::Analysis;
 use super::history::{Access, Transaction};
+use super::write_order::{self, Conclusion, MAX_UNORDERED};
 
-/// How many transactions are remembered. After that, nothing is judged.
+/// How many transactions are remembered. After that, the verdict is undecided.
 const MAX_TRANSACTIONS: usize = 65_536;
 
 /// The search is repeated when the history has grown by one part in so many, and at the end of a test.
 const GROWTH: u64 = 16;
+
+/// It is also repeated after each of the first transactions that a user types.
+const MAX_TYPED: u64 = 256;
 
 /// Transactions of which each has to precede the next, and the last the first.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,8 +43,17 @@ pub struct Transactions {
     succeeded: u64,
     /// How many had succeeded at the last search.
     analysed: u64,
-    /// Whether an anomaly was found, or a transaction could not be followed.
-    has_stopped: bool,
+    /// How many were typed.
+    typed: u64,
+    /// The keys and values that were written under earlier models.
+    inherited: BTreeSet<(i64, i64)>,
+    has_anomaly: bool,
+    /// Whether a transaction has ended since the last search.
+    has_news: bool,
+    /// Why later transactions are not followed.
+    stopped: Option<String>,
+    /// What a search has had to leave out.
+    left_out: Option<String>,
 }
 
 impl Transactions {
@@ -48,18 +63,26 @@ impl Transactions {
         self.succeeded
     }
 
+    /// Why the model that a workload has asked for could not be checked completely.
+    pub(in super::super) fn undecided(&self) -> Option<&String> {
+        self.model?;
+        self.stopped.as_ref().or(self.left_out.as_ref())
+    }
+
     pub(in super::super) fn begin_test(&mut self, workload: &Workload) {
         if let Some(Exercise::TxnRwRegister | Exercise::TxnListAppend) = workload.exercise {
             let model = Some(workload.maelstrom.model);
             if std::mem::replace(&mut self.model, model) != model {
                 // They were held to another one.
-                self.all.clear();
+                let accesses = self.all.drain(..).flat_map(|earlier| earlier.accesses);
+                self.inherited
+                    .extend(accesses.filter_map(|access| Some((access.key(), access.written()?))));
             }
         }
     }
 
     pub(in super::super) fn ask(&mut self, asked: &Asked) {
-        if asked.kind() != "txn" || self.has_stopped {
+        if asked.kind() != "txn" || self.has_anomaly || self.stopped.is_some() {
             return;
         }
         match Access::parse_all(&asked.body["txn"]) {
@@ -70,7 +93,15 @@ impl Transactions {
                 outcome: Outcome::Unknown,
                 accesses,
             }),
-            _ => self.has_stopped = true,
+            Some(_) => {
+                self.stopped = Some(format!(
+                    "there are more than {MAX_TRANSACTIONS} transactions"
+                ))
+            }
+            None => {
+                self.stopped =
+                    Some("a transaction has keys or values that are not integers".to_owned())
+            }
         }
     }
 
@@ -85,19 +116,23 @@ impl Transactions {
             .binary_search_by_key(&asked.event, |known| known.began);
         let Some(transaction) = found
             .ok()
-            .filter(|_| !self.has_stopped)
+            .filter(|_| !self.has_anomaly && self.stopped.is_none())
             .map(|place| &mut self.all[place])
         else {
             return;
         };
-        let outline = |steps: &[Access]| -> Vec<_> {
-            steps
-                .iter()
-                .map(|step| (step.key(), step.written()))
-                .collect()
+        let fits = |steps: &Vec<Access>| {
+            let mut pairs = steps.iter().zip(&transaction.accesses);
+            steps.len() == transaction.accesses.len()
+                && pairs.all(|(step, wanted)| step.answers(wanted))
         };
         let returned = answer.value().and_then(|steps| Access::parse_all(&steps));
-        match returned.filter(|steps| outline(steps) == outline(&transaction.accesses)) {
+        let mistake = if returned.is_some() {
+            "that differ from the request"
+        } else {
+            "that are unknown, or whose keys or values are not integers"
+        };
+        match returned.filter(fits) {
             Some(accesses) => {
                 (transaction.accesses, transaction.ended) = (accesses, Some(answer.event));
                 transaction.outcome = Outcome::Done;
@@ -105,16 +140,19 @@ impl Transactions {
             }
             None if answer.outcome == Outcome::Done => {
                 self.succeeded += 1;
-                self.has_stopped = true;
+                self.has_anomaly = true;
                 let (node, event) = (asked.node, asked.event.0);
                 let evidence = format!(
-                    "{node} replied to a transaction (event {event}) with operations that differ from the request"
+                    "{node} replied to a transaction (event {event}) with operations {mistake}"
                 );
                 return reporter.violation(Promise::Isolation, evidence);
             }
             None => transaction.outcome = answer.outcome,
         }
-        if self.succeeded > self.analysed + self.analysed / GROWTH {
+        self.has_news = true;
+        self.typed += u64::from(!asked.is_of_workload);
+        let is_awaited = !asked.is_of_workload && self.typed <= MAX_TYPED;
+        if is_awaited || self.succeeded > self.analysed + self.analysed / GROWTH {
             self.analyse(reporter);
         }
     }
@@ -122,20 +160,26 @@ impl Transactions {
     /// Searches for the first anomaly. Transactions that only a user has typed are held to the weakest model.
     pub(in super::super) fn analyse(&mut self, reporter: &mut Reporter<'_>) {
         self.analysed = self.succeeded;
-        if self.has_stopped || self.succeeded == 0 {
+        if self.has_anomaly || !std::mem::take(&mut self.has_news) {
             return;
         }
         let model = self.model.unwrap_or(ConsistencyModel::ReadUncommitted);
-        let analysis = Analysis::new(&self.all);
-        let evidence = analysis.bad_read(model).or_else(|| {
-            let (name, links) = forbidden_cycle(&analysis, model)?;
+        let analysis = Analysis::new(&self.all, &self.inherited, model);
+        let mut keys = analysis.keys.iter();
+        if let Some((number, _)) = keys.find(|(_, key)| key.is_unclear && !key.reads.is_empty()) {
+            self.left_out = Some(format!(
+                "key {number} was given the same value twice, or was used both as a register and as a list"
+            ));
+        }
+        let evidence = analysis.bad_read().or_else(|| {
+            let (name, links) = forbidden_cycle(&analysis, &mut self.left_out)?;
             let steps: Vec<String> = links.iter().map(|link| step(&analysis, *link)).collect();
             let evidence = format!("{name}, a cycle: {}", steps.join("; "));
             let members = links.iter().map(|link| {
                 let first = &self.all[link.from];
                 (
                     first.node,
-                    analysis.text(link.from),
+                    first.text(),
                     first.ended.unwrap_or(first.began),
                     link.why,
                 )
@@ -148,54 +192,80 @@ impl Transactions {
             Some(evidence)
         });
         if let Some(text) = evidence {
-            self.has_stopped = true;
+            self.has_anomaly = true;
             reporter.violation(Promise::Isolation, text);
         }
     }
 }
 
-/// The shortest cycle of the worst kind, with the name of that kind.
+/// The shortest cycle of the worst kind, with the name of that kind. `left_out` is set if a limit is reached.
 fn forbidden_cycle(
     analysis: &Analysis<'_>,
-    model: ConsistencyModel,
+    left_out: &mut Option<String>,
 ) -> Option<(String, Vec<Link>)> {
-    let mut links = analysis.links();
-    let first = worst_cycle(&links, model);
-    if first.is_some() || model < ConsistencyModel::StrictSerializable {
-        return first.map(|(name, cycle)| (name.to_owned(), cycle));
+    let (model, known) = (analysis.model, analysis.dependencies());
+    if let Some(key) = known.crowded {
+        *left_out = Some(format!(
+            "key {key} has more than {MAX_UNORDERED} writes whose order is unknown"
+        ));
     }
-    links.extend(analysis.links_of_time());
-    worst_cycle(&links, model).map(|(name, cycle)| (format!("{name}-realtime"), cycle))
+    let mut search = |mut links: Vec<Link>| {
+        links.extend(&known.links);
+        if model >= ConsistencyModel::SnapshotIsolation {
+            let has_snapshots = model == ConsistencyModel::SnapshotIsolation;
+            match write_order::complete(
+                &mut links,
+                &known.unordered,
+                analysis.all.len(),
+                has_snapshots,
+            ) {
+                Conclusion::Cycle => {}
+                Conclusion::NothingFollows => return None,
+                Conclusion::OutOfRounds => {
+                    *left_out =
+                        Some("the order of the writes takes too long to work out".to_owned())
+                }
+            }
+        }
+        worst_cycle(&links, model)
+    };
+    let mut in_real_time = None;
+    if model == ConsistencyModel::StrictSerializable {
+        let (name, cycle) = search(analysis.links_of_time())?;
+        in_real_time = Some((format!("{name}-realtime"), cycle));
+    }
+    search(Vec::new())
+        .map(|(name, cycle)| (name.to_owned(), cycle))
+        .or(in_real_time)
 }
 
-fn worst_cycle(links: &[Link], model: ConsistencyModel) -> Option<(&'static str, Vec<Link>)> {
-    type Test = fn(Dependency) -> bool;
-    let overwrites: Test = |why| matches!(why, Dependency::WriteWrite { .. });
-    let reads: Test = |why| matches!(why, Dependency::WriteRead { .. });
-    let kinds: [(_, _, Test, Test); 4] = [
-        ("G0", ConsistencyModel::ReadUncommitted, overwrites, |why| {
-            matches!(why, Dependency::WriteWrite { .. } | Dependency::Time)
+fn worst_cycle(all: &[Link], model: ConsistencyModel) -> Option<(&'static str, Vec<Link>)> {
+    type Search = fn(&[Link]) -> Option<Vec<Link>>;
+    let kinds: [(_, _, Search); 5] = [
+        ("G0", ConsistencyModel::ReadUncommitted, |links| {
+            let overwrites = |why| matches!(why, Dependency::WriteWrite { .. });
+            cycles::shortest(links, overwrites, |why| {
+                overwrites(why) || why == Dependency::Time
+            })
         }),
-        ("G1c", ConsistencyModel::ReadCommitted, reads, |why| {
-            !why.is_anti()
+        ("G1c", ConsistencyModel::ReadCommitted, |links| {
+            let reads = |why| matches!(why, Dependency::WriteRead { .. });
+            cycles::shortest(links, reads, |why| !why.is_anti())
+        }),
+        ("G-single", ConsistencyModel::SnapshotIsolation, |links| {
+            cycles::shortest(links, Dependency::is_anti, |why| !why.is_anti())
         }),
         (
-            "G-single",
+            "G-nonadjacent",
             ConsistencyModel::SnapshotIsolation,
-            Dependency::is_anti,
-            |why| !why.is_anti(),
+            cycles::shortest_nonadjacent,
         ),
-        (
-            "G2-item",
-            ConsistencyModel::Serializable,
-            Dependency::is_anti,
-            |_| true,
-        ),
+        ("G2-item", ConsistencyModel::Serializable, |links| {
+            cycles::shortest(links, Dependency::is_anti, |_| true)
+        }),
     ];
-    let mut forbidden = kinds.into_iter().filter(|(_, from, ..)| model >= *from);
-    forbidden.find_map(|(name, _, begins, continues)| {
-        Some((name, cycles::shortest(links, begins, continues)?))
-    })
+    let mut forbidden = kinds.into_iter().filter(|(_, from, _)| model >= *from);
+    forbidden.find_map(|(name, _, search)| Some((name, search(all)?)))
 }
 
 /// A transaction of a cycle, and why it precedes the next one.

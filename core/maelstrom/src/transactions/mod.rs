@@ -2,14 +2,20 @@
 //! P. Alvaro, "Elle" (VLDB 2020). No value is written twice to a key, so a read names its writer.
 //!
 //! - `history.rs`: the transactions;
-//! - `dependencies.rs`: the anomalies of single reads, and which transaction has to precede which;
+//! - `analysis.rs`: their reads and writes, by key;
+//! - `reads.rs`: the anomalies that need no graph;
+//! - `dependencies.rs`: which transaction has to precede which;
+//! - `write_order.rs`: the order of writes that no read reveals directly;
 //! - `cycles.rs`: the shortest cycle among these dependencies;
 //! - `judge.rs`: what each consistency model forbids.
 
+mod analysis;
 mod cycles;
 mod dependencies;
 mod history;
 mod judge;
+mod reads;
+mod write_order;
 
 pub use cycles::Dependency;
 pub use judge::{Cycle, Transactions};

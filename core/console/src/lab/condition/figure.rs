@@ -28,6 +28,12 @@ pub(super) fn describe(figure: Figure, limit: u64, figures: Option<&Figures>) ->
     };
     let ms = |us: Option<u64>| us.unwrap_or(0) / 1_000;
     match (figure, all.rate(figure, limit)) {
+        (Figure::Messages, Some(Rating::Uncertain)) => format!(
+            "it is {:.1}, but {NOT_CERTAIN}: the computer is so busy that some responses took {} ms, so the clients \
+             made fewer requests",
+            value as f64 / 1e3,
+            ms(all.busy_us())
+        ),
         (Figure::Messages, _) => format!("it is {:.1}", value as f64 / 1e3),
         (_, Some(Rating::Uncertain)) => format!(
             "it is {} ms, but {NOT_CERTAIN}: the computer is so busy that some responses took {} ms, and the \

@@ -75,7 +75,12 @@ pub fn explain(run: &Run, observer: &RunObserver) -> Option<Explanation> {
         event: at,
         at: trace.get(at)?.at,
     };
-    if promise != Promise::Linearizability {
+    // A value that was invented before the first write needs no search for an order, and has no conflict to show.
+    let has_conflict = matches!(
+        observer.linearizability.verdict(),
+        super::linearizability::Linearizability::No { .. }
+    );
+    if promise != Promise::Linearizability || !has_conflict {
         let Verdict::Violated { evidence, .. } = observer.verdict(promise) else {
             return None;
         };

@@ -1,0 +1,224 @@
+//! Works out the order of writes that no read reveals directly, as is usual for registers.
+//!
+//! Of two writes to a key, one comes first, and its readers then precede the other. If one order would close a cycle,
+//! the other has to hold, and its links can decide further pairs. A pair for which both orders remain possible stays
+//! open, because trying all combinations takes exponential time.
+//!
+//! The graph has two points for each transaction: its start and its commit. A link leads from a commit to a start,
+//! except that under snapshot isolation a reader only has to start before the write that it misses commits.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeSet, BinaryHeap};
+
+use super::cycles::{Dependency, Link};
+
+/// The most writes to one key whose order is worked out. Each has a bit in a `u64`.
+pub(super) const MAX_UNORDERED: usize = 64;
+
+/// How often conclusions are drawn from earlier conclusions.
+const MAX_ROUNDS: usize = 64;
+
+/// The last write of a committed transaction to a key.
+pub(super) struct Write {
+    pub(super) value: i64,
+    pub(super) writer: usize,
+    pub(super) readers: Vec<usize>,
+}
+
+/// Writes to one key, in an unknown order.
+pub(super) struct Unordered {
+    pub(super) key: i64,
+    pub(super) writes: Vec<Write>,
+}
+
+/// Why no more links are added.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Conclusion {
+    Cycle,
+    NothingFollows,
+    OutOfRounds,
+}
+
+/// Adds the links that follow from the others, among `count` transactions.
+pub(super) fn complete(
+    links: &mut Vec<Link>,
+    keys: &[Unordered],
+    count: usize,
+    has_snapshots: bool,
+) -> Conclusion {
+    let mut decided = vec![BTreeSet::new(); keys.len()];
+    for _ in 0..MAX_ROUNDS {
+        let Some(graph) = Graph::sorted(links, count, has_snapshots) else {
+            return Conclusion::Cycle;
+        };
+        let known = links.len();
+        for (key, pairs) in keys.iter().zip(&mut decided) {
+            for (first, second) in graph.forced_pairs(&key.writes) {
+                if pairs.insert((first, second)) {
+                    links.extend(key.links(first, second));
+                }
+            }
+        }
+        if links.len() == known {
+            return Conclusion::NothingFollows;
+        }
+    }
+    Conclusion::OutOfRounds
+}
+
+impl Unordered {
+    /// What follows if one write precedes another.
+    fn links(&self, first: usize, second: usize) -> impl Iterator<Item = Link> {
+        let (key, earlier, later) = (self.key, &self.writes[first], &self.writes[second]);
+        let overwrites = Dependency::WriteWrite {
+            key,
+            first: earlier.value,
+            second: later.value,
+        };
+        let misses = Dependency::ReadWrite {
+            key,
+            missed: later.value,
+        };
+        let readers = earlier.readers.iter().map(move |reader| (*reader, misses));
+        readers
+            .chain([(earlier.writer, overwrites)])
+            .map(|(from, why)| Link {
+                from,
+                to: later.writer,
+                why,
+            })
+            .filter(|link| link.from != link.to)
+    }
+}
+
+fn start(transaction: usize) -> usize {
+    2 * transaction
+}
+
+fn commit(transaction: usize) -> usize {
+    2 * transaction + 1
+}
+
+/// A graph without cycles.
+struct Graph {
+    onward: Vec<Vec<usize>>,
+    /// The points in a topological order. It stays close to that of time, so that the uses of a key lie close together.
+    order: Vec<usize>,
+    /// The place of each point in that order.
+    ranks: Vec<usize>,
+}
+
+/// The writers whose start, and whose commit, leads to a point.
+#[derive(Clone, Copy, Default)]
+struct Past {
+    started: u64,
+    committed: u64,
+}
+
+impl Graph {
+    /// `None` if the links have a cycle.
+    fn sorted(links: &[Link], count: usize, has_snapshots: bool) -> Option<Self> {
+        let between = links.iter().map(|link| {
+            if has_snapshots && link.why.is_anti() {
+                (start(link.from), commit(link.to))
+            } else {
+                (commit(link.from), start(link.to))
+            }
+        });
+        let points = 2 * count;
+        let (mut onward, mut awaited) = (vec![Vec::new(); points], vec![0_usize; points]);
+        for (from, to) in between.chain((0..count).map(|place| (start(place), commit(place)))) {
+            onward[from].push(to);
+            awaited[to] += 1;
+        }
+        let mut ready: BinaryHeap<_> = (0..points)
+            .filter(|point| awaited[*point] == 0)
+            .map(Reverse)
+            .collect();
+        let (mut order, mut ranks) = (Vec::new(), vec![0; points]);
+        while let Some(Reverse(point)) = ready.pop() {
+            ranks[point] = order.len();
+            order.push(point);
+            for next in &onward[point] {
+                awaited[*next] -= 1;
+                if awaited[*next] == 0 {
+                    ready.push(Reverse(*next));
+                }
+            }
+        }
+        (order.len() == points).then_some(Self {
+            onward,
+            order,
+            ranks,
+        })
+    }
+
+    /// The past of each point of the writers and their readers.
+    fn pasts(&self, writes: &[Write]) -> impl Fn(usize) -> Past {
+        let users = writes
+            .iter()
+            .flat_map(|write| write.readers.iter().chain([&write.writer]));
+        let first = users
+            .clone()
+            .map(|user| self.ranks[start(*user)])
+            .min()
+            .unwrap_or(0);
+        let last = users
+            .map(|user| self.ranks[commit(*user)])
+            .max()
+            .unwrap_or(0);
+        let mut pasts = vec![Past::default(); last + 1 - first];
+        for (bit, write) in writes.iter().enumerate() {
+            pasts[self.ranks[start(write.writer)] - first].started = 1 << bit;
+            pasts[self.ranks[commit(write.writer)] - first].committed = 1 << bit;
+        }
+        for (place, point) in self.order[first..=last].iter().enumerate() {
+            let past = pasts[place];
+            for next in &self.onward[*point] {
+                if let Some(later) = pasts.get_mut(self.ranks[*next] - first) {
+                    later.started |= past.started;
+                    later.committed |= past.committed;
+                }
+            }
+        }
+        move |point| pasts[self.ranks[point] - first]
+    }
+
+    /// The pairs of writes of which the first has to precede the second, unless a third is known to lie between them.
+    fn forced_pairs(&self, writes: &[Write]) -> Vec<(usize, usize)> {
+        let past = self.pasts(writes);
+        let has = |bits: u64, write: usize| bits >> write & 1 == 1;
+        // For each write, those that precede it for one of three reasons, of which the most direct comes first.
+        let reasons: Vec<[u64; 3]> = writes
+            .iter()
+            .map(|write| {
+                let read = write
+                    .readers
+                    .iter()
+                    .fold(0, |bits, reader| bits | past(start(*reader)).committed);
+                [
+                    past(start(write.writer)).committed,
+                    past(commit(write.writer)).started,
+                    read,
+                ]
+            })
+            .collect();
+        let reason =
+            |first: usize, second: usize| reasons[second].iter().position(|bits| has(*bits, first));
+        let mut pairs = Vec::new();
+        for (second, [before, ..]) in reasons.iter().enumerate() {
+            let between = (0..writes.len()).filter(|third| has(*before, *third));
+            let implied = between.fold(0, |bits, third| bits | reasons[third][0]);
+            for first in (0..writes.len()).filter(|first| *first != second && !has(implied, *first))
+            {
+                // If both orders are forced, either closes a cycle, and the more direct one is easier to follow.
+                if let Some(own) = reason(first, second)
+                    && reason(second, first).is_none_or(|other| (own, first) < (other, second))
+                {
+                    pairs.push((first, second));
+                }
+            }
+        }
+        pairs
+    }
+}

@@ -1,0 +1,200 @@
+//! The checker of transactions, on generated histories.
+
+use glassraft_core::promises::Promise;
+use glassraft_core::world::ConsistencyModel::{
+    self, ReadCommitted, ReadUncommitted, Serializable, SnapshotIsolation, StrictSerializable,
+};
+use glassraft_core::world::{EventId, Outcome};
+use glassraft_tests::chaos::Dice;
+
+use super::histories::{History, Step, Transaction};
+
+/// A name, the weakest model that forbids it, and its transactions. `!` marks one that is aborted, and `?` one whose
+/// outcome is unknown.
+type Anomaly = (&'static str, ConsistencyModel, &'static str);
+
+const OF_BOTH: [Anomaly; 14] = [
+    ("garbage-read", ReadUncommitted, "r 1 7"),
+    (
+        "garbage-read",
+        ReadUncommitted,
+        "w 1 1, w 2 7; r 1 1, r 1 7",
+    ),
+    ("G1a", ReadCommitted, "! w 1 1; r 1 1"),
+    ("G1a", ReadCommitted, "! w 1 1; r 1, r 1 1"),
+    ("G1b", ReadCommitted, "w 1 1, w 1 2; r 1, r 1 1"),
+    ("G1c", ReadCommitted, "w 1 1, r 2 1; w 2 1, r 1 1"),
+    ("future-read", ReadCommitted, "r 1 1, w 1 1"),
+    ("internal", SnapshotIsolation, "w 1 1; r 1, r 1 1"),
+    ("lost-update", SnapshotIsolation, "r 1, w 1 1; r 1, w 1 2"),
+    ("G-single", SnapshotIsolation, "? w 1 1, w 2 1; r 1 1, r 2"),
+    (
+        "G-single",
+        SnapshotIsolation,
+        "r 1, w 2 1, w 3 1; r 2, w 1 1, w 3 2",
+    ),
+    (
+        "G-nonadjacent",
+        SnapshotIsolation,
+        "w 1 1; w 2 1; r 1 1, r 2; r 2 1, r 1",
+    ),
+    ("G2-item", Serializable, "r 1, w 2 1; r 2, w 1 1"),
+    (
+        "G-single-realtime",
+        StrictSerializable,
+        "w 1 1; w 1 2; r 1 1",
+    ),
+];
+
+const OF_LISTS: [Anomaly; 7] = [
+    ("duplicate-elements", ReadUncommitted, "w 1 1, r 1 1 1"),
+    (
+        "G0",
+        ReadUncommitted,
+        "w 1 1, w 2 1; w 1 2, w 2 2; r 1 1 2, r 2 2 1",
+    ),
+    ("G1a", ReadCommitted, "! w 1 1; w 1 2, r 1 1 2"),
+    (
+        "incompatible-order",
+        ReadCommitted,
+        "w 1 1, r 1 1; w 1 2, r 1 2",
+    ),
+    ("incompatible-order", ReadCommitted, "w 1 1, w 1 2; r 1 2"),
+    (
+        "incompatible-order",
+        ReadCommitted,
+        "w 1 1, w 1 2; w 1 3; r 1 2 1 3",
+    ),
+    ("G0-realtime", StrictSerializable, "w 1 1; w 1 2, r 1 2"),
+];
+
+const OF_REGISTERS: [Anomaly; 2] = [
+    ("G0", ReadUncommitted, "r 1 2, w 1 1; r 1 1, w 1 2"),
+    (
+        "G0",
+        SnapshotIsolation,
+        "w 1 1, w 2 1; w 1 2, w 2 2; r 1 1, r 2 2",
+    ),
+];
+
+/// Transactions on keys of their own that begin at a time, and either overlap or follow each other.
+fn parse(text: &str, at: u64, overlap: bool) -> Vec<Transaction> {
+    let step = |words: &str| {
+        let numbers: Vec<u64> = words
+            .split(' ')
+            .filter_map(|word| word.parse().ok())
+            .collect();
+        let access = if words.contains('w') {
+            Step::Write(numbers[1])
+        } else {
+            Step::Read(numbers[1..].to_vec())
+        };
+        (100 + numbers[0], access)
+    };
+    (0..)
+        .zip(text.split("; "))
+        .map(|(place, steps)| Transaction {
+            steps: steps.split(", ").map(step).collect(),
+            outcome: match &steps[..1] {
+                "!" => Outcome::Refused,
+                "?" => Outcome::Unknown,
+                _ => Outcome::Done,
+            },
+            began: at + 10 * place,
+            ended: at + 10 * place + if overlap { 50 } else { 5 },
+        })
+        .collect()
+}
+
+#[test]
+fn correct_histories_pass() {
+    for model in ConsistencyModel::ALL {
+        for seed in 0..20 {
+            let cluster =
+                History::random(&mut Dice::new(seed), model, seed % 2 == 0, 60).play(model);
+            assert_eq!(cluster.broken(), "", "{model:?}, seed {seed}");
+            assert!(cluster.checks().undecided().is_empty());
+        }
+    }
+}
+
+#[test]
+fn an_injected_anomaly_is_found_exactly_by_the_models_that_forbid_it() {
+    let mut dice = Dice::new(1);
+    for (has_lists, own) in [(true, &OF_LISTS[..]), (false, &OF_REGISTERS)] {
+        for (name, weakest, text) in OF_BOTH.iter().chain(own) {
+            for model in ConsistencyModel::ALL.repeat(3) {
+                let mut history = History::random(&mut dice, model, has_lists, 20);
+                history.all.extend(parse(
+                    text,
+                    80 + dice.roll(260),
+                    *weakest != StrictSerializable,
+                ));
+                let broken = history.play(model).broken();
+                let is_right = if model < *weakest {
+                    broken.is_empty()
+                } else if model == *weakest {
+                    broken.starts_with(&format!("Isolation: {name}"))
+                } else {
+                    broken.starts_with("Isolation: ")
+                };
+                assert!(
+                    is_right,
+                    "{name} ({text}), {model:?}, lists: {has_lists}: {broken}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
+    let mut counts = [0; 2];
+    for seed in 0..600 {
+        let mut dice = Dice::new(seed);
+        let provided = dice.choose(&ConsistencyModel::ALL[1..]);
+        let mut history = History::random(&mut dice, provided, seed % 2 == 0, 3 + seed % 5);
+        for _ in 0..dice.roll(3) {
+            history.alter_a_read(&mut dice);
+        }
+        for model in &ConsistencyModel::ALL[1..] {
+            let (broken, is_correct) = (history.play(*model).broken(), history.has_order(*model));
+            assert_eq!(
+                broken.is_empty(),
+                is_correct,
+                "seed {seed}, {model:?}: {broken}\n{history:?}"
+            );
+            counts[usize::from(is_correct)] += 1;
+        }
+    }
+    println!("wrong and correct histories: {counts:?}");
+    assert!(counts.iter().all(|count| *count > 500));
+}
+
+fn play(text: &str) -> super::cluster::Cluster {
+    History {
+        has_lists: false,
+        all: parse(text, 0, false),
+    }
+    .play(StrictSerializable)
+}
+
+#[test]
+fn what_cannot_be_checked_is_undecided() {
+    let many: Vec<String> = (1..=65).map(|value| format!("w 1 {value}")).collect();
+    for (text, reason) in [
+        ("w 1 1; w 1 1; r 1 1", "the same value twice"),
+        (&many.join("; "), "more than 64 writes"),
+    ] {
+        let cluster = play(text);
+        assert_eq!(cluster.broken(), "");
+        assert!(cluster.checks().undecided()[&Promise::Isolation].contains(reason));
+    }
+}
+
+#[test]
+fn the_last_transactions_of_a_long_run_are_judged_at_its_end() {
+    let cluster = play(&("r 1; ".repeat(260) + "r 1 7"));
+    let evidence = cluster.checks().clone().conclude(EventId(0));
+    assert!(evidence.is_some_and(|text| text.starts_with("garbage-read")));
+}

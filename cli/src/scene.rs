@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 
 use anyhow::Context as _;
 use clap::{Arg, ArgMatches, Command, ValueHint};
+use glassraft_core::check::without_events;
 use glassraft_core::lecture::{LectureSource, is_lecture};
 use glassraft_core::scene::{
     PlayedPart, PlayedStep, Scene, SceneError, ScenePlayer, built_in_scenes, exercises,
@@ -17,7 +18,9 @@ use crate::input;
 use crate::interrupt::{self, INTERRUPTED};
 use crate::lecture_file;
 use crate::output::Output;
-use crate::programs::{End, Processes, ProgramPlayer, from_anywhere, no_scene};
+use crate::programs::{
+    CANNOT_TELL, End, Failure, Processes, ProgramPlayer, from_anywhere, no_scene,
+};
 
 const USAGE: &str = "\
 glassraft lesson [OPTIONS] FILE…
@@ -36,7 +39,7 @@ Play an exercise in real time, with your own program running on every node. See 
 
 const NOTES: &str = "\
 The exit status is 0 if every step passed, 1 if a step failed or a program exited unexpectedly, 2 if the input is \
-invalid, and 130 if you interrupted --program with Ctrl-C.";
+invalid, 3 if it cannot tell whether a program is correct, and 130 if you interrupted --program with Ctrl-C.";
 
 pub(crate) fn command() -> Command {
     subcommand(
@@ -174,7 +177,7 @@ fn play_programs(
     let typed = command;
     let command = from_anywhere(command)?;
     let interrupted = interrupt::flag()?;
-    let mut all_hold = true;
+    let (mut has_failed, mut has_doubt) = (false, false);
     for file in files {
         let mut scene = Scene::parse_on(&read_scene(file)?, Some(SystemKind::Maelstrom))
             .with_context(|| no_scene(typed, file))?;
@@ -192,48 +195,90 @@ fn play_programs(
             if interrupted.load(Ordering::Relaxed) {
                 return Ok(ExitCode::from(INTERRUPTED));
             }
-            if !matches!(result, Ok(false)) {
+            player.check_start()?;
+            if !matches!(result, Ok(false)) || player.obstacle().is_some() {
                 break result;
             }
-            player.check_start()?;
         };
-        let ended = player.ended().cloned();
-        let (what, lines) = match &ended {
-            Some(End { at, lines }) => {
-                let seconds = *at as f64 / 1e6;
-                let what = format!("A program exited unexpectedly after {seconds:.3} s:");
-                (what, lines.clone())
-            }
-            None => (
-                "Last lines on standard error:".to_owned(),
-                player.last_lines(None),
-            ),
-        };
-        let (evidence, counted) = (player.evidence(), figures(&player.player));
-        let holds = print_end(player.into_scene(), &result, with_text, output) && ended.is_none();
-        for line in evidence.filter(|_| !holds).into_iter().chain(counted) {
-            writeln!(output, "      {line}");
-        }
-        if !holds && counts_from_zero {
-            writeln!(
-                output,
-                "      In your program, n1 is called n0, n2 is called n1, and so on."
-            );
-        }
-        if !holds && !lines.is_empty() {
-            writeln!(output, "{what}");
-            for line in lines {
-                writeln!(output, "  {line}");
-            }
-        }
+        let failure = print_verdict(player, &result, (with_text, counts_from_zero), output);
         output.flush()?;
-        all_hold &= holds;
+        has_doubt |= failure.is_some();
+        has_failed |= failure.is_some_and(|found| found.is_certain);
     }
-    Ok(if all_hold {
-        ExitCode::SUCCESS
-    } else {
+    Ok(if has_failed {
         ExitCode::FAILURE
+    } else if has_doubt {
+        ExitCode::from(CANNOT_TELL)
+    } else {
+        ExitCode::SUCCESS
     })
+}
+
+/// Prints how a scene with programs has ended. Returns why they have not passed, if they have not.
+fn print_verdict(
+    player: ProgramPlayer,
+    result: &Result<bool, SceneError>,
+    (with_text, counts_from_zero): (bool, bool),
+    output: &mut Output,
+) -> Option<Failure> {
+    let failure = match result {
+        // A lesson can expect a violation, so one alone is no failure.
+        Ok(true) if player.ended().is_none() => player.conclusion(),
+        Ok(_) => player.failure(),
+        Err(error) => player
+            .failure()
+            .or_else(|| Some(player.line_failure(error))),
+    };
+    let (what, lines) = match player.ended() {
+        Some(End { at, lines, .. }) => {
+            let seconds = *at as f64 / 1e6;
+            (
+                format!("A program exited unexpectedly after {seconds:.3} s:"),
+                lines.clone(),
+            )
+        }
+        None => (
+            "Last lines on standard error:".to_owned(),
+            player.last_lines(),
+        ),
+    };
+    let (evidence, counted) = (
+        player.evidence().filter(|_| failure.is_some()),
+        figures(&player.player),
+    );
+    let mut said = evidence.as_deref().map(without_events);
+    if failure.as_ref().is_none_or(|found| found.is_certain) {
+        said = said.or(result
+            .as_ref()
+            .err()
+            .map(|error| error.reason.replace('\n', "; ")));
+        print_end(player.into_scene(), result, with_text, output);
+    }
+    for line in evidence.into_iter().chain(counted) {
+        writeln!(output, "      {line}");
+    }
+    let found = failure?;
+    if said != Some(found.to_string()) {
+        let mark = if found.is_certain && result.is_ok() {
+            "FAILED  "
+        } else {
+            ""
+        };
+        writeln!(output, "      {mark}{found}");
+    }
+    if counts_from_zero {
+        writeln!(
+            output,
+            "      In your program, n1 is called n0, n2 is called n1, and so on."
+        );
+    }
+    if !lines.is_empty() {
+        writeln!(output, "{what}");
+        for line in lines {
+            writeln!(output, "  {line}");
+        }
+    }
+    Some(found)
 }
 
 /// The figures of a test that has ended.

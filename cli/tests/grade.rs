@@ -282,3 +282,158 @@ fn a_failure_is_uncertain_only_if_a_busy_computer_explains_all_of_it() {
         grades.printed
     );
 }
+
+/// An echo server that runs a line of Python before it answers `echo`.
+fn echo_after(line: &str) -> String {
+    format!(
+        r#"
+import json, os, signal, sys, time
+def send(dest, body): print(json.dumps(dict(dest=dest, body=body)), flush=True)
+for line in sys.stdin:
+    message = json.loads(line)
+    body = message["body"]
+    reply = dict(type=body["type"] + "_ok", in_reply_to=body["msg_id"])
+    if body["type"] == "echo":
+        reply["echo"] = body["echo"]
+        {line}
+    send(message["src"], reply)
+"#
+    )
+}
+
+/// Grades such servers, and requires each to fail for its reason.
+fn assert_reasons(options: &str, cases: &[(String, &str)]) {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    for (place, (line, _)) in cases.iter().enumerate() {
+        write(folder.path(), &format!("{place:02}.py"), &echo_after(line));
+    }
+    let grades = grade_folder(folder.path(), &format!("--exercises 1 {options}"), &[]);
+    for (place, (_, expected)) in cases.iter().enumerate() {
+        let reason = grades.json["programs"][place]["failed"]["1"].as_str();
+        assert!(
+            reason.is_some_and(|text| text.contains(expected)),
+            "{expected}: {}",
+            grades.printed
+        );
+    }
+    assert!(grades.printed.lines().count() < cases.len() + 5);
+}
+
+/// The error is found although so many lines precede and follow it that most are left out.
+#[test]
+fn a_crash_is_reported_with_its_exception() {
+    let cases = [
+        (
+            "Traceback (most recent call last):\n  File \"a.py\"\n    f()\n    ^^^\nqueue.Empty",
+            "itself: queue.Empty",
+        ),
+        (
+            "a.js:3\n  f()\n  ^\n\nTypeError: f is not a function",
+            "itself: TypeError: f is",
+        ),
+        (
+            "a.js:3\nthrow 'no leader'\n^\nno leader",
+            "itself: no leader",
+        ),
+        (
+            "panic: assignment to entry in nil map\n\ngoroutine 1 [running]:\nmain.main()",
+            "itself: panic: assignment",
+        ),
+        (
+            "fatal error: concurrent map writes",
+            "itself: fatal error: concurrent",
+        ),
+        (
+            "Exception in thread \"main\" java.lang.StackOverflowError",
+            "StackOverflowError",
+        ),
+        (
+            "thread 'main' panicked at a.rs:2:5:\nno entry found for key",
+            "itself: no entry found for key",
+        ),
+        (
+            "a.rb:3:in 'fetch': key not found (KeyError)",
+            "itself: key not found (KeyError)",
+        ),
+        (
+            "terminate called after throwing an instance of 'std::out_of_range'\n  what():  map::at",
+            "map::at",
+        ),
+        (
+            "nothing special",
+            "(exit status: 1); its last line was: the end",
+        ),
+    ];
+    let crashing = cases.map(|(text, reason)| {
+        (
+            format!(r"sys.exit('log\n' * 300 + {text:?} + '\n  at frame' * 300 + '\nthe end')"),
+            reason,
+        )
+    });
+    assert_reasons("--jobs 3", &crashing);
+}
+
+/// On a busy computer, the mark can be `?`, because the program then cannot send much.
+#[test]
+fn an_endless_flood_ends_at_the_time_limit() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    write(
+        folder.path(),
+        "eager.py",
+        &echo_after("while True: send('n0', {})"),
+    );
+    let printed = grade_folder(folder.path(), "--exercises 1 --time-limit 3", &[]).printed;
+    assert!(
+        printed.contains("0 of 1") && printed.lines().count() == 4,
+        "{printed}"
+    );
+}
+
+/// The client waits until the whole flood has passed, however long that takes.
+#[test]
+fn a_flood_is_named_as_the_reason() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    let line = "[print('x' * 1000000) for _ in range(80)]; reply = dict(reply, type='error', code=11)";
+    write(folder.path(), "eager.py", &echo_after(line));
+    let lesson = "---\ntitle: One echo\nsystem: your program\nnodes: 1\n---\n\n## The test\n\n```console\n\
+        clients 1 workload echo think 1s..1s timeout 60s\nsleep 1.5\nclients finish\nuntil finished within 2m\nexpect finished\n```\n";
+    fs::write(folder.path().join("one.md"), lesson).expect("the folder can be written to");
+    let printed = grade_folder(folder.path(), "--exercises one.md", &[]).printed;
+    assert!(
+        printed.contains("one it sends too many messages"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn a_program_that_logs_a_lot_still_passes() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    let line = r#"print('{"got": 1}\n' * 1000 + 'x' * 1100000, file=sys.stderr)"#;
+    write(folder.path(), "chatty.py", &echo_after(line));
+    let grades = grade_folder(folder.path(), "--exercises 1", &[]);
+    assert_eq!(
+        grades.json["programs"][0]["passed"], 1,
+        "{}",
+        grades.printed
+    );
+}
+
+/// The program stands in for a busy computer by suspending its parent, the grader, for longer than a client waits.
+#[cfg(unix)]
+#[test]
+fn a_timeout_during_a_stall_is_no_failure() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    let line = "os.kill(os.getppid(), signal.SIGSTOP); time.sleep(5.5); os.kill(os.getppid(), signal.SIGCONT); continue";
+    write(folder.path(), "stalled.py", &echo_after(line));
+    let grades = grade_folder(
+        folder.path(),
+        "--exercises 1",
+        &["--program", "exec python3 {}"],
+    );
+    let reason = grades.json["programs"][0]["uncertain"]["1"].as_str();
+    assert!(
+        reason.is_some_and(|text| text.starts_with("cannot tell: the computer was busy")),
+        "{}",
+        grades.printed
+    );
+}

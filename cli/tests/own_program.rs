@@ -278,6 +278,8 @@ fn a_wrong_option_names_the_right_values() {
         ("--workload", "txn", "txn-rw-register"),
         ("--availability", "99", "from 0 to 1"),
         ("--nodes", "26", "between 1 and 25"),
+        ("--time-limit", "0", "from 1 to 300"),
+        ("--concurrency", "40n", "120 clients"),
     ] {
         let refused = output(&["soak", "--program", "true", option, value], b"");
         let error = text(&refused.stderr);
@@ -286,4 +288,44 @@ fn a_wrong_option_names_the_right_values() {
             "{option}: {error}"
         );
     }
+}
+
+#[test]
+fn a_run_without_faults_counts_none() {
+    let echo = program("challenges.py 1");
+    let options =
+        "-w echo --time-limit 2 --concurrency 2n --node-count 1 --faults none --seeds 0..1";
+    let arguments: Vec<&str> = ["soak", "--program", &echo]
+        .into_iter()
+        .chain(options.split(' '))
+        .collect();
+    let printed = text(&output(&arguments, b"").stdout);
+    assert!(printed.starts_with("seed 0: ok, 0 faults"), "{printed}");
+}
+
+#[test]
+fn an_exercise_needs_the_right_answer_to_init() {
+    let node = r#"echo '{"dest":"c0","body":{"type":"init-ok"}}'; while read line; do :; done"#;
+    let (status, printed) = play(node, &["exercise-1"]);
+    assert_eq!(status, Some(1), "{printed}");
+    assert!(
+        printed.contains("does not answer init with init_ok"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn a_lesson_that_cannot_be_checked_is_not_passed() {
+    let lesson = "---\ntitle: Twice\nsystem: your program\nnodes: 1\n---\n\n## The same value\n\n```console\n\
+        clients 0 workload txn-rw-register\ntxn w 1 1\ntxn w 1 1\ntxn r 1\nexpect no property is violated\n```\n";
+    let ended = output(
+        &["lesson", "--program", &program("challenges.py 6a"), "-"],
+        lesson.as_bytes(),
+    );
+    let printed = text(&ended.stdout);
+    assert_eq!(ended.status.code(), Some(3), "{printed}");
+    assert!(
+        printed.contains("cannot tell: Isolation is undecided"),
+        "{printed}"
+    );
 }

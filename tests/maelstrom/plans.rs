@@ -1,6 +1,8 @@
 //! Tests that are made shorter.
 
-use glassraft_core::soak::{FaultPlan, PlannedFault};
+use glassraft_core::scene::Scene;
+use glassraft_core::soak::{FaultPlan, PlanOptions, PlannedFault};
+use glassraft_core::world::SystemKind;
 
 fn fault(lines: &[&str]) -> PlannedFault {
     PlannedFault {
@@ -56,4 +58,41 @@ fn a_test_can_lose_single_lines() {
     );
     // A name whose last use was removed is removed, too.
     assert!(shortest.without_lines(2..3).faults.is_empty());
+}
+
+#[test]
+fn a_shortened_fault_is_named_after_what_is_left() {
+    let plan = FaultPlan {
+        preparation: Vec::new(),
+        faults: vec![fault(&["partition n1 | rest", "kill n2", "heal"])],
+        ..FaultPlan::random(0, &PlanOptions::default())
+    };
+    let names = [0..1, 0..2, 2..3].map(|lines| plan.without_lines(lines).faults[0].name);
+    assert_eq!(names, ["A node crashes", "No fault", "A fault"]);
+}
+
+#[test]
+fn a_plan_can_have_any_length_and_number_of_clients() {
+    let options = PlanOptions {
+        nodes: 3,
+        has_leader: true,
+        ..PlanOptions::default()
+    };
+    for seconds in [1, 20, 300] {
+        let text = FaultPlan::random_for(0, &options, seconds)
+            .with_clients(9)
+            .to_string();
+        let sleeps = text
+            .lines()
+            .filter_map(|line| line.strip_prefix("sleep ")?.parse::<f64>().ok());
+        assert!(
+            (sleeps.sum::<f64>() - f64::from(seconds)).abs() < 0.1,
+            "{text}"
+        );
+        assert!(
+            text.contains("clients 9 ") && !text.contains("clients 6 "),
+            "{text}"
+        );
+        Scene::parse_on(&text, Some(SystemKind::Maelstrom)).expect("it is a scene");
+    }
 }

@@ -1,19 +1,18 @@
 //! One exercise on one program.
 
 use std::collections::BTreeSet;
-use std::fmt;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{Context as _, ensure};
 use glassraft_core::scene::{Scene, SceneError, exercises};
-use glassraft_core::systems::maelstrom::figures::{Figure, Rating};
+use glassraft_core::systems::maelstrom::figures::Figure;
 use glassraft_core::world::SystemKind;
 
 use crate::input;
-use crate::programs::{Processes, ProgramPlayer};
+use crate::programs::{Failure, Processes, ProgramPlayer};
 
 use super::submissions::Submission;
 
@@ -81,23 +80,6 @@ impl Exercise {
     }
 }
 
-/// The failure of a console line of an exercise.
-#[derive(Debug)]
-struct LineFailure {
-    /// In one line.
-    reason: String,
-    /// How the figures compare with their limits, if they are the only cause.
-    rating: Option<Rating>,
-}
-
-impl fmt::Display for LineFailure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.reason)
-    }
-}
-
-impl std::error::Error for LineFailure {}
-
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Limits {
     /// Of one exercise.
@@ -110,7 +92,7 @@ pub(super) struct Limits {
 pub(super) enum Mark {
     Passed,
     Failed,
-    /// A latency is too long, perhaps because the computer was busy.
+    /// The computer was too busy to tell, or a check has reached its limit.
     Uncertain,
     /// There is no program for the exercise, or it has not started in another one.
     NotRun,
@@ -176,12 +158,13 @@ impl Examiner {
         let (started, processes) = (Instant::now(), Processes::default());
         let result = self
             .start(exercise, &command, &processes)
+            .map_err(|error| Failure::uncertain(format!("{error:#}")))
             .and_then(|mut player| {
                 let result = self.follow(&mut player, &processes, started);
                 if player.check_start().is_err() {
                     broken().insert(command.clone());
                 }
-                played.lines = player.last_lines(None);
+                played.lines = player.last_lines();
                 result
             });
         played.time = started.elapsed();
@@ -192,13 +175,8 @@ impl Examiner {
             .unwrap_or_default();
         played.mark = match result {
             Ok(()) => Mark::Passed,
-            Err(error) => match error.downcast_ref() {
-                Some(LineFailure {
-                    rating: Some(Rating::Uncertain),
-                    ..
-                }) => Mark::Uncertain,
-                _ => Mark::Failed,
-            },
+            Err(failure) if failure.is_certain => Mark::Failed,
+            Err(_) => Mark::Uncertain,
         };
         (!self.is_interrupted()).then_some(played)
     }
@@ -219,32 +197,27 @@ impl Examiner {
         player: &mut ProgramPlayer,
         processes: &Processes,
         started: Instant,
-    ) -> anyhow::Result<()> {
+    ) -> Result<(), Failure> {
         let Limits { time, memory_mb } = self.limits;
         let mut measured = started;
         while !self.is_interrupted() {
             let result = player.advance();
             if let Some(failure) = player.failure() {
-                bail!(failure);
+                return Err(failure);
             }
-            let has_ended = result.map_err(|error| LineFailure {
-                reason: error.reason.replace('\n', "; "),
-                rating: player.player.failure_rating(),
-            })?;
-            if has_ended {
-                break;
+            if result.map_err(|error| player.line_failure(&error))? {
+                return player.conclusion().map_or(Ok(()), Err);
             }
-            ensure!(
-                started.elapsed() < time,
-                "it takes more than {} s",
-                time.as_secs()
-            );
+            if started.elapsed() >= time {
+                return Err(player.overtime(time));
+            }
             if measured.elapsed() >= MEMORY_INTERVAL {
                 measured = Instant::now();
-                ensure!(
-                    processes.most_memory_mb() <= memory_mb,
-                    "a node takes more than {memory_mb} MB"
-                );
+                if processes.most_memory_mb() > memory_mb {
+                    return Err(Failure::certain(format!(
+                        "a node takes more than {memory_mb} MB"
+                    )));
+                }
             }
         }
         Ok(())

@@ -22,8 +22,8 @@ const DEFAULT_MEMORY_MB: u64 = 512;
 
 const DESCRIPTION: &str = "\
 Runs exercises against every program in FOLDER and prints one line per program as soon as it has been graded. The \
-marks are ✓ (passed), ✕ (failed), ? (too slow, but the computer was busy) and · (not run). The programs run with \
-your privileges, so use a container when you grade other people's code.
+marks are ✓ (passed), ✕ (failed), ? (cannot tell, as when the computer was busy) and · (not run). The programs run \
+with your privileges, so use a container when you grade other people's code.
 
 Each program is either a file (.py, .js, .rb, .sh, .jar or an executable) or a folder. Within a folder, the file is \
 chosen by its name, with one of those extensions or none. For exercise 3d, for example, the first of 3d, 3, run, \

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use glassraft_core::base::NodeId;
+use glassraft_core::systems::maelstrom::line::MessageLine;
 
 /// What a process has done.
 #[derive(Debug)]
@@ -25,12 +26,17 @@ pub(crate) struct Heard {
 }
 
 impl Heard {
-    /// Whether this is the answer to `init`.
-    pub(super) fn is_start(&self) -> bool {
-        match &self.said {
-            Said::Line { text, is_error } => !is_error && text.contains("init_ok"),
-            Said::Ended(_) => false,
-        }
+    /// The type of the message, if this is one to the sender of `init`, or is meant to be.
+    pub(super) fn answer_to_init(&self) -> Option<String> {
+        let Said::Line {
+            text,
+            is_error: false,
+        } = &self.said
+        else {
+            return None;
+        };
+        let MessageLine { dest, body, .. } = MessageLine::parse(text)?;
+        (dest.as_deref() == Some("c0") || body.kind == "init_ok").then_some(body.kind)
     }
 }
 

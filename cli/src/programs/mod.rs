@@ -3,11 +3,15 @@
 //! Whoever lets the run advance tells [`Programs`] its events, and so starts and ends the processes as their nodes
 //! start and crash. What a process prints comes back through a [`Listener`], and becomes an action in the run.
 
+mod cause;
 mod channel;
 mod command_line;
+mod failure;
+mod load;
 mod names;
 mod player;
 mod process;
+mod symptoms;
 mod trials;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,6 +30,7 @@ use glassraft_core::world::{Action, Event, EventKind, NodeEvent, Setup, Workload
 
 pub(crate) use channel::{Heard, Listener, ProgramCommand, Said};
 pub(crate) use command_line::{from_anywhere, no_scene, quoted, word};
+pub(crate) use failure::{CANNOT_TELL, Failure};
 pub(crate) use player::{End, ProgramPlayer};
 pub(crate) use process::Processes;
 pub(crate) use trials::{RunReport, TRIES, Trials};
@@ -46,6 +51,8 @@ pub(crate) struct Programs {
     heard: u64,
     /// The test up to the first broken promise.
     broken: Option<(Promise, FaultPlan)>,
+    /// Why a process could not be started.
+    start_error: Option<io::Error>,
 }
 
 impl Drop for Programs {
@@ -72,6 +79,7 @@ impl Programs {
             faults: FaultRecorder::new(setup),
             heard: 0,
             broken: None,
+            start_error: None,
         }
     }
 
@@ -194,6 +202,7 @@ impl Programs {
                 if let Err(error) = self.start(node) {
                     let line = &self.command.line;
                     eprintln!("glassraft: cannot start the program on {node}: {line}: {error}");
+                    self.start_error = Some(error);
                 }
             }
             NodeEvent::Crashed(_) => {

@@ -7,56 +7,62 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::without_events;
 use glassraft_core::promises::Verdict;
 use glassraft_core::scene::{Scene, SceneError, ScenePlayer};
-use glassraft_core::systems::maelstrom::{ENDED, HINT, NO_SUCH_NODE};
 use glassraft_core::trace::NodeState;
-use glassraft_core::world::{
-    Action, ActionError, EventId, EventKind, LinkChange, NodeEvent, Setup,
-};
+use glassraft_core::world::{Action, ActionError, EventId, LinkChange, Setup};
 use tempfile::TempDir;
 
+use super::load::Load;
+use super::symptoms::Symptoms;
 use super::{Heard, Processes, ProgramCommand, Programs, Said};
 
 /// How many lines of the programs wait for the player. Then the programs wait, too.
-const MAX_WAITING: usize = 10_000;
+const MAX_WAITING: usize = 256;
 
 /// The longest time between two looks at the clock.
 const MAX_PAUSE: Duration = Duration::from_millis(10);
 
+/// How long the player advances the run, or listens to the programs, before its caller can check limits and Ctrl-C.
+const MAX_TURN: Duration = Duration::from_millis(50);
+
 /// How long the scene waits for answers to `init`.
-const START_LIMIT_US: Micros = 30_000_000;
+pub(super) const START_LIMIT_US: Micros = 30_000_000;
 
-/// How many lines explain why programs have ended.
-const LAST_LINES: usize = 10;
-
-/// How many hints precede them.
-const MAX_HINTS: usize = 2;
-
-/// The first program that had answered `init` and ended by itself.
+/// A program that has ended by itself.
 #[derive(Clone, Debug)]
 pub(crate) struct End {
     /// The time since the start of the run.
     pub(crate) at: Micros,
     /// Its last lines on standard error.
     pub(crate) lines: Vec<String>,
+    /// Its exit status, in words.
+    pub(super) status: String,
+    pub(super) has_answered_init: bool,
 }
 
 /// A scene, its run, and the programs on the nodes.
 pub(crate) struct ProgramPlayer {
     pub(crate) player: ScenePlayer,
-    programs: Programs,
+    pub(super) programs: Programs,
     heard: Receiver<Heard>,
     started: Instant,
     /// The nodes that have not answered `init`. The scene begins when there is none, because a busy machine takes some
     /// time to start them.
-    unanswered: BTreeSet<NodeId>,
+    pub(super) unanswered: BTreeSet<NodeId>,
     /// How many programs have ended without an answer.
     never_started: usize,
+    /// When the last of them answered.
+    pub(super) began_at: Option<Micros>,
+    /// The type of the first answer to `init` that was not `init_ok`.
+    pub(super) wrong_start: Option<String>,
     ended: Option<End>,
-    /// What Glassraft has said first about mistakes of the programs. A traceback must not push it out of sight.
-    hints: Vec<(NodeId, String)>,
+    pub(super) symptoms: Symptoms,
+    pub(super) load: Load,
+    /// Whether the last round has left work undone.
+    is_behind: bool,
+    /// Why the run has refused to record what a program did.
+    pub(super) refusal: Option<ActionError>,
     /// The number of events that the programs know.
     told: u64,
     /// The programs end before it is deleted.
@@ -84,7 +90,12 @@ impl ProgramPlayer {
             never_started: 0,
             programs: Programs::new(command, player.run().setup(), listener, processes),
             player,
-            hints: Vec::new(),
+            began_at: None,
+            wrong_start: None,
+            symptoms: Symptoms::default(),
+            load: Load::default(),
+            is_behind: false,
+            refusal: None,
             heard,
             started: Instant::now(),
             ended: None,
@@ -98,36 +109,52 @@ impl ProgramPlayer {
     /// # Errors
     /// A condition does not hold, a command fails, or a name is not defined.
     pub(crate) fn advance(&mut self) -> Result<bool, SceneError> {
-        let now = Micros::try_from(self.started.elapsed().as_micros()).unwrap_or(Micros::MAX);
-        let result = if self.unanswered.is_empty() || now > START_LIMIT_US {
-            self.player.advance_to(now, || false)
+        let now = self.elapsed_us();
+        self.load
+            .observe(now, self.is_behind, &self.programs.processes);
+        if self.unanswered.is_empty() && self.began_at.is_none() {
+            // The effort of starting the programs must not excuse what they do afterwards.
+            self.load.sample(now, &self.programs.processes);
+            self.began_at = Some(now);
+        }
+        let turn_ends = Instant::now() + MAX_TURN;
+        let result = if self.began_at.is_some() {
+            self.player.advance_to(now, || Instant::now() >= turn_ends)
         } else {
             self.player.wait(now);
             Ok(false)
         };
-        let trace = self.player.run().trace();
-        for (id, event) in trace.since(EventId(self.told)) {
+        self.is_behind = self.player.run().now() < now;
+        self.tell_events();
+        self.listen(now);
+        result
+    }
+
+    /// The real time since the start, which the run follows.
+    pub(super) fn elapsed_us(&self) -> Micros {
+        Micros::try_from(self.started.elapsed().as_micros()).unwrap_or(Micros::MAX)
+    }
+
+    fn tell_events(&mut self) {
+        for (id, event) in self.player.run().trace().since(EventId(self.told)) {
             self.told = id.0 + 1;
             self.programs.observe(event);
-            if let EventKind::Node {
-                node,
-                event: NodeEvent::Logged(line),
-            } = &event.kind
-                && self.hints.len() < MAX_HINTS
-                && [HINT, NO_SUCH_NODE]
-                    .iter()
-                    .any(|start| line.starts_with(start))
-            {
-                self.hints.push((*node, format!("{node}: {line}")));
-            }
+            self.symptoms.observe(event);
         }
-        if let Ok(heard) = self.heard.recv_timeout(self.pause(now)) {
+    }
+
+    /// Records what the programs have printed, but only for one turn, because they may never stop.
+    fn listen(&mut self, now: Micros) {
+        let mut next = self.heard.recv_timeout(self.pause(now)).ok();
+        let turn_ends = Instant::now() + MAX_TURN;
+        while let Some(heard) = next {
             self.hear(heard);
-            while let Ok(next) = self.heard.try_recv() {
-                self.hear(next);
+            if Instant::now() >= turn_ends {
+                self.is_behind = true;
+                return;
             }
+            next = self.heard.try_recv().ok();
         }
-        result
     }
 
     /// Ends the programs.
@@ -175,7 +202,10 @@ impl ProgramPlayer {
 
     /// The first program that ended by itself. It has a mistake, whatever the others do.
     pub(crate) fn ended(&self) -> Option<&End> {
-        self.ended.as_ref()
+        // Until all have answered or ended, it is not known whether the command works at all.
+        self.ended
+            .as_ref()
+            .filter(|end| end.has_answered_init || self.unanswered.is_empty())
     }
 
     /// The first broken promise with its evidence.
@@ -188,31 +218,6 @@ impl ProgramPlayer {
         }
     }
 
-    /// In one line, what is wrong with the programs, whatever the scene expects.
-    pub(crate) fn failure(&self) -> Option<String> {
-        let is_late = !self.unanswered.is_empty() && self.player.run().now() > START_LIMIT_US;
-        let (what, lines) = match &self.ended {
-            Some(end) => ("it ends by itself", end.lines.clone()),
-            None if is_late || self.never_started > 0 && self.unanswered.is_empty() => {
-                ("it does not answer init", self.last_lines(None))
-            }
-            None => {
-                let hint = self.hints.first().map(|(_, line)| format!("; {line}"));
-                return Some(without_events(&self.evidence()?) + &hint.unwrap_or_default());
-            }
-        };
-        let mut said = lines
-            .iter()
-            .filter_map(|line| Some(line.split_once(": ")?.1));
-        let hint = said
-            .clone()
-            .find(|line| line.starts_with(HINT) || line.starts_with(NO_SUCH_NODE));
-        let why = hint
-            .or(said.clone().rfind(|line| !line.starts_with(ENDED)))
-            .or(said.next_back());
-        Some(why.map_or(what.to_owned(), |line| format!("{what}: {line}")))
-    }
-
     /// Makes sure that the programs can run.
     ///
     /// # Errors
@@ -221,29 +226,14 @@ impl ProgramPlayer {
         ensure!(
             self.never_started < self.player.run().frame().nodes.len(),
             "all programs have ended:\n{}",
-            self.last_lines(None).join("\n")
+            self.last_lines().join("\n")
         );
         Ok(())
     }
 
-    /// The last lines that the programs, or the one on a node, have written to standard error.
-    pub(crate) fn last_lines(&self, of: Option<NodeId>) -> Vec<String> {
-        let events = self.player.run().trace().since(EventId(0));
-        let lines: Vec<String> = events
-            .filter_map(|(_, event)| match &event.kind {
-                EventKind::Node {
-                    node,
-                    event: NodeEvent::Logged(line),
-                } if of.is_none_or(|of| of == *node) => Some(format!("{node}: {line}")),
-                _ => None,
-            })
-            .collect();
-        let last = &lines[lines.len().saturating_sub(LAST_LINES)..];
-        let hints = self
-            .hints
-            .iter()
-            .filter(|(node, hint)| of.is_none_or(|of| of == *node) && !last.contains(hint));
-        hints.map(|(_, hint)| hint).chain(last).cloned().collect()
+    /// The hints, and the last lines that the programs have written to standard error.
+    pub(crate) fn last_lines(&self) -> Vec<String> {
+        self.symptoms.last_lines(None)
     }
 
     /// The time until the run has something to do.
@@ -254,32 +244,46 @@ impl ProgramPlayer {
 
     fn hear(&mut self, heard: Heard) {
         let node = heard.node;
-        let has_ended = matches!(heard.said, Said::Ended(_));
-        let is_first = if has_ended || heard.is_start() {
-            self.unanswered.remove(&node)
-        } else {
-            false
+        let ending = match &heard.said {
+            Said::Ended(status) => Some(status.clone()),
+            Said::Line { .. } => None,
         };
-        self.never_started += usize::from(has_ended && is_first);
+        if self.unanswered.contains(&node)
+            && let Some(kind) = heard.answer_to_init()
+        {
+            if kind == "init_ok" {
+                self.unanswered.remove(&node);
+            } else {
+                self.wrong_start.get_or_insert(kind);
+            }
+        }
         // None for a process that the scene has ended.
         let actions = self.programs.actions(heard);
-        let is_mistake = has_ended && !is_first && !actions.is_empty();
+        let is_current = !actions.is_empty();
         for action in actions {
-            self.act(action);
+            if self.symptoms.admit(&action) {
+                self.act(action);
+            }
         }
-        if is_mistake && self.ended.is_none() {
-            self.ended = Some(End {
-                at: self.player.run().now(),
-                lines: self.last_lines(Some(node)),
-            });
-        }
+        let Some(status) = ending.filter(|_| is_current) else {
+            return;
+        };
+        let has_answered_init = !self.unanswered.remove(&node);
+        self.never_started += usize::from(!has_answered_init);
+        self.tell_events();
+        self.ended.get_or_insert_with(|| End {
+            at: self.player.run().now(),
+            lines: self.symptoms.last_lines(Some(node)),
+            status,
+            has_answered_init,
+        });
     }
 
     fn act(&mut self, action: Action) {
         match self.player.act(action) {
             // The node may have crashed since then.
             Ok(()) | Err(ActionError::Down(_) | ActionError::AlreadyDown(_)) => {}
-            Err(error) => eprintln!("glassraft: {error}"),
+            Err(error) => self.refusal = Some(error),
         }
     }
 }

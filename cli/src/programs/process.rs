@@ -4,20 +4,22 @@ use std::collections::{BTreeMap, VecDeque};
 use std::env;
 use std::fs;
 use std::io::{self, BufRead as _, BufReader, Read, Write as _};
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{SyncSender, sync_channel};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use glassraft_core::base::NodeId;
-use glassraft_core::systems::maelstrom::MESSAGES_LEFT_OUT;
+use glassraft_core::base::{NodeId, shorten};
+use glassraft_core::systems::maelstrom::{MESSAGES_LEFT_OUT, Report};
 
+use super::cause::{CAUSE, CauseFinder};
 use super::channel::{Heard, Listener, ProgramCommand, Said};
 
 /// The longest line that a program may print, in bytes. A longer one is replaced by a note, and its beginning.
 const MAX_LINE_BYTES: u64 = 1 << 20;
-const TOO_LONG: &[u8] = b"a line is longer than the limit of 1 MiB: ";
+pub(super) const TOO_LONG: &str = "a line is longer than the limit of 1 MiB: ";
 const QUOTED_BYTES: usize = 200;
 
 /// How many lines wait for a program that does not read. Further ones are lost.
@@ -28,6 +30,12 @@ const MAX_WAITING_LINES: usize = 10_000;
 const MAX_ERRORS: usize = 200;
 const MAX_MESSAGES: usize = 5_000;
 
+/// The end of the line that says that reports are missing.
+pub(super) const REPORTS_LEFT_OUT: &str = "reports in a second: the others are left out";
+
+/// The longest line of standard error that is not a report. The rest of it is cut off.
+const MAX_ERROR_CHARS: usize = 4_000;
+
 /// How many of the lines that are left out follow when a program ends. They may say why.
 const LAST_LINES: usize = 30;
 
@@ -35,6 +43,12 @@ const LAST_LINES: usize = 30;
 /// has started can keep the output open.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const LAST_WORDS: Duration = Duration::from_millis(500);
+
+/// How long standard error may take to be read to its end once the process and its children have gone.
+const LAST_ERRORS: Duration = Duration::from_secs(5);
+
+/// How many threads are asked whether they have waited for a processor.
+const MAX_THREADS: usize = 1_000;
 
 /// All running processes.
 #[derive(Clone, Debug, Default)]
@@ -45,6 +59,8 @@ struct Running {
     children: BTreeMap<u64, Child>,
     /// How many were started. This is the number of the last one.
     started: u64,
+    /// The group of every process on the computer at the last look, so that only new ones have to be asked.
+    groups: BTreeMap<u32, u32>,
 }
 
 impl Processes {
@@ -84,23 +100,56 @@ impl Processes {
         self.end(number)
     }
 
+    /// The folder in `/proc` of each process and of its children, with their group. Empty where there is no `/proc`.
+    fn folders(&self) -> Vec<(u32, PathBuf)> {
+        let own: Vec<u32> = self.lock().children.values().map(Child::id).collect();
+        let known = std::mem::take(&mut self.lock().groups);
+        let group_of = |id: u32| {
+            let stat = fs::read_to_string(format!("/proc/{id}/stat")).ok()?;
+            // The name is followed by the state, the parent and the group.
+            stat.rsplit_once(") ")?.1.split(' ').nth(2)?.parse().ok()
+        };
+        let (mut groups, mut folders) = (BTreeMap::new(), Vec::new());
+        for process in fs::read_dir("/proc").into_iter().flatten().flatten() {
+            let Ok(id) = process.file_name().to_string_lossy().parse::<u32>() else {
+                continue;
+            };
+            let remembered = own.iter().find(|leader| **leader == id).or(known.get(&id));
+            if let Some(group) = remembered.copied().or_else(|| group_of(id)) {
+                groups.insert(id, group);
+                folders.extend(own.contains(&group).then(|| (group, process.path())));
+            }
+        }
+        self.lock().groups = groups;
+        folders
+    }
+
+    /// The folder in `/proc` of each of their threads.
+    pub(super) fn threads(&self) -> impl Iterator<Item = PathBuf> {
+        let tasks = self
+            .folders()
+            .into_iter()
+            .filter_map(|(_, folder)| fs::read_dir(folder.join("task")).ok());
+        tasks
+            .flatten()
+            .flatten()
+            .take(MAX_THREADS)
+            .map(|task| task.path())
+    }
+
     /// The memory of the largest process together with its children, in MB. 0 where there is no `/proc`.
     pub(crate) fn most_memory_mb(&self) -> u64 {
-        let mut groups: BTreeMap<u32, u64> = self
-            .lock()
-            .children
-            .values()
-            .map(|child| (child.id(), 0))
-            .collect();
-        for process in fs::read_dir("/proc").into_iter().flatten().flatten() {
-            let status = fs::read_to_string(process.path().join("status")).unwrap_or_default();
-            let field = |name: &str| {
-                let rest = status.lines().find_map(|line| line.strip_prefix(name))?;
-                rest.split_whitespace().next()?.parse::<u32>().ok()
-            };
-            if let Some(sum_kb) = field("NSpgid:").and_then(|group| groups.get_mut(&group)) {
-                *sum_kb += u64::from(field("VmRSS:").unwrap_or(0));
-            }
+        let mut groups = BTreeMap::<u32, u64>::new();
+        for (group, folder) in self.folders() {
+            let status = fs::read_to_string(folder.join("status")).unwrap_or_default();
+            let size_kb = status.lines().find_map(|line| {
+                line.strip_prefix("VmRSS:")?
+                    .split_whitespace()
+                    .next()?
+                    .parse::<u64>()
+                    .ok()
+            });
+            *groups.entry(group).or_default() += size_kb.unwrap_or(0);
         }
         groups.into_values().max().unwrap_or(0) / 1_024
     }
@@ -172,6 +221,8 @@ impl Processes {
             lines: 0,
             reports: 0,
             left_out: VecDeque::new(),
+            causes: CauseFinder::default(),
+            ends_with_cause: false,
         };
         // Closed when standard error was read to its end.
         let (reads, errors) = sync_channel::<()>(0);
@@ -191,7 +242,7 @@ impl Processes {
                 // Without its output, a node is of no use.
                 let status = processes.end(number);
                 // Its last words come before its end.
-                let _all_read = errors.recv_timeout(LAST_WORDS);
+                let _all_read = errors.recv_timeout(LAST_ERRORS);
                 if let Some(status) = status {
                     output.say(Said::Ended(status));
                 }
@@ -213,30 +264,37 @@ struct Output {
     node: NodeId,
     process: u64,
     is_error: bool,
-    /// The start of the current second, and the lines since then, without and with those that are JSON.
+    /// The start of the current second, and the lines since then, of which reports are counted separately.
     since: Instant,
     lines: usize,
     reports: usize,
     /// The last lines that were left out.
     left_out: VecDeque<String>,
+    /// It reads all of standard error, including what is left out.
+    causes: CauseFinder,
+    ends_with_cause: bool,
 }
 
 impl Output {
     /// Passes on a line, if it is within the limits. Returns whether somebody listens.
-    fn pass_on(&mut self, text: String) -> bool {
+    fn pass_on(&mut self, mut text: String) -> bool {
         if self.since.elapsed() >= Duration::from_secs(1) {
             self.since = Instant::now();
             (self.lines, self.reports) = (0, 0);
         }
-        let is_error = self.is_error || text.as_bytes().starts_with(TOO_LONG);
+        let is_error = self.is_error || text.starts_with(TOO_LONG);
+        let is_report = is_error && text.starts_with('{') && Report::is_report(&text);
+        if is_error && !is_report {
+            if text.len() > MAX_ERROR_CHARS {
+                text = shorten(&text, MAX_ERROR_CHARS);
+            }
+            self.causes.read(&text);
+            self.ends_with_cause = self.causes.cause() == Some(&text);
+        }
         let (count, limit, what) = if !is_error {
             (&mut self.lines, MAX_MESSAGES, MESSAGES_LEFT_OUT)
-        } else if text.starts_with('{') {
-            (
-                &mut self.reports,
-                MAX_MESSAGES,
-                "reports in a second: the others are left out",
-            )
+        } else if is_report {
+            (&mut self.reports, MAX_MESSAGES, REPORTS_LEFT_OUT)
         } else {
             (
                 &mut self.lines,
@@ -263,8 +321,11 @@ impl Output {
             })
     }
 
-    /// Passes on the last lines of a program that has ended.
+    /// Passes on the last lines of a program that has ended, and finally the error that they may have buried.
     fn finish(&mut self) {
+        let buried = self.causes.cause().filter(|_| !self.ends_with_cause);
+        self.left_out
+            .extend(buried.map(|cause| format!("{CAUSE}{cause}")));
         for text in std::mem::take(&mut self.left_out) {
             let is_error = true;
             self.say(Said::Line { text, is_error });
@@ -347,20 +408,19 @@ fn read_lines(source: impl Read, mut pass_on: impl FnMut(String) -> bool) {
     loop {
         let mut line = Vec::new();
         let read = (&mut source)
-            .take(MAX_LINE_BYTES)
+            .take(MAX_LINE_BYTES + 1)
             .read_until(b'\n', &mut line);
         if !matches!(read, Ok(bytes) if bytes > 0) {
             return;
         }
-        if !line.ends_with(b"\n") {
-            match source.skip_until(b'\n') {
-                Ok(0 | 1) => {}
-                Ok(_) => line = [TOO_LONG, &line[..QUOTED_BYTES.min(line.len())]].concat(),
-                Err(_) => return,
-            }
+        let is_too_long = !line.ends_with(b"\n") && line.len() as u64 > MAX_LINE_BYTES;
+        if is_too_long {
+            line = [TOO_LONG.as_bytes(), &line[..QUOTED_BYTES]].concat();
         }
         let text = String::from_utf8_lossy(&line);
-        if !pass_on(text.trim_end().to_owned()) {
+        // The note comes first, because the line may never end.
+        if !pass_on(text.trim_end().to_owned()) || is_too_long && source.skip_until(b'\n').is_err()
+        {
             return;
         }
     }

@@ -9,14 +9,15 @@ use std::sync::mpsc::channel;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::ensure;
 use glassraft_core::base::Micros;
 use glassraft_core::promises::Verdict;
 use glassraft_core::scene::Scene;
-use glassraft_core::soak::FaultPlan;
+use glassraft_core::soak::{FaultPlan, PlannedFault};
 use glassraft_core::world::SystemKind;
 
 use super::command_line::from_anywhere;
-use super::{Processes, ProgramPlayer};
+use super::{Failure, Processes, ProgramPlayer};
 
 /// The programs mostly wait, so more clusters than processors can run at once.
 const DEFAULT_JOBS: usize = 4;
@@ -37,12 +38,16 @@ pub(crate) struct Trials {
 pub(crate) struct RunReport {
     /// The steps that were played.
     pub(crate) steps: usize,
+    /// Those of them that had a fault.
+    pub(crate) faults: usize,
     /// How often a step, or the preparation, was impossible when its time came.
     left_out: usize,
     /// Why the first of them was.
     reason: Option<String>,
     pub(crate) operations: u64,
     pub(crate) broken: Option<Broken>,
+    /// Why the run has neither passed nor failed.
+    pub(crate) doubt: Option<Failure>,
 }
 
 /// A broken promise, or the end of a program.
@@ -245,61 +250,108 @@ impl Trials {
         stop: &AtomicBool,
     ) -> anyhow::Result<Option<RunReport>> {
         let mut player = self.start(seed, source)?;
-        let (mut left_out, mut reason) = (0, None);
+        let mut has_fault: Vec<bool> = source
+            .split("\n## ")
+            .skip(1)
+            .map(|step| {
+                step.lines()
+                    .any(|line| PlannedFault::name_of(line).is_some())
+            })
+            .collect();
+        let mut report = RunReport::default();
         loop {
             if stop.load(Ordering::Relaxed) || self.is_interrupted() {
                 return Ok(None);
             }
             let result = player.advance();
             player.check_start()?;
-            let (scene, observer) = (&player.player, player.player.observer());
-            let ended = player.ended().map(|end| Broken {
-                what: "A program has ended".to_owned(),
-                evidence: end.lines.clone(),
-                at: end.at,
+            let has_ended = matches!(result, Ok(true));
+            let failure = player.failure().or_else(|| match &result {
+                Ok(true) => player.conclusion(),
+                // Without its end, a test lacks its final checks.
+                Err(error)
+                    if source
+                        .lines()
+                        .nth(error.line.saturating_sub(1))
+                        .is_some_and(|line| line.starts_with("until finished")) =>
+                {
+                    Some(Failure::uncertain(error.reason.clone()))
+                }
+                _ => None,
             });
-            let broken = observer
-                .first_violation()
-                .map(|(promise, at)| Broken {
-                    what: format!("{} is broken", promise.name()),
-                    evidence: match observer.verdict(promise) {
-                        Verdict::Violated { evidence, .. } => vec![evidence.clone()],
-                        Verdict::Held => Vec::new(),
-                    },
-                    at: scene.run().trace().get(at).map_or(0, |event| event.at),
-                })
-                .or(ended);
-            if broken.is_some() || matches!(result, Ok(true)) {
-                return Ok(Some(RunReport {
-                    steps: scene.steps().len(),
-                    left_out,
-                    reason,
-                    operations: observer.judged_answers(),
-                    broken,
-                }));
+            if failure.is_some() || has_ended {
+                match failure {
+                    Some(found) if found.is_certain => {
+                        // No fault is needed to show this, so there is no test to shorten.
+                        ensure!(
+                            player.began_at.is_some() || player.ended().is_some(),
+                            "the program cannot be tested, because {found}"
+                        );
+                        report.broken = Some(Broken::of(&player, &found));
+                    }
+                    doubt => report.doubt = doubt,
+                }
+                report.steps = player.player.steps().len();
+                report.faults = has_fault
+                    .iter()
+                    .take(report.steps)
+                    .filter(|has| **has)
+                    .count();
+                report.operations = player.player.observer().judged_answers();
+                return Ok(Some(report));
             }
             if let Err(error) = result {
-                left_out += 1;
-                reason.get_or_insert(error.reason);
+                report.left_out += 1;
+                report.reason.get_or_insert(error.reason);
+                let step = player.player.step_number().checked_sub(1);
+                if let Some(has) = step.and_then(|place| has_fault.get_mut(place)) {
+                    *has = false;
+                }
                 player.skip_step();
             }
         }
     }
 }
 
-impl RunReport {
-    /// The faults that happened.
-    pub(crate) fn faults(&self) -> usize {
-        self.steps.saturating_sub(self.left_out)
+impl Broken {
+    fn of(player: &ProgramPlayer, failure: &Failure) -> Self {
+        let (run, observer) = (player.player.run(), player.player.observer());
+        if let Some((promise, event)) = observer.first_violation()
+            && let Verdict::Violated { evidence, .. } = observer.verdict(promise)
+        {
+            return Self {
+                what: format!("{} is broken", promise.name()),
+                evidence: [evidence.clone()]
+                    .into_iter()
+                    .chain(player.symptoms.flood(run.now()))
+                    .collect(),
+                at: run.trace().get(event).map_or(0, |found| found.at),
+            };
+        }
+        match player.ended() {
+            Some(end) => Self {
+                what: "A program has ended".to_owned(),
+                evidence: end.lines.clone(),
+                at: end.at,
+            },
+            None => Self {
+                what: "The program has failed".to_owned(),
+                evidence: vec![failure.to_string()],
+                at: run.now(),
+            },
+        }
     }
 }
 
 impl fmt::Display for RunReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (faults, operations) = (self.faults(), self.operations);
+        let (faults, operations) = (self.faults, self.operations);
         let mut separator = "; ";
         match &self.broken {
-            None => write!(f, "ok, {faults} faults, {operations} operations")?,
+            None => match &self.doubt {
+                Some(doubt) => write!(f, "{doubt}")?,
+                None => write!(f, "ok, {faults} faults, {operations} operations")?,
+            },
             Some(Broken { what, evidence, at }) => {
                 let seconds = *at as f64 / 1e6;
                 write!(f, "{what} after {seconds:.1} s:")?;

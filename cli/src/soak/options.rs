@@ -47,7 +47,8 @@ most of their time waiting.";
 
 const NOTES: &str = "\
 The exit status is 0 if no violation was found, 1 if a property was violated or a program exited unexpectedly, 2 if \
-the options are invalid or there was nothing to check, and 130 if you interrupted --program with Ctrl-C.";
+the options are invalid or there was nothing to check, 3 if it cannot tell whether a program passed every run, and \
+130 if you interrupted --program with Ctrl-C.";
 
 pub(crate) fn command() -> Command {
     let lines_limit = DEFAULT_LINES_LIMIT.as_secs();

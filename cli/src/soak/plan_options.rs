@@ -1,9 +1,9 @@
 //! The options of `soak --program` that shape its random runs. Most have the names of Maelstrom's.
 
-use anyhow::anyhow;
+use anyhow::{anyhow, ensure};
 use clap::{Arg, ArgMatches};
 use glassraft_core::console::notation;
-use glassraft_core::soak::{FaultClass, PlanOptions};
+use glassraft_core::soak::{FaultClass, FaultPlan, PlanOptions};
 use glassraft_core::world::{ConsistencyModel, Exercise, Topology};
 
 use crate::arguments::{in_order, option, repeatable, suggesting};
@@ -14,6 +14,65 @@ const MAX_RATE: u32 = 6_000;
 /// The workload that is no [`Exercise`].
 const LIN_KV: &str = "lin-kv";
 
+/// The most clients, and the highest rate of each.
+const MAX_CLIENTS: u32 = 100;
+const MAX_CLIENT_RATE: u32 = 1_000;
+
+/// The longest run. With its elections and final reads, it has to fit into the ten minutes of a scene.
+const MAX_SECONDS: u32 = 300;
+
+/// What the plans of all seeds have in common.
+#[derive(Clone, Default)]
+pub(super) struct Plans {
+    pub(super) options: PlanOptions,
+    seconds: Option<u32>,
+    /// The number of clients, and whether it is per node.
+    concurrency: Option<(u32, bool)>,
+}
+
+impl Plans {
+    pub(super) fn of_seed(&self, seed: u64) -> FaultPlan {
+        let plan = match self.seconds {
+            Some(seconds) => FaultPlan::random_for(seed, &self.options, seconds),
+            None => FaultPlan::random(seed, &self.options),
+        };
+        match self.clients() {
+            Some(count) => plan.with_clients(count),
+            None => plan,
+        }
+    }
+
+    fn clients(&self) -> Option<u32> {
+        let (count, is_per_node) = self.concurrency?;
+        Some(if is_per_node {
+            count.saturating_mul(self.options.nodes.into())
+        } else {
+            count
+        })
+    }
+
+    /// Checks the number of clients, once that of the nodes is known.
+    ///
+    /// # Errors
+    /// There are too many, or too few for the rate.
+    pub(super) fn check_clients(&self) -> anyhow::Result<()> {
+        let Some(count) = self.clients() else {
+            return Ok(());
+        };
+        ensure!(
+            count <= MAX_CLIENTS,
+            "--concurrency asks for {count} clients, but the limit is {MAX_CLIENTS}"
+        );
+        ensure!(
+            self.options
+                .rate
+                .is_none_or(|rate| rate <= count * MAX_CLIENT_RATE),
+            "--rate allows at most {MAX_CLIENT_RATE} requests a second per client; raise --concurrency"
+        );
+        Ok(())
+    }
+}
+
 struct PlanOption {
     /// Without `--`.
     name: &'static str,
@@ -23,10 +82,10 @@ struct PlanOption {
     help: &'static str,
     /// The values that the help and completions offer.
     choices: fn() -> Vec<&'static str>,
-    set: fn(&mut PlanOptions, &str) -> anyhow::Result<()>,
+    set: fn(&mut Plans, &str) -> anyhow::Result<()>,
 }
 
-static OPTIONS: [PlanOption; 8] = [
+static OPTIONS: [PlanOption; 10] = [
     PlanOption {
         name: "workload",
         alias: None,
@@ -95,16 +154,34 @@ static OPTIONS: [PlanOption; 8] = [
         choices: Vec::new,
         set: set_node_count,
     },
+    PlanOption {
+        name: "time-limit",
+        alias: None,
+        value_name: "SECONDS",
+        help: "Let the clients work for this long in each run, up to 300 seconds, with as many faults as fit. By \
+               default, a run has six faults.",
+        choices: Vec::new,
+        set: set_time_limit,
+    },
+    PlanOption {
+        name: "concurrency",
+        alias: None,
+        value_name: "N",
+        help: "Start N clients, up to 100, or write 2n for two clients per node. The default is one per node, but at \
+               least six.",
+        choices: Vec::new,
+        set: set_concurrency,
+    },
 ];
 
 /// The declarations of these options.
 pub(super) fn arguments() -> impl Iterator<Item = Arg> {
     OPTIONS.iter().map(|known| {
         // A value is valid if it can shape a plan.
-        let check = move |text: &str| {
-            (known.set)(&mut PlanOptions::default(), text).map(|()| text.to_owned())
-        };
+        let check =
+            move |text: &str| (known.set)(&mut Plans::default(), text).map(|()| text.to_owned());
         repeatable(option(known.name, known.value_name))
+            .short((known.name == "workload").then_some('w'))
             .visible_aliases(known.alias)
             .value_parser(suggesting((known.choices)(), check))
             .help(known.help)
@@ -115,8 +192,8 @@ pub(super) fn arguments() -> impl Iterator<Item = Arg> {
 ///
 /// # Errors
 /// A value is invalid.
-pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<(PlanOptions, Option<&'static str>)> {
-    let (mut plan, mut last) = (PlanOptions::default(), None);
+pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<(Plans, Option<&'static str>)> {
+    let (mut plan, mut last) = (Plans::default(), None);
     for (given, text) in in_order(matches, OPTIONS.iter().map(|known| (known.name, known))) {
         (given.set)(&mut plan, &text)?;
         last = Some(given.name);
@@ -144,32 +221,32 @@ fn models() -> Vec<&'static str> {
     ConsistencyModel::ALL.map(ConsistencyModel::name).to_vec()
 }
 
-fn set_workload(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
-    plan.exercise = match value {
+fn set_workload(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
+    plan.options.exercise = match value {
         LIN_KV => None,
         _ => Some(Exercise::by_name(value).ok_or_else(|| none_of(value, &workloads()))?),
     };
     Ok(())
 }
 
-fn set_faults(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+fn set_faults(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
     let words = value
         .split([',', ' '])
         .filter(|word| !["", "none"].contains(word));
     let classes: Option<_> = words.map(FaultClass::by_name).collect();
     let expected = "a comma-separated list of partition, crash, pause and delay, or `none'";
-    plan.faults = Some(classes.ok_or_else(|| not(value, expected))?);
+    plan.options.faults = Some(classes.ok_or_else(|| not(value, expected))?);
     Ok(())
 }
 
-fn set_rate(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+fn set_rate(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
     let number = value.trim_end_matches("/s").parse().ok();
     let rate = number.filter(|rate| (1..=MAX_RATE).contains(rate));
-    plan.rate = Some(rate.ok_or_else(|| not(value, "a whole number from 1 to 6000"))?);
+    plan.options.rate = Some(rate.ok_or_else(|| not(value, "a whole number from 1 to 6000"))?);
     Ok(())
 }
 
-fn set_latency(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+fn set_latency(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
     // Maelstrom's option has no unit. No message here takes no time.
     let typed =
         notation::parse_range(value).or_else(|| notation::parse_range(&format!("{value}ms")));
@@ -180,11 +257,11 @@ fn set_latency(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
         )
     })?;
     (range.min_us, range.max_us) = (range.min_us.max(1), range.max_us.max(1));
-    plan.latency = Some(notation::span(range));
+    plan.options.latency = Some(notation::span(range));
     Ok(())
 }
 
-fn set_availability(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+fn set_availability(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
     let typed = match (value, value.strip_suffix('%')) {
         ("total", _) => Some(100.0),
         (_, Some(number)) => number.parse().ok(),
@@ -193,30 +270,62 @@ fn set_availability(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
     let percent = typed
         .filter(|number| (0.0..=100.0).contains(number))
         .ok_or_else(|| not(value, "`total' or a number from 0 to 1"))?;
-    plan.properties.push(format!("availability {percent:.4}%"));
-    plan.faults.get_or_insert(vec![FaultClass::Partition]);
+    plan.options
+        .properties
+        .push(format!("availability {percent:.4}%"));
+    plan.options
+        .faults
+        .get_or_insert(vec![FaultClass::Partition]);
     Ok(())
 }
 
-fn set_topology(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+fn set_topology(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
     let topology = Topology::by_name(value).ok_or_else(|| none_of(value, &topologies()))?;
-    plan.properties
+    plan.options
+        .properties
         .push(format!("topology {}", topology.name()));
     Ok(())
 }
 
-fn set_model(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+fn set_model(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
     // The strongest of a list forbids all that the others do.
     let listed: Option<Vec<_>> = value.split(',').map(ConsistencyModel::by_name).collect();
     let strongest = listed.and_then(|all| all.into_iter().max());
     let model = strongest.ok_or_else(|| none_of(value, &models()))?;
-    plan.properties.push(format!("model {}", model.name()));
+    plan.options
+        .properties
+        .push(format!("model {}", model.name()));
     Ok(())
 }
 
-fn set_node_count(plan: &mut PlanOptions, value: &str) -> anyhow::Result<()> {
+fn set_node_count(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
     let nodes = value.parse().ok().filter(|count| *count > 0);
-    plan.nodes = nodes.ok_or_else(|| not(value, "a valid number of nodes"))?;
-    plan.counts_from_zero = true;
+    plan.options.nodes = nodes.ok_or_else(|| not(value, "a valid number of nodes"))?;
+    plan.options.counts_from_zero = true;
+    Ok(())
+}
+
+fn set_time_limit(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
+    let number = value.strip_suffix('s').unwrap_or(value).parse().ok();
+    let seconds = number.filter(|seconds| (1..=MAX_SECONDS).contains(seconds));
+    plan.seconds =
+        Some(seconds.ok_or_else(|| not(value, "a whole number of seconds from 1 to 300"))?);
+    Ok(())
+}
+
+fn set_concurrency(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
+    let per_node = value.strip_suffix('n');
+    let number = per_node
+        .unwrap_or(value)
+        .parse()
+        .ok()
+        .filter(|count| *count > 0);
+    let count = number.ok_or_else(|| {
+        not(
+            value,
+            "a number of clients such as 10, or 2n for two per node",
+        )
+    })?;
+    plan.concurrency = Some((count, per_node.is_some()));
     Ok(())
 }

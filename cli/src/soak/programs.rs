@@ -13,13 +13,15 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use glassraft_core::scene::Scene;
-use glassraft_core::soak::{FaultPlan, PlanOptions};
+use glassraft_core::soak::FaultPlan;
 use glassraft_core::world::{Exercise, SystemKind};
 
 use crate::input;
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
-use crate::programs::{Processes, RunReport, TRIES, Trials, no_scene};
+use crate::programs::{CANNOT_TELL, Processes, RunReport, TRIES, Trials, no_scene};
+
+use super::plan_options::Plans;
 
 const DEFAULT_NODES: u8 = 3;
 
@@ -38,7 +40,7 @@ pub(super) struct ProgramSoak {
     pub(super) seeds: Option<Range<u64>>,
     /// Whether the search plays the other seeds after a failure, too, and counts all failures.
     pub(super) plays_all: bool,
-    pub(super) plan: PlanOptions,
+    pub(super) plan: Plans,
     pub(super) jobs: Option<usize>,
     /// How long single lines are left out of a test, after whole faults.
     pub(super) lines_limit: Duration,
@@ -47,8 +49,9 @@ pub(super) struct ProgramSoak {
 /// The options with their number of nodes: that of `--node-count`, of `--nodes`, or the default.
 ///
 /// # Errors
-/// It is out of bounds.
-pub(super) fn with_nodes(mut plan: PlanOptions, nodes: Option<u8>) -> anyhow::Result<PlanOptions> {
+/// It is out of bounds, or so is the number of clients.
+pub(super) fn with_nodes(mut plans: Plans, nodes: Option<u8>) -> anyhow::Result<Plans> {
+    let plan = &mut plans.options;
     if !plan.counts_from_zero {
         plan.nodes = nodes.unwrap_or(DEFAULT_NODES);
     }
@@ -57,7 +60,8 @@ pub(super) fn with_nodes(mut plan: PlanOptions, nodes: Option<u8>) -> anyhow::Re
         (1..=most).contains(&plan.nodes),
         "--nodes must be between 1 and {most}"
     );
-    Ok(plan)
+    plans.check_clients()?;
+    Ok(plans)
 }
 
 /// Searches for a broken promise.
@@ -68,7 +72,7 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
     let (processes, interrupted) = (Processes::default(), interrupt::flag()?);
     let trials = Trials::new(&options.program, options.jobs, processes, interrupted)?;
     let search = Search(trials);
-    let is_broken = match options.file {
+    let status = match options.file {
         Some(file) => {
             let (name, source) = input::read_file(&file)?;
             Scene::parse_on(&source, Some(SystemKind::Maelstrom))
@@ -80,7 +84,7 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
             )?
         }
         None => search.find(&RandomRuns {
-            options: options.plan,
+            plans: options.plan,
             plays_all: options.plays_all,
             seeds: options.seeds.unwrap_or(0..DEFAULT_RUNS),
             lines_limit: options.lines_limit,
@@ -88,16 +92,14 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
     };
     Ok(if search.0.is_interrupted() {
         ExitCode::from(INTERRUPTED)
-    } else if is_broken {
-        ExitCode::FAILURE
     } else {
-        ExitCode::SUCCESS
+        status
     })
 }
 
 /// Runs with random faults.
 struct RandomRuns {
-    options: PlanOptions,
+    plans: Plans,
     seeds: Range<u64>,
     /// Whether to play the remaining seeds after a failure.
     plays_all: bool,
@@ -108,49 +110,52 @@ struct RandomRuns {
 struct Search(Trials);
 
 impl Search {
-    /// Plays a file several times, and says how often a promise broke. Returns whether one did.
-    fn repeat(&self, name: &str, source: &str, seeds: Range<u64>) -> anyhow::Result<bool> {
-        let (mut runs, mut broken) = (0, 0);
+    /// Plays a file several times, and says how often a promise broke. Returns the exit status.
+    fn repeat(&self, name: &str, source: &str, seeds: Range<u64>) -> anyhow::Result<ExitCode> {
+        let (mut runs, mut broken, mut doubts) = (0, 0, 0);
         self.0.run(
             seeds,
             &|_| source.to_owned(),
             &AtomicBool::new(false),
             |seed, run| {
                 runs += 1;
+                doubts += u64::from(run.doubt.is_some());
                 broken += u64::from(run.broken.is_some());
                 print_line(&format!("seed {seed}: {run}"))
             },
         )?;
         print_line(&format!("{name}: {broken} of {runs} runs failed"))?;
-        Ok(broken > 0)
+        if broken > 0 {
+            return Ok(ExitCode::FAILURE);
+        }
+        without_failure(doubts, runs)
     }
 
-    /// Plays random faults, and shortens those of the run that broke a promise soonest. Returns whether one did.
-    fn find(&self, random: &RandomRuns) -> anyhow::Result<bool> {
+    /// Plays random faults, and shortens those of the run that broke a promise soonest. Returns the exit status.
+    fn find(&self, random: &RandomRuns) -> anyhow::Result<ExitCode> {
         let RandomRuns {
-            options,
+            plans,
             seeds,
             plays_all,
             lines_limit,
         } = random;
-        let exercise = options.exercise;
-        let has_leader = exercise.is_none() && self.has_leader(options.nodes)?;
-        let complete = PlanOptions {
-            has_leader,
-            ..options.clone()
-        };
-        let plan = |seed| FaultPlan::random(seed, &complete);
+        let exercise = plans.options.exercise;
+        let has_leader = exercise.is_none() && self.has_leader(plans.options.nodes)?;
+        let mut complete = plans.clone();
+        complete.options.has_leader = has_leader;
+        let plan = |seed| complete.of_seed(seed);
         let stop = AtomicBool::new(false);
         let mut soonest: Option<(u64, RunReport)> = None;
         let mut failures = BTreeMap::<String, u64>::new();
-        let (mut runs, mut faults, mut operations) = (0, 0, 0);
+        let (mut runs, mut faults, mut operations, mut doubts) = (0, 0, 0, 0);
         let on_run = |seed, run: RunReport| {
             // Others may end before they hear of it.
             if stop.load(Ordering::Relaxed) {
                 return Ok(());
             }
             runs += 1;
-            faults += run.faults();
+            doubts += u64::from(run.doubt.is_some());
+            faults += run.faults;
             operations += run.operations;
             print_line(&format!("seed {seed}: {run}"))?;
             if let Some(broken) = &run.broken {
@@ -172,11 +177,11 @@ impl Search {
         ))?;
         let Some((seed, run)) = soonest else {
             ensure!(
-                operations > 0 || has_leader || self.0.is_interrupted(),
+                operations > 0 || doubts > 0 || has_leader || self.0.is_interrupted(),
                 "there was nothing to check, because the programs did not complete any {} request",
                 exercise.map_or("`read', `write' or `cas'", Exercise::name)
             );
-            return Ok(false);
+            return without_failure(doubts, runs);
         };
         if *plays_all {
             let failed: u64 = failures.values().sum();
@@ -192,7 +197,7 @@ impl Search {
             plan.title = format!("{} (seed {seed})", broken.what);
         }
         self.write_test(seed, plan, *lines_limit)?;
-        Ok(true)
+        Ok(ExitCode::FAILURE)
     }
 
     /// Writes the shortest test that breaks a promise, too.
@@ -235,6 +240,13 @@ impl Search {
                 Err(_) => break,
             }
             player.check_start()?;
+            if let Some(obstacle) = player.obstacle() {
+                ensure!(
+                    !obstacle.is_certain,
+                    "the program cannot be tested, because {obstacle}"
+                );
+                break;
+            }
         }
         if !self.0.is_interrupted() {
             eprintln!(
@@ -243,6 +255,15 @@ impl Search {
         }
         Ok(false)
     }
+}
+
+/// The exit status of runs of which none has failed.
+fn without_failure(doubts: u64, runs: u64) -> anyhow::Result<ExitCode> {
+    if doubts == 0 {
+        return Ok(ExitCode::SUCCESS);
+    }
+    print_line(&format!("{doubts} of {runs} runs were inconclusive"))?;
+    Ok(ExitCode::from(CANNOT_TELL))
 }
 
 fn print_line(line: &str) -> anyhow::Result<()> {

@@ -16,6 +16,11 @@ use glassraft_world::Exercise;
 /// The steps of a random plan. With the elections between them, they take about a minute.
 const STEPS: usize = 6;
 
+/// The most faults in a plan of a given length, because a scene has at most 40 steps.
+const MAX_STEPS: usize = 36;
+
+const NO_FAULT: &str = "No fault";
+
 /// The console line that begins the end of a test.
 pub const FINISH: &str = "clients finish";
 
@@ -171,6 +176,26 @@ pub struct PlannedFault {
     pub lines: Vec<String>,
 }
 
+impl PlannedFault {
+    /// What to call the fault that a console line causes; `None` if it causes none, or ends one.
+    #[must_use]
+    pub fn name_of(line: &str) -> Option<&'static str> {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        Some(match words[..] {
+            ["kill" | "crash", "all"] => "All nodes crash",
+            ["kill" | "crash", ..] => "A node crashes",
+            ["partition" | "cut", ..] => "A node is cut off",
+            ["pause", ..] => "A node stands still",
+            ["link", .., last] if last != "0%" => "The network is disturbed",
+            _ => return None,
+        })
+    }
+
+    fn causes(&self) -> impl Iterator<Item = &'static str> {
+        self.lines.iter().filter_map(|line| Self::name_of(line))
+    }
+}
+
 impl FaultPlan {
     /// Whether its lines use a name that only `whole` defines, from which steps were left out.
     #[must_use]
@@ -208,6 +233,13 @@ impl FaultPlan {
         let used: String = shorter.lines().map(String::as_str).collect();
         let is_used = |name: &str| used.contains(&format!("{{{name}}}"));
         shorter.retain_lines(|line| names_of(line).is_none_or(|mut names| names.any(is_used)));
+        // A fault that has lost one of its causes is named after what is left.
+        for (fault, whole) in shorter.faults.iter_mut().zip(&self.faults) {
+            if fault.causes().count() < whole.causes().count() {
+                let left = fault.causes().next();
+                fault.name = left.unwrap_or(NO_FAULT);
+            }
+        }
         shorter.faults.retain(|fault| !fault.lines.is_empty());
         shorter
     }
@@ -231,6 +263,47 @@ impl FaultPlan {
     /// A random plan.
     #[must_use]
     pub fn random(seed: u64, options: &PlanOptions) -> Self {
+        Self::with_steps(seed, options, STEPS)
+    }
+
+    /// A random plan in which the clients work for so many seconds, apart from the time that elections take.
+    #[must_use]
+    pub fn random_for(seed: u64, options: &PlanOptions, seconds: u32) -> Self {
+        let length = |plan: &Self| {
+            plan.lines()
+                .filter_map(|line| sleep_seconds(line))
+                .sum::<f64>()
+        };
+        let mut plan = (1..MAX_STEPS)
+            .map(|steps| Self::with_steps(seed, options, steps))
+            .find(|plan| length(plan) >= f64::from(seconds))
+            .unwrap_or_else(|| Self::with_steps(seed, options, MAX_STEPS));
+        let scale = f64::from(seconds) / length(&plan);
+        let of_faults = plan.faults.iter_mut().flat_map(|fault| &mut fault.lines);
+        for line in plan.preparation.iter_mut().chain(of_faults) {
+            if let Some(span) = sleep_seconds(line) {
+                *line = format!("sleep {:.3}", span * scale);
+            }
+        }
+        plan
+    }
+
+    /// The same plan with another number of clients.
+    #[must_use]
+    pub fn with_clients(mut self, count: u32) -> Self {
+        let of_faults = self.faults.iter_mut().flat_map(|fault| &mut fault.lines);
+        for line in self.preparation.iter_mut().chain(of_faults) {
+            if let Some((_, properties)) = line
+                .strip_prefix("clients ")
+                .and_then(|rest| rest.split_once(' '))
+            {
+                *line = format!("clients {count} {properties}");
+            }
+        }
+        self
+    }
+
+    fn with_steps(seed: u64, options: &PlanOptions, steps: usize) -> Self {
         let PlanOptions {
             nodes,
             has_leader,
@@ -248,14 +321,14 @@ impl FaultPlan {
         if has_leader && nodes > 2 && options.allows(first) {
             faults.push(fault(&mut random, first, options));
         }
-        while faults.len() < STEPS
+        while faults.len() < steps
             && let Some(kind) = kinds.choose(&mut random)
         {
             faults.push(fault(&mut random, *kind, options));
         }
         if kinds.is_empty() {
             faults.push(PlannedFault {
-                name: "No fault",
+                name: NO_FAULT,
                 lines: vec!["sleep 10".to_owned()],
             });
         }
@@ -282,6 +355,10 @@ impl FaultPlan {
             faults,
         }
     }
+}
+
+fn sleep_seconds(line: &str) -> Option<f64> {
+    line.strip_prefix("sleep ")?.parse().ok()
 }
 
 /// The names that a line defines; `None` if it is another command.

@@ -393,7 +393,8 @@ fn an_endless_flood_ends_at_the_time_limit() {
 #[test]
 fn a_flood_is_named_as_the_reason() {
     let folder = tempfile::tempdir().expect("there is a place for it");
-    let line = "[print('x' * 1000000) for _ in range(80)]; reply = dict(reply, type='error', code=11)";
+    let line =
+        "[print('x' * 1000000) for _ in range(80)]; reply = dict(reply, type='error', code=11)";
     write(folder.path(), "eager.py", &echo_after(line));
     let lesson = "---\ntitle: One echo\nsystem: your program\nnodes: 1\n---\n\n## The test\n\n```console\n\
         clients 1 workload echo think 1s..1s timeout 60s\nsleep 1.5\nclients finish\nuntil finished within 2m\nexpect finished\n```\n";

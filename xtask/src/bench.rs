@@ -56,6 +56,12 @@ const NATIVE: &[(&str, &str, &str, &str)] = &[
         "the cost of ten times the input",
     ),
     (
+        "growth",
+        TESTS,
+        "workloads",
+        "the cost of ten times the requests to Maelstrom's services and checks",
+    ),
+    (
         "live",
         "glassraft",
         "live",

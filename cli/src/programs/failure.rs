@@ -8,7 +8,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use glassraft_core::base::{Micros, shorten};
-use glassraft_core::check::{Linearizability, without_events};
+use glassraft_core::check::without_events;
 use glassraft_core::promises::Promise;
 use glassraft_core::scene::SceneError;
 use glassraft_core::systems::maelstrom::figures::{Figure, Rating};
@@ -196,7 +196,7 @@ impl ProgramPlayer {
             )));
         }
         let mut undecided = checks.undecided();
-        if observer.linearizability.verdict() == Linearizability::Undecided {
+        if observer.undecided().contains(&Promise::Linearizability) {
             undecided.insert(
                 Promise::Linearizability,
                 "not all operations could be put in order".to_owned(),

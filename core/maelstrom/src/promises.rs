@@ -107,6 +107,10 @@ impl Checker for ProgramChecker {
             || promise == Promise::Isolation && self.transactions.judged() > 0
     }
 
+    fn is_undecided(&self, promise: Promise) -> bool {
+        self.undecided().contains_key(&promise)
+    }
+
     fn judged_answers(&self) -> u64 {
         self.answers.judged() + self.kafka.judged() + self.transactions.judged()
     }

@@ -178,7 +178,7 @@ impl AnswerChecker {
     pub(super) fn ask(&mut self, asked: &Asked) {
         match offer(asked).map(plain) {
             Some(Some(value)) if self.offered.len() < MAX_REMEMBERED => {
-                *self.offered.entry(distinct(value)).or_default() += 1
+                *self.offered.entry(distinct(value)).or_default() += 1;
             }
             Some(Some(_)) => {
                 self.has_unknown_offers = true;
@@ -249,12 +249,12 @@ impl AnswerChecker {
                 }
             }
             Question::Add(_) if self.counter.confirmations() == MAX_REMEMBERED => {
-                self.reach_limit(Promise::ExactCounter)
+                self.reach_limit(Promise::ExactCounter);
             }
             Question::Add(delta) if outlived => self.counter.confirm(delta, answer.at),
             Question::Read if self.unclear == 0 => self.check_read(asked, answer.text, reporter),
             Question::Read if asked.is_of_workload => {
-                self.give_up_reads("a request of an unknown type may have changed the data")
+                self.give_up_reads("a request of an unknown type may have changed the data");
             }
             Question::Echo(_) | Question::Add(_) | Question::Read | Question::Other => {}
         }

@@ -96,11 +96,11 @@ impl Transactions {
             Some(_) => {
                 self.stopped = Some(format!(
                     "there are more than {MAX_TRANSACTIONS} transactions"
-                ))
+                ));
             }
             None => {
                 self.stopped =
-                    Some("a transaction has keys or values that are not integers".to_owned())
+                    Some("a transaction has keys or values that are not integers".to_owned());
             }
         }
     }
@@ -223,7 +223,7 @@ fn forbidden_cycle(
                 Conclusion::NothingFollows => return None,
                 Conclusion::OutOfRounds => {
                     *left_out =
-                        Some("the order of the writes takes too long to work out".to_owned())
+                        Some("the order of the writes takes too long to work out".to_owned());
                 }
             }
         }

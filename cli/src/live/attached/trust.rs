@@ -23,7 +23,10 @@ use tokio_rustls::rustls::{
 use x509_cert::der::oid::db::rfc5280;
 use x509_cert::der::oid::{AssociatedOid, ObjectIdentifier};
 use x509_cert::der::{Decode as _, DecodeOwned};
-use x509_cert::ext::pkix::{BasicConstraints, ExtendedKeyUsage, KeyUsage, SubjectAltName};
+use x509_cert::ext::pkix::name::GeneralName;
+use x509_cert::ext::pkix::{
+    BasicConstraints, ExtendedKeyUsage, KeyUsage, NameConstraints, SubjectAltName,
+};
 use x509_cert::{Certificate, TbsCertificate, Version};
 
 use crate::live::tls::provider;
@@ -124,11 +127,40 @@ impl Parsed {
                 &format!("has the unsupported extension {id}; reissue it without that"),
             )?;
         }
+        self.require(
+            self.has_usual_constraints()?,
+            "constrains an unsupported kind of name; reissue it without that constraint",
+        )?;
         let usages = self.extension::<ExtendedKeyUsage>()?;
         self.require(
             usages.is_none_or(|all| all.0.iter().any(|usage| FOR_SERVERS.contains(usage))),
             "is not meant for servers; reissue it with the extended key usage serverAuth",
         )
+    }
+
+    /// Go refuses a critical constraint on any other kind of name, whereas rustls passes over it.
+    fn has_usual_constraints(&self) -> Result<bool, Error> {
+        let found = self
+            .fields
+            .get_extension::<NameConstraints>()
+            .or(Err(CertificateError::BadEncoding))?;
+        let Some((true, names)) = found else {
+            return Ok(true);
+        };
+        let mut all = names
+            .permitted_subtrees
+            .iter()
+            .chain(&names.excluded_subtrees)
+            .flatten();
+        Ok(all.all(|subtree| {
+            matches!(
+                subtree.base,
+                GeneralName::DnsName(_)
+                    | GeneralName::IpAddress(_)
+                    | GeneralName::Rfc822Name(_)
+                    | GeneralName::UniformResourceIdentifier(_)
+            )
+        }))
     }
 
     /// Checks a certificate that signs others. Returns how many further authorities may follow it.

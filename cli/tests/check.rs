@@ -347,6 +347,14 @@ fn values_and_keys_of_different_types_differ() {
 }
 
 #[test]
+fn appending_a_number_appends_its_digits() {
+    assert_verdict(
+        &(kv("append", "1", "5") + &kv("get", "1", "\"5\"")),
+        "linearizable",
+    );
+}
+
+#[test]
 fn no_key_is_forgotten() {
     let puts: String = (0..10_002)
         .map(|key| kv("put", &key.to_string(), "1"))
@@ -373,7 +381,7 @@ fn an_error_is_short_and_names_the_real_problem() {
             "{:process 3, :type :invoke, :f :acquire}".to_owned(),
             ":acquire' is not a supported",
         ),
-        (kv("append", "1", "5"), "only a string can be appended"),
+        (kv("append", "1", "[5]"), "is not a single value"),
         (
             kv("put", "1", &format!("[{}]", "é ".repeat(9_000))),
             "is not a single value",

@@ -32,6 +32,11 @@ struct OpenOperation {
 }
 
 impl History {
+    /// The key of the operation that a process is waiting for.
+    pub(super) fn pending_key(&self, process: u64) -> Option<&Bytes> {
+        self.open.get(&process).map(|operation| &operation.key)
+    }
+
     /// Adds the next event.
     ///
     /// # Errors

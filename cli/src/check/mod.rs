@@ -130,7 +130,7 @@ fn judge(text: &str, format: Option<Format>) -> anyhow::Result<Linearizability> 
     let mut history = History::default();
     for (number, event) in (1..).zip(events) {
         let added = format
-            .read(&event)
+            .read(&event, history.pending_key(event.process))
             .and_then(|moment| history.add(number, &event, moment));
         added.with_context(|| format!("line {}", event.line))?;
     }

@@ -37,27 +37,31 @@ pub(super) enum Moment {
 }
 
 impl Format {
-    /// Reads an event.
+    /// Reads an event. A response about a register need not repeat `pending_key`, the key of its invocation.
     ///
     /// # Errors
     /// The format has no such operation, or not with this value.
-    pub(super) fn read(self, event: &Event<'_>) -> anyhow::Result<Moment> {
+    pub(super) fn read(
+        self,
+        event: &Event<'_>,
+        pending_key: Option<&Bytes>,
+    ) -> anyhow::Result<Moment> {
         let ended = |key, outcome| Ok(Moment::End { key, outcome });
         match event.kind {
             EventKind::Invoke => {
-                let (key, effect) = self.effect(event, true)?;
+                let (key, effect) = self.effect(event, pending_key, true)?;
                 Ok(Moment::Start {
                     key,
                     effect: (!is_read(event)).then_some(effect),
                 })
             }
             EventKind::Ok => {
-                let (key, effect) = self.effect(event, true)?;
+                let (key, effect) = self.effect(event, pending_key, true)?;
                 ended(Some(key), Outcome::Ok(effect))
             }
             // The register had another value, unless there was an error. That can stand in place of the value.
             EventKind::Fail if event.operation == "cas" && !event.has_error => {
-                match self.effect(event, false) {
+                match self.effect(event, pending_key, false) {
                     Ok((key, effect)) => ended(Some(key), Outcome::Ok(effect)),
                     Err(_) => ended(None, Outcome::Failed),
                 }
@@ -68,7 +72,12 @@ impl Format {
     }
 
     /// The key of an operation, and what the operation did to it.
-    fn effect(self, event: &Event<'_>, succeeded: bool) -> anyhow::Result<(Bytes, Effect)> {
+    fn effect(
+        self,
+        event: &Event<'_>,
+        pending_key: Option<&Bytes>,
+        succeeded: bool,
+    ) -> anyhow::Result<(Bytes, Effect)> {
         let operation = &*event.operation;
         let known = match self {
             Self::Jepsen => ["read", "write", "cas"],
@@ -99,7 +108,7 @@ impl Format {
         let key = match key {
             Some(Edn::Nil) => bail!("the key must not be nil"),
             Some(key) => self.content(key)?.unwrap_or_default(),
-            None => REGISTER,
+            None => pending_key.cloned().unwrap_or(REGISTER),
         };
         let steps = match operation {
             "read" | "get" => vec![read(&key, self.content(value)?)],
@@ -115,11 +124,10 @@ impl Format {
                 }
             }
             _ => {
-                ensure!(
-                    matches!(value, Edn::Str(_) | Edn::Nil),
-                    "only a string can be appended, not `{value}'"
-                );
-                let text = self.content(value)?;
+                // Appending a number appends its digits.
+                let text = self
+                    .content(value)?
+                    .map(|typed| typed.slice(usize::from(typed.starts_with(&[NOT_A_STRING]))..));
                 let appended = text.map(|text| Step::Appended {
                     key: key.clone(),
                     text,

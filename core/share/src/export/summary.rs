@@ -215,7 +215,7 @@ impl Summary {
         for Verdict { promise, broken_by } in &self.verdicts {
             match broken_by {
                 None if undecided.contains(&promise.as_str()) => {
-                    writeln!(f, "promise    {promise}: undecided")?
+                    writeln!(f, "promise    {promise}: undecided")?;
                 }
                 None => writeln!(f, "promise    {promise}: kept")?,
                 Some(EventId(id)) => writeln!(f, "promise    {promise}: broken by event {id}")?,

@@ -9,8 +9,8 @@ use super::{Picture, SceneError};
 pub(crate) struct Command {
     pub(super) line: usize,
     /// The node before `$`, which may be a `{name}`; `None` without a prompt.
-    pub(super) prompt: Option<String>,
-    pub(super) text: String,
+    pub(crate) prompt: Option<String>,
+    pub(crate) text: String,
 }
 
 impl Command {

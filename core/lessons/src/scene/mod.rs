@@ -25,6 +25,7 @@ mod picture;
 mod pictures;
 mod player;
 mod recorded;
+mod renaming;
 mod repair;
 mod settings;
 mod story;
@@ -49,4 +50,5 @@ pub(crate) use markdown::{Answer, Block, BlockKind, LocatedText, Reader, blocks,
 pub(crate) use names::Names;
 pub(crate) use opening::{LOGS, NamedValue, Opening, named_values};
 pub(crate) use parse::{right_answer, with_plain_blanks};
+pub(crate) use renaming::Renaming;
 pub(crate) use settings::{NUMBER_OF_NODES, number_of_nodes, read_systems};

@@ -10,11 +10,13 @@ use std::rc::Rc;
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 
+use glassraft_base::NodeId;
 use glassraft_console::notation;
 use glassraft_run::{Frame, NodeFrame};
 
 use super::SceneError;
 use super::markdown::LocatedText;
+use super::renaming::Renaming;
 use super::text::{Origin, Span, Text};
 
 /// The maximum number of names that a scene can define.
@@ -53,16 +55,50 @@ fn nodes(frame: &Frame, is_wanted: impl Fn(&NodeFrame) -> bool) -> Option<String
 
 /// The names that a scene has defined so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Names(BTreeMap<String, String>);
+pub(crate) struct Names {
+    defined: BTreeMap<String, String>,
+    renaming: Rc<Renaming>,
+}
 
 impl Names {
+    /// No names yet, in a variant of a task.
+    pub(crate) fn with(renaming: Rc<Renaming>) -> Self {
+        Self {
+            defined: BTreeMap::new(),
+            renaming,
+        }
+    }
+
+    pub(crate) fn renaming(&self) -> &Renaming {
+        &self.renaming
+    }
+
+    /// Whether each name of the original task stands for the same roles in this variant.
+    pub(crate) fn correspond_to(&self, original: &Self) -> bool {
+        let renamed = |text: &str| self.renaming.text(text);
+        original
+            .defined
+            .iter()
+            .all(|(name, words)| self.defined.get(&renamed(name)) == Some(&renamed(words)))
+    }
+
+    /// The node at which a line without a prompt runs: the first running one, in the order of their roles.
+    pub(crate) fn prompt_node(&self, frame: &Frame) -> NodeId {
+        let mut by_role = Frame::new(0);
+        by_role.nodes.clone_from(&frame.nodes);
+        by_role
+            .nodes
+            .sort_by_key(|node| self.renaming.role_index(node.node));
+        glassraft_console::prompt_node(&by_role)
+    }
+
     /// The words of a name that the scene has defined.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
-        self.0.get(name).map(String::as_str)
+        self.defined.get(name).map(String::as_str)
     }
 
     /// Replaces every `{random}` of the line with this number by six digits, unless the scene has defined that name.
-    pub(super) fn draw(&self, text: &str, (seed, line): (u64, usize)) -> String {
+    pub(crate) fn draw(&self, text: &str, (seed, line): (u64, usize)) -> String {
         let mut random = Pcg32::new(seed, line as u64);
         let mut drawn = text.to_owned();
         while drawn.contains("{random}") && self.get("random").is_none() {
@@ -87,7 +123,7 @@ impl Names {
         frame: &Frame,
     ) -> Result<Text, SceneError> {
         let (written, mut facts) = (located.text.spans.clone(), BTreeMap::new());
-        let filled = fill_spans::<String>(&written, |name| {
+        let filled = fill_spans::<String>(&written, &self.renaming, |name| {
             let words = self.value(name, frame)?;
             facts.insert(name.to_owned(), words.clone());
             Ok(match words.rsplit_once(' ') {
@@ -97,12 +133,16 @@ impl Names {
         });
         Ok(Text {
             spans: filled.map_err(|reason| SceneError::new(located.line, reason))?,
-            origin: Some(Rc::new(Origin { written, facts })),
+            origin: Some(Rc::new(Origin {
+                written,
+                facts,
+                renaming: Rc::clone(&self.renaming),
+            })),
         })
     }
 
     fn value(&self, name: &str, frame: &Frame) -> Result<String, String> {
-        if let Some(words) = self.0.get(name) {
+        if let Some(words) = self.defined.get(name) {
             return Ok(words.clone());
         }
         let Some((_, fact)) = FACTS.iter().find(|(known, _)| *known == name) else {
@@ -112,11 +152,15 @@ impl Names {
                 known.join(", ")
             ));
         };
-        fact(frame).ok_or_else(|| format!("there is no {name} at this point"))
+        let found = fact(frame).ok_or_else(|| format!("there is no {name} at this point"))?;
+        // In the order of their roles, `let near far = {followers}` means the same roles in every variant of a task.
+        let mut words: Vec<&str> = found.split(' ').collect();
+        words.sort_by_key(|word| NodeId::parse(word).map(|node| self.renaming.role_index(node)));
+        Ok(words.join(" "))
     }
 
     /// Defines names by what follows `let`: `NAME… = WORDS`.
-    pub(super) fn define(&mut self, definition: &str) -> Result<(), String> {
+    pub(crate) fn define(&mut self, definition: &str) -> Result<(), String> {
         if definition.len() > MAX_DEFINITION_BYTES {
             // Names that repeat each other would soon fill the memory.
             return Err(format!(
@@ -141,14 +185,14 @@ impl Names {
         }
         for &name in first {
             let word = words.next().ok_or("there are more names than words")?;
-            self.0.insert(name.to_owned(), word.to_owned());
+            self.defined.insert(name.to_owned(), word.to_owned());
         }
         let rest: Vec<&str> = words.collect();
         if rest.is_empty() {
             return Err("there are more names than words".to_owned());
         }
-        self.0.insert((*last).to_owned(), rest.join(" "));
-        if self.0.len() > MAX_NAMES {
+        self.defined.insert((*last).to_owned(), rest.join(" "));
+        if self.defined.len() > MAX_NAMES {
             Err(format!("a lesson can define at most {MAX_NAMES} names"))
         } else {
             Ok(())
@@ -156,14 +200,15 @@ impl Names {
     }
 }
 
-/// Replaces every `{name}` in the spans of a text.
+/// Renames the words in the spans of a text, and then replaces every `{name}`.
 pub(super) fn fill_spans<E>(
     spans: &[Span],
+    renaming: &Renaming,
     mut value: impl FnMut(&str) -> Result<String, E>,
 ) -> Result<Vec<Span>, E> {
     let filled = spans.iter().map(|span| {
         Ok(Span {
-            text: replace_names(&span.text, &mut value)?,
+            text: replace_names(&renaming.text(&span.text), &mut value)?,
             style: span.style,
         })
     });

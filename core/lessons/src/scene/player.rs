@@ -202,6 +202,11 @@ impl ScenePlayer {
         (self.run, self.names)
     }
 
+    /// The console in which the lines are typed.
+    pub(crate) fn console(&self) -> &Console {
+        &self.console
+    }
+
     fn on(run: Run, names: Names, scene: Scene) -> Self {
         Self {
             scene: Rc::new(scene),
@@ -418,7 +423,7 @@ impl ScenePlayer {
                 node.ok_or_else(|| error(format!("there is no node `{name}'")))?
                     .node
             }
-            None => glassraft_console::prompt_node(frame),
+            None => self.names.prompt_node(frame),
         };
         let id = self.console.submit(&mut self.run, node, &text);
         if !UNSHOWN.contains(&command.name()) {

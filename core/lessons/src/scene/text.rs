@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
+use super::renaming::Renaming;
+
 /// How a part of a text looks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SpanStyle {
@@ -39,6 +41,7 @@ pub struct Text {
 pub(super) struct Origin {
     pub(super) written: Vec<Span>,
     pub(super) facts: BTreeMap<String, String>,
+    pub(super) renaming: Rc<Renaming>,
 }
 
 impl Text {
@@ -51,6 +54,19 @@ impl Text {
         Self {
             spans: vec![span],
             origin: None,
+        }
+    }
+
+    /// Characters in one style, as a variant of a task shows them.
+    pub(crate) fn renamed(text: &str, renaming: &Rc<Renaming>) -> Self {
+        let origin = Origin {
+            written: Self::plain(text).spans,
+            facts: BTreeMap::new(),
+            renaming: Rc::clone(renaming),
+        };
+        Self {
+            origin: Some(Rc::new(origin)),
+            ..Self::plain(&renaming.text(text))
         }
     }
 

@@ -58,7 +58,7 @@ impl Translation {
             None => Ok(format!("{{{name}}}")),
         };
         let translated = self.texts.get(&origin.written).unwrap_or(&origin.written);
-        let Ok(filled) = fill_spans::<Infallible>(translated, fact);
+        let Ok(filled) = fill_spans::<Infallible>(translated, &origin.renaming, fact);
         text.spans = filled;
     }
 }

@@ -18,6 +18,21 @@ pub struct Attempt {
     pub judge: Judge,
 }
 
+impl Attempt {
+    /// Lets the run continue until the task is solved, or for [`AFTERMATH_US`].
+    pub(super) fn waited(mut self) -> Self {
+        let end = self.run.now() + AFTERMATH_US;
+        let mut has_ended = false;
+        loop {
+            self.judge.observe(&self.run);
+            if has_ended || self.judge.solved().is_some() || self.judge.has_given_up() {
+                return self;
+            }
+            has_ended = self.run.advance_to(end, || true);
+        }
+    }
+}
+
 impl Task {
     /// Prepares the task, and types console lines. They can use the names of the preparation.
     ///
@@ -51,6 +66,21 @@ impl Task {
         attempt.judge.unknown_fact.clone().map_or(Ok(attempt), Err)
     }
 
+    /// The lines of the solution as a student would type them, with their prompts and without any `{name}`, such as
+    /// `n3$ kill n1`.
+    ///
+    /// # Errors
+    /// The task cannot be prepared, or a line fails that is not a client's.
+    pub fn solution_lines(&self) -> Result<Vec<String>, SceneError> {
+        let (start, prepared) = self.prepare()?;
+        let mut player = ScenePlayer::of_lines(start, prepared.names, self.solution.clone());
+        while !player.advance(|| false).map_err(about_task)? {}
+        let entries = player.console().entries();
+        Ok(entries
+            .map(|entry| format!("{}$ {}", entry.node, entry.line))
+            .collect())
+    }
+
     fn play(&self, lines: Vec<Command>) -> Result<Attempt, SceneError> {
         let (start, prepared) = self.prepare()?;
         let mut player = ScenePlayer::of_lines(start, prepared.names.clone(), lines);
@@ -58,15 +88,7 @@ impl Task {
         while !player.advance(|| true).map_err(about_task)? {
             judge.observe(player.run());
         }
-        let (mut run, _) = player.into_parts();
-        let end = run.now() + AFTERMATH_US;
-        let mut has_ended = false;
-        loop {
-            judge.observe(&run);
-            if has_ended || judge.solved().is_some() || judge.has_given_up() {
-                return Ok(Attempt { run, judge });
-            }
-            has_ended = run.advance_to(end, || true);
-        }
+        let (run, _) = player.into_parts();
+        Ok(Attempt { run, judge }.waited())
     }
 }

@@ -12,10 +12,14 @@ mod built_in;
 mod deeds;
 pub mod homework;
 mod judge;
+mod likeness;
 mod link;
 mod means;
 mod parse;
 mod prepare;
+mod rules;
+mod variant;
+mod vary;
 
 pub use attempt::Attempt;
 pub use built_in::{BuiltInTask, built_in_tasks};

@@ -1,30 +1,34 @@
 //! Reads a task from its Markdown file.
 
+use std::rc::Rc;
+
 use pulldown_cmark::HeadingLevel;
 
 use crate::scene::{
     self, Block, BlockKind, Command, LOGS, LocatedText, MAX_SCENE_BYTES, NUMBER_OF_NODES,
-    NamedValue, Opening, Picture, Scene, SceneError, Text,
+    NamedValue, Opening, Picture, Renaming, Scene, SceneError, Text,
 };
 use glassraft_base::stdio::clean_text;
 use glassraft_run::systems;
 use glassraft_world::{Setup, SystemKind};
 
 use super::means::Allowed;
+use super::vary::Vary;
 
 /// The maximum number of goals, of conditions in a goal, and of hints.
 const MAX_PARTS: usize = 8;
 
-const NAMES: [&str; 9] = [
-    "title", "system", "nodes", LOGS, "seed", "settings", "picture", "allow", "forbid",
+const NAMES: [&str; 10] = [
+    "title", "system", "nodes", LOGS, "seed", "settings", "picture", "allow", "forbid", "vary",
 ];
 
 const GOAL: &str = "goal";
 const DECISIVE_GOAL: &str = "decisive goal";
+const VARIANT_GOAL: &str = "variant goal";
 const WHY: &str = "why it worked";
 
-const HEADINGS: &str = "the headings of a task are `## Goal: LABEL', `## Decisive goal: LABEL', `## Hint', \
-                        `## Why it worked', `## Remark' and `## Solution'";
+const HEADINGS: &str = "the headings of a task are `## Goal: LABEL', `## Decisive goal: LABEL', \
+                        `## Variant goal: LABEL', `## Hint', `## Why it worked', `## Remark' and `## Solution'";
 
 const NO_SETTINGS: &str =
     "the settings are missing: a task begins with the lines `---', `title: …' and `---'";
@@ -48,6 +52,27 @@ pub struct Task {
     pub(super) solution: Vec<Command>,
     /// The line of the solution's heading.
     pub(super) solution_line: usize,
+    /// The names and values of the settings, as they are written.
+    pub(super) settings: Vec<(String, String)>,
+    /// `None` if the file does not say what varies.
+    pub(super) vary: Option<Vary>,
+    pub(super) extras: Extras,
+    /// The task of which this is a variant.
+    pub(super) original: Option<Rc<Task>>,
+    /// It has been applied to the title, the console lines and the conditions, but not to the other texts.
+    pub(super) renaming: Rc<Renaming>,
+    /// What tells the runs of variants apart if they have to share a seed.
+    pub(super) signature: Option<u64>,
+}
+
+/// The parts of a file that only its variants use.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Extras {
+    pub(super) goals: Vec<Goal>,
+    pub(super) hints: Vec<LocatedText>,
+    /// It replaces the task's solution, unless it is empty.
+    pub(super) solution: Vec<Command>,
+    pub(super) solution_line: usize,
 }
 
 #[derive(Clone, Debug)]
@@ -67,6 +92,9 @@ enum Section {
     Why,
     Remark,
     Solution,
+    VariantGoal,
+    VariantHint,
+    VariantSolution,
 }
 
 /// Whether a text is meant as a task and not as a scene. It can have errors.
@@ -82,10 +110,12 @@ pub fn is_task(text: &str) -> bool {
         || (has_heading(GOAL) || has_heading(WHY)) && Scene::parse(text).is_err()
 }
 
-/// What a heading says before its colon, in small letters.
+/// What a heading says before its colon, in small letters and with ordinary spaces.
 fn section_name(heading: &str) -> String {
     let (name, _) = heading.split_once(':').unwrap_or((heading, ""));
-    name.trim().to_lowercase()
+    Vec::from_iter(name.split_whitespace())
+        .join(" ")
+        .to_lowercase()
 }
 
 /// An error of the reader or the player of scenes, in the words of a task.
@@ -131,6 +161,7 @@ impl Task {
             added.map_err(|reason| SceneError::new(line, reason))?;
         }
         task.check_parts()?;
+        task.check_varied_words()?;
         Ok(task)
     }
 
@@ -140,14 +171,25 @@ impl Task {
         &self.title
     }
 
+    /// The title as the file has it, even in a variant.
+    pub(super) fn written_title(&self) -> &str {
+        &self.original.as_deref().unwrap_or(self).title
+    }
+
+    /// Its own goals, and those that only its variants have.
+    fn all_goals(&self) -> impl Iterator<Item = &Goal> {
+        self.goals.iter().chain(&self.extras.goals)
+    }
+
     /// All that a translation can replace.
     #[must_use]
     pub fn texts(&self) -> Vec<Text> {
-        let labels = self.goals.iter().map(|goal| &goal.label);
-        let later = self.hints.iter().chain(&self.why).chain(&self.remark);
+        let labels = self.all_goals().map(|goal| &goal.label);
+        let hints = self.hints.iter().chain(&self.extras.hints);
+        let later = hints.chain(&self.why).chain(&self.remark);
         let all = self.intro.iter().chain(labels).chain(later);
         let texts = all.map(|located| located.text.clone());
-        [Text::plain(&self.title)]
+        [Text::plain(self.written_title())]
             .into_iter()
             .chain(texts)
             .collect()
@@ -175,6 +217,7 @@ impl Task {
             ..Self::default()
         };
         for NamedValue { line, name, value } in named {
+            task.settings.push((name.to_owned(), value.clone()));
             if name == LOGS {
                 task.opening.read_table(line, &value)?;
                 task.set_system(SystemKind::Raft);
@@ -223,6 +266,7 @@ impl Task {
             "picture" => self.picture = Some(Picture::read(value, &[self.setup.system_kind()])?),
             "allow" => self.allowed.change(value, true)?,
             "forbid" => self.allowed.change(value, false)?,
+            "vary" => self.vary = Some(Vary::parse(value)?),
             "" => {}
             _ => {
                 let [most @ .., last] = NAMES;
@@ -236,8 +280,14 @@ impl Task {
     }
 
     fn begin(&mut self, heading: LocatedText) -> Result<Section, String> {
+        let is_for_variants = label(heading.clone()).is_some_and(|rest| {
+            matches!(
+                &*section_name(&rest.text.to_string()),
+                "variant" | "variants"
+            )
+        });
         Ok(match &*section_name(&heading.text.to_string()) {
-            name @ (GOAL | DECISIVE_GOAL) => {
+            name @ (GOAL | DECISIVE_GOAL | VARIANT_GOAL) => {
                 let is_decisive = name == DECISIVE_GOAL;
                 if is_decisive && self.goals.iter().any(|goal| goal.is_decisive) {
                     return Err("only one goal can be decisive".to_owned());
@@ -247,12 +297,21 @@ impl Task {
                     is_decisive,
                     conditions: Vec::new(),
                 };
+                if name == VARIANT_GOAL {
+                    push(&mut self.extras.goals, goal, "a task", "variant goals")?;
+                    return Ok(Section::VariantGoal);
+                }
                 push(&mut self.goals, goal, "a task", "goals")?;
                 Section::Goal
             }
+            "hint" | "hints" if is_for_variants => Section::VariantHint,
             "hint" | "hints" => Section::Hint,
             WHY => Section::Why,
             "remark" => Section::Remark,
+            "solution" if is_for_variants => {
+                self.extras.solution_line = heading.line;
+                Section::VariantSolution
+            }
             "solution" => {
                 self.solution_line = heading.line;
                 Section::Solution
@@ -265,14 +324,17 @@ impl Task {
         match section {
             Section::Intro => self.intro.push(text),
             Section::Hint => push(&mut self.hints, text, "a task", "hints")?,
+            Section::VariantHint => {
+                push(&mut self.extras.hints, text, "a task", "hints for variants")?
+            }
             Section::Why => self.why.push(text),
             Section::Remark if self.remark.is_none() => self.remark = Some(text),
             Section::Remark => return Err("the remark must be a single paragraph".to_owned()),
-            Section::Goal => {
+            Section::Goal | Section::VariantGoal => {
                 return Err("a goal's conditions belong in a ```console block".to_owned());
             }
             // It is for those who read the file.
-            Section::Solution => {}
+            Section::Solution | Section::VariantSolution => {}
         }
         Ok(())
     }
@@ -284,10 +346,15 @@ impl Task {
                 "a task chooses its view in its settings, as in `picture: logs'".to_owned(),
             );
         }
-        match (section, self.goals.last_mut()) {
+        let goals = match section {
+            Section::VariantGoal => &mut self.extras.goals,
+            _ => &mut self.goals,
+        };
+        match (section, goals.last_mut()) {
             (Section::Intro, _) => self.preparation.extend(commands()),
             (Section::Solution, _) => self.solution.extend(commands()),
-            (Section::Goal, Some(goal)) => {
+            (Section::VariantSolution, _) => self.extras.solution.extend(commands()),
+            (Section::Goal | Section::VariantGoal, Some(goal)) => {
                 for (line, text) in (first..).zip(lines.lines().map(str::trim)) {
                     if !text.is_empty() && !text.starts_with('#') {
                         let condition = (line, text.to_owned());
@@ -305,8 +372,33 @@ impl Task {
         Ok(())
     }
 
+    /// A word in `vary` that the task does not use is probably a typing error.
+    fn check_varied_words(&self) -> Result<(), SceneError> {
+        let is_unused = |word: &&String| {
+            let eraser = Renaming::new(Vec::new(), vec![((*word).clone(), String::new())]);
+            let conditions = self.all_goals().flat_map(|goal| &goal.conditions);
+            let lines = self.preparation.iter().map(|command| &command.text);
+            lines
+                .chain(conditions.map(|(_, text)| text))
+                .all(|text| eraser.text(text) == *text)
+        };
+        let Some(word) = self
+            .vary
+            .iter()
+            .flat_map(|vary| &vary.words)
+            .find(is_unused)
+        else {
+            return Ok(());
+        };
+        let reason = format!(
+            "`{word}' cannot vary; `vary' takes nothing, seed, nodes, books, and the keys and values \
+             of the preparation and the goals"
+        );
+        Err(SceneError::new(1, reason))
+    }
+
     fn check_parts(&self) -> Result<(), SceneError> {
-        if let Some(goal) = self.goals.iter().find(|goal| goal.conditions.is_empty()) {
+        if let Some(goal) = self.all_goals().find(|goal| goal.conditions.is_empty()) {
             let reason = "the goal needs a condition in a ```console block";
             return Err(SceneError::new(goal.label.line, reason));
         }

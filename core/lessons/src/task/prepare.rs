@@ -1,10 +1,12 @@
 //! Plays a task up to the moment at which the student takes over.
 
+use std::rc::Rc;
+
 use crate::scene::{LocatedText, Names, Picture, SceneError, ScenePlayer, Text, Translation};
-use glassraft_base::{Behaviour, MAX_NODES};
+use glassraft_base::{Behaviour, MAX_NODES, NodeId};
 use glassraft_console::Course;
 use glassraft_run::{Frame, Recording, Run, RunPosition};
-use glassraft_world::Setup;
+use glassraft_world::{Action, ClockChange, Setup};
 
 use super::means::Allowed;
 use super::parse::{Goal, Task, about_task};
@@ -33,6 +35,7 @@ pub struct PreparedTask {
     pub(super) why: Vec<LocatedText>,
     pub(super) names: Names,
     picture: Option<Picture>,
+    prompt: NodeId,
 }
 
 impl PreparedTask {
@@ -46,6 +49,12 @@ impl PreparedTask {
     #[must_use]
     pub fn picture(&self) -> Option<Picture> {
         self.picture
+    }
+
+    /// The node at whose prompt the hints and the solution begin. In a variant, it need not be the first running node.
+    #[must_use]
+    pub fn prompt(&self) -> NodeId {
+        self.prompt
     }
 
     /// Translates its texts. Why it worked is a part of the solution.
@@ -88,7 +97,10 @@ impl Task {
         }
     }
 
-    fn prepare_under(&self, behaviour: Behaviour) -> Result<(Run, PreparedTask), SceneError> {
+    pub(super) fn prepare_under(
+        &self,
+        behaviour: Behaviour,
+    ) -> Result<(Run, PreparedTask), SceneError> {
         let (run, names) = self.play_preparation(behaviour)?;
         let frame = run.frame();
         let fill = |text: &LocatedText| names.fill_located(text, frame).map_err(about_task);
@@ -96,7 +108,7 @@ impl Task {
         let courses = self.goals.iter().map(|goal| courses(goal, &names, frame));
         let decisive = self.goals.iter().position(|goal| goal.is_decisive);
         let prepared = PreparedTask {
-            title: Text::plain(&self.title),
+            title: Text::renamed(self.written_title(), &self.renaming),
             intro: self.intro.iter().map(fill).collect::<Result<_, _>>()?,
             goals: labels.collect::<Result<_, _>>()?,
             courses: courses.collect::<Result<_, _>>()?,
@@ -107,6 +119,7 @@ impl Task {
             preparation: run.recording().clone(),
             allowed: self.allowed.clone(),
             why: self.why.clone(),
+            prompt: names.prompt_node(frame),
             names,
             picture: self.picture,
         };
@@ -118,8 +131,12 @@ impl Task {
             behaviour,
             ..self.setup.clone()
         };
-        let run = self.opening.start(setup, self.seed)?;
-        let mut player = ScenePlayer::of_lines(run, Names::default(), self.preparation.clone());
+        let mut run = self.opening.start(setup, self.seed)?;
+        if let Some(signature) = self.signature {
+            sign(&mut run, signature)?;
+        }
+        let names = Names::with(Rc::clone(&self.renaming));
+        let mut player = ScenePlayer::of_lines(run, names, self.preparation.clone());
         loop {
             let has_ended = player.advance(|| true).map_err(about_task)?;
             // A judge begins with the first event.
@@ -133,6 +150,19 @@ impl Task {
             }
         }
     }
+}
+
+/// Puts a number into the recording of a run without changing its course: a clock gets some rates, and is set right
+/// again before any time has passed.
+fn sign(run: &mut Run, signature: u64) -> Result<(), SceneError> {
+    let node = glassraft_console::prompt_node(run.frame());
+    let [a, b, c, d, ..] = signature.to_le_bytes();
+    for rate in [[a, b], [c, d], [0, 0]].map(u16::from_le_bytes) {
+        let change = ClockChange::Rate(rate.into());
+        run.act(Action::Clock { node, change })
+            .map_err(|error| SceneError::new(1, error.to_string()))?;
+    }
+    Ok(())
 }
 
 fn courses(goal: &Goal, names: &Names, frame: &Frame) -> Result<Vec<Course>, SceneError> {

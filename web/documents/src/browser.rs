@@ -1,0 +1,35 @@
+//! The interface that the app calls (`web/src/browser/documents.rs`).
+
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::opener::Opener;
+
+/// An [`Opener`] for JavaScript.
+#[wasm_bindgen]
+pub struct Files(Opener);
+
+/// See [`Opener::new`].
+#[wasm_bindgen]
+pub fn begin(encoding: Option<String>) -> Result<Files, String> {
+    encoding
+        .map_or_else(|| Opener::new(None), |label| Opener::new(Some(&label)))
+        .map(Files)
+}
+
+#[wasm_bindgen]
+impl Files {
+    /// Adds a file with its content.
+    pub fn add(&mut self, path: &str, bytes: &[u8]) -> Result<(), String> {
+        self.0.add(path, Ok(bytes))
+    }
+
+    /// Adds a file that the browser could not read.
+    pub fn add_unreadable(&mut self, path: &str, reason: &str) -> Result<(), String> {
+        self.0.add(path, Err(reason))
+    }
+
+    /// The documents as JSON.
+    pub fn finish(self) -> Result<String, String> {
+        serde_json::to_string(&self.0.finish()).map_err(|error| error.to_string())
+    }
+}

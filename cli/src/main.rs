@@ -25,6 +25,7 @@ mod page;
 mod practice;
 mod programs;
 mod promises;
+mod roster;
 mod run;
 mod scene;
 mod server;

@@ -6,9 +6,8 @@ use std::process::ExitCode;
 use anyhow::{Context as _, anyhow, bail};
 use clap::{Arg, ArgMatches, Command, ValueHint};
 use glassraft_core::share::link;
-use glassraft_core::share::scenario::MAX_FILE_BYTES;
 use glassraft_core::stdio::nearest;
-use glassraft_core::task::homework::{self, Marking, Row, Verdict};
+use glassraft_core::task::homework::{Marking, Roster, Row, Verdict};
 use glassraft_core::task::{Judge, Task, TaskSource, built_in_tasks};
 
 use crate::arguments::{option, repeatable, subcommand, switch, value, values};
@@ -59,6 +58,7 @@ pub(crate) fn command() -> Command {
                 ),
             switch("csv").help("Print the verdicts as CSV, for use in a spreadsheet."),
         ])
+        .args(crate::roster::arguments())
         .after_help(NOTES)
 }
 
@@ -72,9 +72,14 @@ pub(crate) fn task(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let words: Vec<String> = values(matches, "words");
     let mut output = Output::new();
     let is_good = match &words[..] {
-        [first, file] if first == "check" => {
+        [first, files @ ..] if first == "check" && !files.is_empty() => {
             let source = class_task.as_deref().map(read_task).transpose()?;
-            check(file, source, as_csv, &mut output)?
+            check(
+                crate::roster::read(files, matches)?,
+                source,
+                as_csv,
+                &mut output,
+            )?
         }
         [first, ..] if first == "check" => {
             bail!("`task check' needs one FILE that contains the students' links")
@@ -169,14 +174,15 @@ fn print_solution(judge: &Judge, output: &mut Output) {
 
 /// Checks the links of a file. Returns whether each solves the task.
 fn check(
-    file: &str,
+    roster: Roster,
     task: Option<TaskSource>,
     as_csv: bool,
     output: &mut Output,
 ) -> anyhow::Result<bool> {
-    let (name, bytes) = input::read_bytes(file.as_ref(), MAX_FILE_BYTES)?;
-    let read = homework::decode(&bytes).and_then(|text| Marking::new(&text, task));
-    let mut marking = read.map_err(|reason| anyhow!("{name}: {reason}"))?;
+    for note in &roster.notes {
+        eprintln!("{note}");
+    }
+    let mut marking = Marking::of(roster, task).map_err(anyhow::Error::msg)?;
     let title = marking.title().unwrap_or_default();
     let heading = format!("Task: {title} ({})", marking.origin()).replace(char::is_control, " ");
     marking.advance(|| false);

@@ -5,7 +5,11 @@ use std::collections::BTreeMap;
 
 use crate::task::TaskSource;
 
-use super::sheet::HandIn;
+pub(super) struct HandIn {
+    pub(super) line: usize,
+    pub(super) name: String,
+    pub(super) link: String,
+}
 
 /// Whether two tasks are the same, however their files were saved.
 pub(super) fn is_same(one: &TaskSource, other: &TaskSource) -> bool {

@@ -10,9 +10,9 @@ use glassraft_base::{Behaviour, Micros, shorten};
 use glassraft_run::{RecordedAction, Recording, Replay, ReplayTarget};
 use glassraft_share::{Start, limits, link};
 
-use super::choice;
+use super::choice::{self, HandIn};
+use super::reading::Roster;
 use super::row::{self, Row, Verdict};
-use super::sheet::{self, HandIn};
 
 /// How long a run is played after its last action if its link names a later moment: an hour, in µs.
 const MAX_AFTERMATH_US: Micros = 3_600_000_000;
@@ -64,7 +64,22 @@ impl Marking {
     /// # Errors
     /// The text has no link or too many, the links do not tell the task, or the task is invalid.
     pub fn new(text: &str, task: Option<TaskSource>) -> Result<Self, String> {
-        let hand_ins = sheet::read(text)?;
+        Self::of(Roster::from_text(text)?, task)
+    }
+
+    /// The same for a class that has already been read.
+    pub fn of(roster: Roster, task: Option<TaskSource>) -> Result<Self, String> {
+        let mut hand_ins = Vec::new();
+        for mut student in roster.students {
+            student
+                .links
+                .resize(student.links.len().max(1), String::new());
+            hand_ins.extend(student.links.into_iter().map(|link| HandIn {
+                line: student.line,
+                name: student.name.clone(),
+                link,
+            }));
+        }
         let (source, origin) = match task {
             Some(given) => (given, "as given".to_owned()),
             None => choice::most_named(&hand_ins)?,

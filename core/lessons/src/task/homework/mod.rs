@@ -3,15 +3,14 @@
 //! A link says nothing about its result. Its run has to begin as the task of the class does, and is replayed under a
 //! [`Judge`](super::Judge).
 //!
-//! `sheet.rs` reads the list or table, `links.rs` finds the links in it, `choice.rs` the task of the class, and
+//! `reading/` finds the students and their links, `choice.rs` the task of the class, and
 //! `marking.rs` replays them.
 
 mod choice;
-mod links;
 mod marking;
+mod reading;
 mod row;
-mod sheet;
 
 pub use marking::Marking;
+pub use reading::{Content, Document, Overrides, Roster, Student, decode, is_named_by_platform};
 pub use row::{Row, Verdict};
-pub use sheet::decode;

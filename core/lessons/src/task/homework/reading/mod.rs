@@ -1,0 +1,57 @@
+//! Finds out who has handed in what (`docs/hand-ins.md`).
+//!
+//! `folders.rs` decides whether a file is one student's work or lists a class. For the latter, `wrapping.rs` first repairs
+//! the links that a mail program has broken. `delimited.rs`, `html.rs` and `json.rs` then turn their formats into tables,
+//! which `table.rs` reads with the help of `headings.rs` and `columns.rs`. Any other text is read by `list.rs`.
+//!
+//! A row counts as a student unless there is evidence against it, and a note names each row that is skipped.
+
+mod columns;
+mod delimited;
+mod document;
+mod file;
+mod folders;
+mod grid;
+mod headings;
+mod html;
+mod json;
+mod links;
+mod list;
+mod platforms;
+mod roster;
+mod table;
+mod vocabulary;
+mod wrapping;
+
+pub use document::{Content, Document, Overrides, decode};
+pub use platforms::is_named_by_platform;
+pub use roster::{Roster, Student};
+
+impl Roster {
+    /// Reads a list or a table.
+    ///
+    /// # Errors
+    /// The text contains no links, or exceeds a limit.
+    pub fn from_text(text: &str) -> Result<Self, String> {
+        let document = Document::new(String::new(), Content::Text(text.to_owned()));
+        Self::from_documents(&[document], &Overrides::default())
+    }
+
+    /// Reads files, each of which either lists a class or belongs to one student.
+    ///
+    /// # Errors
+    /// The files contain no links or exceed a limit, or a table lacks a row or a column that the teacher has chosen.
+    pub fn from_documents(documents: &[Document], overrides: &Overrides) -> Result<Self, String> {
+        let roster = folders::read(documents, overrides)?;
+        if roster.students.iter().any(|it| !it.links.is_empty()) {
+            return Ok(roster);
+        }
+        let none = if overrides.link_columns.is_empty() {
+            "it contains no links; students get theirs from `Hand in'"
+        } else {
+            "it contains no links in the chosen columns"
+        };
+        let problem = roster.students.into_iter().find_map(|it| it.problem);
+        Err(problem.map_or_else(|| none.to_owned(), |first| format!("{none} ({first})")))
+    }
+}

@@ -1,0 +1,133 @@
+//! The result of reading: the students of a class with their links.
+
+use glassraft_base::{Wording, shorten, wording};
+
+/// The maximum number of students.
+const MAX_STUDENTS: usize = 2_000;
+
+/// The maximum number of identifying columns. Later ones are left out.
+pub(super) const MAX_HEADINGS: usize = 64;
+
+/// The longest name. Anything longer is prose, and is shortened.
+const MAX_NAME_CHARS: usize = 200;
+
+/// The longest quotation in a note.
+const MAX_QUOTED_CHARS: usize = 60;
+
+/// The students of a class, in the order of the input.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Roster {
+    /// The headings of the columns that identify a student, as the input spells and orders them.
+    pub headings: Vec<String>,
+    pub students: Vec<Student>,
+    /// What was guessed or skipped.
+    pub notes: Vec<Wording>,
+    /// The delimiter of the input's table, or a comma if it has none.
+    pub delimiter: u8,
+}
+
+/// A row of a table or an entry of a folder. Someone who has handed in twice appears twice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Student {
+    /// The line in the file. Further files continue the count, so no two students share a line.
+    pub line: usize,
+    /// The name as it was typed, except that control characters have become spaces.
+    pub name: String,
+    /// One cell for each of [`Roster::headings`].
+    pub identity: Vec<String>,
+    /// The fragments of the links, without parameters that do not affect the verdict.
+    pub links: Vec<String>,
+    /// Why a file could not be read, if the student has no link.
+    pub problem: Option<String>,
+}
+
+impl Student {
+    pub(super) fn new(line: usize, name: &str, links: Vec<String>) -> Self {
+        Self {
+            line,
+            name: shorten(&printable(name), MAX_NAME_CHARS),
+            identity: Vec::new(),
+            links,
+            problem: None,
+        }
+    }
+}
+
+impl Roster {
+    pub(super) fn empty() -> Self {
+        Self {
+            headings: Vec::new(),
+            students: Vec::new(),
+            notes: Vec::new(),
+            delimiter: b',',
+        }
+    }
+
+    pub(super) fn push(&mut self, student: Student) -> Result<(), String> {
+        if self.students.len() == MAX_STUDENTS {
+            return Err(format!("it contains more than {MAX_STUDENTS} submissions"));
+        }
+        self.students.push(student);
+        Ok(())
+    }
+
+    pub(super) fn skip(&mut self, line: usize, text: &str) {
+        self.notes.push(wording!(
+            "Line {line} was skipped because it does not look like a student: {text}",
+            line = line,
+            text = quoted(text)
+        ));
+    }
+
+    /// Adds the students of another file or sheet, whose notes then begin with `source`. Equal headings share a column.
+    pub(super) fn append(&mut self, other: Self, source: Option<&str>) -> Result<(), String> {
+        if self.students.is_empty() {
+            self.delimiter = other.delimiter;
+        }
+        let mut places = Vec::new();
+        for heading in other.headings {
+            let count = self.headings.len();
+            let known = (0..count)
+                .find(|place| self.headings[*place] == heading && !places.contains(place));
+            places.push(known.unwrap_or(count));
+            if known.is_none() && count < MAX_HEADINGS {
+                self.headings.push(heading);
+                for student in &mut self.students {
+                    student.identity.push(String::new());
+                }
+            }
+        }
+        let offset = self.students.last().map_or(0, |last| last.line);
+        for student in other.students {
+            let mut identity = vec![String::new(); self.headings.len()];
+            for (place, value) in places.iter().zip(student.identity) {
+                if let Some(cell) = identity.get_mut(*place) {
+                    *cell = value;
+                }
+            }
+            self.push(Student {
+                line: offset.saturating_add(student.line),
+                identity,
+                ..student
+            })?;
+        }
+        self.notes
+            .extend(other.notes.into_iter().map(|note| match source {
+                Some(name) => wording!("{file}: {note}", file = printable(name), note = note),
+                None => note,
+            }));
+        Ok(())
+    }
+}
+
+/// A text on one line, which cannot control a terminal.
+pub(super) fn printable(text: &str) -> String {
+    text.trim().replace(char::is_control, " ")
+}
+
+/// The beginning of a text, for a note.
+pub(super) fn quoted(text: &str) -> String {
+    shorten(&printable(text), MAX_QUOTED_CHARS)
+}

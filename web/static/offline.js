@@ -18,11 +18,11 @@ const keep = async (page) => {
   const html = await page.clone().text();
   const named = (pattern) => [...html.matchAll(pattern)].map(([, name]) => new URL(name, PAGE).href);
   const files = new Set(named(/(?:href|src|data-js|data-wasm)="([^"]+)"/g));
-  const texts = named(/data-texts="([^"]+)"/g);
+  const optional = named(/data-(?:texts|script|module)="([^"]+)"/g);
   const kept = (await cache.keys()).map((request) => request.url);
-  // start.js keeps the texts of a language when they are used. Their next version takes their place.
-  const unhashed = (file) => file.replace(/-[0-9a-f]{8,}\.json$/, "");
-  texts.filter((file) => kept.map(unhashed).includes(unhashed(file))).forEach((file) => files.add(file));
+  // start.js keeps a language, or the module that opens hand-ins, once it is used. Its next version takes its place.
+  const unhashed = (file) => file.replace(/-[0-9a-f]{8,}(?=\.\w+$)/, "");
+  optional.filter((file) => kept.map(unhashed).includes(unhashed(file))).forEach((file) => files.add(file));
   const isKept = (file) => hasHash(file) && kept.includes(file);
   await cache.addAll([...files].filter((file) => !isKept(file)));
   await cache.put(PAGE, page);

@@ -64,8 +64,8 @@ const keepOffline = async () => {
   if (isKept) await navigator.serviceWorker?.register(address("offline.js"));
 };
 
-// The service worker does not know which languages the user needs, and does not run yet at the first visit.
-const keepTexts = async (file, response) => {
+// The service worker does not know which optional files the user needs, and does not run yet at the first visit.
+const keepOptional = async (file, response) => {
   if (isKept) await (await caches.open(`glassraft ${address("./")}`)).put(file, response);
 };
 
@@ -100,7 +100,7 @@ const wantedLanguage = () => {
 const loadTexts = async (language) => {
   const file = address(findLanguage(language).dataset.texts);
   const response = await get(file, "application/json");
-  keepTexts(file, response.clone()).catch(console.warn);
+  keepOptional(file, response.clone()).catch(console.warn);
   return response.text();
 };
 
@@ -123,6 +123,21 @@ globalThis.glassraftLanguages = {
       // Then the choice holds until the page is closed.
     }
   },
+};
+
+// For web/src/browser/documents.rs.
+let documents = null;
+globalThis.glassraftLoadDocuments = async () => {
+  if (documents !== null) return documents;
+  const { dataset } = document.querySelector('meta[name="glassraft-documents"]');
+  const files = [dataset.module, dataset.script].map(address);
+  // Browsers never repeat an import that has failed, so the script is fetched first.
+  const responses = await Promise.all(files.map((file) => get(file, "application/wasm")));
+  files.forEach((file, index) => keepOptional(file, responses[index].clone()).catch(console.warn));
+  const loaded = await import(files[1]);
+  await loaded.default({ module_or_path: responses[0] });
+  documents = loaded;
+  return loaded;
 };
 
 document.documentElement.dataset.theme = stored("glassraft.theme") ?? "";

@@ -16,6 +16,9 @@ const MAX_LANGUAGE_GZIP_BYTES: usize = 150_000;
 /// How the names of these files begin.
 const LANGUAGE: &str = "texts-";
 
+/// How the names of the files begin that are loaded only when a teacher opens hand-ins.
+const DOCUMENTS: &str = "documents";
+
 /// The page in one file, which a visitor does not load.
 const ONE_FILE: &str = "glassraft.html";
 
@@ -33,7 +36,7 @@ pub(crate) fn report(folder: &Path) -> Result<()> {
                 gzip <= MAX_LANGUAGE_GZIP_BYTES,
                 "{name} is {gzip} bytes when gzipped, which exceeds the limit of {MAX_LANGUAGE_GZIP_BYTES}"
             );
-        } else {
+        } else if !name.to_string().starts_with(DOCUMENTS) {
             bytes_total += bytes;
             gzip_total += gzip;
         }

@@ -95,11 +95,12 @@ const STEPS: [Step; 13] = [
 ];
 
 /// What clippy reads. Not among all targets are those with `test = false`, which have steps of their own.
-const CLIPPY: [&str; 4] = [
+const CLIPPY: [&str; 5] = [
     "--workspace --all-targets",
     "--workspace --test browser --test example",
     "--target wasm32-unknown-unknown -p glassraft-core -p glassraft-web -p glassraft-tests --all-targets",
     "--target wasm32-unknown-unknown -p glassraft-core -p glassraft-web -p glassraft-tests --test wasm_benchmarks",
+    "--target wasm32-unknown-unknown -p glassraft-documents",
 ];
 
 /// The steps with tests that compare with a real etcd.

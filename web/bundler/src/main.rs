@@ -4,6 +4,7 @@
 //! makes a page that works alike. This program knows only what they use, and compiles in a fifth of trunk's time.
 
 mod description;
+mod documents;
 mod files;
 mod languages;
 mod one_file;
@@ -31,7 +32,7 @@ gets glassraft.html, the whole page in one file.
             programs use the same address. There is no glassraft.html
   --small   takes some seconds to reorder the functions of the module, so that it compresses better
   --after-trunk
-            adds the languages to the page that trunk is making
+            adds the languages and the module of web/documents to the page that trunk is making
 ";
 
 /// The option of [`USAGE`] that was given.
@@ -60,7 +61,11 @@ fn after_trunk() -> Result<()> {
     let (folder, base) = (Path::new(&staging), env::var("TRUNK_PUBLIC_URL")?);
     let page = folder.join("index.html");
     let html = languages::add(&fs::read_to_string(&page)?, &base, folder)?;
-    Ok(fs::write(page, html)?)
+    let is_published = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    Ok(fs::write(
+        page,
+        documents::add(&html, &base, folder, is_published)?,
+    )?)
 }
 
 /// Makes the folder. It gets its name when it is complete, so that a server never finds half a page.
@@ -90,7 +95,8 @@ fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
         place(&root, &partial, base, asset)
     })?;
     let english = add_styles(&filled, &styles, base, &partial)?;
-    let html = languages::add(&english, base, &partial)?;
+    let translated = languages::add(&english, base, &partial)?;
+    let html = documents::add(&translated, base, &partial, mode == Mode::Small)?;
     fs::write(partial.join("index.html"), &html)?;
     if !is_served {
         let whole = one_file::make(&html, base, &partial)?;

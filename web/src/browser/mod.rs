@@ -5,11 +5,13 @@
 
 mod canvas;
 mod detached;
+mod documents;
 mod dom;
 mod encoder;
 mod environment;
 mod file;
 mod focus;
+mod folders;
 mod language;
 mod live;
 mod mirror;
@@ -21,6 +23,7 @@ mod size;
 
 pub(crate) use canvas::{Canvas, svg_address};
 pub(crate) use detached::{draw_at_once, xml};
+pub(crate) use documents::{OpenError, open_documents};
 pub(crate) use dom::{
     blur, clicked_key, focus_in_place, focus_named, is_selection_empty, press,
     scroll_to_named_once_drawn, scroll_to_top, set_root_attribute, set_style, value_of_named,
@@ -37,6 +40,7 @@ pub(crate) use file::{
     ReadFile, download, read_chosen_bytes, read_chosen_text, read_dropped_bytes,
 };
 pub(crate) use focus::{follow_focus, take_lost_focus};
+pub(crate) use folders::{ChosenFile, dropped_files, take_chosen_files};
 pub(crate) use language::{
     choose_language, language_file, languages, set_language, wanted_language,
 };

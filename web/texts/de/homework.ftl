@@ -4,12 +4,6 @@ title = Abgaben prüfen
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = Füge pro Zeile einen Link ein oder öffne eine Tabelle aus deiner Lernplattform. Jeder Link wird in diesem Browser nachgespielt, und nichts wird hochgeladen.
 
-# links = Students' links
-links = Links der Studierenden
-
-# open-links = Open table
-open-links = Tabelle öffnen
-
 # task = Task
 task = Aufgabe
 
@@ -18,9 +12,6 @@ any-task = aus den Links erkennen
 
 # open-task = Open task file
 open-task = Aufgabendatei öffnen
-
-# check = Check
-check = Prüfen
 
 # cancel = Cancel
 cancel = Abbrechen

@@ -2,13 +2,10 @@
 
 title = Check homework
 note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
-links = Students' links
-open-links = Open table
 task = Task
 # The first choice in the “Task” menu: use the task that the links name.
 any-task = detect from links
 open-task = Open task file
-check = Check
 cancel = Cancel
 progress = { $done } of { $links } checked
 judged-by = Checked against the task { $task } ({ $origin }).

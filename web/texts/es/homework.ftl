@@ -4,12 +4,6 @@ title = Corregir tareas
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = Pega un enlace por línea o abre una tabla exportada de tu plataforma educativa. Cada enlace se reproduce en este navegador, sin subir nada.
 
-# links = Students' links
-links = Enlaces de los estudiantes
-
-# open-links = Open table
-open-links = Abrir tabla
-
 # task = Task
 task = Tarea
 
@@ -18,9 +12,6 @@ any-task = según los enlaces
 
 # open-task = Open task file
 open-task = Abrir tarea
-
-# check = Check
-check = Corregir
 
 # cancel = Cancel
 cancel = Cancelar

@@ -4,12 +4,6 @@ title = Corriger les devoirs
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = Collez un lien par ligne, ou ouvrez un tableau exporté de votre plateforme pédagogique. Chaque lien est rejoué dans ce navigateur, et rien n’est envoyé.
 
-# links = Students' links
-links = Liens des étudiants
-
-# open-links = Open table
-open-links = Ouvrir un tableau
-
 # task = Task
 task = Exercice
 
@@ -18,9 +12,6 @@ any-task = d’après les liens
 
 # open-task = Open task file
 open-task = Ouvrir un exercice
-
-# check = Check
-check = Corriger
 
 # cancel = Cancel
 cancel = Annuler

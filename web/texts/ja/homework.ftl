@@ -4,12 +4,6 @@ title = 宿題の確認
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = リンクを1行に1つずつ貼り付けるか、学習管理システムから書き出した表を開いてください。各リンクはこのブラウザー内で再現され、何もアップロードされません。
 
-# links = Students' links
-links = 学生のリンク
-
-# open-links = Open table
-open-links = 表を開く
-
 # task = Task
 task = 課題
 
@@ -18,9 +12,6 @@ any-task = リンクから判別
 
 # open-task = Open task file
 open-task = 課題ファイルを開く
-
-# check = Check
-check = 確認
 
 # cancel = Cancel
 cancel = 中止

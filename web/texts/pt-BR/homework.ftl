@@ -4,12 +4,6 @@ title = Corrigir tarefas
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = Cole um link por linha ou abra uma tabela exportada da sua plataforma de ensino. Cada link é reexecutado neste navegador, e nada é enviado para fora.
 
-# links = Students' links
-links = Links dos alunos
-
-# open-links = Open table
-open-links = Abrir tabela
-
 # task = Task
 task = Tarefa
 
@@ -18,9 +12,6 @@ any-task = detectar pelos links
 
 # open-task = Open task file
 open-task = Abrir arquivo de tarefa
-
-# check = Check
-check = Corrigir
 
 # cancel = Cancel
 cancel = Cancelar

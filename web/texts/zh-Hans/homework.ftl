@@ -4,12 +4,6 @@ title = 批改作业
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = 每行粘贴一个链接，或打开从教学平台导出的表格。所有链接都在本浏览器中重放，不会上传任何内容。
 
-# links = Students' links
-links = 学生的链接
-
-# open-links = Open table
-open-links = 打开表格
-
 # task = Task
 task = 任务
 
@@ -18,9 +12,6 @@ any-task = 根据链接识别
 
 # open-task = Open task file
 open-task = 打开任务文件
-
-# check = Check
-check = 批改
 
 # cancel = Cancel
 cancel = 取消

@@ -2,9 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::task::homework::decode;
+use glassraft_core::task::homework::Roster;
 use glassraft_core::task::{TaskSource, built_in_tasks};
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::model::{FileError, Item, Notice};
@@ -13,35 +12,19 @@ use crate::ui::widgets::{FileButton, OnFile, PtrEq, Select};
 use crate::words;
 
 use super::marks::{Class, Marks};
+use super::roster::RosterInput;
 
 #[component]
 pub(crate) fn Homework() -> Html {
-    let links = use_state_eq(String::new);
     let own_task = use_state_eq(|| None::<(String, TaskSource)>);
     let task = use_state_eq(|| None::<TaskSource>);
     let class = use_state(|| None::<Result<Rc<Class>, String>>);
     let check = {
         let (task, class) = ((*task).clone(), class.setter());
-        Callback::from(move |links: String| {
+        Callback::from(move |read: Option<Rc<Roster>>| {
             let task = task.clone();
-            class.set(Some(Ok(Rc::new(Class { links, task }))));
+            class.set(read.map(|roster| Ok(Rc::new(Class { roster, task }))));
         })
-    };
-    let set_links = links.setter();
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
-            set_links.set(field.value());
-        }
-    });
-    let open_links = {
-        let (links, check, class) = (links.setter(), check.clone(), class.setter());
-        OnFile::Bytes(Callback::from(move |(_, bytes)| match table_text(bytes) {
-            Ok(text) => {
-                links.set(text.clone());
-                check.emit(text);
-            }
-            Err(why) => class.set(Some(Err(why))),
-        }))
     };
     let open_task = {
         let (own_task, task, class) = (own_task.setter(), task.setter(), class.setter());
@@ -57,26 +40,16 @@ pub(crate) fn Homework() -> Html {
             },
         ))
     };
-    let typed = (*links).clone();
     html! {
         <div class="homework">
             <p>{ texts::homework::note() }</p>
-            <textarea value={(*links).clone()} {oninput} data-testid="homework-links" aria-label={texts::homework::links()} rows="5" wrap="off" spellcheck="false" />
-            <div class="lab-buttons">
-                <FileButton test_id="open-links" input_test_id="links-file" label={texts::homework::open_links()} on_file={open_links} />
+            <RosterInput on_roster={check}>
                 <label>{ texts::homework::task() }{ " " }{ task_menu((*own_task).clone(), &task) }</label>
                 <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()} accept=".md,text/markdown" on_file={open_task} />
-                <button type="button" class="primary" data-testid="homework-check" onclick={check.reform(move |_| typed.clone())}>{ texts::homework::check() }</button>
-            </div>
+            </RosterInput>
             { for (*class).clone().map(outcome) }
         </div>
     }
-}
-
-/// The text of a table, or why it has none.
-fn table_text(bytes: Result<Vec<u8>, FileError>) -> Result<String, String> {
-    let read = bytes.map_err(problem)?;
-    decode(&read).map_err(|why| texts::notice::not_a_text(why).text())
 }
 
 fn problem(error: FileError) -> String {

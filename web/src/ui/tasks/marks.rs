@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_core::task::TaskSource;
-use glassraft_core::task::homework::{Marking, Row, Verdict};
+use glassraft_core::task::homework::{Marking, Roster, Row, Verdict};
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ const BUDGET_MS: f64 = 40.0;
 
 /// What a teacher has given to be checked.
 pub(super) struct Class {
-    pub(super) links: String,
+    pub(super) roster: Rc<Roster>,
     /// `None` for the task of the links.
     pub(super) task: Option<TaskSource>,
 }
@@ -31,7 +31,7 @@ pub(super) struct MarksProps {
 #[component]
 pub(super) fn Marks(props: &MarksProps) -> Html {
     let marking = use_memo(props.class.clone(), |class| {
-        Marking::new(&class.links, class.task.clone()).map(RefCell::new)
+        Marking::of((*class.roster).clone(), class.task.clone()).map(RefCell::new)
     });
     let cancelled = use_state_eq(|| None::<PtrEq<Class>>);
     let is_done = marking.as_ref().as_ref().map_or(true, |marking| {

@@ -5,6 +5,7 @@ mod hand_in;
 mod homework;
 mod marks;
 mod panel;
+mod roster;
 mod solved;
 
 pub(crate) use homework::Homework;

@@ -1,0 +1,51 @@
+//! The module of `web/documents/`, which the app loads only when a teacher opens hand-ins.
+//!
+//! It is compiled here, so that every way of building the app includes it. It needs a run of cargo to itself, because in a
+//! shared one its features of `zip` would add a decompressor to the app's own module.
+
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use anyhow::{Context as _, Result, ensure};
+use serde_json::Value;
+use wasm_bindgen_cli_support::Bindgen;
+
+use crate::files::rename_by_content;
+
+/// Writes the module and its script into the page's folder. Returns the page with an element that names both.
+pub(crate) fn add(html: &str, base: &str, folder: &Path, is_published: bool) -> Result<String> {
+    let mut bindgen = Bindgen::new();
+    bindgen
+        .input_path(compile(if is_published { "web" } else { "serve" })?)
+        .out_name("documents");
+    bindgen.web(true)?.typescript(false).generate(folder)?;
+    let script = rename_by_content(folder, "documents.js")?;
+    let module = rename_by_content(folder, "documents_bg.wasm")?;
+    let element = format!(
+        r#"<meta name="glassraft-documents" data-script="{base}{script}" data-module="{base}{module}" /></head>"#
+    );
+    Ok(html.replacen("</head>", &element, 1))
+}
+
+fn compile(profile: &str) -> Result<PathBuf> {
+    let output = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+        .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."))
+        .args(["rustc", "--quiet", "--locked", "--lib"])
+        .args(["--package", "glassraft-documents", "--crate-type", "cdylib"])
+        .args(["--target", "wasm32-unknown-unknown", "--profile", profile])
+        .args(["--message-format", "json-render-diagnostics"])
+        .stderr(Stdio::inherit())
+        .output()
+        .context("starting cargo")?;
+    ensure!(
+        output.status.success(),
+        "glassraft-documents could not be compiled"
+    );
+    let messages = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>();
+    let mut own = messages
+        .flatten()
+        .filter(|message| message["target"]["name"] == "glassraft_documents");
+    own.find_map(|message| message["filenames"][0].as_str().map(PathBuf::from))
+        .context("cargo did not name the module of glassraft-documents")
+}

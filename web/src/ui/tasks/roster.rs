@@ -157,7 +157,7 @@ pub(super) fn RosterInput(props: &RosterInputProps) -> Html {
                 <Button test_id="open-links" label={texts::roster::open_files()} onclick={click_on(files.clone())} />
                 <Button test_id="open-folder" label={texts::roster::open_folder()} onclick={click_on(folder.clone())} />
                 <input ref={files} type="file" multiple=true hidden=true onchange={onchange.clone()} data-testid="links-file" />
-                <input ref={folder} type="file" webkitdirectory="" hidden=true {onchange} data-testid="links-folder" />
+                <input ref={folder} type="file" webkitdirectory=true hidden=true {onchange} data-testid="links-folder" />
                 { props.children.clone() }
                 <button type="button" class="primary" data-testid="homework-check" onclick={form.callback(|this, _| this.check())}>
                     { texts::roster::check() }

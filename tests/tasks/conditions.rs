@@ -40,6 +40,22 @@ fn expect_counts_nodes_and_what_has_happened() {
 }
 
 #[test]
+fn a_link_that_loses_everything_is_as_good_as_cut() {
+    play(
+        &mut Lab::with_leader(3, 7),
+        &[
+            "link all loss 99%",
+            "expect majority",
+            "link n3 loss 100%",
+            "expect not n3 reaches majority",
+            "link n1 n2 loss 0%",
+            "etcdctl put k v",
+            "expect n1 has caught up and not n3 has caught up",
+        ],
+    );
+}
+
+#[test]
 fn a_removed_member_has_not_crashed() {
     play(
         &mut Lab::with_leader(3, 7),

@@ -150,6 +150,12 @@ fn conditions_follow_the_order_of_events() {
             "kill n2; restart n2; kill n3",
             false,
         ),
+        (
+            "n2 is down then leader or n3 is down for 1s",
+            "kill n3",
+            true,
+        ),
+        ("n2 is down or n3 is down", "kill n1", false),
         ("always {old} is up\nn3 is down", "kill n3", true),
         (
             "n2 is down for 2s",

@@ -41,7 +41,8 @@ You can combine conditions with `and' and negate them with `not':
   NODE is up|down|paused|removed|ROLE              role NODE ROLE
   value KEY = VALUE [on NODE|leader|all]           value KEY missing [on …]
   logged KEY = VALUE [on …]                        the write is in a log on disk, committed or not
-  majority | no majority | NODE reaches majority   ignoring cut links and paused nodes
+  majority | no majority | NODE reaches majority   ignoring paused nodes, and links that deliver nothing
+  NODE has caught up                               it has applied every committed entry
   running | leaders | candidates | voters | learners = != > >= < <= NUMBER
   crashes [of NODE] | elections | [ok|failed|lost] writes | [ok|failed|stale] reads
       = != > >= < <= NUMBER                        so far; also `writes of VALUE', `reads at NODE'

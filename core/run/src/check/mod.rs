@@ -18,7 +18,7 @@ mod observer;
 mod programs;
 pub mod spread;
 
-pub use chronicle::{Access, Chronicle};
+pub use chronicle::{Access, Chronicle, Item};
 pub use explanation::{
     Client, Explanation, Heard, LostWrite, Moment, What, explain, to_explain, without_events,
 };

@@ -1,8 +1,14 @@
 //! What conditions ask of a whole cluster.
 
+use glassraft_base::etcd_api::{Operation, RequestUnion};
 use glassraft_base::{Contents, NodeId};
+use glassraft_maelstrom::Report;
+use glassraft_raft::RaftContents;
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::raft_log::{LogEntry, Subject};
+
+/// The loss of a link that delivers nothing, in parts per million.
+const TOTAL_LOSS_PPM: u32 = 1_000_000;
 
 /// Whether no request is open, and all running nodes have applied the same log.
 pub(super) fn is_quiet(frame: &Frame) -> bool {
@@ -26,13 +32,39 @@ pub(super) fn is_quiet(frame: &Frame) -> bool {
     frame.requests.is_empty() && running.all(|node| is_current(node) && is_ready(node))
 }
 
-/// Whether two nodes run, are not paused, and have no cut between them in either direction.
+/// Whether a node is running and has applied every entry that any node knows to be committed.
+pub(super) fn has_caught_up(frame: &Frame, node: &NodeFrame) -> bool {
+    // Other systems do not say what they have applied.
+    let applied = node.contents.as_ref().map_or(node.applied, |_| node.commit);
+    node.role().is_some() && applied >= frame.max_commit()
+}
+
+/// Whether a link between two of these nodes has been given a latency, a bandwidth or a loss.
+pub(super) fn has_poor_link(frame: &Frame, nodes: &[NodeId]) -> bool {
+    frame.links.iter().any(|(from, to, link)| {
+        let is_poor = link.latency.is_some()
+            || link.loss_ppm.is_some_and(|ppm| ppm > 0)
+            || link.bandwidth_bytes_per_s.is_some_and(|bytes| bytes > 0);
+        is_poor && nodes.contains(&from) && nodes.contains(&to)
+    })
+}
+
+/// Whether a lost message is gone. The systems that talk over TCP send it again, so a loss only delays it.
+fn loses_messages(frame: &Frame) -> bool {
+    let mut contents = frame.nodes.iter().filter_map(|node| node.contents.as_ref());
+    contents.all(|held| held.get::<RaftContents>().is_some() || held.get::<Report>().is_some())
+}
+
+/// Whether two nodes run, are not paused, and can get messages to each other in both directions.
 pub(super) fn are_in_touch(frame: &Frame, one: NodeId, other: NodeId) -> bool {
     let is_active = |id| {
         let node = frame.node(id);
         node.is_some_and(|node| matches!(node.state, NodeState::Up(_)))
     };
-    let is_cut = frame.links.get(one, other).cut || frame.links.get(other, one).cut;
+    let links = [frame.links.get(one, other), frame.links.get(other, one)];
+    let is_cut = links
+        .iter()
+        .any(|link| link.cut || link.loss_ppm == Some(TOTAL_LOSS_PPM) && loses_messages(frame));
     is_active(one) && is_active(other) && !is_cut
 }
 
@@ -58,6 +90,11 @@ pub(super) fn has_logged(node: &NodeFrame, key: &str, value: &str) -> bool {
         .newest_entries()
         .filter(|entry| entry.index() <= node.synced);
     synced.any(|entry| {
+        if let Some(Operation::Txn(txn)) = entry.request().and_then(|request| request.operation.as_ref()) {
+            return txn.success.iter().chain(&txn.failure).any(|operation| {
+                matches!(&operation.request, Some(RequestUnion::Put(put)) if put.key == key && put.value == value)
+            });
+        }
         let subject = Subject::of_entry(entry);
         subject.written_key() == Some(key.as_bytes()) && subject.value() == Some(value.as_bytes())
     })

@@ -6,7 +6,7 @@ use std::fmt;
 use crate::lab::arguments::{Arguments, LabError};
 use glassraft_base::{NodeId, Role};
 use glassraft_redis::RedisContents;
-use glassraft_run::check::{Access, Chronicle};
+use glassraft_run::check::{Access, Chronicle, Item};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::EventId;
 
@@ -192,7 +192,10 @@ impl AccessFilter {
             access.started >= past.since
                 && access.is_write == self.is_write
                 && self.node.is_none_or(|node| node == access.node)
-                && (self.value.is_none() || self.value == access.value)
+                && self
+                    .value
+                    .as_ref()
+                    .is_none_or(|wanted| access.values().any(|value| value == wanted))
         })
     }
 
@@ -201,15 +204,17 @@ impl AccessFilter {
             None => true,
             Some(Fate::Ok) => access.is_ok(),
             Some(Fate::Failed) => access.has_failed(),
-            Some(Fate::Lost) => is_lost(access, frame, past.chronicle),
+            Some(Fate::Lost) => access
+                .items()
+                .any(|item| is_lost(access, item, frame, past.chronicle)),
             Some(Fate::Old) => access.is_old,
         };
         self.attempts(past).filter(has_fate).collect()
     }
 }
 
-fn is_lost(write: &Access, frame: &Frame, chronicle: &Chronicle) -> bool {
-    let (Some(key), Some(value)) = (&write.key, &write.value) else {
+fn is_lost(write: &Access, item: &Item, frame: &Frame, chronicle: &Chronicle) -> bool {
+    let (Some(key), Some(value)) = (&item.key, &item.value) else {
         return false;
     };
     // A node that is down can bring the value back.
@@ -222,10 +227,14 @@ fn is_lost(write: &Access, frame: &Frame, chronicle: &Chronicle) -> bool {
         let contents = node.contents.as_ref();
         contents.is_some_and(|held| held.get::<RedisContents>().is_some())
     };
+    // A value that has expired is not lost. Its lifetime began some time before the response, hence the margin.
+    let is_due = |end| item.lifetime_us.is_none_or(|us| frame.at - end < us / 2);
     // A node can report its new contents after its response, within the same step.
     write.is_ok()
-        && write.ended_at.is_some_and(|end| end < frame.at)
-        && chronicle.rivals(write).next().is_none()
+        && write
+            .ended_at
+            .is_some_and(|end| end < frame.at && is_due(end))
+        && chronicle.rivals(write, key).next().is_none()
         && frame.nodes.iter().all(|node| lacks_it(node))
         && (frame.nodes.iter().all(|node| is_redis(node)) || is_quiet(frame))
 }

@@ -1,4 +1,4 @@
-//! Conditions over time: `for`, `while`, `then`, `ever`, `never` and `always`.
+//! Conditions over time: `for`, `while`, `then`, `ever`, `never`, `always` and `or`.
 
 use std::fmt;
 
@@ -16,9 +16,28 @@ use super::{Condition, ConditionContext};
 /// The maximum number of parts that `then` joins.
 const MAX_STAGES: usize = 8;
 
-/// What has to happen, stage by stage. A plain condition is a course of one stage.
+/// The maximum number of alternatives that `or` joins.
+const MAX_ROUTES: usize = 4;
+
+/// What has to happen, on any one of several routes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Course(
+    /// Never empty.
+    Vec<Route>,
+);
+
+/// How far a run has come in a [`Course`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress {
+    /// One for each route, once the course has looked at a moment.
+    places: Vec<Place>,
+    /// The index of the first route that is met.
+    met: Option<usize>,
+}
+
+/// What has to happen, stage by stage. A plain condition is a route of one stage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Route(
     /// Never empty.
     Vec<Stage>,
 );
@@ -54,9 +73,9 @@ enum Span {
     While(Condition),
 }
 
-/// How far a run has come in a [`Course`].
+/// How far a run has come in a [`Route`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Progress {
+struct Place {
     /// The index of the present stage.
     stage: usize,
     /// The first event after the stage before was met.
@@ -69,11 +88,11 @@ pub struct Progress {
 
 impl From<Condition> for Course {
     fn from(condition: Condition) -> Self {
-        Self(vec![Stage {
+        Self(vec![Route(vec![Stage {
             tense: Tense::Now,
             condition,
             span: Span::Instant,
-        }])
+        }])])
     }
 }
 
@@ -84,12 +103,85 @@ impl Course {
             .and_then(|split| words::words_and_symbols(&split.tokens))
             .map_err(|error| error.to_string())?;
         let args = &mut Arguments::new(&words, frame);
-        let parsed = Self::parse(args).and_then(|course| args.end().map(|()| course));
+        let parsed = Self::parse_alternatives(args).and_then(|course| args.end().map(|()| course));
         parsed.map_err(|error| error.message)
     }
 
-    /// Parses stages joined by `then`, and leaves the arguments after them.
+    /// Parses a single route, and leaves the arguments after it.
     pub(crate) fn parse(args: &mut Arguments<'_>) -> Result<Self, LabError> {
+        Ok(Self(vec![Route::parse(args)?]))
+    }
+
+    /// Parses routes joined by `or`, which only the goals of tasks can have.
+    fn parse_alternatives(args: &mut Arguments<'_>) -> Result<Self, LabError> {
+        let mut routes = vec![Route::parse(args)?];
+        while args.take("or") {
+            if routes.len() == MAX_ROUTES {
+                let message = format!("`or' can join at most {MAX_ROUTES} alternatives");
+                return Err(LabError::usage(message));
+            }
+            routes.push(Route::parse(args)?);
+        }
+        Ok(Self(routes))
+    }
+
+    /// The condition, if the course is about one moment and has no alternatives.
+    pub(crate) fn as_plain(&self) -> Option<&Condition> {
+        self.0[0].as_plain().filter(|_| self.0.len() == 1)
+    }
+
+    /// Whether it has `never` or `always`, which hold from the start.
+    pub(crate) fn has_prohibition(&self) -> bool {
+        self.stages().any(Stage::is_prohibition)
+    }
+
+    /// Whether it asks if promises are kept.
+    pub fn is_about_promises(&self) -> bool {
+        let mut conditions = self.stages().flat_map(Stage::conditions);
+        conditions.any(|all| all.contains(&|one| *one == Condition::PropertyViolated))
+    }
+
+    fn stages(&self) -> impl Iterator<Item = &Stage> {
+        self.0.iter().flat_map(|route| &route.0)
+    }
+
+    /// Looks at the next moment of a run. Returns whether the course is met.
+    pub fn advance(&self, progress: &mut Progress, context: ConditionContext<'_>) -> bool {
+        progress.met = None;
+        progress.places.resize_with(self.0.len(), Place::default);
+        for (index, (route, place)) in self.0.iter().zip(&mut progress.places).enumerate() {
+            if route.advance(place, context) {
+                progress.met.get_or_insert(index);
+            }
+        }
+        progress.met.is_some()
+    }
+
+    /// What there is to see on the route that is met, or else on the first one, in a few words.
+    pub fn seen(&self, progress: &Progress, context: ConditionContext<'_>) -> Wording {
+        let index = progress.met.unwrap_or(0);
+        self.0[index].seen(
+            progress.places.get(index).unwrap_or(&Place::default()),
+            context,
+        )
+    }
+
+    /// The next time after `at` at which the answer can change even if no event happens.
+    pub fn next_check_at(&self, progress: &Progress, at: Micros) -> Option<Micros> {
+        let start = Place::default();
+        let routes = self
+            .0
+            .iter()
+            .zip(progress.places.iter().chain(std::iter::repeat(&start)));
+        routes
+            .filter_map(|(route, place)| route.next_check_at(place, at))
+            .min()
+    }
+}
+
+impl Route {
+    /// Parses stages joined by `then`, and leaves the arguments after them.
+    fn parse(args: &mut Arguments<'_>) -> Result<Self, LabError> {
         let mut stages = vec![Stage::parse(args)?];
         while args.take("then") {
             if stages.iter().any(Stage::is_prohibition) {
@@ -105,8 +197,8 @@ impl Course {
         Ok(Self(stages))
     }
 
-    /// The condition, if the course is about one moment.
-    pub(crate) fn as_plain(&self) -> Option<&Condition> {
+    /// The condition, if the route is about one moment.
+    fn as_plain(&self) -> Option<&Condition> {
         match &self.0[..] {
             [stage] if stage.tense == Tense::Now && stage.span == Span::Instant => {
                 Some(&stage.condition)
@@ -115,40 +207,29 @@ impl Course {
         }
     }
 
-    /// Whether it has `never` or `always`, which hold from the start.
-    pub(crate) fn has_prohibition(&self) -> bool {
-        self.0.iter().any(Stage::is_prohibition)
-    }
-
-    /// Whether it asks if promises are kept.
-    pub fn is_about_promises(&self) -> bool {
-        let mut conditions = self.0.iter().flat_map(Stage::conditions);
-        conditions.any(|all| all.contains(&|one| *one == Condition::PropertyViolated))
-    }
-
-    /// Looks at the next moment of a run. Returns whether the course is met.
-    pub fn advance(&self, progress: &mut Progress, context: ConditionContext<'_>) -> bool {
+    /// Looks at the next moment of a run. Returns whether the route is met.
+    fn advance(&self, progress: &mut Place, context: ConditionContext<'_>) -> bool {
         loop {
             let is_met = self.0[progress.stage].advance(progress, context);
             if !is_met || progress.stage + 1 == self.0.len() {
                 return is_met;
             }
-            *progress = Progress {
+            *progress = Place {
                 stage: progress.stage + 1,
                 entered: Some(EventId(context.frame.events)),
-                ..Progress::default()
+                ..Place::default()
             };
         }
     }
 
     /// What there is to see of the present stage, in a few words.
-    pub fn seen(&self, progress: &Progress, context: ConditionContext<'_>) -> Wording {
+    fn seen(&self, progress: &Place, context: ConditionContext<'_>) -> Wording {
         let decided = progress.decided.clone();
         decided.unwrap_or_else(|| self.0[progress.stage].seen(progress, context))
     }
 
     /// The next time after `at` at which the answer can change even if no event happens.
-    pub fn next_check_at(&self, progress: &Progress, at: Micros) -> Option<Micros> {
+    fn next_check_at(&self, progress: &Place, at: Micros) -> Option<Micros> {
         let stage = &self.0[progress.stage];
         let end = match (&stage.span, progress.held_since) {
             (Span::For(us), Some((_, since))) => Some(since.saturating_add(*us)),
@@ -190,7 +271,7 @@ impl Stage {
         [&self.condition].into_iter().chain(second)
     }
 
-    fn advance(&self, progress: &mut Progress, context: ConditionContext<'_>) -> bool {
+    fn advance(&self, progress: &mut Place, context: ConditionContext<'_>) -> bool {
         if progress.decided.is_none() {
             let holds = self.holds_now(progress, context.since(progress.entered));
             match (self.tense, holds) {
@@ -207,7 +288,7 @@ impl Stage {
         progress.decided.is_some() != self.is_prohibition()
     }
 
-    fn holds_now(&self, progress: &mut Progress, context: ConditionContext<'_>) -> bool {
+    fn holds_now(&self, progress: &mut Place, context: ConditionContext<'_>) -> bool {
         let mut held_since = |condition: &Condition| {
             let now = (EventId(context.frame.events), context.at);
             let since = progress.held_since.unwrap_or(now);
@@ -223,7 +304,7 @@ impl Stage {
         }
     }
 
-    fn seen(&self, progress: &Progress, whole: ConditionContext<'_>) -> Wording {
+    fn seen(&self, progress: &Place, whole: ConditionContext<'_>) -> Wording {
         let context = whole.since(progress.entered);
         let period = progress
             .entered
@@ -247,6 +328,13 @@ impl Stage {
 
 /// The course as it is typed.
 impl fmt::Display for Course {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let routes: Vec<String> = self.0.iter().map(Route::to_string).collect();
+        f.write_str(&routes.join(" or "))
+    }
+}
+
+impl fmt::Display for Route {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (index, stage) in self.0.iter().enumerate() {
             f.write_str(if index == 0 { "" } else { " then " })?;

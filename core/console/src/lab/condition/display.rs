@@ -77,6 +77,7 @@ impl Condition {
             },
             Self::Logged { .. }
             | Self::Majority(_)
+            | Self::CaughtUp(_)
             | Self::Count(..)
             | Self::Index(..)
             | Self::Logs(_) => self.seen(context, wording!("yet")).to_string(),
@@ -151,6 +152,7 @@ impl fmt::Display for Condition {
             }
             Self::Majority(None) => f.write_str("majority"),
             Self::Majority(Some(node)) => write!(f, "{node} reaches majority"),
+            Self::CaughtUp(node) => write!(f, "{node} has caught up"),
             Self::Count(counted, comparison, number) => {
                 write!(f, "{counted} {} {number}", comparison.symbol())
             }

@@ -28,7 +28,7 @@ use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::EventId;
 use glassraft_world::promises::Promise;
 
-use cluster::{has_logged, is_quiet, reach};
+use cluster::{has_caught_up, has_logged, is_quiet, reach};
 use count::Counted;
 use logs::ExpectedLogs;
 use metric::{Comparison, NodeMetric};
@@ -117,6 +117,8 @@ pub(crate) enum Condition {
     },
     /// This node, or any, exchanges messages with a majority of the voters, counting itself.
     Majority(Option<NodeId>),
+    /// This node has applied all committed entries.
+    CaughtUp(NodeId),
     Count(Counted, Comparison, u64),
     RequestEnded(RequestId),
     /// No request is open, and all running nodes have applied the same log.
@@ -225,6 +227,7 @@ impl Condition {
             Self::Majority(id) => holds_on(id.map(NodeSelector::Node), frame, |node| {
                 reach(frame, node).1
             }),
+            Self::CaughtUp(id) => check(*id, &|node| has_caught_up(frame, node)),
             Self::Count(counted, comparison, number) => {
                 comparison.holds(counted.count(frame, context.past) as u64, *number)
             }

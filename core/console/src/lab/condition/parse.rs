@@ -99,7 +99,9 @@ impl Condition {
                 }
             }
             "leader" => match args.peek() {
-                None | Some("and" | "within" | "for" | "while" | "then") => Ok(Self::Leader(None)),
+                None | Some("and" | "within" | "for" | "while" | "then" | "or") => {
+                    Ok(Self::Leader(None))
+                }
                 Some(_) => Ok(Self::Leader(Some(args.node()?))),
             },
             "no" if args.take("leader") => Ok(Self::NoLeader),
@@ -174,6 +176,13 @@ impl Condition {
             let what = "`majority', as in `n3 reaches majority'";
             args.parse(what, |word| (word == "majority").then_some(()))?;
             return Ok(Self::Majority(Some(node)));
+        }
+        if args.take("has") {
+            for wanted in ["caught", "up"] {
+                let what = format!("`{wanted}', as in `n3 has caught up'");
+                args.parse(&what, |word| (word == wanted).then_some(()))?;
+            }
+            return Ok(Self::CaughtUp(node));
         }
         if !args.take("is") {
             return Err(args.expected("`is', as in `n3 is down'"));

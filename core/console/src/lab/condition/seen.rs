@@ -6,7 +6,7 @@ use glassraft_base::{NodeId, Role, Wording, wording};
 use glassraft_run::check::Access;
 use glassraft_run::{Frame, NodeFrame, NodeState};
 
-use super::cluster::{are_in_touch, has_logged, is_quiet, reach};
+use super::cluster::{are_in_touch, has_logged, has_poor_link, is_quiet, reach};
 use super::count::{AccessFilter, Counted, Fate, Group};
 use super::metric::NodeMetric;
 use super::{Condition, ConditionContext, NodeSelector};
@@ -45,11 +45,23 @@ impl Condition {
                 }
             }
             Self::Role(node, _) | Self::State(node, _) => state(frame, *node),
-            Self::Value { key, value, .. } => holders(frame, key, value.as_deref()),
-            Self::Logged { key, value, .. } => {
+            Self::Value { key, value, .. } => holders(context, key, value.as_deref()),
+            Self::Logged { key, value, on } => {
                 let logs = nodes_where(frame, |node| has_logged(node, key, value));
-                logged(word(value), &logs)
+                let seen = logged(stored(key, value, context), &logs);
+                let down = nodes_where(frame, |node| {
+                    node.role().is_none() && logs.contains(&node.node)
+                });
+                if matches!(on, Some(NodeSelector::Exactly(_))) && !down.is_empty() {
+                    wording!("{seen} (only running nodes count)", seen = seen)
+                } else {
+                    seen
+                }
             }
+            Self::CaughtUp(node) if self.holds(context) => {
+                wording!("{node} has caught up", node = *node)
+            }
+            Self::CaughtUp(node) => wording!("{node} has not caught up", node = *node),
             Self::Majority(node) => majority(frame, *node),
             Self::Count(counted, ..) => count(counted, context, period),
             Self::Quiet if is_quiet(frame) => wording!("all running nodes have the same log"),
@@ -164,7 +176,25 @@ fn numbers(frame: &Frame, metric: NodeMetric, on: Option<NodeSelector>) -> Wordi
     }
 }
 
-fn logged(what: String, nodes: &[NodeId]) -> Wording {
+/// A value, together with its key if it may also have been written to another one.
+fn stored(key: &str, value: &str, context: ConditionContext<'_>) -> Wording {
+    let writes = context
+        .past
+        .chronicle
+        .accesses
+        .iter()
+        .filter(|access| access.is_write);
+    let is_ambiguous = writes.flat_map(Access::items).any(|item| {
+        item.key.as_deref() != Some(key) && item.value.as_ref().is_none_or(|own| own == value)
+    });
+    if is_ambiguous {
+        wording!("{value} at {key}", value = word(value), key = word(key))
+    } else {
+        word(value).into()
+    }
+}
+
+fn logged(what: Wording, nodes: &[NodeId]) -> Wording {
     match nodes {
         [] => wording!("no log has {value} on disk", value = what),
         [_] => wording!("{value} is in {node}'s log", value = what, node = nodes),
@@ -177,12 +207,14 @@ fn logged(what: String, nodes: &[NodeId]) -> Wording {
 }
 
 /// The running nodes that have a value, or that have the key at all.
-fn holders(frame: &Frame, key: &str, value: Option<&str>) -> Wording {
+fn holders(context: ConditionContext<'_>, key: &str, value: Option<&str>) -> Wording {
+    let frame = context.frame;
     let nodes = nodes_where(frame, |node| {
         let found = node.value(key);
         found.is_some_and(|found| value.is_none_or(|wanted| *found == *wanted.as_bytes()))
     });
-    let (who, what) = (subject(frame, &nodes), word(value.unwrap_or(key)));
+    let who = subject(frame, &nodes);
+    let what = value.map_or_else(|| word(key).into(), |text| stored(key, text, context));
     match nodes.len() {
         0 => wording!("no running node has {value}", value = what),
         1 => wording!("{node} has {value}", node = who, value = what),
@@ -201,6 +233,14 @@ fn majority(frame: &Frame, wanted: Option<NodeId>) -> Wording {
     else {
         return wanted.map_or(wording!("no voter is active"), |id| state(frame, id));
     };
+    if is_majority && has_poor_link(frame, &reached) {
+        reached.retain(|other| *other != id);
+        return wording!(
+            "{node} is still linked to {nodes} (slow or lossy links count)",
+            node = id,
+            nodes = &reached[..]
+        );
+    }
     let reaches_all = |one: &NodeId| {
         reached
             .iter()
@@ -259,7 +299,7 @@ fn count(counted: &Counted, context: ConditionContext<'_>, period: Wording) -> W
 fn members(frame: &Frame, group: Group) -> Wording {
     let nodes = group.nodes(frame);
     let who = subject(frame, &nodes);
-    match (group, nodes.len()) {
+    let seen = match (group, nodes.len()) {
         (Group::Running, 0) => wording!("no node is running"),
         (Group::Running, 1) => wording!("{node} is running", node = who),
         (Group::Running, _) => wording!("{nodes} are running", nodes = who),
@@ -275,6 +315,24 @@ fn members(frame: &Frame, group: Group) -> Wording {
         (Group::Learners, 0) => wording!("no node is a learner"),
         (Group::Learners, 1) => wording!("{node} is a learner", node = who),
         (Group::Learners, _) => wording!("{nodes} are learners", nodes = who),
+    };
+    let mut paused = frame
+        .nodes
+        .iter()
+        .filter(|node| matches!(node.state, NodeState::Paused(_)));
+    match group {
+        Group::Running if paused.next().is_some() => {
+            wording!("{seen} (paused nodes count)", seen = seen)
+        }
+        Group::Leaders
+            if !nodes.is_empty() && paused.any(|node| node.role() == Some(Role::Leader)) =>
+        {
+            wording!("{seen} (paused nodes do not count)", seen = seen)
+        }
+        Group::Candidates if paused.any(|node| node.role() == Some(Role::Candidate)) => {
+            wording!("{seen} (paused nodes do not count)", seen = seen)
+        }
+        _ => seen,
     }
 }
 
@@ -308,9 +366,8 @@ fn accesses(filter: &AccessFilter, context: ConditionContext<'_>, period: Wordin
                 period = period
             )
         } else {
-            // Reads of many keys or of an earlier revision are not counted.
             wording!(
-                "no single-key read{of}{at} {period}",
+                "no read{of}{at} {period}",
                 of = of,
                 at = at,
                 period = period
@@ -325,6 +382,18 @@ fn accesses(filter: &AccessFilter, context: ConditionContext<'_>, period: Wordin
         (false, count) => wording!("{count} reads{of}{at}", count = count, of = of, at = at),
     };
     match (filter.fate, &matching[..]) {
+        (Some(Fate::Old), []) if last.is_ok() && last.wants_past() => {
+            wording!(
+                "{outcome}, but it asked for old data",
+                outcome = access(last, true)
+            )
+        }
+        (Some(Fate::Lost), []) if last.is_ok() && last.values().next().is_none() => {
+            wording!(
+                "{outcome}, but only a write that sets a whole value counts",
+                outcome = access(last, true)
+            )
+        }
         (_, []) => access(last, true),
         (None, _) => all,
         (Some(Fate::Lost), [write]) => {
@@ -353,7 +422,7 @@ fn at_node(id: NodeId) -> Wording {
 
 /// `a write of emma succeeded`, `the last read at n5 returned dune`.
 fn access(access: &Access, is_last: bool) -> Wording {
-    let value = access.value.as_deref();
+    let value = access.items().next().and_then(|item| item.value.as_deref());
     let request = match (access.is_write, is_last) {
         (true, true) => wording!("the last write{of}", of = of_value(value)),
         (true, false) => wording!("a write{of}", of = of_value(value)),

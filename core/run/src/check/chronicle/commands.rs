@@ -1,0 +1,241 @@
+//! What the commands of client programs do with keys.
+//!
+//! Each system describes its simplest reads and writes for the linearizability check. Students also use options and
+//! other commands, which are added here.
+
+use std::collections::BTreeMap;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use bytes::Bytes;
+use serde_json::Value;
+
+use crate::systems;
+use glassraft_base::etcd_api::KeyRange;
+use glassraft_world::{KeyAccess, SystemKind};
+
+use super::intent::{Answer, Form, Intent, Item, Reading, limited};
+
+pub(super) fn intent(system: SystemKind, words: &[String]) -> Option<Intent> {
+    let write = |item| Intent::Write(vec![item]);
+    let vague = match (systems::info(system).operation)(words) {
+        Some(KeyAccess::Read(key)) => return Some(read(&key, Form::Plain, false)),
+        Some(KeyAccess::Write(key, value)) => return Some(write(Item::new(key, value))),
+        Some(KeyAccess::Replace(key, ..) | KeyAccess::Append(key, _) | KeyAccess::Delete(key)) => {
+            Some(Item::of_key(key))
+        }
+        Some(KeyAccess::OtherWrite(key)) => Some(key.map(Item::of_key).unwrap_or_default()),
+        None => None,
+    };
+    let texts: Vec<&str> = words.iter().map(String::as_str).collect();
+    let exact = match (system, &texts[..]) {
+        (SystemKind::Redis, [name, rest @ ..]) => of_redis(&name.to_lowercase(), rest),
+        (SystemKind::ZooKeeper, [name, rest @ ..]) => of_zookeeper(name, rest),
+        (SystemKind::Consul, ["kv", name, rest @ ..]) => of_consul(name, rest),
+        (SystemKind::Consul, ["curl", rest @ ..]) => of_curl(rest, vague.is_some()),
+        _ => None,
+    };
+    exact.or(vague.map(write))
+}
+
+fn read(key: &str, form: Form, wants_past: bool) -> Intent {
+    let covers = vec![KeyRange::One(Bytes::copy_from_slice(key.as_bytes()))];
+    Intent::Read(Reading {
+        covers,
+        wants_past,
+        form,
+    })
+}
+
+/// A write whose values are known only if the response says that it was carried out.
+fn conditional(items: Vec<Item>) -> Intent {
+    let keys = items
+        .iter()
+        .map(|item| Item {
+            value: None,
+            ..item.clone()
+        })
+        .collect();
+    Intent::Either(items, keys)
+}
+
+fn of_redis(name: &str, arguments: &[&str]) -> Option<Intent> {
+    let set = |key: &str, value: &str, options: &[&str]| {
+        let mut item = Item::new(key, value);
+        for (index, option) in options.iter().enumerate() {
+            let unit_us: u64 = match &*option.to_lowercase() {
+                "ex" => 1_000_000,
+                "px" => 1_000,
+                "exat" | "pxat" | "keepttl" => 0,
+                _ => continue,
+            };
+            let amount = options.get(index + 1).and_then(|word| word.parse().ok());
+            item.lifetime_us = Some(unit_us.saturating_mul(amount.unwrap_or(0)));
+        }
+        vec![item]
+    };
+    let has = |option: &str| {
+        arguments
+            .iter()
+            .skip(2)
+            .any(|word| word.eq_ignore_ascii_case(option))
+    };
+    Some(conditional(match (name, arguments) {
+        // Its response means the opposite of the others'.
+        ("set", _) if has("nx") && has("get") => return None,
+        ("set" | "setnx" | "getset", [key, value, options @ ..]) => set(key, value, options),
+        ("setex", [key, time, value]) => set(key, value, &["ex", time]),
+        ("psetex", [key, time, value]) => set(key, value, &["px", time]),
+        ("mset" | "msetnx", _) => {
+            // Of two values for one key, the later one stays.
+            let pairs = BTreeMap::from_iter(
+                arguments
+                    .as_chunks()
+                    .0
+                    .iter()
+                    .map(|[key, value]| (key, value)),
+            );
+            limited(pairs.iter().map(|(key, value)| Item::new(key, value)))
+        }
+        ("mget", [key, ..]) => return Some(read(key, Form::Opaque, false)),
+        _ => return None,
+    }))
+}
+
+fn of_zookeeper(name: &str, arguments: &[&str]) -> Option<Intent> {
+    let place = arguments.iter().position(|word| word.starts_with('/'))?;
+    match (name, &arguments[place..]) {
+        ("get", [path, ..]) => Some(read(path, Form::WithStat, false)),
+        ("set", [path, value, ..]) if !value.starts_with('-') => {
+            Some(Intent::Write(vec![Item::new(path, value)]))
+        }
+        _ => None,
+    }
+}
+
+fn of_consul(name: &str, arguments: &[&str]) -> Option<Intent> {
+    let has = |flag: &str| {
+        let mut flags = arguments.iter().filter(|word| word.starts_with('-'));
+        flags.any(|word| word.trim_start_matches('-').trim_end_matches("=true") == flag)
+    };
+    let form = match (name, arguments) {
+        ("put", [.., key, value]) if !key.starts_with('-') && !has("base64") => {
+            let lifetime_us = has("acquire").then_some(0);
+            return Some(conditional(vec![Item {
+                lifetime_us,
+                ..Item::new(key, value)
+            }]));
+        }
+        ("export", _) => Form::Json,
+        ("get", _) if has("keys") || has("base64") => Form::Opaque,
+        ("get", _) if has("detailed") => Form::Table,
+        ("get", _) if has("recurse") => Form::Lines,
+        ("get", _) => Form::Plain,
+        _ => return None,
+    };
+    Some(read(arguments.last().unwrap_or(&""), form, has("stale")))
+}
+
+fn of_curl(arguments: &[&str], is_write: bool) -> Option<Intent> {
+    let (_, address) = arguments
+        .iter()
+        .find_map(|word| word.split_once("/v1/kv/"))?;
+    let (key, query) = address.split_once('?').unwrap_or((address, ""));
+    let has = |name| {
+        query
+            .split('&')
+            .any(|part| part.split('=').next() == Some(name))
+    };
+    if !is_write {
+        // Other options can hide the value, or print something beside it.
+        let is_quiet =
+            |word: &&str| !word.starts_with('-') || ["-s", "-sS", "--silent", "-X"].contains(word);
+        let form = match (
+            has("raw") && !has("recurse"),
+            arguments.iter().all(is_quiet),
+        ) {
+            (true, true) => Form::Plain,
+            (true, false) => Form::Opaque,
+            (false, _) => Form::Json,
+        };
+        return Some(read(key, form, has("stale")));
+    }
+    let flag = arguments
+        .iter()
+        .position(|word| *word == "-d" || word.starts_with("--data"))?;
+    let item = Item {
+        lifetime_us: has("acquire").then_some(0),
+        ..Item::new(key, arguments.get(flag + 1)?)
+    };
+    let is_put = arguments.iter().any(|word| word.ends_with("PUT"));
+    is_put.then(|| conditional(vec![item]))
+}
+
+/// What a program has printed as the successful response to a command.
+pub(super) fn answer(system: SystemKind, intent: &Intent, text: &str) -> Answer {
+    let items = match intent {
+        Intent::Read(reading) => {
+            returned(system, reading, text).unwrap_or_else(|| vec![Item::default()])
+        }
+        _ => Vec::new(),
+    };
+    let is_denial = ["", "(nil)", "0", "(integer) 0", "false"]
+        .contains(&text.lines().last().unwrap_or_default());
+    Answer {
+        items,
+        has_held: !is_denial && !text.starts_with("Error!"),
+    }
+}
+
+/// `None` if the text cannot be understood.
+fn returned(system: SystemKind, reading: &Reading, text: &str) -> Option<Vec<Item>> {
+    let [KeyRange::One(asked)] = &reading.covers[..] else {
+        return None;
+    };
+    let single = |printed| {
+        limited((systems::info(system).value)(printed).map(|value| Item::new(asked, value)))
+    };
+    let row = |name| {
+        text.lines()
+            .filter_map(move |line| Some(line.strip_prefix(name)?.trim_start()))
+    };
+    Some(match reading.form {
+        Form::Opaque => return None,
+        Form::Plain => single(text),
+        Form::WithStat => single(text.split("\ncZxid = ").next()?),
+        Form::Lines => limited(text.lines().map(|line| {
+            // If a line has several colons, nothing tells where its key ends.
+            let pair = line
+                .split_once(':')
+                .filter(|(_, value)| !value.contains(':'));
+            pair.map_or_else(Item::default, |(key, value)| Item::new(key, value))
+        })),
+        Form::Table => limited(
+            row("Key ")
+                .zip(row("Value "))
+                .map(|(key, value)| Item::new(key, value)),
+        ),
+        Form::Json => {
+            let objects: Vec<Value> = serde_json::from_str(&text[text.find('[')?..]).ok()?;
+            limited(
+                objects
+                    .iter()
+                    .map(|object| item_in(object).unwrap_or_default()),
+            )
+        }
+    })
+}
+
+/// The HTTP API capitalises the names of the fields, and `kv export` does not.
+fn item_in(object: &Value) -> Option<Item> {
+    let field = |name: &str| {
+        object
+            .get(name)
+            .or(object.get(name.to_lowercase()))?
+            .as_str()
+    };
+    Some(Item::new(
+        field("Key")?,
+        STANDARD.decode(field("Value")?).ok()?,
+    ))
+}

@@ -9,6 +9,7 @@ use std::fmt::Write as _;
 
 use glassraft_core::etcd_api::Error;
 use glassraft_core::practice::{Message, Part, Question, Sheet};
+use glassraft_core::task::{Task, built_in_tasks};
 use glassraft_core::trace::{Run, TraceHash};
 use glassraft_core::world::{Action, EventId, EventKind, Setup, StreamEvent, SystemKind};
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
@@ -228,6 +229,30 @@ fn sheets_of_questions_have_the_released_hashes() {
         (seed, number, text.bytes().fold(0xcbf2_9ce4_8422_2325, fnv))
     });
     assert_eq!(found, SHEETS, "seed, variant and hash");
+}
+
+/// Links that students have handed in depend on these lines, so they are never recorded anew. A new task adds its own.
+#[cfg_attr(not(target_arch = "wasm32"), test)]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+fn tasks_have_the_released_digests_and_variants() {
+    let released = include_str!("golden/variants.txt");
+    let mut changed = Vec::new();
+    for built_in in built_in_tasks() {
+        let task = Task::parse(built_in.source).expect("the task is valid");
+        let mut line = format!("{} {:08x}", built_in.name, task.rules_digest());
+        for variant in [1, u64::MAX].map(|number| task.variant(number)) {
+            let (run, _) = variant.prepare().expect("the variant is valid");
+            line += &format!(
+                "; {} {}",
+                run.recording().seed,
+                variant.renamed("n1 n2 n3 n4 n5 dune /shelf/4")
+            );
+        }
+        if !released.lines().any(|known| known == line) {
+            changed.push(line);
+        }
+    }
+    assert!(changed.is_empty(), "{changed:#?}");
 }
 
 /// Compares the hashes with the recorded files, or writes the files.

@@ -8,7 +8,7 @@ use glassraft_core::scene::{SpanStyle, Text, built_in_scenes};
 use glassraft_core::task::homework::{Marking, Verdict};
 use glassraft_core::task::{built_in_tasks, deeds_of, is_task};
 
-use super::{address, attempt, source, task};
+use super::{address, attempt, source, task, variant_numbers};
 
 /// The check also shows that doing nothing does not solve it.
 #[test]
@@ -51,17 +51,20 @@ fn the_texts_fit_beside_the_stage() {
             "{name}"
         );
         assert!(prepared.goals.len() <= 4, "{name}");
-        for label in &prepared.goals {
+        let (_, variant) = task(name).variant(0).prepare().expect("the task is valid");
+        assert!(variant.goals.len() <= 5, "{name}");
+        for label in prepared
+            .goals
+            .iter()
+            .chain(&variant.goals[prepared.goals.len()..])
+        {
             assert!(chars(label) <= 44, "{name}: {label}");
         }
-        let [_, second] = &prepared.hints[..] else {
-            panic!("{name} needs two hints");
+        let [_, .., last] = &prepared.hints[..] else {
+            panic!("{name} needs at least two hints");
         };
-        let has_command = second
-            .spans
-            .iter()
-            .any(|span| span.style == SpanStyle::Code);
-        assert!(has_command, "{name}: {second}");
+        let has_command = last.spans.iter().any(|span| span.style == SpanStyle::Code);
+        assert!(has_command, "{name}: {last}");
     }
 }
 
@@ -95,7 +98,7 @@ const NEAR_MISSES: &[(&str, &str, &str)] = &[
     ("two-nodes-are-left", "etcdctl --endpoints n4 snapshot save a; kill all; restore a n4 n5; restart n4 n5", "n4 and n5 have emma"),
     ("two-miss-a-write", "kill n4 n5; PUT", "no running node has dune"),
     ("two-miss-a-write", "partition n1 n2 n3 | n4 n5; PUT; heal", "all 5 nodes have emma"),
-    ("an-old-answer", "PUT; etcdctl get /shelf/4 --rev 2", "no single-key read yet"),
+    ("an-old-answer", "PUT; etcdctl get /shelf/4 --rev 2", "it asked for old data"),
     ("an-old-answer", "cut n5; PUT; etcdctl get /shelf/4 --endpoints n5", "read at n5 failed"),
     ("an-old-answer", "cut n5; PUT; etcdctl put /shelf/4 dune; n5$ etcdctl get /shelf/4 --consistency=s", "returned dune"),
     ("an-old-answer", "set n5 break read-locally", "not allowed here"),
@@ -189,6 +192,46 @@ fn clicks_at_a_human_pace_solve_the_easy_tasks() {
             let judge = attempt(&task(name), &lines).judge;
             if judge.solved().is_none() {
                 unsolved.push(format!("{name}, {pause}: {}", judge.missing()));
+            }
+        }
+    }
+    assert!(unsolved.is_empty(), "{unsolved:#?}");
+}
+
+/// The clicks for the variants that ask for more than their task, or whose seed the usual clicks do not suit.
+#[rustfmt::skip]
+const VARIANT_CLICKS: &[(&str, &str)] = &[
+    ("a-crown-for-n5", "transfer n5; PUT"),
+    ("two-crashes", "kill n4; kill n5; cut n3; etcdctl put /shelf/4 emma"),
+    ("an-error-yet-written", "cut n2 > n1 + cut n3 > n1 + cut n4 > n1 + cut n5 > n1 + PUT; heal"),
+    ("two-leaders", "pause n1 + cut n1; until leader with majority; transfer n3; resume n1"),
+    ("each-crashes-once", "kill n1; kill n2; until leader; PUT; restart n1; restart n2; kill n3; kill n4; until leader; PUT; restart n3; restart n4; kill n5; until leader; PUT; restart n5"),
+    ("a-new-leader", "kill n1; until leader; PUT"),
+    ("three-are-enough", "kill n4; kill n5; PUT"),
+    ("a-follower-topples-n1", "cut n5; PUT; run 2s; heal"),
+    ("a-term-without-a-leader", "campaign n2 + campaign n3 + campaign n4 + campaign n5; until leader with majority; PUT"),
+    ("three-leaders", "pause n1 + cut n1; until leader with majority; transfer n3; pause n3 + cut n3; until leader with majority; resume n1 + resume n3"),
+    ("a-lease-that-lasts", "run 5s; transfer n2; run 5s; transfer n1; run 5s; transfer n2; run 5s; transfer n1"),
+    ("redis-forgets-everything", "cut n3; kill n1; restart n1; run 20s; heal"),
+];
+
+/// The button writes to the key that the catalogs show, and takes the book after the one that is there.
+#[test]
+fn clicks_solve_the_variants_of_the_easy_tasks() {
+    let mut unsolved = Vec::new();
+    for (name, usual) in CLICKS {
+        let special = VARIANT_CLICKS.iter().find(|(known, _)| known == name);
+        let lines = special
+            .map_or(usual, |(_, clicks)| clicks)
+            .replace("; ", "; run 800ms; ")
+            .replace(" + ", "; ")
+            .replace("PUT", "{leader}$ etcdctl put /shelf/4 emma");
+        for number in variant_numbers(2, 20) {
+            let variant = task(name).variant(number);
+            assert!("dune emma solaris walden dune".contains(&variant.renamed("dune emma")));
+            let judge = attempt(&variant, &variant.renamed(&lines)).judge;
+            if judge.solved().is_none() {
+                unsolved.push(format!("{name}, variant {number}: {}", judge.missing()));
             }
         }
     }

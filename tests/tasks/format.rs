@@ -87,6 +87,19 @@ fn a_file_from_windows_is_the_same_task() {
 }
 
 #[test]
+fn a_heading_can_have_no_break_spaces() {
+    let text = text_with_goal("leader changes");
+    for space in ["\u{a0}", "\u{202f}", "\u{3000}"] {
+        let lines = text
+            .lines()
+            .map(|line| line.replace(' ', if line.starts_with('#') { space } else { " " }));
+        let typed = Vec::from_iter(lines).join("\n");
+        assert!(is_task(&typed));
+        assert_eq!(check(&typed), Ok(()), "{space:?}");
+    }
+}
+
+#[test]
 fn the_system_can_follow_the_other_settings() {
     let text = text_with_goal("no leader").replace("nodes: 3", "nodes: 4\nsystem: Consul");
     let read = Task::parse(&text).expect("the task is valid");

@@ -2,9 +2,11 @@
 
 mod built_in;
 mod conditions;
+mod fairness;
 mod format;
 mod homework;
 mod judge;
+mod variants;
 
 use glassraft_core::share::link;
 use glassraft_core::task::{Attempt, Task, TaskSource};
@@ -16,6 +18,11 @@ fn source(name: &str) -> TaskSource {
 
 fn task(name: &str) -> Task {
     Task::parse(source(name).text()).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+/// The numbers of the variants that a test tries: a sample, or more under `--full`.
+fn variant_numbers(sample: u64, full: u64) -> std::ops::Range<u64> {
+    0..std::env::var_os("GLASSRAFT_FULL").map_or(sample, |_| full)
 }
 
 /// Types lines, with `; ` between them, in a task.

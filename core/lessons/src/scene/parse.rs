@@ -352,20 +352,20 @@ impl Scene {
     }
 }
 
-/// The source with a blank for each no-break space in the marks at the start of a line. Some keyboards type one
-/// after `##`, and Markdown would take the heading for a paragraph.
+/// The source with a blank for each no-break or ideographic space in the marks at the start of a line. Some keyboards
+/// type one after `##`, and Markdown would take the heading for a paragraph.
 pub(crate) fn with_plain_blanks(source: &str) -> Cow<'_, str> {
-    const NO_BREAK_SPACE: char = '\u{a0}';
-    if !source.contains(NO_BREAK_SPACE) {
+    const SPACES: [char; 3] = ['\u{a0}', '\u{202f}', '\u{3000}'];
+    if !source.contains(SPACES) {
         return source.into();
     }
-    let is_mark = |sign: char| sign == NO_BREAK_SPACE || "#>-[x] \t".contains(sign);
+    let is_mark = |sign: char| SPACES.contains(&sign) || "#>-[x] \t".contains(sign);
     let mut is_code = false;
     let lines = source.split_inclusive('\n').map(|line| {
         is_code ^= line.trim_start().starts_with("```");
         let text = line.trim_start_matches(is_mark);
         match line.strip_suffix(text) {
-            Some(marks) if !is_code => marks.replace(NO_BREAK_SPACE, " ") + text,
+            Some(marks) if !is_code => marks.replace(SPACES, " ") + text,
             _ => line.to_owned(),
         }
     });

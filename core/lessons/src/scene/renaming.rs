@@ -37,20 +37,15 @@ impl Renaming {
         place.unwrap_or(node.index())
     }
 
-    /// Only ASCII letters and digits continue a word, because Japanese has no spaces around one.
     pub(crate) fn text(&self, text: &str) -> String {
-        let continues = |sign: char| sign.is_ascii_alphanumeric();
         let (mut renamed, mut at) = (String::with_capacity(text.len()), 0);
         while let Some(sign) = text[at..].chars().next() {
-            let begins_here = |(word, _): &&(String, String)| {
-                let after = text[at..].strip_prefix(word);
-                after.is_some_and(|rest| {
-                    !rest.starts_with(continues) && !text[..at].ends_with(continues)
-                })
-            };
-            if let Some((word, replacement)) = self.words.iter().find(begins_here) {
-                renamed.push_str(replacement);
-                at += word.len();
+            let (before, rest) = text.split_at(at);
+            if !before.ends_with(continues_word)
+                && let Some((length, replacement)) = self.word(rest).or_else(|| self.lease(rest))
+            {
+                renamed.push_str(&replacement);
+                at += length;
             } else {
                 renamed.push(sign);
                 at += sign.len_utf8();
@@ -58,4 +53,29 @@ impl Renaming {
         }
         renamed
     }
+
+    /// The length of the word at the start of a text, and its replacement.
+    fn word(&self, text: &str) -> Option<(usize, String)> {
+        self.words.iter().find_map(|(word, replacement)| {
+            let is_whole = !text.strip_prefix(word)?.starts_with(continues_word);
+            is_whole.then(|| (word.len(), replacement.clone()))
+        })
+    }
+
+    /// The identifier of an etcd lease, such as `0100000000000002`, begins with the number of the node that granted it.
+    fn lease(&self, text: &str) -> Option<(usize, String)> {
+        let word = text.split(|sign| !continues_word(sign)).next()?;
+        let id = u64::from_str_radix(word, 16)
+            .ok()
+            .filter(|_| word.len() == 16)?;
+        let [node, 0, _, 0, 0, 0, _, _] = id.to_be_bytes() else {
+            return None;
+        };
+        Some((2, format!("{:02x}", self.node(NodeId::new(node)?).number())))
+    }
+}
+
+/// Only ASCII letters and digits continue a word, because Japanese has no spaces around one.
+fn continues_word(sign: char) -> bool {
+    sign.is_ascii_alphanumeric()
 }

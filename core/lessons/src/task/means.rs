@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use glassraft_base::etcd_api::{Request, StreamRequest};
 use glassraft_raft::{Order, Setting};
-use glassraft_world::{Action, DiskChange, LinkChange, ProgramAction, Setup};
+use glassraft_run::systems;
+use glassraft_world::{Action, DiskChange, LinkChange, ProgramAction, Setup, SystemKind};
 
 /// A kind of action that a task can allow or forbid. Reading, writing, and undoing a fault are always allowed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -114,7 +115,7 @@ fn means_of(action: &Action, setup: &Setup) -> Option<Means> {
         | Action::Program {
             input: ProgramAction::Line(words),
             ..
-        } => return means_of_command(words),
+        } => return means_of_command(words).filter(|_| setup.system_kind() == SystemKind::Redis),
         Action::Crash { .. } => Means::Kill,
         Action::Pause { .. }
         | Action::Program {
@@ -167,9 +168,19 @@ fn means_of_request(request: &Request) -> Option<Means> {
 
 /// Clients of Redis can stop a server, and change its role and its settings.
 fn means_of_command(words: &[String]) -> Option<Means> {
+    // What follows a read or a write is data, as in `SET config failover`. After a flag, a word may be its value.
+    let is_access = |index: &usize| {
+        let (before, rest) = words.split_at(*index);
+        let has_subcommands =
+            |word: &String| ["config", "sentinel"].contains(&&*word.to_lowercase());
+        (systems::info(SystemKind::Redis).operation)(rest).is_some()
+            && !before.last().is_some_and(|word| word.starts_with('-'))
+            && !before.iter().any(has_subcommands)
+    };
+    let command = &words[..(0..words.len()).find(is_access).unwrap_or(words.len())];
     let has = |names: &[&str]| {
         let is_named = |word: &String| names.iter().any(|name| word.eq_ignore_ascii_case(name));
-        words.iter().any(is_named)
+        command.iter().any(is_named)
     };
     if has(&["shutdown"]) {
         return Some(Means::Kill);

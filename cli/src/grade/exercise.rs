@@ -141,12 +141,13 @@ impl Examiner {
         let mut played = Played {
             exercise: exercise.name.clone(),
             mark: Mark::NotRun,
-            reason: "there is no program for it".to_owned(),
+            reason: String::new(),
             lines: Vec::new(),
             time: Duration::ZERO,
         };
-        let Some(command) = program.command(&exercise.name) else {
-            return Some(played);
+        let command = match program.command(&exercise.name) {
+            Ok(found) => found,
+            Err(reason) => return Some(Played { reason, ..played }),
         };
         let _alone = exercise.runs_alone.then(|| self.computer.write());
         let _beside_others = (!exercise.runs_alone).then(|| self.computer.read());

@@ -1,10 +1,12 @@
 //! `glassraft grade`: plays exercises on all programs of a folder.
 //!
 //! - `options.rs`: the command line;
-//! - `submissions.rs`: the programs of a folder, and their command lines;
+//! - `submissions.rs`: the students in a folder, with `archives.rs` to unpack and `candidates.rs` to find their programs;
 //! - `exercise.rs`: one exercise on one program;
 //! - `report.rs`: the table, JSON and `JUnit`.
 
+mod archives;
+mod candidates;
 mod exercise;
 mod options;
 mod report;
@@ -36,7 +38,8 @@ use submissions::Submission;
 pub(crate) fn grade(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let options = Options::read(matches)?;
     let exercises = Exercise::list(options.exercises.as_deref())?;
-    let programs = Submission::all_in(&options.folder, options.command.as_deref())?;
+    let mut unpacked = archives::Archives::default();
+    let programs = Submission::all_in(&options.folder, options.command.as_deref(), &mut unpacked)?;
     let examiner = Examiner::new(options.seed, options.limits, interrupt::flag()?);
     let write_files = |graded: &[Graded]| -> anyhow::Result<()> {
         let json = options

@@ -25,9 +25,9 @@ Runs exercises against every program in FOLDER and prints one line per program a
 marks are ✓ (passed), ✕ (failed), ? (cannot tell, as when the computer was busy) and · (not run). The programs run \
 with your privileges, so use a container when you grade other people's code.
 
-Each program is either a file (.py, .js, .rb, .sh, .jar or an executable) or a folder. Within a folder, the file is \
-chosen by its name, with one of those extensions or none. For exercise 3d, for example, the first of 3d, 3, run, \
-main and node that exists is used.";
+Each program is a file (.py, .js, .rb, .sh, .jar or an executable), a folder or a ZIP archive. Within a folder and \
+its subfolders, the file is chosen by its name, with one of those extensions or none. For exercise 3d, for example, \
+the first of 3d, 3, run, main and node that exists is used, or else the student's only program.";
 
 const EXERCISES_HELP: &str = "\
 Run these exercises: a comma-separated list of challenges (such as 3d, or 3 for 3a to 3e), built-in exercises (such \
@@ -41,7 +41,7 @@ pub(crate) fn command() -> Command {
     subcommand("grade", "Grade students' programs by running exercises against them", DESCRIPTION)
         .override_usage("glassraft grade [OPTIONS] FOLDER")
         .args([
-            path_operand("folder", "FOLDER").help("Grade the programs in this folder."),
+            path_operand("folder", "FOLDER").help("Grade the programs in this folder or ZIP archive."),
             option("exercises", "LIST").help(EXERCISES_HELP),
             option("program", "COMMAND")
                 .help("Start each program with this command, in which {} stands for its file or folder and \

@@ -1,57 +1,67 @@
-//! The programs of a folder, and their command lines.
+//! The students in a folder or an archive, and the command lines of their programs.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
+use glassraft_core::task::homework::is_named_by_platform;
 
 use crate::programs::{from_anywhere, quoted};
+use crate::roster::entries;
 
-/// What runs a file with each extension. One without an extension runs by itself.
-const RUNNERS: [(&str, &str); 8] = [
-    ("", ""),
-    ("exe", ""),
-    ("py", "python3 "),
-    ("js", "node "),
-    ("mjs", "node "),
-    ("rb", "ruby "),
-    ("sh", "sh "),
-    ("jar", "java -jar "),
-];
+use super::archives::{Archives, is_archive};
+use super::candidates::{self, Candidates};
 
-/// The names of a file that solves all exercises.
-const GENERAL: [&str; 3] = ["run", "main", "node"];
-
-/// What one student or team has handed in: a file, or a folder.
+/// What one student or team has handed in: a file, a folder or an archive.
 pub(super) struct Submission {
     pub(super) name: String,
-    path: PathBuf,
-    /// The teacher's command line, with `{}` for the path and `{exercise}`.
-    template: Option<String>,
+    program: Program,
+}
+
+enum Program {
+    /// The teacher's command line, and the quoted path that replaces its `{}`.
+    Template(String, String),
+    /// The command line of a single file.
+    File(String),
+    Folder(Candidates),
+    /// The reason why nothing can be run.
+    Missing(String),
 }
 
 impl Submission {
-    /// The folders and the programs in a folder, by name.
-    pub(super) fn all_in(folder: &Path, template: Option<&str>) -> anyhow::Result<Vec<Self>> {
+    /// The submissions by name. Their files exist for as long as `archives` does.
+    pub(super) fn all_in(
+        folder: &Path,
+        template: Option<&str>,
+        archives: &mut Archives,
+    ) -> anyhow::Result<Vec<Self>> {
         ensure!(
             template.is_none_or(|line| line.contains("{}")),
             "--program needs {{}} as a placeholder for each program's file or folder, as in `python3 {{}}/node.py'"
         );
         let line = template.map(from_anywhere).transpose()?;
-        let paths =
-            entries(&std::path::absolute(folder)?).with_context(|| folder.display().to_string())?;
-        let is_program =
-            |path: &PathBuf| path.is_dir() || line.is_some() || command(path).is_some();
-        let named = paths.into_iter().filter(is_program).map(|path| Self {
-            name: path
-                .file_name()
-                .unwrap_or_default()
-                .to_string_lossy()
-                .into_owned(),
-            template: line.clone(),
-            path,
-        });
-        let all: Vec<Self> = named.collect();
+        let mut all = Vec::new();
+        for path in students(folder, archives).with_context(|| folder.display().to_string())? {
+            let name = name_of(&path);
+            let program = match (&line, candidates::command(&path)) {
+                (Some(given), _) => with_template(given, &path, archives)
+                    .unwrap_or_else(|error| Program::Missing(format!("{error:#}"))),
+                (None, Some(command)) => Program::File(command),
+                _ if path.is_dir() || is_archive(&path) => {
+                    Program::Folder(Candidates::find(&path, archives))
+                }
+                _ if is_named_by_platform(&name) => {
+                    Program::Missing("this kind of file cannot be run".to_owned())
+                }
+                _ => {
+                    eprintln!(
+                        "note: {} was skipped, because this kind of file cannot be run",
+                        name.replace(char::is_control, " ")
+                    );
+                    continue;
+                }
+            };
+            all.push(Self { name, program });
+        }
         ensure!(
             !all.is_empty(),
             "{} contains no programs; `glassraft grade --help' explains which files are recognised",
@@ -60,52 +70,61 @@ impl Submission {
         Ok(all)
     }
 
-    /// The command line for an exercise; `None` if there is no program for it. In a folder, that of `3d` is the first
-    /// of the files `3d`, `3`, `run`, `main` and `node`, with any known extension.
-    pub(super) fn command(&self, exercise: &str) -> Option<String> {
-        if let Some(line) = &self.template {
-            return Some(
-                line.replace("{exercise}", exercise)
-                    .replace("{}", &quoted(self.path.to_str()?)),
-            );
+    /// The command line for an exercise, or why there is none.
+    pub(super) fn command(&self, exercise: &str) -> Result<String, String> {
+        match &self.program {
+            Program::Template(line, path) => {
+                Ok(line.replace("{exercise}", exercise).replace("{}", path))
+            }
+            Program::File(command) => Ok(command.clone()),
+            Program::Folder(files) => files.command(exercise),
+            Program::Missing(reason) => Err(reason.clone()),
         }
-        if !self.path.is_dir() {
-            return command(&self.path);
-        }
-        let files = entries(&self.path).ok()?;
-        let family = exercise.trim_end_matches(char::is_alphabetic);
-        [exercise, family]
-            .into_iter()
-            .chain(GENERAL)
-            .find_map(|name| {
-                let is_named = |file: &&PathBuf| {
-                    file.file_stem()
-                        .is_some_and(|stem| stem.eq_ignore_ascii_case(name))
-                };
-                files.iter().filter(is_named).find_map(|file| command(file))
-            })
     }
 }
 
-/// What a folder has, without what is hidden or was added by an archiver or an interpreter.
-fn entries(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
-    let mut paths = Vec::new();
-    for found in fs::read_dir(folder)? {
-        let entry = found?;
-        let name = entry.file_name().to_string_lossy().into_owned();
-        if !name.starts_with('.') && !name.starts_with("__") {
-            paths.push(entry.path());
-        }
+fn name_of(path: &Path) -> String {
+    path.file_name()
+        .unwrap_or_default()
+        .to_string_lossy()
+        .into_owned()
+}
+
+/// The file or folder of each student. Packing or unpacking a class often puts one more folder around them.
+fn students(class: &Path, archives: &mut Archives) -> anyhow::Result<Vec<PathBuf>> {
+    let is_packed = !class.metadata()?.is_dir();
+    ensure!(
+        !is_packed || is_archive(class),
+        "it is neither a folder nor a ZIP archive"
+    );
+    let root = if is_packed {
+        archives.unpack(class)?
+    } else {
+        std::path::absolute(class)?
+    };
+    let mut paths = entries(&root)?;
+    paths.retain(|path| !name_of(path).starts_with("__"));
+    let is_student = |path: &PathBuf| is_named_by_platform(&name_of(path));
+    if let [only] = &paths[..]
+        && !is_student(only)
+        && let Ok(inner) = entries(only)
+        && (inner.iter().any(is_student)
+            || is_packed && !inner.iter().any(|path| candidates::has_usual_name(path)))
+    {
+        return Ok(inner);
     }
-    paths.sort();
     Ok(paths)
 }
 
-fn command(file: &Path) -> Option<String> {
-    let extension = file.extension().unwrap_or_default();
-    let (_, runner) = RUNNERS
-        .iter()
-        .find(|(known, _)| extension.eq_ignore_ascii_case(known))?;
-    file.is_file()
-        .then(|| Some(format!("{runner}{}", quoted(file.to_str()?))))?
+/// An archive is unpacked only if the command line treats it as a folder.
+fn with_template(line: &str, path: &Path, archives: &mut Archives) -> anyhow::Result<Program> {
+    let place = if is_archive(path) && line.contains("{}/") {
+        &archives.unpack(path)?
+    } else {
+        path
+    };
+    Ok(Program::Template(
+        line.to_owned(),
+        quoted(place.to_str().context("its name is not Unicode")?),
+    ))
 }

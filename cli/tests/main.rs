@@ -8,6 +8,7 @@ mod check_generated;
 mod class;
 mod exec;
 mod grade;
+mod hand_ins;
 mod lecture;
 mod live;
 mod logs;

@@ -13,6 +13,7 @@ mod dialogs;
 mod etcd;
 mod film;
 mod focus;
+mod hand_ins;
 mod handout;
 mod keyboard;
 mod kubernetes;

@@ -145,7 +145,7 @@ const EXPORTS: &[(usize, &str)] = &[
     (1, "student 1,LINK\r\nstudent 2,\r\n"),
     (
         2,
-        "Name\tLink\n<b>student&nbsp;1</b>\tLINK\nstudent 2\t\n\t\nTotal\t1\n",
+        "Name\tLink\nstudent 1\tLINK\nstudent 2\t\n\t\nTotal\t1\n",
     ),
     (
         5,
@@ -202,7 +202,7 @@ fn a_file_that_is_no_list_of_links_is_refused_with_the_reason() {
     assert!(homework::decode(b"PK\x03\x04").is_err_and(|error| error.contains("as CSV")));
     for (text, complaint) in [
         (String::new(), "no link"),
-        ("task=nothing".to_owned(), "supply its name"),
+        ("#task=nothing".to_owned(), "supply its name"),
         (format!("task={TASK}\n").repeat(2_001), "more than 2000"),
     ] {
         let error = Marking::new(&text, None).expect_err(complaint);

@@ -6,6 +6,7 @@ mod fairness;
 mod format;
 mod homework;
 mod judge;
+mod roster;
 mod variants;
 
 use glassraft_core::share::link;

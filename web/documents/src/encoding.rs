@@ -1,7 +1,10 @@
 //! Decodes text and file names whose encoding is not declared.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, GBK, SHIFT_JIS, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::{
+    BIG5, EUC_KR, Encoding, GBK, IBM866, SHIFT_JIS, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1251,
+    WINDOWS_1252, WINDOWS_1253,
+};
 
 /// The most bytes from which an encoding is guessed.
 const MAX_SAMPLE_BYTES: usize = 64 << 10;
@@ -35,13 +38,11 @@ pub(crate) fn decode(
 ) -> Option<(String, Option<&'static str>)> {
     let marked = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
     let wide = marked.or_else(|| unmarked_utf16(bytes));
-    // Padding at the end does not make a file binary.
+    // Exports with columns of a fixed width leave zeros in a text.
+    let is_binary = |byte: &&u8| matches!(byte, 1..=8 | 14..=25);
     if wide.is_none()
-        && bytes
-            .iter()
-            .rev()
-            .skip_while(|byte| **byte == 0)
-            .any(|byte| *byte == 0)
+        && bytes.contains(&0)
+        && 200 * bytes.iter().filter(is_binary).count() > bytes.len()
     {
         return None;
     }
@@ -51,7 +52,7 @@ pub(crate) fn decode(
     let encoding = known.unwrap_or_else(|| guess(bytes));
     let (text, ..) = encoding.decode(bytes);
     Some((
-        text.trim_end_matches(['\0', '\u{1a}']).to_owned(),
+        text.replace(['\0', '\u{1a}'], ""),
         known.is_none().then(|| encoding.name()),
     ))
 }
@@ -84,48 +85,65 @@ fn sample(bytes: &[u8]) -> Vec<u8> {
         .collect()
 }
 
-/// Whether the words are mostly ASCII, as those with accented Latin letters are.
+/// Whether the other bytes stand among ASCII letters, as accented Latin letters do.
 fn is_latin(words: &[u8]) -> bool {
-    words
-        .iter()
-        .filter(|byte| byte.is_ascii_alphabetic())
-        .count()
-        > words.iter().filter(|byte| !byte.is_ascii()).count()
+    let near = |at: usize| &words[at.saturating_sub(2)..words.len().min(at + 3)];
+    let is_neighbour = |at: &usize| words[*at].is_ascii_alphabetic() && !near(*at).is_ascii();
+    // The second byte of a character in Shift JIS can be a letter, so a bare majority is not enough.
+    4 * (0..words.len()).filter(is_neighbour).count() > 5 * count_high(words)
 }
 
-/// The detector is made for prose, and a few names give it little to go on. So the encodings of the app's languages get the
-/// benefit of the doubt, which the detector grants to the encoding that is usual in a top-level domain.
+fn count_high(words: &[u8]) -> usize {
+    words.iter().filter(|byte| !byte.is_ascii()).count()
+}
+
+/// The detector is made for prose, and a few names give it little to go on. The encodings of the app's languages therefore
+/// get the benefit of the doubt, provided that they give plausible names.
 fn guess(bytes: &[u8]) -> &'static Encoding {
+    /// About two names.
+    const ENOUGH_BYTES: usize = 12;
     let words = sample(bytes);
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(&words, false);
-    let expecting = |domain: &str| detector.guess(Some(domain.as_bytes()), Utf8Detection::Deny);
-    let neutral = expecting("com");
+    let detected = detector.guess(None, Utf8Detection::Deny);
     if is_latin(&words) {
-        let is_western = WINDOWS_1252
-            .decode(&words)
-            .0
-            .chars()
-            .all(is_in_western_words);
-        return if is_western && expecting("fr") == WINDOWS_1252 {
+        return if is_western(&words) {
             WINDOWS_1252
         } else {
-            neutral
+            detected
         };
     }
-    let usual = [("jp", SHIFT_JIS), ("cn", GBK)].into_iter();
-    let mut fitting = usual
-        .filter(|(domain, encoding)| expecting(domain) == *encoding)
-        .map(|(_, encoding)| encoding);
-    if [SHIFT_JIS, GBK].contains(&neutral) {
-        neutral
-    } else {
-        fitting.next().unwrap_or(neutral)
+    if is_western(&words)
+        && words
+            .iter()
+            .filter(|byte| byte.is_ascii_lowercase())
+            .count()
+            > count_high(&words)
+        && detected != GBK
+    {
+        return WINDOWS_1252;
     }
+    let is_other_script = [BIG5, EUC_KR, IBM866, WINDOWS_1251, WINDOWS_1253].contains(&detected);
+    if [SHIFT_JIS, GBK].contains(&detected) || is_other_script && count_high(&words) >= ENOUGH_BYTES
+    {
+        return detected;
+    }
+    let is_usual =
+        |sign: char| sign.is_ascii() || matches!(sign, '·' | '\u{3000}'..='\u{9fff}' | '！'..='～');
+    let fits = |encoding: &&'static Encoding| encoding.decode(&words).0.chars().all(is_usual);
+    [SHIFT_JIS, GBK].into_iter().find(fits).unwrap_or(detected)
 }
 
-fn is_in_western_words(sign: char) -> bool {
-    sign.is_ascii() || sign.is_alphabetic() || "’‘“”„«»–—…´°€¿¡\u{a0}".contains(sign)
+/// Misread as Windows-1252, Polish names contain symbols, and Czech or Turkish ones many letters that are rare in the West.
+fn is_western(words: &[u8]) -> bool {
+    let is_usual = |sign: char| {
+        sign.is_ascii() || sign.is_alphabetic() || "’‘“”„«»–—…´°€¿¡\u{a0}".contains(sign)
+    };
+    let (text, ..) = WINDOWS_1252.decode(words);
+    let odd = text
+        .chars()
+        .filter(|sign| !is_usual(*sign) || "øìþðý".contains(*sign));
+    5 * odd.count() < count_high(words)
 }
 
 /// The encoding of those names in an archive that are not UTF-8.

@@ -78,7 +78,7 @@ fn meanings(headings: Option<&Record>, rows: &[Record], width: usize) -> Vec<Opt
             .count();
         match headings.and_then(|row| vocabulary::meaning(row.text(column))) {
             Some(known) if known.is_exact => Some(known),
-            _ if 4 * links > filled(column).count() => guess(Kind::Answer),
+            _ if 8 * links > filled(column).count() => guess(Kind::Answer),
             _ if mostly(column, vocabulary::is_mail) => guess(Kind::Mail),
             _ if mostly(column, is_prose) => guess(Kind::Other),
             loose => loose,

@@ -26,6 +26,15 @@ struct Entry<'a> {
     links: Vec<String>,
 }
 
+/// Whom the content of a file names.
+#[derive(PartialEq)]
+enum Listing {
+    Nobody,
+    /// Probably someone, which counts for more than the name of the file but for less than that of its folder.
+    Someone,
+    Class,
+}
+
 pub(super) fn read(documents: &[Document], overrides: &Overrides) -> Result<Roster, String> {
     if let [only] = documents
         && !only.path.contains('/')
@@ -87,12 +96,28 @@ fn tree<'a>(documents: &[&'a Document], start: usize, depth: usize) -> Vec<Entry
 
 fn add(entries: &[Entry<'_>], overrides: &Overrides, roster: &mut Roster) -> Result<(), String> {
     let note = wording!("Students who have their own file or folder were named after it.");
+    let are_groups = are_groups(entries);
+    let mut places = BTreeMap::new();
     for entry in entries {
-        if let Some(document) = entry.document.filter(|_| entry.lists_students()) {
+        // A platform makes several entries for a student who hands in both a text and a file.
+        let next = roster.students.len();
+        let place = platforms::owner(entry.name)
+            .map_or(next, |owner| *places.entry(owner.identity).or_insert(next));
+        if let Some(student) = roster.students.get_mut(place) {
+            student.links = links::distinct([&student.links[..], &entry.links].concat());
+            student.problem = student
+                .problem
+                .take()
+                .or_else(|| entry.problem())
+                .filter(|_| student.links.is_empty());
+        } else if let Some(document) = entry
+            .document
+            .filter(|_| entry.listing() != Listing::Nobody)
+        {
             let class = file::read(document, overrides)
                 .map_err(|why| format!("{}: {why}", printable(entry.path)))?;
             roster.append(class, Some(entry.path))?;
-        } else if entry.holds_students() {
+        } else if are_groups && entry.document.is_none() || entry.holds_students() {
             add(&entry.children, overrides, roster)?;
         } else {
             roster.append(entry.as_student(), None)?;
@@ -102,6 +127,24 @@ fn add(entries: &[Entry<'_>], overrides: &Overrides, roster: &mut Roster) -> Res
         }
     }
     Ok(())
+}
+
+/// Whether all folders look like groups. Different students' files tend to have the same names, but different groups' do not.
+fn are_groups(entries: &[Entry<'_>]) -> bool {
+    let mut seen = BTreeSet::new();
+    entries
+        .iter()
+        .filter(|entry| entry.document.is_none())
+        .all(|folder| {
+            let names = folder.names_inside();
+            !is_personal(folder.stem())
+                && !platforms::is_named_by_platform(folder.name)
+                && names.len() > 1
+                && names.into_iter().all(|name| seen.insert(name))
+        })
+        && entries
+            .iter()
+            .all(|entry| entry.document.is_none() || entry.links.is_empty())
 }
 
 impl Entry<'_> {
@@ -118,21 +161,22 @@ impl Entry<'_> {
 
     /// Whether the only entry of the input is just the folder around the class, rather than the only student.
     fn is_wrapper(&self) -> bool {
-        let has_one_answer = matches!(&self.children[..], [only] if only.document.is_some() && is_generic(only.stem()));
+        let has_one_answer = matches!(&self.children[..], [only] if only.document.is_some() && is_generic(only.stem()) && only.listing() == Listing::Nobody);
         self.document.is_none() && !platforms::is_named_by_platform(self.name) && !has_one_answer
     }
 
-    /// Whether the content of a file says more about who has handed it in than its name does.
-    fn lists_students(&self) -> bool {
+    fn listing(&self) -> Listing {
         let Some(document) = self
             .document
             .filter(|_| !platforms::is_named_by_platform(self.name))
         else {
-            return false;
+            return Listing::Nobody;
         };
-        let Ok(class) = file::read(document, &Overrides::default()) else {
+        let class = match file::read(document, &Overrides::default()) {
+            Ok(class) => class,
             // A class that exceeds a limit must be refused, and not be taken for one student.
-            return self.links.len() > 1;
+            Err(_) if self.links.len() > 1 => return Listing::Class,
+            Err(_) => return Listing::Nobody,
         };
         let with_links = class
             .students
@@ -147,26 +191,45 @@ impl Entry<'_> {
             .headings
             .iter()
             .any(|heading| vocabulary::meaning(heading).is_some());
-        has_identity || people > 1 || !is_personal(self.stem()) && (people == 1 || names.len() > 1)
+        // A line above the link, which leaves a note, is as likely to be a greeting or a title as a name.
+        let is_signed = people == 1
+            && (class.notes.is_empty() || !class.headings.is_empty() || is_generic(self.stem()));
+        if people > 1 || has_identity && class.students.len() > 1 {
+            Listing::Class
+        } else if has_identity || !is_personal(self.stem()) && (is_signed || names.len() > 1) {
+            Listing::Someone
+        } else {
+            Listing::Nobody
+        }
     }
 
-    /// Whether a folder holds several students, as that of a tutorial group does.
-    fn holds_students(&self) -> bool {
-        let with_links = || self.children.iter().filter(|child| !child.links.is_empty());
-        let names: BTreeSet<&str> = with_links()
+    /// The names of the children that have links and could be students.
+    fn names_inside(&self) -> BTreeSet<&str> {
+        let with_links = self.children.iter().filter(|child| !child.links.is_empty());
+        with_links
             .map(Entry::stem)
             .filter(|name| !is_generic(name))
-            .collect();
-        let people = names.iter().filter(|name| is_personal(name)).count();
-        let has_class = |child: &Self| child.holds_students() || child.lists_students();
+            .collect()
+    }
+
+    /// Whether a folder holds students, as that of a tutorial group does.
+    fn holds_students(&self) -> bool {
+        let names = self.names_inside();
+        let has_class = |child: &Self| {
+            !child.links.is_empty() && (child.holds_students() || child.listing() == Listing::Class)
+        };
+        let is_group = vocabulary::meaning(self.stem())
+            .is_some_and(|it| it.is_exact || it.kind == Kind::Group);
         !platforms::is_named_by_platform(self.name)
             && (self
                 .children
                 .iter()
                 .any(|child| platforms::is_named_by_platform(child.name))
-                || people > 1
-                || is_generic(self.stem()) && people == 1
-                || !is_personal(self.stem()) && (names.len() > 1 || with_links().any(has_class)))
+                || is_group
+                    && (names.len() > 1
+                        || self.children.iter().any(|child| is_personal(child.stem())))
+                || names.iter().filter(|name| is_personal(name)).count() > 1
+                || !is_personal(self.stem()) && self.children.iter().any(has_class))
     }
 
     fn problem(&self) -> Option<String> {

@@ -100,7 +100,7 @@ fn decoded(text: &str) -> String {
         };
         for event in Parser::new(&format!("&{name};")) {
             if let Event::Text(signs) = event {
-                plain.push_str(&signs.replace('\u{a0}', " "));
+                plain.push_str(&signs);
             }
         }
         plain.push_str(rest);
@@ -114,7 +114,7 @@ pub(super) fn text(html: &str) -> String {
         Token::Text(text) => Some(text),
         Token::Tag(..) => None,
     });
-    texts.collect()
+    texts.collect::<String>().replace('\u{a0}', " ")
 }
 
 /// The outermost tables. A table within a cell counts as the text of that cell.
@@ -150,7 +150,11 @@ pub(super) fn tables(html: &str) -> Vec<Rows> {
         }
     }
     for cell in all.iter_mut().flatten().flatten() {
-        *cell = cell.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
+        *cell = cell
+            .split_ascii_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ")
+            .replace('\u{a0}', " ");
     }
     all
 }

@@ -7,6 +7,9 @@ use super::vocabulary::{self, Kind};
 use super::wrapping::Unwrapped;
 use super::{grid, html, links};
 
+/// The most lines that are skipped between a name and its link.
+const MAX_DETAILS: usize = 3;
+
 struct Line {
     number: usize,
     text: String,
@@ -22,7 +25,9 @@ impl Line {
         } else {
             source
         };
-        let unquoted = shown.trim_start_matches(['>', ' ']);
+        // A spreadsheet encloses the lines of a single column in quotation marks.
+        let enclosed = shown.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+        let unquoted = enclosed.unwrap_or(shown).trim_start_matches(['>', ' ']);
         let text = ["- ", "* ", "• "]
             .iter()
             .find_map(|bullet| unquoted.strip_prefix(bullet))
@@ -60,6 +65,24 @@ impl Line {
                 && words().any(is_answer)
         };
         is_answer(&self.name) || is_sentence && announces()
+    }
+
+    /// Whether the line is what a forum puts between a name and a link: a mail address, a time, or a sentence about the link.
+    fn is_detail(&self) -> bool {
+        let has_time = self
+            .name
+            .split(' ')
+            .any(|word| word.contains(':') && vocabulary::is_numeric(word));
+        let is_about_link = |word: &str| {
+            word.chars().all(char::is_lowercase)
+                && vocabulary::meaning(word).is_some_and(|it| it.kind == Kind::Answer)
+        };
+        let is_sentence = || {
+            self.name.chars().filter(|sign| sign.is_uppercase()).count() == 1
+                && !self.name.contains([':', '('])
+                && self.name.split([' ', '.', '!']).any(is_about_link)
+        };
+        self.links.is_empty() && (has_time || vocabulary::is_mail(&self.name) || is_sentence())
     }
 
     fn is_bare_link(&self) -> bool {
@@ -130,9 +153,18 @@ fn add_mails(lines: &[Line], roster: &mut Roster) -> Result<(), String> {
 
 /// Makes a student of each line, except that a link without a name joins the name on a neighbouring line.
 fn entries(all: &[Line]) -> Result<Roster, String> {
-    let (mut roster, mut lines) = (Roster::empty(), Vec::new());
+    let (mut roster, mut lines) = (Roster::empty(), Vec::<&Line>::new());
     for (index, line) in all.iter().enumerate() {
-        if !line.is_remark(index == 0) {
+        let is_within_post = line.is_detail()
+            && lines
+                .last()
+                .is_some_and(|above| above.links.is_empty() && !above.is_detail())
+            && all[index + 1..]
+                .iter()
+                .take(MAX_DETAILS)
+                .find(|below| !below.is_detail())
+                .is_some_and(Line::is_bare_link);
+        if !line.is_remark(index == 0) && !is_within_post {
             lines.push(line);
         } else if !line.text.is_empty() {
             roster.skip(line.number, &line.text);

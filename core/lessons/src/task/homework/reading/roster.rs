@@ -27,7 +27,7 @@ pub struct Roster {
     pub delimiter: u8,
 }
 
-/// A row of a table or an entry of a folder. Someone who has handed in twice appears twice.
+/// A row of a table, or the entries of a folder that bear one identifier. Someone who has two rows appears twice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Student {

@@ -109,9 +109,10 @@ fn is_remark(row: &Record, heading: Option<&Record>, columns: &Columns) -> bool 
         .filter(|text| !text.is_empty());
     let is_nobody =
         row.text(0).is_empty() && row.link_column().is_none() && identity.clone().next().is_none();
-    // `Sum` is also a surname, but then the row has a given name or an address as well.
-    let is_sum = vocabulary::is_summary(first)
-        && identity.all(|text| text == first || !text.contains(char::is_alphabetic));
+    // `Sum` is also a surname, but then the row has a link, a given name or a number as well.
+    let is_sum = row.link_column().is_none()
+        && vocabulary::is_summary(first)
+        && identity.all(|text| text == first);
     is_comment || is_nobody || is_sum || heading.is_some_and(|it| it.filled().eq(row.filled()))
 }
 

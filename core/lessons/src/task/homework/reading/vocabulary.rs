@@ -24,7 +24,8 @@ pub(super) enum Kind {
 
 /// The terms for each kind, in lower case and without accents. The first kind that matches wins, so that `File name` and
 /// `Student ID` are not names.
-const TERMS: [(Kind, &str); 10] = [
+const TERMS: [(Kind, &str); 11] = [
+    (Kind::Name, "name and,name und,nombre y,nom et,nome e"),
     (
         Kind::Answer,
         "link,links,url,answer,response,submission,solution,online text,onlinetext,task,homework,hw,assignment,\
@@ -147,7 +148,7 @@ pub(super) fn meaning(text: &str) -> Option<Meaning> {
 }
 
 pub(super) fn is_summary(text: &str) -> bool {
-    is_among(text, SUMMARIES)
+    text.starts_with(char::is_alphabetic) && is_among(text, SUMMARIES)
 }
 
 pub(super) fn is_sender(text: &str) -> bool {

@@ -201,6 +201,7 @@ fn continues_address(previous: &str, word: &str, is_after_full_line: bool) -> bo
     let is_random = word.as_bytes().windows(2).filter(is_inner_capital).count() > 2
         && word.contains(|sign: char| sign.is_ascii_lowercase() || sign == '%');
     has_parameter
+        || word.len() >= 2 * LONG_WORD_CHARS
         || is_random && word.len() >= LONG_WORD_CHARS
         || is_after_full_line && (is_unfinished || is_moment || is_random)
 }

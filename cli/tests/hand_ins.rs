@@ -1,0 +1,209 @@
+//! The files in which a class hands in its work: archives, workbooks, folders and legacy encodings.
+
+use std::fs;
+use std::io::{Cursor, Write as _};
+
+use glassraft_documents::{Content, Opener};
+use zip::ZipWriter;
+use zip::write::SimpleFileOptions;
+
+use crate::process::{glassraft, output, text};
+
+const LINK: &[u8] = b"https://example.org/#task=two-crashes";
+
+fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, content) in files {
+        writer
+            .start_file(*name, SimpleFileOptions::default())
+            .expect("the name is new");
+        writer.write_all(content).expect("it is in memory");
+    }
+    writer.finish().expect("it is in memory").into_inner()
+}
+
+/// Overwrites the bytes at an offset from each occurrence of a mark.
+fn patched(mut bytes: Vec<u8>, mark: &[u8], offset: usize, new: &[u8]) -> Vec<u8> {
+    for at in 0..bytes.len() {
+        if bytes[at..].starts_with(mark) {
+            bytes[at + offset..][..new.len()].copy_from_slice(new);
+        }
+    }
+    bytes
+}
+
+/// Everything that checking these bytes prints.
+fn check(bytes: &[u8], options: &[&str]) -> String {
+    let ended = output(&[&["task", "check", "-", "--csv"], options].concat(), bytes);
+    text(&ended.stdout) + &text(&ended.stderr)
+}
+
+fn last_content(bytes: &[u8]) -> Content {
+    let mut opener = Opener::default();
+    opener.add("file", Ok(bytes)).expect("it is one file");
+    opener
+        .finish()
+        .pop()
+        .expect("every file is a document")
+        .content
+}
+
+#[test]
+fn names_keep_their_letters_in_tables_and_archives() {
+    let table = |name: &[u8]| [b"Name,Link\r\n", name, b",", LINK].concat();
+    let archive = |name: &[u8]| {
+        let blank = "X".repeat(name.len());
+        patched(
+            zip(&[(&format!("{blank}_1_assignsubmission_file/a.txt"), LINK)]),
+            blank.as_bytes(),
+            0,
+            name,
+        )
+    };
+    let (chinese, japanese) = (b"\xcd\xf5\xd0\xa1\xc3\xf7", b"\x8eR\x93c\x91\xbe\x98Y");
+    for (bytes, name) in [
+        (table(b"\x8a\xe1rka O\x92Neil C\x9cur"), "Šárka O’Neil Cœur"),
+        (table(b"Ji\xf8\xed Dvo\xf8\xe1k"), "Jiří Dvořák"),
+        (table(chinese), "王小明"),
+        (table(japanese), "山田太郎"),
+        (archive(chinese), "王小明"),
+        (archive(japanese), "山田太郎"),
+        (archive(b"Jo\xc6o M\x81ller"), "João Müller"),
+    ] {
+        let printed = check(&bytes, &[]);
+        assert!(printed.contains(name), "{name}: {printed}");
+    }
+    assert!(check(&table(b"M\x9fller"), &["--encoding", "macintosh"]).contains("Müller"));
+}
+
+#[test]
+fn a_workbook_keeps_its_hyperlinks_and_only_its_filled_rows() {
+    let relation = |kind: &str, target: &str| {
+        let schema = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+        format!(r#"<Relationships><Relationship Id="r" Type="{schema}/{kind}" Target="{target}"/></Relationships>"#).into_bytes()
+    };
+    let sheet = br#"<worksheet><sheetData><row r="2"><c r="A2"><v>20260001</v></c><c r="B2" t="str"><v>here</v></c></row>
+        <row r="1048576"><c r="XFD1048576"><v>1</v></c></row></sheetData>
+        <hyperlinks><hyperlink ref="B2" r:id="r" location="task=a"/></hyperlinks></worksheet>"#;
+    let content = last_content(&zip(&[
+        (
+            "_rels/.rels",
+            &relation("officeDocument", "xl/workbook.xml"),
+        ),
+        (
+            "xl/workbook.xml",
+            br#"<workbook><sheets><sheet name="A" r:id="r"/></sheets></workbook>"#,
+        ),
+        (
+            "xl/_rels/workbook.xml.rels",
+            &relation("worksheet", "worksheets/a.xml"),
+        ),
+        (
+            "xl/worksheets/_rels/a.xml.rels",
+            &relation("hyperlink", "https://example.org/"),
+        ),
+        ("xl/worksheets/a.xml", sheet),
+    ]));
+    let Content::Sheets(sheets) = content else {
+        panic!("{content:?}")
+    };
+    let (_, rows) = &sheets[0];
+    assert_eq!(
+        rows.iter().map(|(line, _)| *line).collect::<Vec<_>>(),
+        [2, 1_048_576]
+    );
+    assert_eq!(
+        rows[0].1,
+        ["20260001", "here <https://example.org/#task=a>"]
+    );
+}
+
+#[test]
+fn every_entry_of_an_archive_is_a_student() {
+    let word = zip(&[(
+        "word/document.xml",
+        b"<w:p><w:t>#task=two-</w:t><w:t>crashes</w:t></w:p>",
+    )]);
+    let printed = check(
+        &zip(&[
+            ("class/Ada Brandt.zip", &zip(&[("hw/a.docx", &word)])),
+            ("class/Bo Miller.pdf", b"%PDF"),
+            ("__MACOSX/class/Nobody", b""),
+        ]),
+        &[],
+    );
+    assert!(
+        ["Ada Brandt", "task=two-crashes", "Bo Miller"]
+            .iter()
+            .all(|part| printed.contains(part)),
+        "{printed}"
+    );
+    assert!(
+        !printed.contains("Nobody") && !printed.contains("MACOSX"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn an_oversized_or_damaged_archive_is_refused_with_the_reason() {
+    let small = zip(&[("a.txt", LINK)]);
+    let declaring = |size: u32| patched(small.clone(), b"PK\x01\x02", 24, &size.to_le_bytes());
+    for (bytes, reason) in [
+        (declaring(1 << 30), "unpacks to more than 256 MiB"),
+        (declaring(3), "damaged"),
+        (small[..40].to_vec(), "damaged or incomplete"),
+        (
+            (0..4).fold(small.clone(), |inner, _| zip(&[("a.zip", &inner)])),
+            "within 4 other archives",
+        ),
+    ] {
+        let printed = check(&bytes, &[]);
+        assert!(printed.contains(reason), "{printed}");
+    }
+}
+
+#[test]
+fn grade_finds_each_students_program_in_an_archive() {
+    let echo = concat!(
+        "exec python3 '",
+        env!("CARGO_MANIFEST_DIR"),
+        "/tests/programs/challenges.py' 1\n"
+    )
+    .as_bytes();
+    let class = zip(&[
+        ("all/ada/hw1/node.sh", echo),
+        ("all/ada/hw1/helper.py", b""),
+        ("all/bo/echo.sh", echo),
+        ("all/bo/README", b"Hello"),
+        (
+            "all/cy/work.zip",
+            &zip(&[("1/main.sh", echo), ("2/main.sh", b"")]),
+        ),
+        ("all/di/one.py", b""),
+        ("all/di/two.py", b""),
+        ("all/eli.zip", b"PK"),
+        ("all/fay_1_2002_report.pdf", b"%PDF"),
+    ]);
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    fs::write(folder.path().join("class.zip"), class).expect("the folder can be written to");
+    let ended = glassraft(&["grade", "class.zip", "--exercises", "1"])
+        .current_dir(folder.path())
+        .output()
+        .expect("it starts");
+    let printed = text(&ended.stdout) + &text(&ended.stderr);
+    for (name, result) in [
+        ("ada", "✓"),
+        ("bo", "✓"),
+        ("cy", "✓"),
+        ("di", "named 1 or run or main or node"),
+        ("eli", "damaged"),
+        ("fay", "cannot be run"),
+    ] {
+        assert!(
+            printed
+                .lines()
+                .any(|line| line.starts_with(name) && line.contains(result)),
+            "{name}: {printed}"
+        );
+    }
+}

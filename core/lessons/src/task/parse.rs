@@ -325,7 +325,7 @@ impl Task {
             Section::Intro => self.intro.push(text),
             Section::Hint => push(&mut self.hints, text, "a task", "hints")?,
             Section::VariantHint => {
-                push(&mut self.extras.hints, text, "a task", "hints for variants")?
+                push(&mut self.extras.hints, text, "a task", "hints for variants")?;
             }
             Section::Why => self.why.push(text),
             Section::Remark if self.remark.is_none() => self.remark = Some(text),

@@ -22,6 +22,6 @@
 //! ```
 
 pub use glassraft_lessons::task::{
-    Attempt, BuiltInTask, Deed, GoalState, Judge, PreparedTask, Solved, Task, TaskSource,
+    Attempt, BuiltInTask, Credit, Deed, GoalState, Judge, PreparedTask, Solved, Task, TaskSource,
     built_in_tasks, deeds_of, homework, is_task,
 };

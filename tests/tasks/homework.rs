@@ -138,6 +138,91 @@ fn a_link_with_an_easier_task_is_not_solved() {
     );
 }
 
+#[test]
+fn the_teachers_file_judges_links_without_its_solution_or_with_other_prose() {
+    let text = super::text_with_goal("crashes >= 1");
+    let (own, played) = (TaskSource::Text(text.clone()), Task::parse(&text).unwrap());
+    let (linked, _) = TaskSource::from_fragment(&own.to_fragment().unwrap())
+        .unwrap()
+        .unwrap();
+    assert_eq!(linked.text(), text.split("## Solution").next().unwrap());
+
+    let corrected = TaskSource::Text(text.replace("Do it.", "Please\ndo it."));
+    let links = [(&own, "kill n2"), (&corrected, "kill n3")]
+        .map(|(version, lines)| address(version, &attempt(&played, lines).run));
+    let class = format!("{}\n{}\n", links.join("\n"), handed_in("transfer n5"));
+    for given in [Some(own), Some(corrected), None] {
+        assert_eq!(
+            verdicts(&mark(&class, given)),
+            [Verdict::Solved, Verdict::Solved, Verdict::Error]
+        );
+    }
+    let scattered = "task=two-crashes\ntask=lights-out\ntask=a-new-leader\n";
+    assert!(Marking::new(scattered, None).is_err_and(|error| error.contains("--task")));
+}
+
+#[test]
+fn runs_that_begin_alike_are_noted_but_nobody_copies_from_themselves() {
+    let first = handed_in("run 7ms; heal; run 3ms; transfer n5");
+    let extended = handed_in("run 7ms; heal; run 3ms; transfer n5; run 1ms; heal");
+    let redone = handed_in("run 7ms; heal; run 4ms; transfer n5");
+    for (student, link, verdict, ending) in [
+        (
+            "student 2,b@example.org",
+            &first,
+            Verdict::Copy,
+            "the same run as line 2, to the microsecond",
+        ),
+        (
+            "student 2,",
+            &extended,
+            Verdict::Solved,
+            "the first 2 actions are those of line 2, to the microsecond",
+        ),
+        (
+            "student 2,",
+            &redone,
+            Verdict::Solved,
+            "the first action is that of line 2, to the microsecond",
+        ),
+        (
+            "STUDENT  1,private@example.org",
+            &first,
+            Verdict::Solved,
+            "whether that is the same student",
+        ),
+        (
+            "students 1,b@example.org",
+            &first,
+            Verdict::Copy,
+            "to the microsecond",
+        ),
+        (
+            "me again,A@example.org",
+            &first,
+            Verdict::Solved,
+            "handed in twice",
+        ),
+        ("student 1,", &redone, Verdict::Solved, "to n5"),
+    ] {
+        let marking = mark(
+            &format!("Name,Email,Link\nstudent 1,a@example.org,{first}\n{student},{link}\n"),
+            None,
+        );
+        let row = &marking.rows()[1];
+        assert!(
+            row.verdict == verdict && row.note.ends_with(ending),
+            "{row:?}"
+        );
+        assert!(
+            marking
+                .to_csv()
+                .starts_with("line,name,verdict,actions,note,link,Email\n")
+        );
+        assert!(marking.to_spreadsheet().contains(",a@example.org,1\n"));
+    }
+}
+
 /// Each has the line of student 1, who hands in `LINK`. Student 2 follows, and hands in nothing.
 const EXPORTS: &[(usize, &str)] = &[
     (1, "student 1 LINK\nstudent 2\n"),

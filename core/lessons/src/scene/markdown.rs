@@ -70,6 +70,19 @@ pub(crate) fn line_of_text(line: &str) -> Option<Text> {
     }
 }
 
+/// Reads a text that consists of paragraphs.
+///
+/// # Errors
+/// The line of anything else.
+pub fn paragraphs(source: &str) -> Result<Vec<Text>, usize> {
+    let all = blocks(source).map_err(|error| error.line)?;
+    let texts = all.into_iter().map(|block| match block.kind {
+        BlockKind::Paragraph(located) => Ok(located.text),
+        _ => Err(block.line),
+    });
+    texts.collect()
+}
+
 const LESSON: &str = "lesson";
 
 /// Reads the texts and answers within the blocks of a file.

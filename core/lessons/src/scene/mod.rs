@@ -35,6 +35,7 @@ mod translation;
 pub use built_in::{BuiltInScene, CHECKED_SEEDS, built_in_scenes, exercises};
 pub use error::SceneError;
 pub use link::SceneSource;
+pub use markdown::paragraphs;
 pub use parse::{MAX_SCENE_BYTES, Scene};
 pub use picture::Picture;
 pub use player::{Pause, PlayedPart, PlayedQuestion, PlayedScene, PlayedStep, ScenePlayer};

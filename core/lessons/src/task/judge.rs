@@ -10,6 +10,7 @@ use glassraft_run::{Frame, Receipt, RecordedAction, Run};
 use glassraft_share::Position;
 use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent};
 
+use super::credit::Credit;
 use super::deeds::{Deed, Teller, outcome_of_command, outcome_of_request};
 use super::parse::about_task;
 use super::prepare::PreparedTask;
@@ -63,6 +64,8 @@ pub struct Judge {
     next_check_at: Option<Micros>,
     /// The states of all goals from each moment on at which one has changed, the oldest first.
     changes: Vec<(Position, Vec<GoalState>)>,
+    /// The index of the last change after which the most goals held.
+    best: usize,
     /// The number of actions that were read, with those of the preparation.
     actions: usize,
     teller: Teller,
@@ -100,6 +103,7 @@ impl Judge {
             progress: task.courses.iter().map(untouched).collect(),
             next_check_at: None,
             changes: Vec::new(),
+            best: 0,
             actions: 0,
             teller: Teller::new(setup.system_kind()),
             deeds: Vec::new(),
@@ -163,6 +167,31 @@ impl Judge {
         &self.deeds
     }
 
+    /// The deeds up to the solution, or all of them if there is none.
+    #[must_use]
+    pub fn counted_deeds(&self) -> &[Deed] {
+        let count = self
+            .solved
+            .as_ref()
+            .map_or(self.deeds.len(), |solved| solved.actions);
+        &self.deeds[..count]
+    }
+
+    /// How far the attempt has come.
+    #[must_use]
+    pub fn credit(&self) -> Credit {
+        let held_at = |change: usize| {
+            self.changes
+                .get(change)
+                .map_or(0, |(_, states)| holding(states))
+        };
+        Credit {
+            goals: self.task.goals.len(),
+            given: held_at(0),
+            held: held_at(self.best),
+        }
+    }
+
     /// Whether the run is beyond the limits of a task, or has dropped events that were not read. What was found
     /// before stays valid.
     #[must_use]
@@ -176,7 +205,19 @@ impl Judge {
         if let Some(foul) = &self.foul {
             return not_allowed(foul).to_string();
         }
-        let states = self.goals_at(u64::MAX, Micros::MAX);
+        self.unmet(&self.goals_at(u64::MAX, Micros::MAX))
+    }
+
+    /// The same at the moment for which [`Self::credit`] is given.
+    #[must_use]
+    pub fn missing_at_best(&self) -> String {
+        match (self.changes.get(self.best), &self.foul) {
+            (Some((_, states)), None) => self.unmet(states),
+            _ => self.missing(),
+        }
+    }
+
+    fn unmet(&self, states: &[GoalState]) -> String {
         let goals = self.task.goals.iter().zip(states);
         let unmet = goals.filter(|(_, state)| !state.holds);
         let texts = unmet.map(|(label, state)| format!("{label} ({})", state.seen));
@@ -296,6 +337,9 @@ impl Judge {
         if self.solved.is_none() && states.iter().all(|state| state.holds) {
             self.solve(moment);
         }
+        if holding(&states) >= self.credit().held {
+            self.best = self.changes.len();
+        }
         self.changes.push((moment, states));
         self.has_given_up |= self.changes.len() >= MAX_CHANGES;
     }
@@ -358,6 +402,10 @@ impl Judge {
         };
         vec![state; self.task.goals.len()]
     }
+}
+
+fn holding(states: &[GoalState]) -> usize {
+    states.iter().filter(|state| state.holds).count()
 }
 
 fn not_allowed(deed: &str) -> Wording {

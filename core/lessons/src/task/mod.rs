@@ -9,6 +9,7 @@
 
 mod attempt;
 mod built_in;
+mod credit;
 mod deeds;
 pub mod homework;
 mod judge;
@@ -17,14 +18,18 @@ mod link;
 mod means;
 mod parse;
 mod prepare;
+pub mod review;
 mod rules;
+mod secret;
 mod variant;
 mod vary;
 
 pub use attempt::Attempt;
 pub use built_in::{BuiltInTask, built_in_tasks};
+pub use credit::Credit;
 pub use deeds::{Deed, deeds_of};
 pub use judge::{GoalState, Judge, Solved};
 pub use link::TaskSource;
 pub use parse::{Task, is_task};
 pub use prepare::PreparedTask;
+pub use secret::without_solution;

@@ -111,7 +111,7 @@ pub fn is_task(text: &str) -> bool {
 }
 
 /// What a heading says before its colon, in small letters and with ordinary spaces.
-fn section_name(heading: &str) -> String {
+pub(super) fn section_name(heading: &str) -> String {
     let (name, _) = heading.split_once(':').unwrap_or((heading, ""));
     Vec::from_iter(name.split_whitespace())
         .join(" ")

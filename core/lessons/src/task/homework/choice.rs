@@ -3,51 +3,61 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::task::TaskSource;
+use crate::task::{Task, TaskSource};
 
-pub(super) struct HandIn {
-    pub(super) line: usize,
-    pub(super) name: String,
-    pub(super) link: String,
-}
+use super::Student;
 
-/// Whether two tasks are the same, however their files were saved.
-pub(super) fn is_same(one: &TaskSource, other: &TaskSource) -> bool {
-    fn words(source: &TaskSource) -> impl Iterator<Item = &str> {
-        source
-            .text()
-            .trim_start_matches('\u{feff}')
-            .split_whitespace()
-    }
-    words(one).eq(words(other))
-}
+const UNKNOWN: &str = "the links do not show which task was set; supply its name or file (--task on the command line)";
 
-/// The task that most links name, and a sentence about this choice. A student can put another task into a link,
-/// so such a text is taken only if several links have it, and more than half of all.
-pub(super) fn most_named(hand_ins: &[HandIn]) -> Result<(TaskSource, String), String> {
-    let mut counts = BTreeMap::<&str, usize>::new();
+const ASSIGNMENT: &str =
+    "the links belong to an assignment; supply its file (--task on the command line)";
+
+/// The task that most links name, and a sentence about this choice. Texts that differ only in their prose count as one.
+/// A student can put another task into a link, so a text is taken only if several links have it, and more than half of
+/// all. A built-in task needs half of the links that name any task.
+pub(super) fn most_named(students: &[Student]) -> Result<(TaskSource, String), String> {
     // A student has one vote, however many links the row has.
-    let rows = hand_ins.chunk_by(|one, next| one.line == next.line);
-    let links = rows
-        .map(|row| &row[0])
-        .filter(|hand_in| !hand_in.link.is_empty());
+    let links = students.iter().filter_map(|student| student.links.first());
     let total = links.clone().count();
-    for hand_in in links {
-        let task = hand_in.link.split('&').next().unwrap_or_default();
-        *counts.entry(task).or_default() += 1;
+    if 2 * links.clone().filter(|link| is_of_assignment(link)).count() > total {
+        return Err(ASSIGNMENT.to_owned());
     }
+    let mut counts = BTreeMap::<&str, usize>::new();
+    for link in links {
+        *counts
+            .entry(link.split('&').next().unwrap_or_default())
+            .or_default() += 1;
+    }
+    let mut groups: Vec<(TaskSource, u32, usize)> = Vec::new();
     let mut named: Vec<(&str, usize)> = counts.into_iter().collect();
     named.sort_by_key(|(_, count)| Reverse(*count));
-    let chosen = named.into_iter().find_map(|(fragment, count)| {
-        let (source, _) = TaskSource::from_fragment(fragment)?.ok()?;
+    for (fragment, count) in named {
+        if let Some(Ok((source, _))) = TaskSource::from_fragment(fragment)
+            && let Ok(rules) = Task::parse(source.text()).map(|task| task.rules_digest())
+        {
+            match groups.iter_mut().find(|(_, known, _)| *known == rules) {
+                Some((.., votes)) => *votes += count,
+                None => groups.push((source, rules, count)),
+            }
+        }
+    }
+    let votes: usize = groups.iter().map(|(.., count)| count).sum();
+    let chosen = groups.into_iter().find_map(|(source, _, count)| {
         let origin = match &source {
-            TaskSource::BuiltIn(task) => format!("{}, named by {count} of {total} links", task.name),
+            TaskSource::BuiltIn(task) if 2 * count >= votes => format!("{}, named by {count} of {total} links", task.name),
             TaskSource::Text(_) if count > 1 && 2 * count > total => format!(
                 "the task embedded in {count} of {total} links; supply the task file to be sure that it is yours"
             ),
-            TaskSource::Text(_) => return None,
+            _ => return None,
         };
         Some((source, origin))
     });
-    chosen.ok_or_else(|| "the links do not show which task was set; supply its name or file".into())
+    chosen.ok_or_else(|| UNKNOWN.to_owned())
+}
+
+/// Whether a link is that of an assignment, or of a student's work on one.
+pub(super) fn is_of_assignment(link: &str) -> bool {
+    link.starts_with("hand-in=")
+        || link.starts_with("assignment=")
+        || TaskSource::variant_in(link).is_some()
 }

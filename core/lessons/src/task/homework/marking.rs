@@ -1,58 +1,63 @@
 //! Replays the hand-ins of a class, one after the other.
 
-use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
 
-use crate::task::attempt::AFTERMATH_US;
-use crate::task::{Judge, Task, TaskSource};
-use glassraft_base::{Behaviour, Micros, shorten};
-use glassraft_run::{RecordedAction, Recording, Replay, ReplayTarget};
-use glassraft_share::{Start, limits, link};
+use glassraft_base::shorten;
 
-use super::choice::{self, HandIn};
-use super::reading::Roster;
-use super::row::{self, Row, Verdict};
+use crate::task::review::{Dialect, Likeness, Person, Review, SeenRuns};
+use crate::task::{Task, TaskSource};
 
-/// How long a run is played after its last action if its link names a later moment: an hour, in µs.
-const MAX_AFTERMATH_US: Micros = 3_600_000_000;
+use super::choice;
+use super::row::{HEADINGS, Row, Verdict};
+use super::{Roster, Student};
 
 /// The longest list of deeds in a note.
 const MAX_DEEDS_CHARS: usize = 70;
 
-const TOO_LONG: &str = "the run is longer than tasks allow";
-
-/// The check of a class's homework. It works in slices, so that a page stays responsive.
+/// The check of a class's links to a single task. It works in slices, so that a page stays responsive.
 pub struct Marking {
-    source: TaskSource,
     task: Task,
     origin: String,
-    total: usize,
-    /// The first is being replayed, if `playing` has something.
-    waiting: VecDeque<HandIn>,
-    playing: Option<Playing>,
+    roster: Roster,
+    /// For each row, the index of its student and its link, which is empty if nothing was handed in.
+    hand_ins: Vec<(usize, String)>,
+    /// The replay of the first link that has no row yet.
+    playing: Option<Review>,
     rows: Vec<Row>,
-    /// The runs that were judged, each with its line. Of a run that solves the task, only that part.
-    judged: Vec<(usize, Fingerprint)>,
+    /// For each row, the share of the task that was reached, in hundredths. `None` if the teacher has to decide.
+    credits: Vec<Option<u32>>,
+    seen: SeenRuns,
 }
 
-/// A run that is being replayed.
-struct Playing {
-    replay: Replay,
-    judge: Judge,
+/// What was found out about a link.
+struct Finding {
+    verdict: Verdict,
+    actions: Option<usize>,
+    credit: Option<u32>,
+    note: String,
 }
 
-/// The deeds of a run with their exact moments, in little memory: the link of a recording.
-type Fingerprint = String;
+impl Finding {
+    fn without_run(verdict: Verdict, note: impl fmt::Display) -> Self {
+        Self {
+            verdict,
+            actions: None,
+            credit: (verdict == Verdict::Open).then_some(0),
+            note: note.to_string(),
+        }
+    }
 
-/// A verdict, the number of deeds, and a note.
-type Finding = (Verdict, Option<usize>, String);
+    fn error(reason: impl fmt::Display) -> Self {
+        Self::without_run(Verdict::Error, reason)
+    }
+}
 
 /// A replay is too long to print.
 impl fmt::Debug for Marking {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Marking")
-            .field("total", &self.total)
+            .field("total", &self.total())
             .field("rows", &self.rows)
             .finish_non_exhaustive()
     }
@@ -67,62 +72,72 @@ impl Marking {
         Self::of(Roster::from_text(text)?, task)
     }
 
-    /// The same for a class that has already been read.
+    /// The same for hand-ins that were read already.
+    ///
+    /// # Errors
+    /// The links do not tell the task, or the task is invalid.
     pub fn of(roster: Roster, task: Option<TaskSource>) -> Result<Self, String> {
-        let mut hand_ins = Vec::new();
-        for mut student in roster.students {
-            student
-                .links
-                .resize(student.links.len().max(1), String::new());
-            hand_ins.extend(student.links.into_iter().map(|link| HandIn {
-                line: student.line,
-                name: student.name.clone(),
-                link,
-            }));
-        }
         let (source, origin) = match task {
             Some(given) => (given, "as given".to_owned()),
-            None => choice::most_named(&hand_ins)?,
+            None => choice::most_named(&roster.students)?,
         };
         let parsed = Task::parse(source.text()).and_then(|read| read.prepare().map(|_| read));
+        let valid = parsed.map_err(|error| format!("the task is invalid: {error}"))?;
+        let mut seen = SeenRuns::default();
+        if let Ok(model) = valid.check() {
+            seen.set_model(model.run.recording(), &model.judge);
+        }
+        let mut hand_ins = Vec::new();
+        for (index, student) in roster.students.iter().enumerate() {
+            let none = student.links.is_empty().then(String::new);
+            hand_ins.extend(
+                student
+                    .links
+                    .iter()
+                    .cloned()
+                    .chain(none)
+                    .map(|link| (index, link)),
+            );
+        }
         Ok(Self {
-            task: parsed.map_err(|error| format!("the task is invalid: {error}"))?,
-            source,
+            task: valid,
             origin,
-            total: hand_ins.len(),
-            waiting: hand_ins.into(),
+            roster,
+            hand_ins,
             playing: None,
             rows: Vec::new(),
-            judged: Vec::new(),
+            credits: Vec::new(),
+            seen,
         })
     }
 
     /// Replays links until `over_budget` returns true. Returns whether all rows are done.
     pub fn advance(&mut self, mut over_budget: impl FnMut() -> bool) -> bool {
-        while let Some(hand_in) = self.waiting.pop_front() {
-            match self.work_on(&hand_in) {
-                Some((verdict, actions, note)) => self.rows.push(Row {
-                    line: hand_in.line,
-                    name: hand_in.name,
-                    link: hand_in.link,
-                    verdict,
-                    actions,
+        while self.rows.len() < self.total() {
+            if let Some(found) = self.work() {
+                let (student, link) = self.hand_in(self.rows.len());
+                self.rows.push(Row {
+                    line: student.line,
+                    name: student.name.clone(),
+                    link: link.to_owned(),
+                    verdict: found.verdict,
+                    actions: found.actions,
                     // Parts of it come from the link, and a terminal prints it.
-                    note: note.replace(char::is_control, " "),
-                }),
-                None => self.waiting.push_front(hand_in),
+                    note: found.note.replace(char::is_control, " "),
+                });
+                self.credits.push(found.credit);
             }
             if over_budget() {
                 break;
             }
         }
-        self.waiting.is_empty()
+        self.rows.len() == self.total()
     }
 
     /// The number of rows at the end.
     #[must_use]
     pub fn total(&self) -> usize {
-        self.total
+        self.hand_ins.len()
     }
 
     /// The rows that are done, in the order of the file.
@@ -143,121 +158,138 @@ impl Marking {
         &self.origin
     }
 
-    /// The rows that are done, as a table for a spreadsheet.
+    /// The rows that are done, as CSV for scripts. The input's other identifying columns follow the first six.
     #[must_use]
     pub fn to_csv(&self) -> String {
-        row::to_csv(&self.rows)
+        Dialect::Plain.write(&self.table())
     }
 
-    /// Does a little of the work for a hand-in. Returns what was found once that is known.
-    fn work_on(&mut self, hand_in: &HandIn) -> Option<Finding> {
-        let Some(mut playing) = self.playing.take() else {
-            let begun = self.begin(&hand_in.link);
-            return begun.map(|new| self.playing = Some(new)).err();
-        };
-        let progress = playing.replay.advance(|| true);
-        let (run, judge) = (playing.replay.run(), &mut playing.judge);
-        judge.observe(run);
-        let is_too_long = judge.has_given_up() || run.steps() > limits::MAX_STEPS;
-        Some(match progress {
-            _ if judge.solved().is_some() => self.conclude(hand_in.line, &playing),
-            _ if is_too_long => error(TOO_LONG),
-            Err(reason) => error(format!("the run cannot be replayed: {reason}")),
-            Ok(reached) if reached.done => self.conclude(hand_in.line, &playing),
-            Ok(_) => {
-                self.playing = Some(playing);
-                return None;
+    /// The same in the form that Excel expects, and with partial credit between 0 and 1 in a last column.
+    #[must_use]
+    pub fn to_spreadsheet(&self) -> String {
+        let dialect = Dialect::like(self.roster.delimiter);
+        let credits = self
+            .credits
+            .iter()
+            .map(|credit| credit.map(|it| dialect.decimal(it)).unwrap_or_default());
+        let mut table = self.table();
+        for (row, cell) in table
+            .iter_mut()
+            .zip(["credit".to_owned()].into_iter().chain(credits))
+        {
+            row.push(cell);
+        }
+        dialect.write(&table)
+    }
+
+    fn table(&self) -> Vec<Vec<String>> {
+        let mut table = vec![HEADINGS.map(str::to_owned).to_vec()];
+        table.extend(self.rows.iter().map(Row::cells));
+        for (column, heading) in self.roster.headings.iter().enumerate() {
+            let is_name = |student: &Student| student.identity.get(column) == Some(&student.name);
+            if HEADINGS.contains(&heading.as_str()) || self.roster.students.iter().all(is_name) {
+                continue;
             }
-        })
+            table[0].push(heading.clone());
+            for (index, row) in table[1..].iter_mut().enumerate() {
+                row.push(
+                    self.hand_in(index)
+                        .0
+                        .identity
+                        .get(column)
+                        .cloned()
+                        .unwrap_or_default(),
+                );
+            }
+        }
+        table
     }
 
-    /// Starts to replay a link, unless its verdict is clear without that.
-    fn begin(&self, fragment: &str) -> Result<Playing, Finding> {
-        let run = self.run_fragment(fragment)?;
-        let recording = link::decode(run, Start::default()).map_err(error)?;
-        let prepared = self.task.prepare_for(&recording);
-        let task = prepared.map_err(|refusal| error(refusal.reason))?;
-        let last_at = recording
-            .actions
-            .last()
-            .map_or(0, |last| last.at)
-            .max(task.start.at);
-        let shown_at = link::split_moment(run).1.map_or(0, |shown| shown.at);
-        let end = shown_at.clamp(last_at + AFTERMATH_US, last_at + MAX_AFTERMATH_US);
-        Ok(Playing {
-            replay: Replay::new(Rc::new(recording), ReplayTarget::Time(end)).map_err(error)?,
-            judge: Judge::new(Rc::new(task)),
-        })
+    fn hand_in(&self, row: usize) -> (&Student, &str) {
+        let (student, link) = &self.hand_ins[row];
+        (&self.roster.students[*student], link)
     }
 
-    /// The part of a link that has the run.
-    fn run_fragment<'a>(&self, fragment: &'a str) -> Result<&'a str, Finding> {
-        let open = |note: &str| (Verdict::Open, None, note.to_owned());
-        if fragment.is_empty() {
-            return Err(open("no link was handed in"));
+    /// Does a little of the work for the next row. Returns what was found once that is known.
+    fn work(&mut self) -> Option<Finding> {
+        let mut review = match self.playing.take().map_or_else(|| self.begin(), Ok) {
+            Ok(begun) => begun,
+            Err(found) => return Some(found),
+        };
+        match review.advance() {
+            Err(reason) => Some(Finding::error(reason)),
+            Ok(true) => Some(self.conclude(&review)),
+            Ok(false) => {
+                self.playing = Some(review);
+                None
+            }
+        }
+    }
+
+    /// Starts to replay the next link, unless its verdict is clear without that.
+    fn begin(&self) -> Result<Review, Finding> {
+        let (student, link) = self.hand_in(self.rows.len());
+        match (link, &student.problem) {
+            ("", Some(problem)) => Err(Finding::error(problem)),
+            ("", None) => Err(Finding::without_run(Verdict::Open, "no link was handed in")),
+            _ => self.review(link),
+        }
+    }
+
+    fn review(&self, fragment: &str) -> Result<Review, Finding> {
+        if choice::is_of_assignment(fragment) {
+            return Err(Finding::error("the link belongs to an assignment"));
         }
         // A run without a task can be one of this task all the same.
         let Some(read) = TaskSource::from_fragment(fragment) else {
-            return Ok(fragment);
+            return Review::begin(&self.task, fragment).map_err(Finding::error);
         };
-        let (source, run) = read.map_err(error)?;
-        match source {
-            _ if choice::is_same(&source, &self.source) => {
-                run.ok_or_else(|| open("the link contains the task but no run; use `Hand in'"))
-            }
-            TaskSource::BuiltIn(other) => Err(error(format!(
-                "the link is for a different task: {}",
-                other.name
-            ))),
-            TaskSource::Text(_) => Err(error(
-                "the link contains a task whose text differs from the one that was set",
-            )),
+        let (source, run) = read.map_err(Finding::error)?;
+        if let Ok(linked) = Task::parse(source.text())
+            && linked.has_same_rules(&self.task)
+        {
+            let note = "the link contains the task but no run; use `Hand in'";
+            let attempt = run.ok_or_else(|| Finding::without_run(Verdict::Open, note))?;
+            // `{random}` depends on the number of its line, which a correction of the prose can change.
+            let begun =
+                Review::begin(&self.task, attempt).or_else(|_| Review::begin(&linked, attempt));
+            return begun.map_err(Finding::error);
         }
+        Err(match source {
+            TaskSource::BuiltIn(other) => {
+                Finding::error(format!("the link is for a different task: {}", other.name))
+            }
+            TaskSource::Text(_) => Finding::error(
+                "the link contains a task whose settings, preparation or goals differ from those that were set",
+            ),
+        })
     }
 
-    fn conclude(&mut self, line: usize, playing: &Playing) -> Finding {
-        let judge = &playing.judge;
-        let count = judge
-            .solved()
-            .map_or(judge.deeds().len(), |solved| solved.actions);
-        // What is added after the solution does not make a run one's own.
-        let end = judge
-            .solved()
-            .map_or(Micros::MAX, |solved| solved.moment.at);
-        if let Some(own) = fingerprint(playing.replay.recording(), end).filter(|_| count > 0) {
-            if let Some((first, _)) = self.judged.iter().find(|(_, known)| *known == own) {
-                let note = format!("the same run as line {first}, to the microsecond");
-                return (Verdict::Copy, None, note);
-            }
-            self.judged.push((line, own));
+    fn conclude(&mut self, review: &Review) -> Finding {
+        let (judge, (student, _)) = (review.judge(), self.hand_in(self.rows.len()));
+        let person = Rc::new(Person::new(student.line, &student.name, &student.identity));
+        let likeness = self.seen.add(&person, review.recording(), judge);
+        if let Some(copy @ Likeness::Copy(_)) = likeness {
+            return Finding::without_run(Verdict::Copy, copy);
         }
-        if judge.solved().is_none() {
-            return (Verdict::Open, Some(count), judge.missing());
-        }
-        let deeds = judge.deeds().iter().take(count);
-        let texts: Vec<&str> = deeds.map(|deed| deed.text.as_str()).collect();
-        let note = shorten(&texts.join(", "), MAX_DEEDS_CHARS);
-        (Verdict::Solved, Some(count), note)
-    }
-}
-
-fn error(reason: impl fmt::Display) -> Finding {
-    (Verdict::Error, None, reason.to_string())
-}
-
-/// What tells a run up to a time from all others. The behaviour is no part of it.
-fn fingerprint(recording: &Recording, end: Micros) -> Option<Fingerprint> {
-    let is_early = |recorded: &&RecordedAction| recorded.at <= end;
-    let mut part = Recording {
-        setup: recording.setup.clone(),
-        seed: recording.seed,
-        actions: recording
-            .actions
+        let deeds: Vec<&str> = judge
+            .counted_deeds()
             .iter()
-            .take_while(is_early)
-            .cloned()
-            .collect(),
-    };
-    part.setup.behaviour = Behaviour::PRESENT;
-    link::encode(&part).ok()
+            .map(|deed| deed.text.as_str())
+            .collect();
+        let (verdict, account) = match judge.solved() {
+            Some(_) => (Verdict::Solved, shorten(&deeds.join(", "), MAX_DEEDS_CHARS)),
+            None => (Verdict::Open, judge.missing()),
+        };
+        let mut notes = vec![account];
+        notes.extend(likeness.map(|it| it.to_string()));
+        notes.extend(review.behaviour_note());
+        Finding {
+            verdict,
+            actions: Some(deeds.len()),
+            credit: (!matches!(likeness, Some(Likeness::Namesake(_))))
+                .then(|| judge.credit().share_of(100)),
+            note: notes.join("; "),
+        }
+    }
 }

@@ -7,7 +7,7 @@ pub enum Verdict {
     Solved,
     /// It does not, or nothing was handed in.
     Open,
-    /// An earlier line has the same run.
+    /// Another student has handed in the same run on an earlier line.
     Copy,
     /// The link cannot be judged.
     Error,
@@ -45,35 +45,20 @@ pub struct Row {
     pub note: String,
 }
 
-/// The rows as a table with a header.
-pub(super) fn to_csv(rows: &[Row]) -> String {
-    const IN_MEMORY: &str = "rows of equal length can be written to memory";
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    let header = ["line", "name", "verdict", "actions", "note", "link"];
-    writer.write_record(header).expect(IN_MEMORY);
-    for row in rows {
-        let record = [
-            row.line.to_string(),
-            inert(&row.name),
-            row.verdict.name().to_owned(),
-            row.actions
+/// The headings of [`Row::cells`]. Scripts rely on them and on their order.
+pub(super) const HEADINGS: [&str; 6] = ["line", "name", "verdict", "actions", "note", "link"];
+
+impl Row {
+    pub(super) fn cells(&self) -> Vec<String> {
+        vec![
+            self.line.to_string(),
+            self.name.clone(),
+            self.verdict.name().to_owned(),
+            self.actions
                 .map(|count| count.to_string())
                 .unwrap_or_default(),
-            inert(&row.note),
-            inert(&row.link),
-        ];
-        writer.write_record(record).expect(IN_MEMORY);
+            self.note.clone(),
+            self.link.clone(),
+        ]
     }
-    String::from_utf8_lossy(&writer.into_inner().expect(IN_MEMORY)).into_owned()
-}
-
-/// A cell that no spreadsheet takes for a formula, even one that splits the line at semicolons.
-fn inert(cell: &str) -> String {
-    let parts = cell.split(';').map(|part| {
-        let is_formula = part
-            .trim_start_matches([' ', '"'])
-            .starts_with(['=', '+', '-', '@']);
-        format!("{}{part}", if is_formula { "'" } else { "" })
-    });
-    parts.collect::<Vec<_>>().join(";")
 }

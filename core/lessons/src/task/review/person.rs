@@ -1,0 +1,204 @@
+//! Compares the names and numbers by which students are known.
+
+/// The characters of a name that are compared.
+const MAX_COMPARED_CHARS: usize = 200;
+
+/// A word of this length may have a typing error and still be recognised.
+const LONG_WORD_CHARS: usize = 5;
+
+/// A smaller number by itself may only count the responses to a form.
+const LEAST_STUDENT_NUMBER: u64 = 1_000;
+
+/// A name, number or address, without its case and punctuation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Name {
+    words: Vec<String>,
+}
+
+impl Name {
+    /// Reads a name as somebody has typed it.
+    #[must_use]
+    pub fn new(typed: &str) -> Self {
+        let signs = typed
+            .chars()
+            .take(MAX_COMPARED_CHARS)
+            .filter_map(|sign| match sign {
+                // Combining accents would split a word.
+                '\u{300}'..='\u{36f}' => None,
+                // East Asian keyboards type these wide forms of ASCII.
+                '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(sign) - 0xfee0),
+                _ => Some(sign),
+            });
+        let small = signs.collect::<String>().to_lowercase();
+        let pieces = small.split(|sign: char| !sign.is_alphanumeric());
+        // A spreadsheet drops the leading zeros of a number.
+        let words = pieces.filter(|word| !word.is_empty()).map(|word| {
+            word.parse::<u64>()
+                .map_or_else(|_| word.to_owned(), |number| number.to_string())
+        });
+        Self {
+            words: words.collect(),
+        }
+    }
+
+    /// The words in alphabetical order. Students' variants derive from this text, so it must not change.
+    #[must_use]
+    pub fn key(&self) -> String {
+        let mut sorted = self.words.clone();
+        sorted.sort();
+        sorted.join(" ")
+    }
+
+    /// Chinese and Japanese names are written with or without a space.
+    fn equals(&self, other: &Self) -> bool {
+        let reversed = |name: &Self| {
+            name.words
+                .iter()
+                .rev()
+                .map(String::as_str)
+                .collect::<String>()
+        };
+        let (own, theirs) = (self.words.concat(), other.words.concat());
+        !own.is_empty()
+            && (self.key() == other.key()
+                || own == theirs
+                || own == reversed(other)
+                || theirs == reversed(self))
+    }
+
+    fn is_part_of(&self, other: &Self) -> bool {
+        let is_found = |word: &String| other.words.iter().any(|it| are_alike(word, it));
+        !self.words.is_empty() && self.words.iter().all(is_found)
+    }
+}
+
+/// Whether two words differ only by accents or a typing error. Numbers have to be equal.
+fn are_alike(one: &str, other: &str) -> bool {
+    let both = || one.chars().chain(other.chars());
+    if both().any(char::is_numeric) {
+        return one == other;
+    }
+    let is_accented = |sign: &char| matches!(sign, '\u{c0}'..='\u{24f}' | '\u{1e00}'..='\u{1eff}');
+    let errors =
+        both().filter(is_accented).count() + usize::from(one.chars().count() >= LONG_WORD_CHARS);
+    strsim::damerau_levenshtein(one, other) <= errors
+}
+
+/// How well a typed name fits a student.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Fit {
+    /// Not at all.
+    None,
+    /// Apart from a missing word, accents or a typing error.
+    Near,
+    /// Apart from case, punctuation and the order of the words.
+    Exact,
+}
+
+/// Whether two rows of a table stand for one student.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sameness {
+    /// They have the same address, or the same name and nothing that tells them apart.
+    Same,
+    /// They have the same name but different addresses or numbers, or similar names and nothing else to go by.
+    Unsure,
+    /// They stand for two.
+    Different,
+}
+
+/// A student, as a row of the teacher's table describes them.
+#[derive(Debug)]
+pub struct Person {
+    line: usize,
+    name: Name,
+    email: Option<Name>,
+    /// The cells with a number that stays the same when a student submits twice.
+    numbers: Vec<Name>,
+    /// The cells that identify the student, with only the part of an address before `@`.
+    identifiers: Vec<Name>,
+}
+
+impl Person {
+    /// The student on a line, with the cells that identify them.
+    #[must_use]
+    pub fn new(line: usize, name: &str, identity: &[String]) -> Self {
+        let cells = identity.iter().map(|cell| cell.trim());
+        let email = cells.clone().find(|cell| cell.contains('@'));
+        let is_number = |cell: &&str| match cell.parse::<u64>() {
+            Ok(number) => number >= LEAST_STUDENT_NUMBER,
+            Err(_) => {
+                cell.contains(char::is_numeric)
+                    && !cell.contains(['@', '.'])
+                    && !name.contains(*cell)
+            }
+        };
+        let login = email.and_then(|address| address.split('@').next());
+        Self {
+            line,
+            name: Name::new(name),
+            email: email.map(Name::new),
+            numbers: cells.clone().filter(is_number).map(Name::new).collect(),
+            identifiers: cells
+                .filter(|cell| !cell.contains('@'))
+                .chain(login)
+                .map(Name::new)
+                .collect(),
+        }
+    }
+
+    /// The line of the table.
+    #[must_use]
+    pub fn line(&self) -> usize {
+        self.line
+    }
+
+    /// The whole name, the address and the numbers. A first name or a section would fit others too.
+    pub fn names(&self) -> impl Iterator<Item = &Name> {
+        let all = [&self.name]
+            .into_iter()
+            .chain(&self.email)
+            .chain(&self.numbers);
+        all.filter(|name| !name.words.is_empty())
+    }
+
+    /// Whether another row stands for the same student.
+    #[must_use]
+    pub fn sameness(&self, other: &Self) -> Sameness {
+        let same_email = self
+            .email
+            .as_ref()
+            .zip(other.email.as_ref())
+            .map(|(own, theirs)| own == theirs);
+        let is_told_apart = same_email == Some(false)
+            || self
+                .numbers
+                .iter()
+                .zip(&other.numbers)
+                .any(|(own, theirs)| own != theirs);
+        let is_similar = self.name.is_part_of(&other.name) || other.name.is_part_of(&self.name);
+        match (self.name.equals(&other.name), is_told_apart) {
+            _ if self.line == other.line || same_email == Some(true) => Sameness::Same,
+            (true, false) => Sameness::Same,
+            (true, true) => Sameness::Unsure,
+            (false, false) if is_similar => Sameness::Unsure,
+            (false, _) => Sameness::Different,
+        }
+    }
+
+    /// How well a typed name or number fits this student.
+    #[must_use]
+    pub fn fit(&self, typed: &Name) -> Fit {
+        let mut known = [&self.name].into_iter().chain(&self.identifiers);
+        if known
+            .clone()
+            .chain(&self.email)
+            .any(|name| name.equals(typed))
+        {
+            Fit::Exact
+        } else if self.name.is_part_of(typed) || known.any(|name| typed.is_part_of(name)) {
+            Fit::Near
+        } else {
+            Fit::None
+        }
+    }
+}

@@ -82,6 +82,7 @@ fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
     for source in [
         "core",
         "web",
+        "docs/assignments",
         "docs/lectures",
         "docs/scenes",
         "docs/tasks",

@@ -9,6 +9,7 @@ use axum::Router;
 use axum::routing::get;
 use bytes::Bytes;
 use clap::{ArgMatches, Command};
+use glassraft_core::assignment::{Assignment, Work, is_assignment};
 use glassraft_core::lecture::{LectureSource, is_lecture};
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{self, link};
@@ -122,6 +123,10 @@ fn delivery_of(source: &OsStr, name: String, text: String) -> anyhow::Result<Del
         .extension()
         .is_some_and(|extension| extension == "md");
     let is_address = text.trim().lines().count() == 1 && !text.contains('{');
+    if is_assignment(&text) {
+        Assignment::parse(&text).context(name)?;
+        return Ok(Delivery::File(text));
+    }
     if is_lecture(&text) {
         let (_, whole) = lecture_file::checked(source.as_ref(), &text)?;
         return Ok(Delivery::File(whole));
@@ -162,7 +167,7 @@ fn delivery_of(source: &OsStr, name: String, text: String) -> anyhow::Result<Del
     })
 }
 
-/// Whether the scene, task or lecture of a fragment exists; `None` if it names none.
+/// Whether the scene, task, lecture or assignment of a fragment exists; `None` if it names none.
 fn check_lesson(fragment: &str) -> Option<Result<(), String>> {
     let scene = SceneSource::from_fragment(link::split_moment(fragment).0);
     let task = || Some(TaskSource::from_fragment(fragment)?.map(drop));
@@ -171,4 +176,6 @@ fn check_lesson(fragment: &str) -> Option<Result<(), String>> {
         .map(|found| found.map(drop))
         .or_else(task)
         .or_else(lecture)
+        .or_else(|| Some(Assignment::from_fragment(fragment)?.map(drop)))
+        .or_else(|| Some(Work::from_fragment(fragment)?.map(drop)))
 }

@@ -65,7 +65,7 @@ fn task_check_reports_on_a_class() {
     let report = "\
 Task: A crown for n5 (a-crown-for-n5, named by 3 of 3 links)
 
-  1  student 1  solved  1 action    transfer leadership to n5
+  1  student 1  solved  1 action    transfer leadership to n5; the same run as the model solution, to the microsecond
   2  student 2  open    1 action    missing: n5 leads (n4 is the leader)
   3  student 3  copy                the same run as line 1, to the microsecond
 
@@ -89,6 +89,44 @@ Number of actions in the solutions:
     assert!(
         table.starts_with("line,name,verdict,actions,note,link\n1,,solved,1,"),
         "{table}"
+    );
+}
+
+#[test]
+fn one_file_sets_solves_and_marks_an_assignment() {
+    let folder = tempfile::tempdir().unwrap();
+    let [file, class, marks] = ["week.md", "class.csv", "marks.csv"]
+        .map(|name| folder.path().join(name).display().to_string());
+    std::fs::write(&file, include_str!("../../docs/assignments/quorums.md")).unwrap();
+    let (verified, report, _) = task(&[&file], "");
+    assert!(
+        verified == Some(0) && report.contains("Link for the class: assignment=1."),
+        "{report}"
+    );
+
+    let (_, key, _) = task(&[&file, "--student", "student 1"], "");
+    let link = key.split_whitespace().last().unwrap();
+    std::fs::write(&class, format!("Name,Link\nstudent 1,{link}\nstudent 2,\n")).unwrap();
+    let (status, table, _) = task(&["check", &class, "--task", &file, "--output", &marks], "");
+    assert!(
+        status == Some(1) && table.contains("10  marked       student 1\n"),
+        "{table}"
+    );
+    let saved = std::fs::read_to_string(&marks).unwrap();
+    assert!(
+        saved.starts_with("\u{feff}Name,Grade,") && saved.contains("\nstudent 1,10,4,2,2,1,1,"),
+        "{saved}"
+    );
+
+    assert!(
+        task(&["check", &class], "")
+            .2
+            .contains("belong to an assignment")
+    );
+    assert!(
+        task(&["check", &class, "--output", &class], "")
+            .2
+            .contains("would overwrite")
     );
 }
 

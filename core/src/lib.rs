@@ -33,11 +33,13 @@
 //! - [`harm`]: what each change to the paper's Raft does, with a run that shows it;
 //! - [`lecture`]: slides, lessons and votes in the order in which they are presented;
 //! - [`task`]: goals that a student reaches on a run, and the check of homework;
-//! - [`practice`]: questions on Raft that are generated from a seed, and sheets of them.
+//! - [`practice`]: questions on Raft that are generated from a seed, and sheets of them;
+//! - [`assignment`]: tasks and questions that are handed in together, and their marks.
 //!
 //! The core reads no clock and no system randomness, starts no threads, and does no input or
 //! output. So a run gives the same trace natively and in wasm.
 
+pub mod assignment;
 pub mod base;
 pub mod bbolt;
 pub mod check;

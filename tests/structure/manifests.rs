@@ -14,6 +14,7 @@ const LAYERS: &[&[&str]] = &[
     &["console", "share"],
     &["lessons"],
     &["practice"],
+    &["assignments"],
 ];
 
 /// Complaints about manifests that name a crate of the core which is not below them.

@@ -1,5 +1,6 @@
 //! Tasks: the built-in ones, their format, their conditions, the judge, and homework.
 
+mod assignments;
 mod built_in;
 mod conditions;
 mod fairness;

@@ -47,6 +47,17 @@ impl Record {
         }
     }
 
+    /// Takes the results of another record for each topic on which it has more answers. Adding them up would count
+    /// twice what both have.
+    pub fn merge(&mut self, other: &Self) {
+        for (key, theirs) in &other.topics {
+            let own = self.topics.entry(key.clone()).or_default();
+            if theirs.answered > own.answered {
+                *own = *theirs;
+            }
+        }
+    }
+
     /// Chooses a question of these kinds, or of any if there are none. While there are weak topics, every second
     /// question on average returns to one of them. The others prefer topics that the student has not seen.
     #[must_use]

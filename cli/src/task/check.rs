@@ -1,0 +1,186 @@
+//! `glassraft task check`: marks what a class has handed in.
+
+use std::io::{IsTerminal as _, stderr};
+use std::path::Path;
+
+use anyhow::{Context as _, anyhow, bail};
+use clap::ArgMatches;
+use glassraft_core::assignment::{Assignment, Gradebook, Points, Status, is_assignment};
+use glassraft_core::task::TaskSource;
+use glassraft_core::task::homework::{Marking, Verdict};
+
+use crate::arguments::value;
+use crate::output::Output;
+use crate::roster;
+
+use super::verdicts::{print_rows, print_summary, printable};
+
+/// Checks the links in some files. Returns whether every student has solved everything.
+pub(super) fn check(
+    files: &[String],
+    task: Option<TaskSource>,
+    matches: &ArgMatches,
+    output: &mut Output,
+) -> anyhow::Result<bool> {
+    let (target, task_name): (Option<String>, Option<String>) =
+        (value(matches, "output"), value(matches, "task"));
+    if let Some(path) = &target {
+        check_target(path, files.iter().chain(&task_name))?;
+    }
+    let as_csv = matches.get_flag("csv");
+    let class = roster::read(files, matches)?;
+    for note in &class.notes {
+        eprintln!("glassraft: {}", printable(&note.to_string()));
+    }
+    let (is_solved, spreadsheet) = match task {
+        Some(source) if is_assignment(source.text()) => {
+            let assignment =
+                Assignment::parse(source.text()).context(task_name.unwrap_or_default())?;
+            mark_assignment(Gradebook::new(assignment, class), as_csv, output)
+        }
+        single => {
+            let marking = Marking::of(class, single).map_err(|reason| anyhow!(reason))?;
+            mark_task(marking, as_csv, output)
+        }
+    };
+    if let Some(path) = target {
+        output.flush()?;
+        std::fs::write(&path, spreadsheet).with_context(|| format!("cannot write {path}"))?;
+    }
+    Ok(is_solved)
+}
+
+fn check_target<'a>(
+    target: &str,
+    mut inputs: impl Iterator<Item = &'a String>,
+) -> anyhow::Result<()> {
+    let real = |path: &str| Path::new(path).canonicalize().ok();
+    if real(target).is_some() && inputs.any(|input| real(input) == real(target)) {
+        bail!("--output would overwrite {target}, which is also an input");
+    }
+    if !Path::new(target)
+        .extension()
+        .is_some_and(|it| it.eq_ignore_ascii_case("csv"))
+    {
+        bail!("--output writes CSV, so its name must end in .csv");
+    }
+    Ok(())
+}
+
+/// Calls `work`, which returns the number of finished rows, until all are done. A terminal shows the progress.
+fn with_progress(total: usize, mut work: impl FnMut() -> usize) {
+    let (is_watched, mut shown) = (stderr().is_terminal(), 0);
+    while shown < total {
+        let done = work();
+        if is_watched && done > shown {
+            eprint!("\r{done} of {total} checked");
+        }
+        shown = done;
+    }
+    if is_watched {
+        eprint!("\r{:30}\r", "");
+    }
+}
+
+fn mark_task(mut marking: Marking, as_csv: bool, output: &mut Output) -> (bool, String) {
+    let title = marking.title().unwrap_or_default();
+    let heading = printable(&format!("Task: {title} ({})", marking.origin()));
+    with_progress(marking.total(), || {
+        marking.advance(|| true);
+        marking.rows().len()
+    });
+    if as_csv {
+        eprintln!("{heading}");
+        write!(output, "{}", marking.to_csv());
+    } else {
+        writeln!(output, "{heading}\n");
+        print_rows(marking.rows(), output);
+        print_summary(marking.rows(), output);
+    }
+    let is_solved = marking
+        .rows()
+        .iter()
+        .all(|row| row.verdict == Verdict::Solved);
+    (is_solved, marking.to_spreadsheet())
+}
+
+fn mark_assignment(mut book: Gradebook, as_csv: bool, output: &mut Output) -> (bool, String) {
+    with_progress(book.total(), || {
+        book.advance(|| true);
+        book.rows().len()
+    });
+    if !book.confirms_names() {
+        eprintln!(
+            "glassraft: the input does not contain the names or numbers that the students typed, so it cannot confirm whose link is whose"
+        );
+    }
+    let spreadsheet = book.to_spreadsheet();
+    if as_csv {
+        write!(output, "{spreadsheet}");
+    } else {
+        print_marks(&book, output);
+    }
+    let full = Some(book.assignment().points());
+    (
+        book.rows().iter().all(|row| row.grade() == full),
+        spreadsheet,
+    )
+}
+
+fn print_marks(book: &Gradebook, output: &mut Output) {
+    let (assignment, rows) = (book.assignment(), book.rows());
+    writeln!(
+        output,
+        "Assignment: {} (out of {})",
+        assignment.title,
+        assignment.points()
+    );
+    for (number, part) in (1..).zip(&assignment.parts) {
+        writeln!(output, "  {number}. {} ({})", part.title(), part.points);
+    }
+    write!(output, "\nline");
+    for number in 1..=assignment.parts.len() {
+        write!(output, " {number:5}.");
+    }
+    // The name comes last, because its width on the screen depends on its script.
+    writeln!(output, "  grade  {:11}  name", "status");
+    let cell = |points: Option<Points>| points.map_or_else(|| "-".to_owned(), |it| it.to_string());
+    for row in rows {
+        write!(output, "{:4}", row.line);
+        for points in row
+            .marks
+            .iter()
+            .map(|mark| mark.points)
+            .chain([row.grade()])
+        {
+            write!(output, " {:>6}", cell(points));
+        }
+        writeln!(
+            output,
+            "  {:11}  {}",
+            row.status.name(),
+            printable(&row.name)
+        );
+        for note in &row.notes {
+            writeln!(output, "        {}", printable(note));
+        }
+        for (number, mark) in (1..)
+            .zip(&row.marks)
+            .filter(|(_, mark)| !mark.explanation.is_empty())
+        {
+            writeln!(
+                output,
+                "        explanation {number}: “{}”",
+                printable(&mark.explanation)
+            );
+        }
+    }
+    let counts = Status::ALL.map(|status| {
+        format!(
+            "{}: {}",
+            status.name(),
+            rows.iter().filter(|row| row.status == status).count()
+        )
+    });
+    writeln!(output, "\n{}", counts.join(", "));
+}

@@ -1,0 +1,146 @@
+//! `glassraft task`: lists and verifies tasks and assignments, and checks the homework of a class.
+
+mod check;
+mod verdicts;
+mod verify;
+
+use std::process::ExitCode;
+
+use anyhow::{Context as _, anyhow, bail};
+use clap::parser::ValueSource;
+use clap::{Arg, ArgMatches, Command, ValueHint};
+use glassraft_core::stdio::nearest;
+use glassraft_core::task::{Task, TaskSource, built_in_tasks};
+
+use crate::arguments::{option, repeatable, subcommand, switch, value, values};
+use crate::output::Output;
+use crate::{input, roster};
+
+const USAGE: &str = "\
+glassraft task
+       glassraft task NAME|FILE…
+       glassraft task check FILE… [OPTIONS]";
+
+const DESCRIPTION: &str = "\
+A task sets a goal for students to reach in the app. It is a Markdown file in the format that docs/tasks/README.md \
+describes. Without arguments, this subcommand lists the built-in tasks. Given a name or a file, it verifies that the \
+task's model solution solves it and that doing nothing does not. It then prints the link for the class and a link \
+to that solution, which you can append to the app's URL after a `#'.
+
+An assignment is a file with several tasks and questions, of which each student gets a variant. It is verified in the \
+same way. docs/homework.md explains how to set and mark one.
+
+`task check' replays the links that a class has handed in. Each FILE is a list of links, or a table, workbook, archive \
+or folder from a learning platform; `-' reads standard input. For an assignment, the result is a table of points. For a \
+single task, each link gets one of these verdicts:
+  solved  The run reaches all the goals.
+  open    The run does not reach them, or there is no link. The note says what is missing.
+  copy    Another student has handed in the same run on an earlier line.
+  error   The link is damaged, belongs to another task, or does not start from the task's setup.";
+
+const NOTES: &str = "\
+The exit status is 0 on success, 1 if a task failed verification or any student has not solved everything, and \
+2 if the input is invalid.";
+
+pub(crate) fn command() -> Command {
+    let summary =
+        "List or verify tasks and assignments, or check the homework that a class has handed in";
+    subcommand("task", summary, DESCRIPTION)
+        .override_usage(USAGE)
+        .args([
+            // `check` is no subcommand for clap, because options and `--` may stand before it.
+            repeatable(Arg::new("words").value_name("NAME|FILE"))
+                .value_hint(ValueHint::AnyPath)
+                .help(
+                    "Verify these tasks or assignments. To check homework instead, write `check' followed by the files of links.",
+                ),
+            option("student", "NAME").help("Print this student's variant of an assignment, with its solutions."),
+        ])
+        .args(check_arguments())
+        .after_help(NOTES)
+}
+
+fn check_arguments() -> Vec<Arg> {
+    let mut arguments = vec![
+        option("task", "NAME|FILE").alias("assignment").value_hint(ValueHint::AnyPath).help(
+            "Check the links against this task or assignment. The default is the task that most of the links refer to.",
+        ),
+        option("output", "FILE.csv").value_hint(ValueHint::FilePath).help("Also save the marks as a table for Excel or for your learning platform."),
+        switch("csv").help("Print the marks as CSV."),
+    ];
+    arguments.extend(roster::arguments());
+    arguments
+}
+
+/// Does what the arguments ask for.
+///
+/// # Errors
+/// The options are invalid, or a file cannot be read.
+pub(crate) fn task(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    let class_task: Option<String> = value(matches, "task");
+    let student: Option<String> = value(matches, "student");
+    let words: Vec<String> = values(matches, "words");
+    let only_for_check = check_arguments().into_iter().find(|argument| {
+        matches.value_source(argument.get_id().as_str()) == Some(ValueSource::CommandLine)
+    });
+    if words.first().is_none_or(|first| first != "check")
+        && let Some(argument) = only_for_check
+    {
+        bail!(
+            "--{} can only be used with `task check FILE'",
+            argument.get_id()
+        );
+    }
+    if student.is_some() && words.first().is_none_or(|first| first == "check") {
+        bail!("--student can only be used with `task FILE', where FILE is an assignment");
+    }
+    let mut output = Output::new();
+    let is_good = match &words[..] {
+        [first] if first == "check" => {
+            bail!("`task check' needs one FILE or more with the students' links")
+        }
+        [first, files @ ..] if first == "check" => {
+            let source = class_task.as_deref().map(read_task).transpose()?;
+            check::check(files, source, matches, &mut output)?
+        }
+        [] => list(&mut output).map(|()| true)?,
+        names => {
+            let mut all_work = true;
+            for name in names {
+                all_work &=
+                    verify::verify(name, &read_task(name)?, student.as_deref(), &mut output)?;
+            }
+            all_work
+        }
+    };
+    output.flush()?;
+    Ok(if is_good {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
+    })
+}
+
+/// Prints the names, systems and titles of the built-in tasks.
+fn list(output: &mut Output) -> anyhow::Result<()> {
+    for task in built_in_tasks() {
+        let parsed = Task::parse(task.source).context(task.name)?;
+        let (name, system, title) = (task.name, parsed.system_kind().name(), parsed.title());
+        writeln!(output, "{name:29} {system:10} {title}");
+    }
+    Ok(())
+}
+
+/// A built-in task, or the text of a file.
+fn read_task(name: &str) -> anyhow::Result<TaskSource> {
+    if let Some(source) = TaskSource::built_in(name) {
+        return Ok(source);
+    }
+    let read = input::read_file(name.as_ref()).map_err(|error| {
+        match nearest(name, built_in_tasks().map(|task| task.name)) {
+            Some(known) => anyhow!("{error:#}; did you mean `{known}'?"),
+            None => anyhow!("{error:#}; `glassraft task' lists the built-in tasks"),
+        }
+    });
+    Ok(TaskSource::Text(read?.1))
+}

@@ -1,0 +1,328 @@
+//! Marks what a class has handed in for an assignment.
+
+use std::fmt;
+use std::rc::Rc;
+
+use glassraft_base::shorten;
+use glassraft_lessons::task::TaskSource;
+use glassraft_lessons::task::homework::{Roster, Student};
+use glassraft_lessons::task::review::{Dialect, Likeness, Person, Review, SeenRuns};
+
+use crate::assignment::Assignment;
+use crate::marks::{Mark, Status, StudentMarks};
+use crate::ownership::{Claim, Owners};
+use crate::part::Points;
+use crate::work::Work;
+
+/// The most characters that a cell of Excel holds. A longer link is left out of the table.
+const MAX_CELL_CHARS: usize = 32_000;
+
+/// The longest text from a link that a note quotes.
+const MAX_QUOTED_CHARS: usize = 60;
+
+/// The table of students by parts. It is filled in slices, so that a page stays responsive.
+pub struct Gradebook {
+    assignment: Assignment,
+    roster: Roster,
+    owners: Owners,
+    /// For each part.
+    seen: Vec<SeenRuns>,
+    rows: Vec<StudentMarks>,
+    current: Option<Current>,
+}
+
+/// The student who is being marked.
+struct Current {
+    work: Work,
+    row: StudentMarks,
+    /// The index of the next part, and its replay once that has begun.
+    part: usize,
+    review: Option<Review>,
+}
+
+/// A replay is too long to print.
+impl fmt::Debug for Gradebook {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Gradebook")
+            .field("rows", &self.rows)
+            .finish_non_exhaustive()
+    }
+}
+
+impl Gradebook {
+    /// A table that has no rows yet.
+    #[must_use]
+    pub fn new(assignment: Assignment, roster: Roster) -> Self {
+        let claims = roster.students.iter().map(|student| Claim {
+            person: Rc::new(Person::new(student.line, &student.name, &student.identity)),
+            typed: work_of(&assignment, student)
+                .ok()
+                .map(|(work, _)| work.student().to_owned()),
+        });
+        Self {
+            owners: Owners::new(claims.collect()),
+            seen: assignment
+                .parts
+                .iter()
+                .map(|_| SeenRuns::default())
+                .collect(),
+            assignment,
+            roster,
+            rows: Vec::new(),
+            current: None,
+        }
+    }
+
+    /// Marks until `over_budget` returns true. Returns whether all rows are done.
+    pub fn advance(&mut self, mut over_budget: impl FnMut() -> bool) -> bool {
+        while self.rows.len() < self.total() {
+            match self.current.take() {
+                None => self.begin_student(),
+                Some(current) if current.part == self.assignment.parts.len() => {
+                    self.rows.push(current.row)
+                }
+                Some(mut current) => {
+                    if let Err(reason) = self.work_on_part(&mut current) {
+                        current.row.status = Status::Error;
+                        current.row.note_on(current.part, &reason);
+                    }
+                    current.part += usize::from(current.review.is_none());
+                    self.current = Some(current);
+                }
+            }
+            if over_budget() {
+                break;
+            }
+        }
+        self.rows.len() == self.total()
+    }
+
+    /// The assignment by which the links are marked.
+    #[must_use]
+    pub fn assignment(&self) -> &Assignment {
+        &self.assignment
+    }
+
+    /// The number of rows at the end, which is that of the students in the input.
+    #[must_use]
+    pub fn total(&self) -> usize {
+        self.roster.students.len()
+    }
+
+    /// The rows that are done, in the order of the input.
+    #[must_use]
+    pub fn rows(&self) -> &[StudentMarks] {
+        &self.rows
+    }
+
+    /// False if the input lacks the names or numbers that students have typed, so that their links count unconfirmed.
+    #[must_use]
+    pub fn confirms_names(&self) -> bool {
+        self.owners.can_confirm
+    }
+
+    /// The rows that are done, as CSV for Excel and for learning platforms. The input's identifying columns come first.
+    #[must_use]
+    pub fn to_spreadsheet(&self) -> String {
+        let dialect = Dialect::like(self.roster.delimiter);
+        let number =
+            |points: Option<Points>| points.map(|it| dialect.decimal(it.0)).unwrap_or_default();
+        let mut table = vec![Vec::new(); self.rows.len() + 1];
+        let mut add = |heading: &str, cell: &dyn Fn(&Student, &StudentMarks) -> String| {
+            table[0].push(heading.to_owned());
+            for (index, row) in self.rows.iter().enumerate() {
+                table[index + 1].push(cell(&self.roster.students[index], row));
+            }
+        };
+        for (column, heading) in self.roster.headings.iter().enumerate() {
+            add(heading, &|student, _| {
+                student.identity.get(column).cloned().unwrap_or_default()
+            });
+        }
+        if self
+            .roster
+            .students
+            .iter()
+            .any(|it| it.identity.iter().all(String::is_empty))
+        {
+            add("Handed in by", &|_, row| row.name.clone());
+        }
+        add("Grade", &|_, row| number(row.grade()));
+        let parts = self.assignment.parts.iter().enumerate();
+        for (index, part) in parts.clone() {
+            let heading = format!(
+                "{}. {} (of {})",
+                index + 1,
+                part.title(),
+                number(Some(part.points))
+            );
+            add(&heading, &|_, row| number(row.marks[index].points));
+        }
+        for (index, _) in parts.filter(|(_, part)| part.explain.is_some()) {
+            add(&format!("Explanation {}", index + 1), &|_, row| {
+                row.marks[index].explanation.clone()
+            });
+        }
+        add("Status", &|_, row| row.status.name().to_owned());
+        add("Notes", &|_, row| row.notes.join("; "));
+        add("Line", &|_, row| row.line.to_string());
+        add("Link", &|_, row| {
+            if row.link.len() <= MAX_CELL_CHARS {
+                row.link.clone()
+            } else {
+                String::new()
+            }
+        });
+        dialect.write(&table)
+    }
+
+    fn begin_student(&mut self) {
+        let student = &self.roster.students[self.rows.len()];
+        let found = work_of(&self.assignment, student);
+        let (status, note) = match &found {
+            Ok(_) => self.owners.judge(self.rows.len()),
+            Err((status, reason)) => (*status, Some(reason.clone())),
+        };
+        let mut row = StudentMarks {
+            line: student.line,
+            name: student.name.clone(),
+            status,
+            marks: vec![Mark::default(); self.assignment.parts.len()],
+            notes: Vec::from_iter(note),
+            link: String::new(),
+        };
+        let Ok((work, link)) = found else {
+            return self.rows.push(row);
+        };
+        link.clone_into(&mut row.link);
+        if row.name.is_empty() {
+            work.student().clone_into(&mut row.name);
+        }
+        if status == Status::Copy {
+            return self.rows.push(row);
+        }
+        if student.links.len() > 1 {
+            row.notes.push(format!(
+                "of {} links, the last one with work on this assignment was marked",
+                student.links.len()
+            ));
+        }
+        let parts = self.assignment.parts.iter();
+        let variants: Vec<u64> = parts
+            .map(|part| self.assignment.variant(work.student(), part))
+            .collect();
+        if work.attempted().any(|variant| !variants.contains(&variant)) {
+            row.notes.push("some work does not count, because it was done under another name, or for a part that has since been changed or removed".to_owned());
+        }
+        self.current = Some(Current {
+            work,
+            row,
+            part: 0,
+            review: None,
+        });
+    }
+
+    /// Marks the next part, or leaves its replay in `current` to be continued.
+    fn work_on_part(&mut self, current: &mut Current) -> Result<(), String> {
+        let Some(mut review) = current.review.take() else {
+            return self.begin_part(current);
+        };
+        if review.advance()? {
+            self.conclude_task(current, &review);
+        } else {
+            current.review = Some(review);
+        }
+        Ok(())
+    }
+
+    fn begin_part(&self, current: &mut Current) -> Result<(), String> {
+        let (index, work, row) = (current.part, &current.work, &mut current.row);
+        let part = &self.assignment.parts[index];
+        let variant = self.assignment.variant(work.student(), part);
+        work.explanation(variant)
+            .trim()
+            .clone_into(&mut row.marks[index].explanation);
+        if let (Some((_, task)), Some((run, _))) = (part.task(), work.attempt(variant)) {
+            current.review = Some(Review::begin(&task.variant(variant), run)?);
+            row.marks[index].link = part.run_fragment(variant, run);
+        } else if !work.answer(variant).is_empty()
+            && let Some(question) = part.question(variant)
+        {
+            let answer = question
+                .read_answer(work.answer(variant))
+                .map_err(|error| error.to_string())?;
+            let feedback = question.judge(&answer);
+            row.marks[index].points = Some(if feedback.is_right() {
+                part.points
+            } else {
+                Points(0)
+            });
+            row.marks[index].link = Some(format!("practice={}", question.id()));
+            if !feedback.is_right() {
+                let given = shorten(&answer.to_string(), MAX_QUOTED_CHARS);
+                row.note_on(
+                    index,
+                    &format!("“{given}” is not the answer to {}", question.id()),
+                );
+            }
+        } else {
+            return Ok(());
+        }
+        if part.explain.is_some() && row.marks[index].explanation.is_empty() {
+            row.note_on(index, "the explanation is missing");
+        }
+        Ok(())
+    }
+
+    fn conclude_task(&mut self, current: &mut Current, review: &Review) {
+        let (index, row, judge) = (current.part, &mut current.row, review.judge());
+        let (part, credit) = (&self.assignment.parts[index], judge.credit());
+        row.marks[index].points = Some(Points(credit.share_of(part.points.0)));
+        if judge.solved().is_none() {
+            row.note_on(index, &judge.missing_at_best());
+            let variant = self.assignment.variant(current.work.student(), part);
+            if let Some((TaskSource::Text(_), task)) = part.task()
+                && task.variant(variant).check().is_err()
+                && task.check().is_ok()
+            {
+                row.note_on(index, "the model solution fails on this variant too");
+            }
+        }
+        let person = self.owners.person(self.rows.len());
+        let likeness = self.seen[index].add(person, review.recording(), judge);
+        // The row says already that its student has handed in twice.
+        let telling = likeness
+            .filter(|it| !matches!(it, Likeness::Repeated(_)) && person.names().next().is_some());
+        for note in telling
+            .map(|it| it.to_string())
+            .into_iter()
+            .chain(review.behaviour_note())
+        {
+            row.note_on(index, &note);
+        }
+    }
+}
+
+/// The last of a student's links that has work on the assignment, or why there is none.
+fn work_of<'a>(
+    assignment: &Assignment,
+    student: &'a Student,
+) -> Result<(Work, &'a str), (Status, String)> {
+    let mut problem = None;
+    for link in student.links.iter().rev() {
+        match Work::from_fragment(link) {
+            Some(Ok(work)) if work.is_on(&assignment.title) => return Ok((work, link)),
+            Some(Ok(work)) => {
+                let title = shorten(work.title(), MAX_QUOTED_CHARS);
+                problem = Some(format!("the link belongs to the assignment “{title}”"));
+            }
+            Some(Err(reason)) => problem = Some(reason),
+            None => {}
+        }
+    }
+    Err(match problem.or_else(|| student.problem.clone()) {
+        Some(reason) => (Status::Error, reason),
+        None if student.links.is_empty() => (Status::Missing, "no link was handed in".to_owned()),
+        None => (Status::Error, "this is not the link from `Hand in' at the end of the assignment; ask the student for that one".to_owned()),
+    })
+}

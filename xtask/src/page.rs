@@ -12,9 +12,10 @@ use std::thread;
 use std::time::SystemTime;
 
 /// The files and folders that the page is built from.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 11] = [
     "core",
     "web",
+    "docs/assignments",
     "docs/lectures",
     "docs/scenes",
     "docs/tasks",

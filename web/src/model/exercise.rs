@@ -27,7 +27,10 @@ pub(crate) struct Exercise {
 
 impl Exercise {
     pub(crate) fn new(id: QuestionId, keeps_kind: bool) -> Self {
-        let question = Rc::new(Question::of(id));
+        Self::of(Question::of(id), keeps_kind)
+    }
+
+    pub(crate) fn of(question: Question, keeps_kind: bool) -> Self {
         // Leaving a log as it is counts as an answer.
         let given = question.parts().iter().map(|part| match part.input() {
             Input::Log { start, .. } => Some(Value::Log(start.clone())),
@@ -35,7 +38,7 @@ impl Exercise {
         });
         Self {
             given: given.collect(),
-            question,
+            question: Rc::new(question),
             feedback: None,
             keeps_kind,
             lesson: None,

@@ -3,6 +3,7 @@
 //! They hold no state of the cluster and call no function of the browser, so every layer may use
 //! them.
 
+mod assignment;
 mod class;
 mod condition;
 mod exercise;
@@ -24,12 +25,14 @@ mod path;
 mod picture;
 mod plan;
 mod progress;
+mod progress_file;
 mod quiz;
 mod saved_session;
 mod settings;
 mod table_draft;
 mod task;
 
+pub(crate) use assignment::{Author, OpenAssignment};
 pub(crate) use class::{
     ClassOrder, ClassReport, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, PhoneTranslation,
     Pieces, VotePhase,
@@ -54,6 +57,7 @@ pub(crate) use path::{Item, Topic, parsed};
 pub(crate) use picture::{PictureChoice, next_picture, pictures_of};
 pub(crate) use plan::{Plan, Punctuality, Talk};
 pub(crate) use progress::{Advance, Day, Place, Progress};
+pub(crate) use progress_file::ProgressFile;
 pub(crate) use quiz::{Question, Quiz, QuizAnswer, QuizKind, shuffle_answers};
 pub(crate) use saved_session::{
     MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SavedAt, SessionList,

@@ -45,6 +45,10 @@ pub(crate) enum Notice {
     RunReplaced,
     /// The user has left this task after trying something.
     TaskLeft(TaskToOpen),
+    /// The progress in a file was added to that in this browser.
+    ProgressLoaded,
+    /// An attempt at a task in an assignment does not fit in a link.
+    AttemptTooLong,
     /// The connection to the process that runs the cluster was lost.
     Disconnected,
     /// The connection to the process that counts the votes of a class was lost.
@@ -73,6 +77,7 @@ impl Notice {
             Self::Restored(_)
                 | Self::OlderRun
                 | Self::RunReplaced
+                | Self::ProgressLoaded
                 | Self::TaskLeft(_)
                 | Self::BranchStarted { .. }
                 | Self::PromiseBroken { .. }
@@ -105,6 +110,10 @@ pub(crate) enum CommandError {
     Lecture(SceneError),
     /// A task cannot be read or prepared, or a run does not begin as it does.
     Task(SceneError),
+    /// An assignment cannot be read, for this reason.
+    Assignment(String),
+    /// A file with a student's progress cannot be read, for this reason.
+    Progress(String),
     /// The page does not have the same run as the process that it follows.
     Diverged(FollowError),
 }

@@ -1,8 +1,9 @@
-//! What a student has done: finished lessons, solved tasks, and the questions that come back.
+//! What a student has done: finished lessons, solved tasks, work on assignments, and the questions that come back.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use glassraft_core::assignment::Work;
 use glassraft_core::practice::{self, Feedback, Record};
 use glassraft_core::scene::{BuiltInScene, built_in_scenes};
 use glassraft_core::task::BuiltInTask;
@@ -16,6 +17,9 @@ const RIGHT_ANSWERS: u8 = 2;
 
 /// The maximum number of tasks whose shown hints are kept. The oldest is forgotten first.
 const MAX_HINTED_TASKS: usize = 100;
+
+/// The maximum number of assignments whose work is kept. The one that was left longest ago is forgotten first.
+const MAX_WORKS: usize = 50;
 
 /// Titles that built-in tasks had in earlier releases, each with the name of its task. Hints are stored by title.
 const FORMER_TITLES: [(&str, &str); 9] = [
@@ -59,6 +63,10 @@ pub(crate) enum Advance {
     Solved(&'static BuiltInTask),
     /// Has asked for another hint for the task with this title.
     Hinted(String),
+    /// Has begun or changed this work on an assignment.
+    Worked(Rc<Work>),
+    /// Has loaded the progress of another device.
+    Loaded(Rc<Progress>),
 }
 
 /// A question that was answered wrongly.
@@ -83,6 +91,9 @@ pub(crate) struct Progress {
     /// The answers to generated questions. They are stored apart, too.
     #[serde(skip)]
     pub(crate) practice: Record,
+    /// The work on assignments, with the latest at the end. It is stored apart, too.
+    #[serde(skip)]
+    pub(crate) works: Vec<Work>,
     solved: BTreeSet<String>,
     /// The lessons that were begun and not finished.
     places: BTreeMap<String, Place>,
@@ -113,15 +124,77 @@ impl Progress {
             Advance::Solved(task) => {
                 self.solved.insert(task.name.to_owned());
             }
-            Advance::Hinted(title) => {
-                let shown = self.hints(title) + 1;
-                self.hints.retain(|(other, _)| other != title);
-                if self.hints.len() >= MAX_HINTED_TASKS {
-                    self.hints.remove(0);
-                }
-                self.hints.push((title.clone(), shown));
+            Advance::Hinted(title) => self.show_hints(title, self.hints(title).saturating_add(1)),
+            Advance::Worked(work) => self.add_work(work),
+            Advance::Loaded(other) => self.merge(other),
+        }
+    }
+
+    fn show_hints(&mut self, title: &str, shown: usize) {
+        self.hints.retain(|(other, _)| other != title);
+        if self.hints.len() >= MAX_HINTED_TASKS {
+            self.hints.remove(0);
+        }
+        self.hints.push((title.to_owned(), shown));
+    }
+
+    pub(crate) fn add_work(&mut self, work: &Work) {
+        let known = self
+            .works
+            .iter()
+            .position(|it| it.is_on(work.title()) && it.is_by(work.student()));
+        let mut merged = known.map_or_else(|| work.clone(), |index| self.works.remove(index));
+        merged.merge(work);
+        if self.works.len() >= MAX_WORKS {
+            self.works.remove(0);
+        }
+        self.works.push(merged);
+    }
+
+    /// Keeps whichever has come further in each respect.
+    fn merge(&mut self, other: &Self) {
+        self.finished.extend(other.finished.iter().cloned());
+        self.solved.extend(other.solved.iter().cloned());
+        self.practice.merge(&other.practice);
+        self.last = other.last.clone().or(self.last.take());
+        for (lesson, theirs) in &other.places {
+            if self
+                .places
+                .get(lesson)
+                .is_none_or(|own| own.pause < theirs.pause)
+            {
+                self.places.insert(lesson.clone(), *theirs);
             }
         }
+        for theirs in &other.mistakes {
+            match self
+                .mistakes
+                .iter_mut()
+                .find(|own| (&own.lesson, own.step) == (&theirs.lesson, theirs.step))
+            {
+                Some(own) if own.day < theirs.day => own.clone_from(theirs),
+                Some(_) => {}
+                None => self.mistakes.push(theirs.clone()),
+            }
+        }
+        for (title, shown) in &other.hints {
+            self.show_hints(title, self.hints(title).max(*shown));
+        }
+        for work in &other.works {
+            self.add_work(work);
+        }
+    }
+
+    /// A student's work on the assignment with this title.
+    pub(crate) fn work_of(&self, title: &str, student: &str) -> Option<&Work> {
+        self.works
+            .iter()
+            .find(|work| work.is_on(title) && work.is_by(student))
+    }
+
+    /// The work to which a variant belongs.
+    pub(crate) fn work_with(&self, variant: u64) -> Option<&Work> {
+        self.works.iter().rfind(|work| work.has(variant))
     }
 
     fn answer(&mut self, question: Question, is_right: bool, today: Day) {

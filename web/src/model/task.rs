@@ -1,6 +1,7 @@
 //! The task that belongs to a run.
 
-use glassraft_core::task::TaskSource;
+use glassraft_core::scene::SceneError;
+use glassraft_core::task::{Task, TaskSource};
 use serde::{Deserialize, Serialize};
 
 /// Whose attempt at a task a run is. The names are stored in the database, so they must not change.
@@ -10,12 +11,16 @@ pub(crate) enum TaskOwner {
     User,
     /// The run came as a link, and does not count for the user.
     Other,
+    /// The run is the task's own solution, and does not count either.
+    Model,
 }
 
 /// The task by which a run is judged once it is open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TaskToOpen {
     pub(crate) source: TaskSource,
+    /// The number of a student's variant, for a task in an assignment.
+    pub(crate) variant: Option<u64>,
     pub(crate) owner: TaskOwner,
 }
 
@@ -23,6 +28,40 @@ impl TaskToOpen {
     /// The task that the fragment of an address names.
     pub(crate) fn of(fragment: &str, owner: TaskOwner) -> Option<Self> {
         let (source, _) = TaskSource::from_fragment(fragment)?.ok()?;
-        Some(Self { source, owner })
+        let variant = TaskSource::variant_in(fragment);
+        Some(Self {
+            source,
+            variant,
+            owner,
+        })
+    }
+
+    pub(crate) fn parse(&self) -> Result<Task, SceneError> {
+        let written = Task::parse(self.source.text())?;
+        Ok(self
+            .variant
+            .map(|number| written.variant(number))
+            .unwrap_or(written))
+    }
+
+    /// `None` if the task is too long for a link.
+    pub(crate) fn to_fragment(&self) -> Option<String> {
+        let written = self.source.to_fragment()?;
+        Some(
+            self.variant
+                .map(|number| TaskSource::with_variant(&written, number))
+                .unwrap_or(written),
+        )
+    }
+}
+
+/// The task as it is written, for the user to solve.
+impl From<TaskSource> for TaskToOpen {
+    fn from(source: TaskSource) -> Self {
+        Self {
+            source,
+            variant: None,
+            owner: TaskOwner::User,
+        }
     }
 }

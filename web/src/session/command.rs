@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_core::assignment::Work;
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::EntryId;
 use glassraft_core::lecture::LectureSource;
@@ -11,7 +12,6 @@ use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::backup::Backup;
 use glassraft_core::share::{Position, RunStart};
 use glassraft_core::systems::raft::{RuleChange, Setting};
-use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
 
@@ -90,6 +90,7 @@ pub(crate) enum SessionCommand {
 
     /// A command about a generated question.
     Practice(PracticeCommand),
+    Assignment(AssignmentCommand),
 
     /// A command about a table of logs.
     Table(TableCommand),
@@ -171,16 +172,33 @@ pub(crate) enum LearnCommand {
     StartQuiz(QuizKind),
     /// Remove the result of the last quiz.
     DismissQuiz,
-    OpenTask(Rc<TaskSource>),
+    OpenTask(TaskToOpen),
+    /// Play the solution of the task.
+    WatchSolution,
     /// Begin another attempt at the task.
     RestartTask,
     /// Show the next hint of the task.
     ShowHint,
+    /// Leave the task, or return to its assignment.
     LeaveTask,
     /// Leave the scene or the task, and show the path.
     ShowPath,
     /// Judge the run by the task that was left.
     ReturnToTask(TaskToOpen),
+}
+
+/// A command on the page of an assignment, or one that leads there.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum AssignmentCommand {
+    /// Make this work the user's own, and show it.
+    Resume(Rc<Work>),
+    /// Store a changed answer or explanation.
+    Save(Rc<Work>),
+    /// Ask for the student's name again.
+    ChangeStudent,
+    OpenTask(TaskToOpen),
+    /// Return to the run.
+    Close,
 }
 
 /// A command in the practice, or one that leads there.

@@ -146,8 +146,8 @@ impl Lesson {
         true
     }
 
-    pub(super) fn open_task(&mut self, source: TaskSource, task: PreparedTask, owner: TaskOwner) {
-        self.task = Some(TaskProgress::new(source, task, owner));
+    pub(super) fn open_task(&mut self, task: TaskToOpen, prepared: PreparedTask) {
+        self.task = Some(TaskProgress::new(task, prepared));
     }
 
     /// Ends the task. Returns what opens it again, if the student has tried anything.
@@ -156,8 +156,22 @@ impl Lesson {
         let is_tried = !task.judge.deeds().is_empty() || !task.attempts.is_empty();
         is_tried.then(|| TaskToOpen {
             source: (*task.source).clone(),
+            variant: task.variant,
             owner: task.owner,
         })
+    }
+
+    /// The variant of the task and its judge, if the attempt has changed since the last call.
+    pub(super) fn take_changed_attempt(&mut self, branches: &Branches) -> Option<(u64, &Judge)> {
+        let task = self.task.as_mut()?;
+        let (variant, judge) = (task.variant?, &task.judge);
+        let state = (
+            branches.active(),
+            branches.run().recording().actions.len(),
+            judge.credit().held,
+        );
+        let is_new = task.offered.replace(state) != Some(state);
+        (is_new && !judge.deeds().is_empty() && !judge.has_given_up()).then_some((variant, judge))
     }
 
     /// Judges what has happened in the active branch since the last call, and returns the solution if it is new. A

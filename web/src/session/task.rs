@@ -7,10 +7,10 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::share::{Position, RunStart, link};
-use glassraft_core::task::{PreparedTask, Task, TaskSource, deeds_of};
+use glassraft_core::task::{PreparedTask, TaskSource, deeds_of};
 use glassraft_core::trace::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
 
-use crate::model::{CommandError, Notice, TaskOwner, TaskToOpen};
+use crate::model::{Advance, CommandError, Notice, Progress, TaskOwner, TaskToOpen};
 
 use super::playing::replay_target;
 use super::state::{FIRST_BRANCH, Session};
@@ -22,9 +22,9 @@ const WAITED_FOR_US: Micros = 120_000_000;
 
 impl Session {
     /// Opens a task at the moment at which the student takes over.
-    pub(super) fn open_task(source: TaskSource) -> Result<Self, CommandError> {
-        let task = Task::parse(source.text()).map_err(CommandError::Task)?;
-        let (run, prepared) = task.prepare().map_err(CommandError::Task)?;
+    pub(super) fn open_task(task: TaskToOpen) -> Result<Self, CommandError> {
+        let parsed = task.parse().map_err(CommandError::Task)?;
+        let (run, prepared) = parsed.prepare().map_err(CommandError::Task)?;
         let start = RunStart::new(run.setup(), run.recording().seed);
         let mut session = Self::new(start, run.setup().clone())?;
         session
@@ -32,29 +32,53 @@ impl Session {
             .hand_over_after(run.recording().actions.len());
         session.set_branches(Branches::new(run, FIRST_BRANCH)?);
         session.show_newest();
-        session.lesson.open_task(source, prepared, TaskOwner::User);
+        session.lesson.open_task(task, prepared);
         Ok(session)
     }
 
     /// Opens the attempt at a task that a link holds: at a moment, or else where the student takes over.
     pub(super) fn open_attempt(
-        source: TaskSource,
+        mut task: TaskToOpen,
         recording: Recording,
         shown: Option<Position>,
         is_older: bool,
     ) -> Result<Self, CommandError> {
-        let prepared = prepare_for(&source, &recording)?;
+        let prepared = prepare_for(&task, &recording)?;
         // A link without actions shows no solution, and only sets the task.
-        let owner = if deeds_of(&recording, &prepared).is_empty() {
-            TaskOwner::User
-        } else {
-            TaskOwner::Other
-        };
+        if deeds_of(&recording, &prepared).is_empty() {
+            task.owner = TaskOwner::User;
+        }
         let RunPosition { events, at, .. } = prepared.start;
         let moment = shown.unwrap_or(Position { events, at });
         let mut session = Self::open_recorded(recording, Some(moment), is_older)?;
-        session.lesson.open_task(source, prepared, owner);
+        session.lesson.open_task(task, prepared);
         Ok(session)
+    }
+
+    /// Opens the run of a task's own solution where the student would take over.
+    pub(super) fn open_solution(source: TaskSource) -> Result<Self, CommandError> {
+        let task = TaskToOpen {
+            owner: TaskOwner::Model,
+            ..source.into()
+        };
+        let solution = task
+            .parse()
+            .and_then(|parsed| parsed.check())
+            .map_err(CommandError::Task)?;
+        Self::open_attempt(task, solution.run.recording().clone(), None, false)
+    }
+
+    /// The change to the user's work on an assignment, if the open task belongs to one and the attempt has changed.
+    pub(super) fn take_changed_work(&mut self, progress: &Progress) -> Option<Advance> {
+        if self.is_busy() {
+            return None;
+        }
+        let (variant, judge) = self.lesson.take_changed_attempt(&self.branches)?;
+        let mut work = progress.work_with(variant)?.clone();
+        if !work.add_attempt(variant, self.branches.run(), judge) {
+            self.notice = Some(Notice::AttemptTooLong);
+        }
+        Some(Advance::Worked(Rc::new(work)))
     }
 
     /// Judges the session, whose active branch has this recording, by its task again.
@@ -63,9 +87,8 @@ impl Session {
         task: &TaskToOpen,
         recording: &Recording,
     ) -> Result<(), CommandError> {
-        let prepared = prepare_for(&task.source, recording)?;
-        self.lesson
-            .open_task(task.source.clone(), prepared, task.owner);
+        let prepared = prepare_for(task, recording)?;
+        self.lesson.open_task(task.clone(), prepared);
         Ok(())
     }
 
@@ -142,6 +165,7 @@ impl Session {
         Some(Rc::new(TaskView {
             source: Rc::clone(&task.source),
             prepared: Rc::clone(&task.prepared),
+            variant: task.variant,
             owner: task.owner,
             goals: goals_at(self.shown()),
             goals_when_solved: solved
@@ -172,8 +196,8 @@ impl Session {
     }
 }
 
-fn prepare_for(source: &TaskSource, recording: &Recording) -> Result<PreparedTask, CommandError> {
-    Task::parse(source.text())
-        .and_then(|task| task.prepare_for(recording))
+fn prepare_for(task: &TaskToOpen, recording: &Recording) -> Result<PreparedTask, CommandError> {
+    task.parse()
+        .and_then(|parsed| parsed.prepare_for(recording))
         .map_err(CommandError::Task)
 }

@@ -6,12 +6,15 @@ use glassraft_core::scene::Translation;
 use glassraft_core::task::{Deed, GoalState, Judge, PreparedTask, Solved, TaskSource};
 use glassraft_core::trace::BranchId;
 
-use crate::model::{Item, TaskOwner};
+use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::texts::lessons;
 
 /// The task of a session.
 pub(super) struct TaskProgress {
     pub(super) source: Rc<TaskSource>,
+    pub(super) variant: Option<u64>,
+    /// The branch, and the numbers of actions and of goals that held, when the attempt was last given to its assignment.
+    pub(super) offered: Option<(BranchId, usize, usize)>,
     /// The fragment of a URL that opens the task; `None` if it is too long for a link.
     pub(super) fragment: Option<String>,
     pub(super) prepared: Rc<PreparedTask>,
@@ -27,12 +30,20 @@ pub(super) struct TaskProgress {
 }
 
 impl TaskProgress {
-    pub(super) fn new(source: TaskSource, mut task: PreparedTask, owner: TaskOwner) -> Self {
+    pub(super) fn new(opened: TaskToOpen, mut task: PreparedTask) -> Self {
+        let fragment = opened.to_fragment();
+        let TaskToOpen {
+            source,
+            variant,
+            owner,
+        } = opened;
         let translation = lessons::translation(Item::of_task(&source));
         task.translate(&translation);
         let prepared = Rc::new(task);
         Self {
-            fragment: source.to_fragment(),
+            fragment,
+            variant,
+            offered: None,
             source: Rc::new(source),
             judge: Judge::new(Rc::clone(&prepared)),
             prepared,
@@ -49,6 +60,7 @@ impl TaskProgress {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct TaskView {
     pub(crate) source: Rc<TaskSource>,
+    pub(crate) variant: Option<u64>,
     pub(crate) prepared: Rc<PreparedTask>,
     pub(crate) owner: TaskOwner,
     /// The goals at the shown moment.

@@ -20,8 +20,8 @@ use glassraft_core::world::{EventId, Setup};
 
 use crate::browser;
 use crate::model::{
-    ClassReport, Day, Draft, Exercise, Inspection, Notice, PageView, PictureChoice, Progress,
-    Prompt, Question, Quiz, Speed, Tab, TableDraft, TableMode, TableTopic, Talk, Theme,
+    ClassReport, Day, Draft, Exercise, Inspection, Notice, OpenAssignment, PageView, PictureChoice,
+    Progress, Prompt, Question, Quiz, Speed, Tab, TableDraft, TableMode, TableTopic, Talk, Theme,
     UntilResult, Voice,
 };
 
@@ -49,6 +49,8 @@ pub(crate) struct View {
     pub(crate) table_mode: TableMode,
     /// The practice question, which covers the run.
     pub(crate) exercise: Option<Rc<Exercise>>,
+    /// The assignment, which covers the run.
+    pub(crate) assignment: Option<OpenAssignment>,
     /// The tab that the panel shows.
     pub(crate) tab: Tab,
     /// Whether the screen is blank, so that a class looks elsewhere.

@@ -20,6 +20,6 @@ mod startup;
 mod tab;
 
 pub(crate) use autosave::{Autosave, Fingerprint};
-pub(crate) use progress::{store_advance, stored_progress};
+pub(crate) use progress::{is_stored, latest_progress, store_advance, stored_progress};
 pub(crate) use sessions::SessionStorage;
 pub(crate) use startup::{StartupState, load_startup};

@@ -2,6 +2,8 @@
 //!
 //! All tabs share it. Each change reads it first, so no tab overwrites what another one has done.
 
+use glassraft_core::assignment::Work;
+
 use crate::browser;
 use crate::model::{Advance, Progress};
 
@@ -11,6 +13,9 @@ const FINISHED_KEY: &str = "glassraft.seen";
 /// Its value is the record of practice, in JSON. As a part of the rest, it would be lost whenever a tab with an earlier
 /// release stores that.
 const PRACTICE_KEY: &str = "glassraft.practice";
+
+/// Its value is the work on assignments, in JSON. It has a key of its own for the same reason.
+const WORKS_KEY: &str = "glassraft.assignments";
 
 /// Its value is the rest of a [`Progress`], in JSON.
 const PROGRESS_KEY: &str = "glassraft.progress";
@@ -29,6 +34,7 @@ pub(crate) fn stored_progress() -> Option<Progress> {
     progress.practice = practice
         .and_then(|record| serde_json::from_str(&record).ok())
         .unwrap_or_default();
+    progress.works = stored_works();
     progress.finished = finished
         .iter()
         .flat_map(|names| names.lines())
@@ -37,9 +43,28 @@ pub(crate) fn stored_progress() -> Option<Progress> {
     Some(progress)
 }
 
+fn stored_works() -> Vec<Work> {
+    let works = browser::stored(WORKS_KEY).and_then(|json| serde_json::from_str(&json).ok());
+    works.unwrap_or_default()
+}
+
+/// Whether the browser has stored a work as it is. Its storage can be full or switched off.
+pub(crate) fn is_stored(work: &Work) -> bool {
+    stored_works().contains(work)
+}
+
+/// What is stored, and the work on assignments that the browser has refused to store.
+pub(crate) fn latest_progress(known: &Progress) -> Progress {
+    let mut progress = stored_progress().unwrap_or_else(|| known.clone());
+    for stored in std::mem::replace(&mut progress.works, known.works.clone()) {
+        progress.add_work(&stored);
+    }
+    progress
+}
+
 /// Stores what a student has done, and returns the whole progress. `known` is used if the browser has none.
 pub(crate) fn store_advance(known: &Progress, advance: &Advance) -> Progress {
-    let mut progress = stored_progress().unwrap_or_else(|| known.clone());
+    let mut progress = latest_progress(known);
     progress.record(advance, browser::today());
     let lines: Vec<String> = progress
         .finished
@@ -50,9 +75,15 @@ pub(crate) fn store_advance(known: &Progress, advance: &Advance) -> Progress {
     if let Ok(json) = serde_json::to_string(&progress) {
         browser::store(PROGRESS_KEY, &json);
     }
-    if let (Advance::Practised(..), Ok(json)) = (advance, serde_json::to_string(&progress.practice))
+    if let (Advance::Practised(..) | Advance::Loaded(_), Ok(json)) =
+        (advance, serde_json::to_string(&progress.practice))
     {
         browser::store(PRACTICE_KEY, &json);
+    }
+    if let Advance::Worked(_) | Advance::Loaded(_) = advance
+        && let Ok(json) = serde_json::to_string(&progress.works)
+    {
+        browser::store(WORKS_KEY, &json);
     }
     progress
 }

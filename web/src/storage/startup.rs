@@ -20,8 +20,8 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
 use crate::model::{
-    Mistake, Notice, PageView, PracticeLink, SessionSummary, SessionToOpen, StorageError,
-    TaskToOpen,
+    Mistake, Notice, OpenAssignment, PageView, PracticeLink, SessionSummary, SessionToOpen,
+    StorageError, TaskToOpen,
 };
 
 use super::database::Database;
@@ -103,6 +103,7 @@ async fn find_session(
     let is_covered = SceneSource::from_fragment(fragment)
         .is_some_and(|scene| scene.is_ok_and(|(scene, _)| scene.is_for_several()))
         || TableStart::text_in(fragment).is_some()
+        || OpenAssignment::from_fragment(fragment).is_some()
         || PracticeLink::read(fragment).is_some()
         || Mistake::from_fragment(fragment).is_some();
     if context.has_link && fragment != summary.fragment && !is_covered {

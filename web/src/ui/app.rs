@@ -15,6 +15,7 @@ use crate::session::{
     LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
 };
 use crate::texts;
+use crate::ui::assignment::AssignmentPage;
 use crate::ui::changes::{ChangeAlone, ChangePage};
 use crate::ui::class::{ForPhones, Join};
 use crate::ui::console::Console;
@@ -63,7 +64,7 @@ fn Page() -> Html {
     let _language = use_view(|view| view.language);
     let is_real = use_view(|view| view.report().is_some());
     let has_scene = use_view(|view| view.throttled.scene.is_some());
-    let has_task = use_view(|view| view.throttled.task.is_some());
+    let has_task = use_view(|view| view.throttled.task.is_some() && view.assignment.is_none());
     let dialog = use_state_eq(|| None::<PageDialog>);
     let store = use_store();
     let on_dialog = {
@@ -112,6 +113,7 @@ fn Page() -> Html {
     let change = use_view(View::shown_change);
     let table = use_view(View::edited_table);
     let is_practising = use_view(|view| view.open_exercise().is_some());
+    let assignment = use_view(|view| view.assignment.clone());
     let has_lecture = use_view(|view| view.talk.plan.is_some());
     let outline = has_lecture.then(|| html! {
         <Dialog open={*dialog == Some(PageDialog::Outline)} on_close={on_close.clone()} title={texts::plan::outline()} test_id="outline-dialog">
@@ -152,7 +154,9 @@ fn Page() -> Html {
                 { skip_link() }
                 <Header {on_dialog} />
                 <NoticeBar />
-                if is_practising {
+                if let Some(open) = assignment {
+                    <AssignmentPage {open} />
+                } else if is_practising {
                     <Practice />
                 } else {
                     <main class={if table.is_some() || change.is_some() { "tabled" } else { "whole" }}>

@@ -9,8 +9,8 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{Notice, PageDialog, PageView, TableMode, Theme, Voice};
 use crate::session::{
-    FollowedCluster, LearnCommand, LectureCommand, PracticeCommand, SessionCommand, Store,
-    TableCommand, View, use_store, use_view,
+    AssignmentCommand, FollowedCluster, LearnCommand, LectureCommand, PracticeCommand,
+    SessionCommand, Store, TableCommand, View, use_store, use_view,
 };
 use crate::texts::{self, Piece, phrase};
 use crate::ui::widgets::{Button, Dropdown, Select, phrase_html};
@@ -43,6 +43,8 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         view.throttled.scene.is_some() && view.question().is_none() && !view.is_covered()
     });
     let has_lecture = use_view(|view| view.talk.plan.is_some());
+    // A student would take the link under *Share* for the one to hand in.
+    let has_assignment = use_view(|view| view.assignment.is_some());
     let may_vote = use_view(|view| view.class.is_some());
     html! {
         <header class="head">
@@ -68,7 +70,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                     <RunMenu is_followed={cluster.is_some()} on_dialog={props.on_dialog.clone()} />
                 </Dropdown>
             }
-            if !is_real {
+            if !is_real && !has_assignment {
                 { buttons(&store, &props.on_dialog, subject.is_none()) }
             }
             if has_scene && may_vote {
@@ -103,6 +105,40 @@ struct Leave {
 
 impl Subject {
     fn of(view: &View) -> Option<Self> {
+        Self::of_assignment(view).or_else(|| Self::of_other(view))
+    }
+
+    /// An assignment, or one of its tasks.
+    fn of_assignment(view: &View) -> Option<Self> {
+        let (title, test_id, label, command) = match &view.assignment {
+            Some(open) => (
+                open.assignment.title.as_str(),
+                "leave-assignment",
+                texts::assignment::leave(),
+                SessionCommand::Assignment(AssignmentCommand::Close),
+            ),
+            None if view.is_covered() => return None,
+            None => (
+                view.work_of_task()?.title(),
+                "leave-task",
+                texts::assignment::back(),
+                SessionCommand::Learn(LearnCommand::LeaveTask),
+            ),
+        };
+        Some(Self {
+            kind: texts::assignment::assignments(),
+            title: title.to_owned(),
+            place: None,
+            leave: Leave {
+                test_id,
+                label,
+                hint: None,
+                command,
+            },
+        })
+    }
+
+    fn of_other(view: &View) -> Option<Self> {
         let cover = match view.table_mode {
             TableMode::Editing => Some((texts::what_if::tab(), texts::what_if::title())),
             TableMode::Change(_) => Some((texts::views::rules(), texts::changes::title())),

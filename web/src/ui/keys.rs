@@ -11,8 +11,8 @@ use web_sys::{Element, KeyboardEvent};
 use crate::browser;
 use crate::model::{Inspection, PageDialog, PageView, Prompt, WhatIf, next_picture};
 use crate::session::{
-    LearnCommand, LectureCommand, PlanCommand, PracticeCommand, SceneView, SessionCommand, Store,
-    TableCommand, View, WaitStatus,
+    AssignmentCommand, LearnCommand, LectureCommand, PlanCommand, PracticeCommand, SceneView,
+    SessionCommand, Store, TableCommand, View, WaitStatus,
 };
 
 use super::actions::{ask_for_value, cut_or_heal, pause_or_wake, try_what_if, write_value};
@@ -215,9 +215,12 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
     })
 }
 
-/// The run waits behind the editor for a table or a practice question, so no key acts on it.
+/// The run waits behind the editor for a table, a practice question or an assignment, so no key acts on it.
 fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
     match (key, view.page) {
+        ("Escape", _) if view.assignment.is_some() => {
+            Some(SessionCommand::Assignment(AssignmentCommand::Close))
+        }
         ("Escape", PageView::Full) if view.exercise.is_some() => {
             Some(SessionCommand::Practice(PracticeCommand::Close))
         }

@@ -10,6 +10,7 @@
 
 mod actions;
 mod app;
+mod assignment;
 mod attached;
 mod backup;
 mod branches;

@@ -1,6 +1,8 @@
 //! The path, and homework.
 
+use glassraft_core::assignment::{Part, Points, Status};
 use glassraft_core::scene::{Scene, SceneSource};
+use glassraft_core::task::PreparedTask;
 use glassraft_core::task::homework::Verdict;
 
 use crate::model::{Item, QuizKind, Topic};
@@ -48,4 +50,46 @@ pub(crate) fn verdict(verdict: Verdict) -> &'static str {
         Verdict::Copy => texts::homework::copy(),
         Verdict::Error => texts::homework::error(),
     }
+}
+
+/// What a task forbids without having to say so in its text.
+pub(crate) fn forbidden(task: &PreparedTask) -> Vec<&'static str> {
+    let kinds = [
+        ("set", texts::tasks::no_settings()),
+        ("member", texts::tasks::no_members()),
+        ("break", texts::tasks::no_breaking()),
+        ("wipe", texts::tasks::no_wiping()),
+        ("clients", texts::tasks::no_clients()),
+    ];
+    let refused = kinds.into_iter().filter(|(kind, _)| !task.allows(kind));
+    refused.map(|(_, words)| words).collect()
+}
+
+pub(crate) fn status(status: Status) -> &'static str {
+    match status {
+        Status::Marked => texts::assignment::marked(),
+        Status::Missing => texts::assignment::missing(),
+        Status::Unconfirmed => texts::assignment::unconfirmed(),
+        Status::Copy => texts::homework::copy(),
+        Status::Error => texts::homework::error(),
+    }
+}
+
+/// A number of points, with as many decimals as it needs.
+pub(crate) fn points(Points(hundredths): Points) -> String {
+    let digits = usize::from(hundredths % 100 > 0) + usize::from(hundredths % 10 > 0);
+    texts::numbers::decimal(f64::from(hundredths) / 100.0, digits)
+}
+
+/// What an assignment or one of its parts is worth.
+pub(crate) fn worth(most: Points) -> String {
+    texts::assignment::points(points(most)).text()
+}
+
+pub(crate) fn part_title(part: &Part) -> String {
+    let task = part.task().and_then(|(source, _)| Item::of_task(source));
+    let question = part.kind().map(|kind| texts::told(&kind.name()));
+    task.map(texts::lessons::title)
+        .or(question)
+        .unwrap_or_else(|| part.title())
 }

@@ -45,6 +45,8 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
             promise = promises::name(*promise),
             evidence
         ),
+        Notice::ProgressLoaded => texts::learn::progress_loaded().into(),
+        Notice::AttemptTooLong => texts::tasks::hand_in_too_long().into(),
         Notice::TaskLeft(_) => texts::tasks::left().into(),
         Notice::Disconnected => texts::notice::disconnected().into(),
         Notice::ClassDisconnected => texts::notice::phones_disconnected().into(),
@@ -81,6 +83,8 @@ fn failure(error: &CommandError) -> Phrase {
                 reason = &error.reason
             );
         }
+        CommandError::Assignment(reason) => return texts::assignment::invalid(reason),
+        CommandError::Progress(reason) => return texts::learn::bad_progress(reason),
         CommandError::SavedSession(error) => {
             return texts::notice::damaged_session(error.to_string());
         }

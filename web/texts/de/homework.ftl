@@ -10,8 +10,8 @@ task = Aufgabe
 # any-task = detect from links
 any-task = aus den Links erkennen
 
-# open-task = Open task file
-open-task = Aufgabendatei öffnen
+# open-task = Open assignment or task
+open-task = Übungsblatt oder Aufgabe öffnen
 
 # cancel = Cancel
 cancel = Abbrechen

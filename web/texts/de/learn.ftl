@@ -123,3 +123,21 @@ format = Dateiformat
 
 # show-cluster = Show cluster
 show-cluster = Cluster zeigen
+
+# progress = Progress
+progress = Fortschritt
+
+# progress-note = To continue on another device, save your progress as a file and load it there. It is added to what you have done on that device.
+progress-note = Um auf einem anderen Gerät weiterzumachen, speichere deinen Fortschritt als Datei und lade sie dort. Er kommt zu dem hinzu, was du dort schon getan hast.
+
+# save-progress = Save progress
+save-progress = Fortschritt speichern
+
+# load-progress = Load progress
+load-progress = Fortschritt laden
+
+# progress-loaded = The progress in the file has been added to yours.
+progress-loaded = Der Fortschritt aus der Datei wurde zu deinem hinzugefügt.
+
+# bad-progress = The progress in this file cannot be loaded: { $reason }.
+bad-progress = Der Fortschritt in dieser Datei lässt sich nicht laden: { $reason }.

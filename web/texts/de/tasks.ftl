@@ -99,3 +99,27 @@ copy = Link kopieren
 
 # save = Save as file
 save = Datei speichern
+
+# watch = Watch a solution
+watch = Lösung ansehen
+
+# model = One possible solution
+model = Eine mögliche Lösung
+
+# forbidden = Not allowed: { $actions }.
+forbidden = Nicht erlaubt: { $actions }.
+
+# no-settings = changing settings
+no-settings = Einstellungen ändern
+
+# no-members = changing members
+no-members = Mitglieder ändern
+
+# no-breaking = breaking rules
+no-breaking = Regeln brechen
+
+# no-wiping = erasing disks
+no-wiping = Platten löschen
+
+# no-clients = starting automatic clients
+no-clients = automatische Clients starten

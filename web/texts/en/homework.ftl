@@ -5,7 +5,7 @@ note = Paste one link per line, or open a table exported from your learning plat
 task = Task
 # The first choice in the “Task” menu: use the task that the links name.
 any-task = detect from links
-open-task = Open task file
+open-task = Open assignment or task
 cancel = Cancel
 progress = { $done } of { $links } checked
 judged-by = Checked against the task { $task } ({ $origin }).

@@ -55,3 +55,9 @@ format = File format
 
 # On a phone, the course covers the cluster view.
 show-cluster = Show cluster
+progress = Progress
+progress-note = To continue on another device, save your progress as a file and load it there. It is added to what you have done on that device.
+save-progress = Save progress
+load-progress = Load progress
+progress-loaded = The progress in the file has been added to yours.
+bad-progress = The progress in this file cannot be loaded: { $reason }.

@@ -10,8 +10,8 @@ task = Tarea
 # any-task = detect from links
 any-task = según los enlaces
 
-# open-task = Open task file
-open-task = Abrir tarea
+# open-task = Open assignment or task
+open-task = Abrir trabajo o tarea
 
 # cancel = Cancel
 cancel = Cancelar

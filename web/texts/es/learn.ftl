@@ -123,3 +123,21 @@ format = Formato
 
 # show-cluster = Show cluster
 show-cluster = Ver clúster
+
+# progress = Progress
+progress = Progreso
+
+# progress-note = To continue on another device, save your progress as a file and load it there. It is added to what you have done on that device.
+progress-note = Para seguir en otro dispositivo, guarda tu progreso en un archivo y cárgalo allí. Se añade a lo que ya hayas hecho en él.
+
+# save-progress = Save progress
+save-progress = Guardar progreso
+
+# load-progress = Load progress
+load-progress = Cargar progreso
+
+# progress-loaded = The progress in the file has been added to yours.
+progress-loaded = El progreso del archivo se ha añadido al tuyo.
+
+# bad-progress = The progress in this file cannot be loaded: { $reason }.
+bad-progress = No se puede cargar el progreso de este archivo: { $reason }.

@@ -102,3 +102,27 @@ copy = Copiar enlace
 
 # save = Save as file
 save = Guardar archivo
+
+# watch = Watch a solution
+watch = Ver una solución
+
+# model = One possible solution
+model = Una posible solución
+
+# forbidden = Not allowed: { $actions }.
+forbidden = No se permite: { $actions }.
+
+# no-settings = changing settings
+no-settings = cambiar ajustes
+
+# no-members = changing members
+no-members = cambiar miembros
+
+# no-breaking = breaking rules
+no-breaking = romper reglas
+
+# no-wiping = erasing disks
+no-wiping = borrar discos
+
+# no-clients = starting automatic clients
+no-clients = arrancar clientes automáticos

@@ -10,8 +10,8 @@ task = Exercice
 # any-task = detect from links
 any-task = d’après les liens
 
-# open-task = Open task file
-open-task = Ouvrir un exercice
+# open-task = Open assignment or task
+open-task = Ouvrir un devoir ou un exercice
 
 # cancel = Cancel
 cancel = Annuler

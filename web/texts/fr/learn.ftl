@@ -123,3 +123,21 @@ format = Format des fichiers
 
 # show-cluster = Show cluster
 show-cluster = Voir le cluster
+
+# progress = Progress
+progress = Progression
+
+# progress-note = To continue on another device, save your progress as a file and load it there. It is added to what you have done on that device.
+progress-note = Pour continuer sur un autre appareil, enregistrez votre progression dans un fichier et chargez-le sur celui-ci. Elle s’ajoute à ce que vous y avez déjà fait.
+
+# save-progress = Save progress
+save-progress = Enregistrer la progression
+
+# load-progress = Load progress
+load-progress = Charger la progression
+
+# progress-loaded = The progress in the file has been added to yours.
+progress-loaded = La progression du fichier a été ajoutée à la vôtre.
+
+# bad-progress = The progress in this file cannot be loaded: { $reason }.
+bad-progress = Impossible de charger la progression de ce fichier : { $reason }.

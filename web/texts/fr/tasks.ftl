@@ -102,3 +102,27 @@ copy = Copier le lien
 
 # save = Save as file
 save = Enregistrer
+
+# watch = Watch a solution
+watch = Voir une solution
+
+# model = One possible solution
+model = Une solution possible
+
+# forbidden = Not allowed: { $actions }.
+forbidden = Interdit : { $actions }.
+
+# no-settings = changing settings
+no-settings = modifier les réglages
+
+# no-members = changing members
+no-members = changer les membres
+
+# no-breaking = breaking rules
+no-breaking = enfreindre les règles
+
+# no-wiping = erasing disks
+no-wiping = effacer les disques
+
+# no-clients = starting automatic clients
+no-clients = lancer des clients automatiques

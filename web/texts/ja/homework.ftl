@@ -10,8 +10,8 @@ task = 課題
 # any-task = detect from links
 any-task = リンクから判別
 
-# open-task = Open task file
-open-task = 課題ファイルを開く
+# open-task = Open assignment or task
+open-task = 宿題・課題を開く
 
 # cancel = Cancel
 cancel = 中止

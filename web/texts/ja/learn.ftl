@@ -114,3 +114,21 @@ format = ファイル形式
 
 # show-cluster = Show cluster
 show-cluster = クラスターを表示
+
+# progress = Progress
+progress = 進捗
+
+# progress-note = To continue on another device, save your progress as a file and load it there. It is added to what you have done on that device.
+progress-note = 別の端末で続けるには、進捗をファイルに保存して、その端末で読み込んでください。その端末の進捗に追加されます。
+
+# save-progress = Save progress
+save-progress = 進捗を保存
+
+# load-progress = Load progress
+load-progress = 進捗を読み込む
+
+# progress-loaded = The progress in the file has been added to yours.
+progress-loaded = ファイルの進捗を追加しました。
+
+# bad-progress = The progress in this file cannot be loaded: { $reason }.
+bad-progress = このファイルの進捗は読み込めません：{ $reason }。

@@ -96,3 +96,27 @@ copy = リンクをコピー
 
 # save = Save as file
 save = ファイルに保存
+
+# watch = Watch a solution
+watch = 解答例を見る
+
+# model = One possible solution
+model = 解答例
+
+# forbidden = Not allowed: { $actions }.
+forbidden = 禁止：{ $actions }。
+
+# no-settings = changing settings
+no-settings = 設定の変更
+
+# no-members = changing members
+no-members = メンバーの変更
+
+# no-breaking = breaking rules
+no-breaking = ルールの違反
+
+# no-wiping = erasing disks
+no-wiping = ディスクの消去
+
+# no-clients = starting automatic clients
+no-clients = 自動クライアントの起動

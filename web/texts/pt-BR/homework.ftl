@@ -10,8 +10,8 @@ task = Tarefa
 # any-task = detect from links
 any-task = detectar pelos links
 
-# open-task = Open task file
-open-task = Abrir arquivo de tarefa
+# open-task = Open assignment or task
+open-task = Abrir trabalho ou tarefa
 
 # cancel = Cancel
 cancel = Cancelar

@@ -123,3 +123,21 @@ format = Formato do arquivo
 
 # show-cluster = Show cluster
 show-cluster = Ver o cluster
+
+# progress = Progress
+progress = Progresso
+
+# progress-note = To continue on another device, save your progress as a file and load it there. It is added to what you have done on that device.
+progress-note = Para continuar em outro dispositivo, salve seu progresso em um arquivo e carregue-o lá. Ele se soma ao que você já fez nesse dispositivo.
+
+# save-progress = Save progress
+save-progress = Salvar progresso
+
+# load-progress = Load progress
+load-progress = Carregar progresso
+
+# progress-loaded = The progress in the file has been added to yours.
+progress-loaded = O progresso do arquivo foi somado ao seu.
+
+# bad-progress = The progress in this file cannot be loaded: { $reason }.
+bad-progress = Não é possível carregar o progresso deste arquivo: { $reason }.

@@ -102,3 +102,27 @@ copy = Copiar link
 
 # save = Save as file
 save = Salvar em arquivo
+
+# watch = Watch a solution
+watch = Ver uma solução
+
+# model = One possible solution
+model = Uma solução possível
+
+# forbidden = Not allowed: { $actions }.
+forbidden = Não é permitido: { $actions }.
+
+# no-settings = changing settings
+no-settings = alterar configurações
+
+# no-members = changing members
+no-members = alterar membros
+
+# no-breaking = breaking rules
+no-breaking = quebrar regras
+
+# no-wiping = erasing disks
+no-wiping = apagar discos
+
+# no-clients = starting automatic clients
+no-clients = iniciar clientes automáticos

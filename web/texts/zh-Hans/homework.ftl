@@ -10,8 +10,8 @@ task = 任务
 # any-task = detect from links
 any-task = 根据链接识别
 
-# open-task = Open task file
-open-task = 打开任务文件
+# open-task = Open assignment or task
+open-task = 打开作业或任务
 
 # cancel = Cancel
 cancel = 取消

@@ -114,3 +114,21 @@ format = 文件格式
 
 # show-cluster = Show cluster
 show-cluster = 显示集群
+
+# progress = Progress
+progress = 进度
+
+# progress-note = To continue on another device, save your progress as a file and load it there. It is added to what you have done on that device.
+progress-note = 要在另一台设备上继续，请把进度保存为文件，再在那台设备上载入。它会与那里已有的进度合并。
+
+# save-progress = Save progress
+save-progress = 保存进度
+
+# load-progress = Load progress
+load-progress = 载入进度
+
+# progress-loaded = The progress in the file has been added to yours.
+progress-loaded = 文件中的进度已合并。
+
+# bad-progress = The progress in this file cannot be loaded: { $reason }.
+bad-progress = 无法载入此文件中的进度：{ $reason }。

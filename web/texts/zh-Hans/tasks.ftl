@@ -96,3 +96,27 @@ copy = 复制链接
 
 # save = Save as file
 save = 保存为文件
+
+# watch = Watch a solution
+watch = 观看解法
+
+# model = One possible solution
+model = 一种解法
+
+# forbidden = Not allowed: { $actions }.
+forbidden = 不允许：{ $actions }。
+
+# no-settings = changing settings
+no-settings = 更改设置
+
+# no-members = changing members
+no-members = 变更成员
+
+# no-breaking = breaking rules
+no-breaking = 破坏规则
+
+# no-wiping = erasing disks
+no-wiping = 清空磁盘
+
+# no-clients = starting automatic clients
+no-clients = 启动自动客户端

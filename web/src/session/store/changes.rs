@@ -38,7 +38,7 @@ impl Store {
             }
             ChangeCommand::Find(change) => {
                 if let Some(task) = harm_task(change) {
-                    self.open_task(TaskSource::Text(task), view)?;
+                    self.open_task(TaskSource::Text(task).into(), view)?;
                 }
             }
             ChangeCommand::UseInTable(change) => {

@@ -110,6 +110,7 @@ impl Store {
             SessionCommand::LeaveScene => self.leave_scene(view)?,
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
             SessionCommand::Practice(practice) => self.practise(practice, view)?,
+            SessionCommand::Assignment(assigned) => self.assignment(assigned, view)?,
             SessionCommand::Table(table) => self.table(table, view)?,
             SessionCommand::Change(change) => self.change(change, view)?,
             SessionCommand::Plan(plan) => self.plan(plan, view)?,

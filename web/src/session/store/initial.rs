@@ -12,7 +12,8 @@ use glassraft_core::world::{Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{
-    CommandError, Mistake, Notice, PageView, PracticeLink, SessionToOpen, Speed, Tab, Theme, Voice,
+    CommandError, Mistake, Notice, OpenAssignment, PageView, PracticeLink, SessionToOpen, Speed,
+    Tab, TaskOwner, TaskToOpen, Theme, Voice,
 };
 use crate::session::state::Session;
 use crate::session::work::SceneOpening;
@@ -39,6 +40,7 @@ pub(super) fn initial_session(
     let side_by_side = side_by_side(fragment);
     let is_covered = TableStart::text_in(fragment).is_some()
         || LectureSource::from_fragment(fragment).is_some()
+        || OpenAssignment::from_fragment(fragment).is_some()
         || PracticeLink::read(fragment).is_some()
         || Mistake::from_fragment(fragment).is_some();
     let fragment = if side_by_side.is_some() || served_file().is_some() || is_covered {
@@ -167,10 +169,19 @@ pub(super) fn open_fragment(fragment: &str, default: RunStart) -> Result<Opened,
     let Some(task) = TaskSource::from_fragment(fragment) else {
         return open_run(fragment, default, None);
     };
+    let variant = TaskSource::variant_in(fragment);
+    let linked = |source, owner| TaskToOpen {
+        source,
+        variant,
+        owner,
+    };
     match task.map_err(|error| AddressError::Command(CommandError::Line(error)))? {
-        (source, Some(attempt)) => open_run(attempt, default, Some(source)),
+        (source, Some(attempt)) => {
+            open_run(attempt, default, Some(linked(source, TaskOwner::Other)))
+        }
         (source, None) => Ok(Opened {
-            session: Session::open_task(source).map_err(AddressError::Command)?,
+            session: Session::open_task(linked(source, TaskOwner::User))
+                .map_err(AddressError::Command)?,
             playing: true,
             notice: None,
         }),
@@ -181,13 +192,13 @@ pub(super) fn open_fragment(fragment: &str, default: RunStart) -> Result<Opened,
 fn open_run(
     fragment: &str,
     default: RunStart,
-    task: Option<TaskSource>,
+    task: Option<TaskToOpen>,
 ) -> Result<Opened, AddressError> {
     let (_, moment) = link::split_moment(fragment);
     let recording = link::decode_with(fragment, default).map_err(AddressError::Link)?;
     let is_older = share::may_differ(recording.setup.behaviour, &recording.actions);
     let session = match task {
-        Some(source) => Session::open_attempt(source, recording, moment, is_older),
+        Some(linked) => Session::open_attempt(linked, recording, moment, is_older),
         None => Session::open_recorded(recording, moment, is_older),
     };
     Ok(Opened {

@@ -8,7 +8,7 @@ use glassraft_core::scene::SceneSource;
 use glassraft_core::task::TaskSource;
 
 use crate::browser;
-use crate::model::{Advance, CommandError, Item, Quiz, QuizKind, Tab, TableMode};
+use crate::model::{Advance, CommandError, Item, Notice, Quiz, QuizKind, Tab, TableMode};
 use crate::session::command::LearnCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
@@ -28,7 +28,18 @@ impl Store {
             }
             LearnCommand::StartQuiz(kind) => self.start_quiz(kind, view)?,
             LearnCommand::DismissQuiz => view.quiz = None,
-            LearnCommand::OpenTask(source) => self.open_task((*source).clone(), view)?,
+            LearnCommand::OpenTask(task) => self.open_task(task, view)?,
+            LearnCommand::WatchSolution => {
+                if let Some(task) = view.throttled.task.clone() {
+                    let solution = Session::open_solution((*task.source).clone())?;
+                    if task.deeds.is_empty() && task.attempts.is_empty() {
+                        self.open_guided(solution, view);
+                    } else {
+                        self.keep_and_replace(solution, None, view);
+                        view.notice = view.has_former.then(|| Rc::new(Notice::RunReplaced));
+                    }
+                }
+            }
             LearnCommand::RestartTask => {
                 view.playing = true;
                 view.notice = None;
@@ -39,7 +50,10 @@ impl Store {
                     record(&Advance::Hinted(task.prepared.title.original()), view);
                 }
             }
-            LearnCommand::LeaveTask => self.0.session.borrow_mut().leave_task(),
+            LearnCommand::LeaveTask => match view.work_of_task().cloned() {
+                Some(work) => self.resume_work(&work, view)?,
+                None => self.0.session.borrow_mut().leave_task(),
+            },
             LearnCommand::ShowPath => {
                 view.tab = Tab::Learn;
                 self.0.session.borrow_mut().leave_task();
@@ -57,7 +71,7 @@ impl Store {
 
     fn open_item(&self, item: Item, view: &mut View) -> Result<(), CommandError> {
         match (item, view.progress.place(item)) {
-            (Item::Task(task), _) => self.open_task(TaskSource::BuiltIn(task), view),
+            (Item::Task(task), _) => self.open_task(TaskSource::BuiltIn(task).into(), view),
             (Item::Lesson(lesson), None) => {
                 self.open_scene(SceneSource::BuiltIn(lesson), SceneOpening::Start, view)
             }

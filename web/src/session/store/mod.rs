@@ -1,6 +1,7 @@
 //! The store: the session behind commands and views, and the loop that drives it.
 
 mod address_bar;
+mod assignment;
 mod changes;
 mod class;
 mod commands;
@@ -40,7 +41,7 @@ use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
 use crate::model::{Day, PageView, PictureChoice, Speed, Tab, TableMode, Talk, Theme, Voice};
-use crate::storage::{Autosave, SessionStorage, StartupState, stored_progress};
+use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts;
 
 use super::command::SessionCommand;
@@ -139,6 +140,10 @@ impl Store {
         );
         store.open_table_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
         store.open_practice_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
+        store.open_linked_assignment(
+            &browser::fragment(),
+            Rc::make_mut(&mut store.0.view.borrow_mut()),
+        );
         store.listen_to_page();
         store.show_change_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
         store.connect_class();
@@ -199,7 +204,8 @@ impl Store {
         {
             let mut session = self.0.session.borrow_mut();
             session.judge_task();
-            let advances = session.lesson.take_advances();
+            let mut advances = session.lesson.take_advances();
+            advances.extend(session.take_changed_work(&view.progress));
             renew_throttled |= !advances.is_empty();
             progress::record_advances(advances, &session.lesson, &mut view);
             if session.playback.wait_mut().take_pause_request() {
@@ -233,9 +239,7 @@ impl Store {
     /// Shows what another tab has stored, and the questions of a new day.
     fn reload_progress(&self) {
         let mut view = (*self.view()).clone();
-        if let Some(progress) = stored_progress() {
-            view.progress = Rc::new(progress);
-        }
+        view.progress = Rc::new(latest_progress(&view.progress));
         view.today = browser::today();
         self.publish(view, false);
     }
@@ -295,6 +299,7 @@ fn first_view(session: &Session) -> View {
         table: None,
         table_mode: TableMode::default(),
         exercise: None,
+        assignment: None,
         tab: Tab::default(),
         blank: false,
         class: None,

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_core::assignment::is_assignment;
 use glassraft_core::lecture::{LectureSource, is_lecture};
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::backup::Backup;
@@ -13,7 +14,8 @@ use glassraft_core::world::Setup;
 
 use crate::browser;
 use crate::model::{
-    CommandError, FileError, Inspection, Notice, PageView, SessionToOpen, Tab, TableMode,
+    Advance, CommandError, FileError, Inspection, Notice, OpenAssignment, PageView, ProgressFile,
+    SessionToOpen, Tab, TableMode, TaskToOpen,
 };
 use crate::session::command::{PlanCommand, SessionCommand};
 use crate::session::state::Session;
@@ -25,6 +27,7 @@ use super::initial::{
     Opened, default_start, empty_recording, open_fragment, served_file, setup_of, side_by_side,
     stored_voice,
 };
+use super::progress::record;
 
 impl Store {
     /// Opens a scene: on its system, or on several side by side.
@@ -36,7 +39,7 @@ impl Store {
     ) -> Result<(), CommandError> {
         if source.is_for_several() {
             view.side_by_side = Some(Rc::new(source));
-            view.prompt = None;
+            (view.prompt, view.assignment) = (None, None);
             return Ok(());
         }
         self.open_guided(Session::open_scene(source, opening)?, view);
@@ -44,12 +47,8 @@ impl Store {
         Ok(())
     }
 
-    pub(super) fn open_task(
-        &self,
-        source: TaskSource,
-        view: &mut View,
-    ) -> Result<(), CommandError> {
-        self.open_guided(Session::open_task(source)?, view);
+    pub(super) fn open_task(&self, task: TaskToOpen, view: &mut View) -> Result<(), CommandError> {
+        self.open_guided(Session::open_task(task)?, view);
         view.picture_choice.choose(None);
         Ok(())
     }
@@ -102,13 +101,16 @@ impl Store {
                 .map(|error| Rc::new(Notice::CommandFailed(error)));
             return;
         }
+        if self.open_linked_assignment(fragment, view) {
+            return;
+        }
         view.side_by_side = side_by_side(fragment);
         if view.side_by_side.is_some()
             || self.open_table_in_address(view)
             || self.open_practice_in_address(view)
             || self.show_change_in_address(view)
         {
-            view.page = page;
+            (view.page, view.assignment) = (page, None);
             return;
         }
         match open_fragment(fragment, default_start()) {
@@ -169,12 +171,21 @@ impl Store {
     }
 
     pub(super) fn open_text(&self, text: &str, view: &mut View) -> Result<(), CommandError> {
+        if ProgressFile::is_one(text) {
+            let progress = ProgressFile::read(text).map_err(CommandError::Progress)?;
+            record(&Advance::Loaded(Rc::new(progress)), view);
+            view.notice = Some(Rc::new(Notice::ProgressLoaded));
+            return Ok(());
+        }
+        if is_assignment(text) {
+            return self.open_assignment_file(text, view);
+        }
         if is_lecture(text) {
             let source = LectureSource::Text(text.to_owned());
             return self.plan(PlanCommand::Open(Rc::new(source)), view);
         }
         if is_task(text) {
-            return self.open_task(TaskSource::Text(text.to_owned()), view);
+            return self.open_task(TaskSource::Text(text.to_owned()).into(), view);
         }
         if is_scene(text) {
             let source = SceneSource::Text(text.to_owned());
@@ -183,6 +194,9 @@ impl Store {
         if let Some(fragment) = lesson_link(text) {
             if let Some(opened) = self.open_linked_plan(&fragment, view) {
                 return opened;
+            }
+            if self.open_linked_assignment(&fragment, view) {
+                return Ok(());
             }
             match open_fragment(&fragment, default_start()) {
                 Ok(opened) => self.show_opened(opened, &fragment, view),
@@ -234,7 +248,7 @@ impl Store {
         (view.talk.shows_takeaway, view.talk.earlier) = (false, Vec::new());
         view.side_by_side = None;
         view.table_mode = TableMode::Closed;
-        view.exercise = None;
+        (view.exercise, view.assignment) = (None, None);
         *self.0.covered_run.borrow_mut() = None;
         view.playing = true;
         view.notice = None;
@@ -252,13 +266,14 @@ fn is_scene(text: &str) -> bool {
     text.starts_with("---") || text.lines().any(is_markdown) && wrapped_json(text).is_none()
 }
 
-/// The fragment of the link in a file, if it is one to a task, a scene or a lecture.
+/// The fragment of the link in a file, if it is one to a task, a scene, a lecture or an assignment.
 fn lesson_link(text: &str) -> Option<String> {
     let address = Some(text.trim()).filter(|line| !line.contains('{'))?;
     let whole = link::fragment_of(address);
     let fragment = link::without_view(&whole);
     let is_lecture = LectureSource::from_fragment(fragment).is_some();
-    (is_lecture || is_guided(fragment)).then(|| fragment.to_owned())
+    let is_assigned = OpenAssignment::from_fragment(fragment).is_some();
+    (is_lecture || is_assigned || is_guided(fragment)).then(|| fragment.to_owned())
 }
 
 /// Whether a fragment names a task or a scene.

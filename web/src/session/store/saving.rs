@@ -21,9 +21,11 @@ impl Session {
     }
 }
 
-/// The fragment of the table or the practice question that the page shows in place of the run.
+/// The fragment of the table, the practice question or the assignment that the page shows in place of the run.
 pub(super) fn cover_fragment(view: &View) -> Option<String> {
-    table_fragment(view).or_else(|| practice_fragment(view))
+    table_fragment(view)
+        .or_else(|| practice_fragment(view))
+        .or_else(|| view.assignment.as_ref()?.to_fragment())
 }
 
 impl Store {

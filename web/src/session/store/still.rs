@@ -43,7 +43,7 @@ impl Store {
 
     /// A store of a task that was just opened.
     pub(crate) fn still_task(source: TaskSource) -> Self {
-        let store = Self::detached(Session::open_task(source).expect("the task is valid"));
+        let store = Self::detached(Session::open_task(source.into()).expect("the task is valid"));
         store.show(|_| Ok(()));
         store
     }

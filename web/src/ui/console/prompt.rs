@@ -26,6 +26,21 @@ pub(super) fn Prompt() -> Html {
     let (nodes, reader, system) =
         use_view(|view| (view.nodes(), view.input_reader, view.setup.system_kind()));
     let node = use_kept_state("console node", 1_u8);
+    // The hints of a task assume its own prompt, which differs between variants.
+    let assumed = use_view(|view| {
+        view.throttled
+            .task
+            .as_ref()
+            .map(|task| (view.runs, task.prepared.prompt()))
+    });
+    let followed = use_kept_state("console task", None);
+    let choose = node.setter();
+    use_effect_with(assumed, move |_| {
+        if let Some((_, prompt)) = assumed.filter(|_| *followed != assumed) {
+            choose.set(prompt.number());
+            followed.set(assumed);
+        }
+    });
     // A new run may have fewer nodes.
     let chosen = (*node).min(nodes);
     let input = use_input();

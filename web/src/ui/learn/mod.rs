@@ -5,6 +5,7 @@ mod lectures;
 mod next;
 mod own;
 mod path;
+mod progress;
 mod quiz;
 mod result;
 mod topics;

@@ -1,4 +1,4 @@
-//! Lessons, tasks and lectures of the user: opening a file, examples to start from, their formats, and checking homework.
+//! Lessons, tasks, assignments and lectures of the user: opening a file, examples to start from, their formats, and checking homework.
 
 use yew::prelude::*;
 
@@ -7,6 +7,8 @@ use crate::session::use_store;
 use crate::texts;
 use crate::ui::tasks::Homework;
 use crate::ui::widgets::{Button, Dialog, FileButton, OnFile};
+
+use super::progress::OwnProgress;
 
 /// A kind of file that users write.
 struct Kind {
@@ -25,6 +27,12 @@ const TASK: Kind = Kind {
     file_name: "task.md",
     example: include_str!("../../../../docs/tasks/two-crashes.md"),
     format: include_str!("../../../../docs/tasks/README.md"),
+};
+
+const ASSIGNMENT: Kind = Kind {
+    file_name: "assignment.md",
+    example: include_str!("../../../../docs/assignments/quorums.md"),
+    format: include_str!("../../../../docs/assignments/README.md"),
 };
 
 const LECTURE: Kind = Kind {
@@ -60,10 +68,13 @@ pub(super) fn Own() -> Html {
                     accept=".md,text/markdown" on_file={OnFile::Bytes(store.open_file())} />
                 <Button test_id="check-homework" label={texts::homework::title()} onclick={show_check.reform(|_| true)} />
             </div>
+            <OwnProgress />
             <h3>{ texts::learn::own_lessons() }</h3>
             <div class="lab-buttons">{ buttons(&LESSON, ["example-scene", "scene-format"]) }</div>
             <h3>{ texts::learn::own_tasks() }</h3>
             <div class="lab-buttons">{ buttons(&TASK, ["example-task", "task-format"]) }</div>
+            <h3>{ texts::assignment::assignments() }</h3>
+            <div class="lab-buttons">{ buttons(&ASSIGNMENT, ["example-assignment", "assignment-format"]) }</div>
             <h3>{ texts::plan::lectures() }</h3>
             <div class="lab-buttons">{ buttons(&LECTURE, ["example-lecture", "lecture-format"]) }</div>
             <Dialog open={format.is_some()} on_close={show_format.reform(|()| None)} title={texts::learn::format()} test_id="format-dialog">

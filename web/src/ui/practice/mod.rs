@@ -11,3 +11,4 @@ mod question;
 mod sheet;
 
 pub(crate) use page::Practice;
+pub(crate) use parts::parts;

@@ -5,15 +5,14 @@ use glassraft_core::practice::{Input, MAX_LOG, Part, ShownNode, Value};
 use yew::prelude::*;
 
 use crate::model::{Exercise, Figure, FigureRow};
-use crate::session::{PracticeCommand, SessionCommand, Store};
 use crate::texts::{self, practice, told};
 use crate::ui::stage::figure_svg;
 use crate::words;
 
-pub(super) fn parts(store: &Store, exercise: &Exercise) -> Html {
+/// `enter` gets the index of a part and its new value.
+pub(crate) fn parts(exercise: &Exercise, enter: &Callback<(usize, Option<Value>)>) -> Html {
     let question = &exercise.question;
     let part = |(number, part): (usize, &Part)| {
-        let store = store.clone();
         let controls = Controls {
             number,
             given: exercise.given[number].as_ref(),
@@ -21,11 +20,7 @@ pub(super) fn parts(store: &Store, exercise: &Exercise) -> Html {
                 .feedback
                 .as_ref()
                 .and(question.right().values().get(number)),
-            enter: Callback::from(move |value| {
-                store.send(SessionCommand::Practice(PracticeCommand::Enter(
-                    number, value,
-                )));
-            }),
+            enter: enter.reform(move |value| (number, value)),
         };
         let content = match (part.input(), question.rows().first()) {
             (Input::Choice(values), _) => controls.one_of(values),
@@ -33,10 +28,10 @@ pub(super) fn parts(store: &Store, exercise: &Exercise) -> Html {
             (Input::Log { start, terms }, Some(owner)) => controls.log(owner, start, terms),
             (Input::Log { .. }, None) => html! {},
         };
-        let label = format!("part-{number}");
+        let label = told(part.label());
         html! {
-            <div class="part" role="group" aria-labelledby={label.clone()}>
-                <p id={label}>{ told(part.label()) }</p>
+            <div class="part" role="group" aria-label={label.clone()}>
+                <p>{ label }</p>
                 { content }
             </div>
         }

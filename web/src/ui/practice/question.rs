@@ -24,13 +24,19 @@ pub(super) struct QuestionCardProps {
 pub(super) fn QuestionCard(props: &QuestionCardProps) -> Html {
     let (store, exercise, card) = (use_store(), &props.exercise, use_lost_focus());
     let question = &exercise.question;
+    let sender = store.clone();
+    let enter = Callback::from(move |(part, value)| {
+        sender.send(SessionCommand::Practice(PracticeCommand::Enter(
+            part, value,
+        )))
+    });
     html! {
         <section ref={card} class="card exercise" data-testid="exercise" data-question={question.id().to_string()}
             aria-labelledby="exercise-prompt" tabindex="-1">
             <div class="exercise-body">
                 <h2 id="exercise-prompt">{ phrase_html(&words::practice::prompt(question)) }</h2>
                 <div class="picture">{ question_svg(question, None) }</div>
-                <div class="parts">{ parts(&store, exercise) }</div>
+                <div class="parts">{ parts(exercise, &enter) }</div>
                 if let Some(feedback) = exercise.feedback.clone() { <Explained question={Rc::clone(question)} {feedback} /> }
             </div>
             <div class="exercise-buttons">{ buttons(&store, exercise) }</div>

@@ -1,4 +1,4 @@
-//! Checking homework: the links of a class, and the task by which they are judged.
+//! Checking homework: the links of a class, and the task or assignment by which they are judged.
 
 use std::rc::Rc;
 
@@ -11,56 +11,40 @@ use crate::texts;
 use crate::ui::widgets::{FileButton, OnFile, PtrEq, Select};
 use crate::words;
 
-use super::marks::{Class, Marks};
+use super::marks::Marks;
 use super::roster::RosterInput;
 
 #[component]
 pub(crate) fn Homework() -> Html {
     let own_task = use_state_eq(|| None::<(String, TaskSource)>);
     let task = use_state_eq(|| None::<TaskSource>);
-    let class = use_state(|| None::<Result<Rc<Class>, String>>);
-    let check = {
-        let (task, class) = ((*task).clone(), class.setter());
-        Callback::from(move |read: Option<Rc<Roster>>| {
-            let task = task.clone();
-            class.set(read.map(|roster| Ok(Rc::new(Class { roster, task }))));
-        })
-    };
+    let problem = use_state_eq(|| None::<FileError>);
+    let class = use_state(|| None::<Rc<Roster>>);
+    let on_roster = use_callback(class.setter(), |roster, set| set.set(roster));
     let open_task = {
-        let (own_task, task, class) = (own_task.setter(), task.setter(), class.setter());
+        let (own_task, task, problem) = (own_task.setter(), task.setter(), problem.setter());
         OnFile::Text(Callback::from(
-            move |(name, text): (String, Result<String, FileError>)| match text
-                .map(TaskSource::Text)
-            {
-                Ok(source) => {
+            move |(name, text): (String, Result<String, FileError>)| {
+                problem.set(text.clone().err());
+                if let Ok(source) = text.map(TaskSource::Text) {
                     own_task.set(Some((name, source.clone())));
                     task.set(Some(source));
                 }
-                Err(error) => class.set(Some(Err(problem(error)))),
             },
         ))
     };
     html! {
         <div class="homework">
             <p>{ texts::homework::note() }</p>
-            <RosterInput on_roster={check}>
+            <RosterInput {on_roster}>
                 <label>{ texts::homework::task() }{ " " }{ task_menu((*own_task).clone(), &task) }</label>
                 <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()} accept=".md,text/markdown" on_file={open_task} />
             </RosterInput>
-            { for (*class).clone().map(outcome) }
+            if let Some(error) = (*problem).clone() {
+                <p class="problem" role="alert">{ words::notice(&Notice::UnreadableFile(error)).text() }</p>
+            }
+            if let Some(roster) = (*class).clone().map(PtrEq) { <Marks {roster} task={(*task).clone()} /> }
         </div>
-    }
-}
-
-fn problem(error: FileError) -> String {
-    words::notice(&Notice::UnreadableFile(error)).text()
-}
-
-/// The verdicts, or why a file cannot be opened.
-fn outcome(class: Result<Rc<Class>, String>) -> Html {
-    match class {
-        Ok(class) => html! { <Marks class={PtrEq(class)} /> },
-        Err(why) => html! { <p class="problem" role="alert">{ why }</p> },
     }
 }
 

@@ -1,138 +1,141 @@
-//! The verdicts on the links of a class. They are replayed a little at a time.
+//! Marks the links of a class a little at a time, and shows the result.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use glassraft_core::assignment::{Assignment, Gradebook, is_assignment};
 use glassraft_core::task::TaskSource;
-use glassraft_core::task::homework::{Marking, Roster, Row, Verdict};
+use glassraft_core::task::homework::{Marking, Roster};
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::texts::{self, Piece, phrase};
-use crate::ui::widgets::{Button, PtrEq, phrase_html};
-use crate::words;
+use crate::texts::{self, phrase};
+use crate::ui::widgets::{Button, PtrEq};
+
+use super::{gradebook, verdicts};
 
 /// How long links are replayed at a time, in ms. In between, the page draws and takes clicks.
 const BUDGET_MS: f64 = 40.0;
 
-/// What a teacher has given to be checked.
-pub(super) struct Class {
-    pub(super) roster: Rc<Roster>,
-    /// `None` for the task of the links.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct MarksProps {
+    pub(super) roster: PtrEq<Roster>,
+    /// A task or the text of an assignment; `None` for the task of the links.
     pub(super) task: Option<TaskSource>,
 }
 
-#[derive(PartialEq, Properties)]
-pub(super) struct MarksProps {
-    pub(super) class: PtrEq<Class>,
+enum Check {
+    Task(Box<Marking>),
+    Assignment(Box<Gradebook>),
+}
+
+impl Check {
+    fn new(class: &MarksProps) -> Result<Self, String> {
+        let roster = Roster::clone(&class.roster);
+        match class.task.clone() {
+            Some(source) if is_assignment(source.text()) => Assignment::parse(source.text())
+                .map(|assignment| Self::Assignment(Box::new(Gradebook::new(assignment, roster))))
+                .map_err(|error| texts::assignment::invalid(error.to_string()).text()),
+            task => Marking::of(roster, task)
+                .map(|marking| Self::Task(Box::new(marking)))
+                .map_err(|error| texts::notice::problem(error).text()),
+        }
+    }
+
+    fn advance(&mut self) {
+        let end = browser::now_ms() + BUDGET_MS;
+        let over_budget = || browser::now_ms() > end;
+        match self {
+            Self::Task(marking) => marking.advance(over_budget),
+            Self::Assignment(book) => book.advance(over_budget),
+        };
+    }
+
+    /// The number of rows that are done, and of all.
+    fn progress(&self) -> (usize, usize) {
+        match self {
+            Self::Task(marking) => (marking.rows().len(), marking.total()),
+            Self::Assignment(book) => (book.rows().len(), book.total()),
+        }
+    }
+
+    fn summary(&self) -> Html {
+        let (text, csv) = match self {
+            Self::Task(marking) => (verdicts::summary(marking), marking.to_spreadsheet()),
+            Self::Assignment(book) => (gradebook::summary(book), book.to_spreadsheet()),
+        };
+        let save = Callback::from(move |_: MouseEvent| {
+            browser::download("homework.csv", "text/csv", csv.as_bytes())
+        });
+        html! { <><p role="status">{ text }</p><Button test_id="save-marks" label={texts::homework::save()} onclick={save} /></> }
+    }
+
+    fn table(&self) -> Html {
+        let (headings, rows): (_, Html) = match self {
+            Self::Task(marking) => (
+                verdicts::headings(),
+                marking.rows().iter().map(verdicts::row).collect(),
+            ),
+            Self::Assignment(book) => (
+                gradebook::headings(book),
+                book.rows().iter().map(gradebook::row).collect(),
+            ),
+        };
+        html! {
+            <div class="scroller" tabindex="0" role="group" aria-label={texts::homework::results()}>
+                <table>
+                    <thead><tr>{ for headings.iter().map(|heading| html! { <th scope="col">{ heading }</th> }) }</tr></thead>
+                    <tbody>{ rows }</tbody>
+                </table>
+            </div>
+        }
+    }
 }
 
 #[component]
 pub(super) fn Marks(props: &MarksProps) -> Html {
-    let marking = use_memo(props.class.clone(), |class| {
-        Marking::of((*class.roster).clone(), class.task.clone()).map(RefCell::new)
-    });
-    let cancelled = use_state_eq(|| None::<PtrEq<Class>>);
-    let is_done = marking.as_ref().as_ref().map_or(true, |marking| {
-        let marking = marking.borrow();
-        marking.rows().len() == marking.total()
-    });
-    let is_running = !is_done && cancelled.as_ref() != Some(&props.class);
+    let begun = use_memo(props.clone(), |class| Check::new(class).map(RefCell::new));
+    let cancelled = use_state_eq(|| None::<MarksProps>);
+    let (done, links) = (*begun)
+        .as_ref()
+        .map_or((0, 0), |check| check.borrow().progress());
+    let is_running = done < links && cancelled.as_ref() != Some(props);
     let update = use_force_update();
-    let advanced = Rc::clone(&marking);
-    use_effect_with((props.class.clone(), is_running), move |(_, is_running)| {
+    let advanced = Rc::clone(&begun);
+    use_effect_with((props.clone(), is_running), move |_| {
         let advance = move || {
-            if let Ok(marking) = &*advanced {
-                let end = browser::now_ms() + BUDGET_MS;
-                marking.borrow_mut().advance(|| browser::now_ms() > end);
+            if let Ok(check) = &*advanced {
+                check.borrow_mut().advance();
                 update.force_update();
             }
         };
         let interval = is_running.then(|| Interval::new(0, advance));
         move || drop(interval)
     });
-    let marking = match &*marking {
-        Ok(marking) => marking.borrow(),
+    let check = match &*begun {
+        Ok(valid) => valid.borrow(),
         Err(error) => {
-            return html! { <p class="problem" role="alert" data-testid="homework-problem">{ texts::notice::problem(error).text() }</p> };
+            return html! { <p class="problem" role="alert" data-testid="homework-problem">{ error }</p> };
         }
     };
-    let class = props.class.clone();
+    let class = props.clone();
     let cancel = Callback::from(move |_: MouseEvent| cancelled.set(Some(class.clone())));
     html! {
-        <section class="marks" data-testid="marks" data-done={is_done.to_string()}>
+        <section class="marks" data-testid="marks" data-done={(done == links).to_string()}>
             <div class="lab-buttons">
-                if is_done {
-                    { summary(&marking) }
+                if done == links {
+                    { check.summary() }
                 } else {
                     <label>
-                        <progress max={marking.total().to_string()} value={marking.rows().len().to_string()} />
-                        { " " }{ phrase!(texts::homework::Progress, done = marking.rows().len(), links = marking.total()).text() }
+                        <progress max={links.to_string()} value={done.to_string()} />
+                        { " " }{ phrase!(texts::homework::Progress, done, links).text() }
                     </label>
                     if is_running { <Button test_id="homework-cancel" label={texts::homework::cancel()} onclick={cancel} /> }
                 }
             </div>
-            { table(marking.rows()) }
+            // Drawing a growing table after each slice would take longer than the marking.
+            if !is_running { { check.table() } }
         </section>
-    }
-}
-
-fn summary(marking: &Marking) -> Html {
-    let rows = marking.rows();
-    let [solved, open, copies, errors] = [
-        Verdict::Solved,
-        Verdict::Open,
-        Verdict::Copy,
-        Verdict::Error,
-    ]
-    .map(|verdict| rows.iter().filter(|row| row.verdict == verdict).count());
-    let csv = marking.to_csv();
-    let save = Callback::from(move |_: MouseEvent| {
-        browser::download("homework.csv", "text/csv", csv.as_bytes());
-    });
-    html! {
-        <>
-            <p role="status">
-                <strong>{ phrase!(texts::homework::Summary, links = rows.len(), solved, open, copies, errors).text() }</strong>
-                <br />{ marking.title().map(|title| phrase_html(&phrase!(texts::homework::JudgedBy, task = Piece::Strong(title.to_owned()), origin = marking.origin()))) }
-            </p>
-            <Button test_id="save-marks" label={texts::homework::save()} onclick={save} />
-        </>
-    }
-}
-
-fn table(rows: &[Row]) -> Html {
-    let headers = [
-        texts::homework::line(),
-        texts::homework::name(),
-        texts::homework::verdict(),
-        texts::homework::actions(),
-        texts::homework::remark(),
-        texts::homework::run(),
-    ];
-    let line = |row: &Row| {
-        html! {
-            <tr data-verdict={format!("{:?}", row.verdict)}>
-                <td>{ row.line }</td>
-                <td>{ &row.name }</td>
-                <td class="verdict">{ words::learn::verdict(row.verdict) }</td>
-                <td>{ row.actions }</td>
-                <td>{ &row.note }</td>
-                <td>
-                    if row.verdict != Verdict::Error && !row.link.is_empty() {
-                        <a href={browser::address_with(&row.link)} target="_blank" rel="noopener">{ texts::homework::open_run() }</a>
-                    }
-                </td>
-            </tr>
-        }
-    };
-    html! {
-        <div class="scroller" tabindex="0" role="group" aria-label={texts::homework::results()}>
-            <table>
-                <thead><tr>{ for headers.map(|header| html! { <th scope="col">{ header }</th> }) }</tr></thead>
-                <tbody>{ for rows.iter().map(line) }</tbody>
-            </table>
-        </div>
     }
 }

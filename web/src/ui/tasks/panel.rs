@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
+use glassraft_core::assignment::{Part, Work};
 use glassraft_core::scene::Text;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Item, TaskOwner};
+use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::session::{
     EarlierAttempt, LearnCommand, SessionCommand, Store, TaskView, use_store, use_view,
 };
@@ -18,6 +19,7 @@ use crate::ui::widgets::{Button, use_lost_focus};
 use crate::words;
 
 use super::goals::goals;
+use super::hand_in::deeds;
 use super::solved::{SolvedButtons, why};
 
 #[derive(PartialEq, Properties)]
@@ -33,12 +35,31 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
     let task = &props.task;
     let prepared = &task.prepared;
     let progress = use_view(|view| Rc::clone(&view.progress));
-    let hints = progress
-        .hints(&prepared.title.original())
-        .min(prepared.hints.len());
+    let work = task.variant.and_then(|variant| progress.work_with(variant));
+    let assigned = use_memo((task.variant, work.is_some()), |_| {
+        part_of(work?, task.variant?)
+    });
+    let limit = (*assigned).as_ref().and_then(|part| part.hints);
+    let is_to_explain = (*assigned)
+        .as_ref()
+        .is_some_and(|part| part.explain.is_some());
+    let all_hints = prepared.hints.len().min(limit.unwrap_or(usize::MAX));
+    let hints = progress.hints(&prepared.title.original()).min(all_hints);
+    // The user's own variant counts for its assignment, however it was opened.
+    let owner = if work.is_some() {
+        TaskOwner::User
+    } else {
+        task.owner
+    };
+    let again = TaskToOpen {
+        variant: task.variant,
+        ..(*task.source).clone().into()
+    };
+    let forbidden = words::learn::forbidden(prepared);
     let holding = task.goals.iter().filter(|goal| goal.holds).count();
-    let kind = match (task.owner, task.item().and_then(Item::topic)) {
+    let kind = match (owner, task.item().and_then(Item::topic)) {
         (TaskOwner::Other, _) => texts::tasks::from_link().to_owned(),
+        (TaskOwner::Model, _) => texts::tasks::model().to_owned(),
         (TaskOwner::User, Some(topic)) => texts::tasks::in_topic(words::learn::topic(topic)).text(),
         (TaskOwner::User, None) => texts::tasks::own().to_owned(),
     };
@@ -69,30 +90,46 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
                 <h2 aria-live="polite">{ heading }</h2>
                 <div class="order">if task.solved.is_none() { { paragraphs(&prepared.intro) } }</div>
                 { goals(&store, task) }
+                if task.variant.is_some() && work.is_none() { <p class="task-hint">{ texts::assignment::foreign() }</p> }
+                if owner != TaskOwner::User { { deeds(task) } }
                 if let Some(solved) = &task.solved {
-                    { why(&store, task, solved) }
+                    if !is_to_explain { { why(&store, task, solved) } }
                 } else {
                     if task.is_too_long { <p class="problem" role="alert">{ texts::tasks::too_long() }</p> }
                     <div aria-live="polite">{ for prepared.hints[..hints].iter().map(hint) }</div>
+                    if !forbidden.is_empty() { <p class="task-remark" data-testid="forbidden">{ texts::tasks::forbidden(texts::list(forbidden)).text() }</p> }
                 }
                 { attempts(&store, &task.attempts) }
                 { rules }
             </div>
-            if task.owner == TaskOwner::Other {
+            if owner != TaskOwner::User {
                 <div class="scene-buttons">
                     <button type="button" class="primary" data-testid="try-yourself"
-                        onclick={learn(LearnCommand::OpenTask(Rc::clone(&task.source)))}>{ texts::tasks::try_yourself() }</button>
+                        onclick={learn(LearnCommand::OpenTask(again))}>{ texts::tasks::try_yourself() }</button>
                 </div>
-            } else if task.solved.is_some() {
+            } else if task.solved.is_some() && task.variant.is_none() {
                 <SolvedButtons task={Rc::clone(task)} />
             } else {
                 <div class="scene-buttons">
                     <Button test_id="start-again" label={texts::tasks::start_again()} onclick={learn(LearnCommand::RestartTask)} />
-                    { hint_button(&store, hints, prepared.hints.len()) }
+                    if task.solved.is_none() {
+                        { hint_button(&store, hints, all_hints, task.item().is_some() && task.variant.is_none()) }
+                    } else if work.is_some() {
+                        <button type="button" class="primary" data-testid="back-to-assignment" onclick={learn(LearnCommand::LeaveTask)}>{ texts::assignment::back() }</button>
+                    }
                 </div>
             }
         </section>
     }
+}
+
+/// The part of an assignment that has this variant.
+fn part_of(work: &Work, variant: u64) -> Option<Part> {
+    let assignment = work.assignment().ok()?;
+    let mut parts = assignment.parts.iter();
+    parts
+        .find(|part| assignment.variant(work.student(), part) == variant)
+        .cloned()
 }
 
 /// Whether the event is on one of the task's buttons while the console has the focus.
@@ -106,20 +143,45 @@ fn hint(text: &Text) -> Html {
     html! { <p class="task-hint" data-testid="hint"><strong>{ texts::tasks::hint() }</strong>{ " " }{ text_html(text) }</p> }
 }
 
-/// It keeps the focus when there are no more hints.
-fn hint_button(store: &Store, shown: usize, all: usize) -> Html {
-    let label = if shown == all {
-        texts::tasks::no_more_hints()
-    } else if shown == 0 {
-        texts::tasks::show_hint()
-    } else {
-        texts::tasks::another_hint()
+/// After the last hint it keeps the focus, and offers the solution if the student may watch it.
+fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> Html {
+    let (test_id, label, command) = match shown {
+        _ if shown == all && has_solution => (
+            "watch-solution",
+            texts::tasks::watch(),
+            Some(LearnCommand::WatchSolution),
+        ),
+        _ if shown == all => ("show-hint", texts::tasks::no_more_hints(), None),
+        0 => (
+            "show-hint",
+            texts::tasks::show_hint(),
+            Some(LearnCommand::ShowHint),
+        ),
+        _ => (
+            "show-hint",
+            texts::tasks::another_hint(),
+            Some(LearnCommand::ShowHint),
+        ),
     };
-    let onclick =
-        (shown < all).then(|| store.on_click(SessionCommand::Learn(LearnCommand::ShowHint)));
+    let (is_idle, store) = (command.is_none(), store.clone());
+    let onclick = move |event: MouseEvent| {
+        // A double click for the last hint must not give the solution away.
+        if let Some(learn) = command
+            .clone()
+            .filter(|_| shown < all || event.detail() <= 1)
+        {
+            store.send(SessionCommand::Learn(learn));
+        }
+    };
+    // Nor must a key that is held down.
+    let onkeydown = |event: KeyboardEvent| {
+        if event.repeat() && event.key() == "Enter" {
+            event.prevent_default();
+        }
+    };
     html! {
         if all > 0 {
-            <button type="button" data-testid="show-hint" aria-disabled={(shown == all).to_string()} {onclick}>{ label }</button>
+            <button type="button" data-testid={test_id} aria-disabled={is_idle.to_string()} {onclick} {onkeydown}>{ label }</button>
         }
     }
 }

@@ -1,0 +1,153 @@
+//! Assignments on the page, from the teacher's file to the table of marks.
+
+use anyhow::{Context as _, Result, ensure};
+
+use crate::page::{FASTEST, Page, with_page};
+
+const ASSIGNMENT: &str = "---\nassignment: Week 2\n---\n\n# Task\npoints: 3\nexplain: Why?\n\n---\ntitle: Few\nnodes: 5\n---\n\n\
+    ```console\nuntil leader and quiet\n```\n\n## Goal: One is down\n\n```console\nrunning <= 4\n```\n\n\
+    ## Decisive goal: Two are down\n\n```console\nrunning <= 3\n```\n\n## Why it worked\n\nIt had to.\n\n\
+    # Task: a-new-leader\nhints: 1\n\n# Question: commit\npoints: 0\n";
+
+const EXPLANATION: &str = "<b>a quorum</b>";
+
+fn wait_until_shown(page: &Page, name: &str) -> Result<()> {
+    page.wait_for(
+        name,
+        &format!("document.querySelector('[data-testid=\"{name}\"]') !== null"),
+    )
+    .map(drop)
+}
+
+fn click(page: &Page, name: &str) -> Result<()> {
+    wait_until_shown(page, name)?;
+    page.click(name)
+}
+
+fn type_into(page: &Page, name: &str, text: &str) -> Result<()> {
+    wait_until_shown(page, name)?;
+    page.session()
+        .type_into(&format!("[data-testid=\"{name}\"]"), text)
+}
+
+fn choose_file(page: &Page, name: &str, text: &str) -> Result<()> {
+    let file = format!("{}/assignment-{name}.txt", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&file, text)?;
+    type_into(page, name, &file)
+}
+
+fn download(page: &Page, button: &str) -> Result<String> {
+    let listen = "const make = URL.createObjectURL; window.taken = null;
+        URL.createObjectURL = blob => { window.taken = blob.text(); return make.call(URL, blob); };";
+    page.session().run(listen, &[])?;
+    click(page, button)?;
+    Ok(serde_json::from_value(
+        page.wait_for("the file", "await window.taken")?,
+    )?)
+}
+
+/// Does half of the first task and answers the question. Returns the link to hand in, and the file with the progress.
+fn begin(page: &Page) -> Result<(String, String)> {
+    page.open_topic("own")?;
+    choose_file(page, "scene-file", ASSIGNMENT)?;
+    type_into(page, "student-name", "student 1")?;
+    page.check_accessibility()?;
+    click(page, "begin-assignment")?;
+    click(page, "open-part-2")?;
+    click(page, "show-hint")?;
+    page.wait_for_attribute("show-hint", "aria-disabled", "true")?;
+    ensure!((page.count("hint")?, page.count("watch-solution")?) == (1, 0));
+    click(page, "leave-task")?;
+
+    click(page, "open-part-1")?;
+    click(page, "node-2")?;
+    page.wait_for_attribute("goal-1", "data-holds", "true")?;
+    crate::pause(page)?;
+    crate::sessions::wait_until_saved(page)?;
+    page.reload()?;
+    page.wait_until_crashed(2, true)?;
+    click(page, "leave-task")?;
+    page.wait_for_attribute("state-1", "data-state", "begun")?;
+    type_into(page, "explanation-1", EXPLANATION)?;
+    click(page, "part-0-yes")?;
+    page.wait_for("the address", "location.hash.startsWith('#assignment=')")?;
+    page.reload()?;
+    page.wait_for_attribute("state-3", "data-state", "answered")?;
+    ensure!(
+        page.text("lacking")?
+            .context("a reminder")?
+            .ends_with(": 2.")
+    );
+    page.check_accessibility()?;
+    let link = download(page, "save-link")?;
+    click(page, "leave-assignment")?;
+    page.open_topic("own")?;
+    Ok((link, download(page, "save-progress")?))
+}
+
+#[test]
+fn an_assignment_is_begun_on_one_device_finished_on_another_and_marked() -> Result<()> {
+    let (mut unfinished, mut progress) = Default::default();
+    with_page("assignment", "", |page| {
+        (unfinished, progress) = begin(page)?;
+        Ok(())
+    })?;
+    let fragment = unfinished[unfinished.find('#').context("a fragment")?..].trim();
+    with_page("assignment-elsewhere", fragment, |page| {
+        page.wait_for_attribute("part-0-yes", "aria-pressed", "true")?;
+        click(page, "leave-assignment")?;
+        page.open_topic("own")?;
+        ensure!(
+            page.count("begun-assignment")? == 0,
+            "looking at a link has stored it"
+        );
+        choose_file(page, "progress-file", &progress)?;
+        click(page, "begun-assignment")?;
+        click(page, "open-part-1")?;
+        page.wait_for_attribute("goal-1", "data-holds", "true")?;
+        click(page, "node-3")?;
+        click(page, "back-to-assignment")?;
+        page.wait_for_attribute("state-1", "data-state", "done")?;
+        let finished = download(page, "save-link")?;
+
+        click(page, "leave-assignment")?;
+        page.open_topic("own")?;
+        click(page, "check-homework")?;
+        let class = format!(
+            "Name,Link\nstudent 1,{unfinished}student 1,{finished}student 2,{finished}student 3,\n"
+        );
+        choose_file(page, "links-file", &class)?;
+        choose_file(page, "task-file", ASSIGNMENT)?;
+        let marks = download(page, "save-marks")?;
+        let grades: Vec<&str> = marks
+            .lines()
+            .filter_map(|row| row.split(',').nth(1))
+            .collect();
+        ensure!(grades == ["Grade", "1.5", "3", "", "0"], "{marks}");
+        ensure!(
+            page.text("marks")?
+                .context("the table")?
+                .contains(EXPLANATION)
+        );
+        page.check_accessibility()
+    })
+}
+
+#[test]
+fn a_solution_can_be_watched_after_the_last_hint_and_does_not_count() -> Result<()> {
+    with_page("task-solution", "#task=a-new-leader", |page| {
+        page.set_pace(FASTEST)?;
+        for _ in 0..2 {
+            ensure!(page.count("watch-solution")? == 0);
+            click(page, "show-hint")?;
+        }
+        type_into(page, "watch-solution", "\u{e007}")?;
+        page.wait_for_attribute("task", "data-solved", "true")?;
+        click(page, "try-yourself")?;
+        page.wait_for_attribute("task", "data-solved", "false")?;
+        click(page, "leave-task")?;
+        page.open_topic("elections")?;
+        ensure!(page.attribute("task-a-new-leader", "data-state")? == "new");
+        Ok(())
+    })
+}

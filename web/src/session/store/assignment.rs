@@ -1,0 +1,140 @@
+//! An assignment covers the run, and opens its tasks in that run's place. The number of a task's variant leads back to it.
+
+use std::rc::Rc;
+
+use glassraft_core::assignment::{Assignment, Work};
+use glassraft_core::share::{RunStart, link};
+
+use crate::browser;
+use crate::model::{
+    Advance, Author, CommandError, Notice, OpenAssignment, PageView, Tab, TableMode, TaskOwner,
+    TaskToOpen,
+};
+use crate::session::command::AssignmentCommand;
+use crate::session::state::Session;
+use crate::session::view::View;
+
+use super::Store;
+use super::progress::record;
+
+impl Store {
+    pub(super) fn assignment(
+        &self,
+        command: AssignmentCommand,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        match command {
+            AssignmentCommand::Resume(work) => self.resume_work(&work, view)?,
+            AssignmentCommand::Save(work) => record(&Advance::Worked(work), view),
+            AssignmentCommand::ChangeStudent => {
+                if let Some(open) = &mut view.assignment {
+                    open.author = Author::Unknown;
+                }
+            }
+            AssignmentCommand::OpenTask(task) => self.open_own_task(task, view)?,
+            AssignmentCommand::Close => {
+                if view.work_of_task().is_some() {
+                    self.0.session.borrow_mut().lesson.leave_task();
+                }
+                (view.assignment, view.tab) = (None, Tab::Learn);
+            }
+        }
+        Ok(())
+    }
+
+    /// Opens the assignment that a fragment names, and returns whether it names one.
+    pub(super) fn open_linked_assignment(&self, fragment: &str, view: &mut View) -> bool {
+        match OpenAssignment::from_fragment(fragment) {
+            None => return false,
+            Some(Ok(open)) => self.show_assignment(open, view),
+            Some(Err(reason)) => {
+                view.notice = Some(Rc::new(Notice::CommandFailed(CommandError::Assignment(
+                    reason,
+                ))))
+            }
+        }
+        true
+    }
+
+    pub(super) fn open_assignment_file(
+        &self,
+        text: &str,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        let assignment =
+            Assignment::parse(text).map_err(|error| CommandError::Assignment(error.to_string()))?;
+        self.open_linked_assignment(&assignment.to_fragment(), view);
+        // Only the teacher has the file, and needs the link for the class rather than that of a trial.
+        self.assignment(AssignmentCommand::ChangeStudent, view)
+    }
+
+    /// Makes a work the user's own, and shows its assignment.
+    pub(super) fn resume_work(&self, work: &Work, view: &mut View) -> Result<(), CommandError> {
+        let read = |it: &Work| {
+            it.assignment()
+                .map_err(|error| CommandError::Assignment(error.to_string()))
+        };
+        read(work)?;
+        record(&Advance::Worked(Rc::new(work.clone())), view);
+        // This browser may have a newer version of the assignment.
+        let assignment = read(
+            view.progress
+                .work_of(work.title(), work.student())
+                .unwrap_or(work),
+        )?;
+        let author = Author::User(work.student().to_owned());
+        self.show_assignment(
+            OpenAssignment {
+                assignment: Rc::new(assignment),
+                author,
+            },
+            view,
+        );
+        Ok(())
+    }
+
+    fn show_assignment(&self, mut open: OpenAssignment, view: &mut View) {
+        let latest = view
+            .progress
+            .works
+            .iter()
+            .rfind(|work| work.is_on(&open.assignment.title));
+        let begun = latest.filter(|_| open.author == Author::Unknown);
+        // The teacher may have corrected the text or added a part since.
+        if let Some(renewed) =
+            begun.and_then(|work| Work::new(&open.assignment, work.student(), browser::epoch_ms()))
+        {
+            open.author = Author::User(renewed.student().to_owned());
+            record(&Advance::Worked(Rc::new(renewed)), view);
+        }
+        self.uncover_run(view);
+        (view.side_by_side, view.prompt, view.notice, view.exercise) = (None, None, None, None);
+        (view.table_mode, view.page) = (TableMode::Closed, PageView::Full);
+        view.assignment = Some(open);
+    }
+
+    /// Returns to the task behind the assignment, or else opens the best attempt so far.
+    fn open_own_task(&self, task: TaskToOpen, view: &mut View) -> Result<(), CommandError> {
+        // The browser's Back then leads to the assignment.
+        self.0.address_bar.keep_in_history();
+        browser::scroll_to_top();
+        let behind = view.throttled.task.as_ref();
+        if behind.is_some_and(|it| {
+            (&*it.source, it.variant, it.owner) == (&task.source, task.variant, TaskOwner::User)
+        }) {
+            view.assignment = None;
+            return Ok(());
+        }
+        let best = task.variant.and_then(|variant| {
+            let (run, _) = view.progress.work_with(variant)?.attempt(variant)?;
+            let recording = link::decode_with(run, RunStart::default()).ok()?;
+            Session::open_attempt(task.clone(), recording, link::split_moment(run).1, false).ok()
+        });
+        let Some(session) = best else {
+            return self.open_task(task, view);
+        };
+        self.open_guided(session, view);
+        view.picture_choice.choose(None);
+        Ok(())
+    }
+}

@@ -1,0 +1,47 @@
+//! Asks for the name or number from which a student's variant derives.
+
+use std::rc::Rc;
+
+use glassraft_core::assignment::{Assignment, Identifier, MAX_STUDENT_CHARS, Work};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::session::{AssignmentCommand, SessionCommand, use_store};
+use crate::texts;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct NameFormProps {
+    pub(super) assignment: Rc<Assignment>,
+}
+
+#[component]
+pub(super) fn NameForm(props: &NameFormProps) -> Html {
+    let (store, typed) = (use_store(), use_state_eq(String::new));
+    let (label, autocomplete) = match props.assignment.identifier {
+        Identifier::Name => (texts::assignment::name(), "name"),
+        Identifier::Number => (texts::assignment::number(), "off"),
+        Identifier::Email => (texts::assignment::email(), "email"),
+    };
+    let set = typed.setter();
+    let oninput =
+        move |event: InputEvent| set.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let begun = Work::new(&props.assignment, &typed, browser::epoch_ms()).map(Rc::new);
+    let disabled = begun.is_none();
+    let onsubmit = move |event: SubmitEvent| {
+        event.prevent_default();
+        if let Some(work) = begun.clone() {
+            store.send(SessionCommand::Assignment(AssignmentCommand::Resume(work)));
+        }
+    };
+    html! {
+        <form class="action" {onsubmit}>
+            <label>
+                { label }
+                <input data-testid="student-name" value={(*typed).clone()} maxlength={MAX_STUDENT_CHARS.to_string()} {autocomplete} {oninput} />
+            </label>
+            <button class="primary" data-testid="begin-assignment" {disabled}>{ texts::learn::begin() }</button>
+            <small>{ texts::assignment::name_note() }</small>
+        </form>
+    }
+}

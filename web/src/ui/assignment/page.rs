@@ -1,0 +1,102 @@
+//! The layout of an assignment.
+
+use std::rc::Rc;
+
+use glassraft_core::assignment::Work;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::{Author, OpenAssignment};
+use crate::session::{AssignmentCommand, SessionCommand, Store, use_store, use_view};
+use crate::texts::assignment as texts;
+use crate::ui::scenes::paragraphs;
+use crate::ui::widgets::{Button, CopyButton, use_lost_focus};
+use crate::words;
+
+use super::hand_in::hand_in;
+use super::name::NameForm;
+use super::part::PartProps;
+use super::question::QuestionPart;
+use super::task::TaskPart;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct AssignmentPageProps {
+    pub(crate) open: OpenAssignment,
+}
+
+#[component]
+pub(crate) fn AssignmentPage(props: &AssignmentPageProps) -> Html {
+    let (store, place) = (use_store(), use_lost_focus());
+    let OpenAssignment { assignment, author } = &props.open;
+    let progress = use_view(|view| Rc::clone(&view.progress));
+    let shown = match author {
+        Author::Unknown => None,
+        Author::User(student) => progress
+            .work_of(&assignment.title, student)
+            .cloned()
+            .map(Rc::new),
+        Author::Linked(work) => Some(Rc::clone(work)),
+    };
+    let is_own = !matches!(author, Author::Linked(_));
+    let card = |work: &Rc<Work>, index: usize| {
+        let part = PartProps {
+            assignment: Rc::clone(assignment),
+            work: Rc::clone(work),
+            index,
+            is_own,
+        };
+        let key = part.variant();
+        match part.part().task() {
+            Some(_) => html! { <TaskPart {key} ..part /> },
+            None => html! { <QuestionPart {key} ..part /> },
+        }
+    };
+    let public = Rc::clone(assignment);
+    let class_link = Callback::from(move |()| browser::address_with(&public.to_fragment()));
+    html! {
+        <main class="assignment" data-testid="assignment">
+            <section class="card" ref={place} tabindex="-1" data-testid="panel">
+                <header><h2>{ &assignment.title }</h2><span>{ words::learn::worth(assignment.points()) }</span></header>
+                { paragraphs(&assignment.intro) }
+                if let Some(work) = &shown {
+                    { byline(&store, work, is_own) }
+                } else {
+                    <NameForm assignment={Rc::clone(assignment)} />
+                }
+            </section>
+            if let Some(work) = &shown {
+                <>{ for (0..assignment.parts.len()).map(|index| card(work, index)) }</>
+                if is_own { { hand_in(assignment, work) } }
+            } else {
+                <div class="action">
+                    <p>{ if browser::public_address().is_some() { texts::for_teachers() } else { texts::only_local() } }</p>
+                    <CopyButton test_id="copy-assignment" label={texts::copy_for_class()} text={class_link} />
+                </div>
+            }
+        </main>
+    }
+}
+
+fn byline(store: &Store, work: &Rc<Work>, is_own: bool) -> Html {
+    let (text, test_id, label, command) = if is_own {
+        (
+            texts::made_for(work.student()),
+            "change-student",
+            texts::change(),
+            AssignmentCommand::ChangeStudent,
+        )
+    } else {
+        (
+            texts::linked(work.student()),
+            "resume-work",
+            texts::resume(),
+            AssignmentCommand::Resume(Rc::clone(work)),
+        )
+    };
+    html! {
+        <div class="action">
+            <p data-testid="student">{ text.text() }</p>
+            <Button {test_id} {label} onclick={store.on_click(SessionCommand::Assignment(command))} />
+        </div>
+    }
+}

@@ -1,0 +1,37 @@
+# An assignment: the page on which a student works, and the table of marks.
+
+assignments = Assignments
+leave = Leave assignment
+back = Back to assignment
+invalid = This assignment cannot be opened: { $reason }.
+points = Points: { $points }
+name = Your full name
+number = Your student number
+email = Your email address
+name-note = Type it as it appears in your course. It determines your variant of the assignment, so changing it later means starting over.
+for-teachers = If you are setting this assignment, give the class its link, which contains no solutions.
+only-local = This address works only on your computer. For a class, replace the part before the # with the address of a published copy of the app.
+copy-for-class = Copy link for the class
+made-for = This is the variant for { $student }.
+change = Not you?
+linked = This link contains the work of { $student }.
+resume = Continue this work
+broken = Your variant of this task cannot be prepared. Please tell your teacher.
+foreign = What you do here is not added to any assignment. To work on yours, open your teacher's link.
+not-started = Not started
+attempted = Attempted
+solved = Solved
+best = Goals met in your best attempt: { $held } of { $goals }
+open-task = Open task
+watch = Watch the attempt
+answered = Answered
+unanswered = Not fully answered yet
+hand-in-note = Give your teacher this link, whether or not you have finished. It says who you are, and contains your answers and your best attempt at each task. Copy it again after any change.
+lacking = Still without an attempt, answer or explanation: { $parts }.
+not-stored = This browser cannot store your work, so save the link before you close the page.
+summary = Rows: { $students }. Marked: { $marked }. Not handed in: { $missing }. For you to decide: { $unclear }.
+cannot-confirm = The input does not contain the names or numbers that the students typed, so it cannot confirm whose link is whose.
+grade = Grade
+marked = marked
+missing = missing
+unconfirmed = unconfirmed

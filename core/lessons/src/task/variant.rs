@@ -112,9 +112,7 @@ impl Task {
 
     /// The task at the moment at which the student takes over; `None` if it cannot be prepared.
     fn start(&self) -> Option<Attempt> {
-        let (run, prepared) = self
-            .prepare_under(CHOSEN_UNDER.min(Behaviour::PRESENT))
-            .ok()?;
+        let (run, prepared) = self.prepare_under(CHOSEN_UNDER).ok()?;
         let mut judge = Judge::new(prepared.into());
         judge.observe(&run);
         Some(Attempt { run, judge })

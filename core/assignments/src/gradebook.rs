@@ -79,7 +79,7 @@ impl Gradebook {
             match self.current.take() {
                 None => self.begin_student(),
                 Some(current) if current.part == self.assignment.parts.len() => {
-                    self.rows.push(current.row)
+                    self.rows.push(current.row);
                 }
                 Some(mut current) => {
                     if let Err(reason) = self.work_on_part(&mut current) {

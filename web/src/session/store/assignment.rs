@@ -50,7 +50,7 @@ impl Store {
             Some(Err(reason)) => {
                 view.notice = Some(Rc::new(Notice::CommandFailed(CommandError::Assignment(
                     reason,
-                ))))
+                ))));
             }
         }
         true

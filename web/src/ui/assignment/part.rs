@@ -40,7 +40,7 @@ impl PartProps {
         let oninput = move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
             part.save(&store, |work| {
-                work.set_explanation(variant, &text, browser::epoch_ms())
+                work.set_explanation(variant, &text, browser::epoch_ms());
             });
         };
         html! {

@@ -36,7 +36,7 @@ pub(super) fn QuestionPart(props: &PartProps) -> Html {
             let mut entered = shown.clone();
             entered.enter(part, value);
             props.save(&store, |work| {
-                work.set_answer(variant, entered.answer().as_ref(), browser::epoch_ms())
+                work.set_answer(variant, entered.answer().as_ref(), browser::epoch_ms());
             });
             if entered.answer().is_none() {
                 draft.set(Some(entered));

@@ -28,7 +28,7 @@ pub(super) fn QuestionCard(props: &QuestionCardProps) -> Html {
     let enter = Callback::from(move |(part, value)| {
         sender.send(SessionCommand::Practice(PracticeCommand::Enter(
             part, value,
-        )))
+        )));
     });
     html! {
         <section ref={card} class="card exercise" data-testid="exercise" data-question={question.id().to_string()}

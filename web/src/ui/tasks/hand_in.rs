@@ -36,7 +36,7 @@ pub(crate) fn link_to_hand_in(fragment: Option<String>, file_name: &'static str)
     };
     let line = format!("{link}\n");
     let save = Callback::from(move |_: MouseEvent| {
-        browser::download(file_name, "text/plain", line.as_bytes())
+        browser::download(file_name, "text/plain", line.as_bytes());
     });
     let copied = link.clone();
     html! {

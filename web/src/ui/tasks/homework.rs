@@ -40,7 +40,7 @@ pub(crate) fn Homework() -> Html {
                 <label>{ texts::homework::task() }{ " " }{ task_menu((*own_task).clone(), &task) }</label>
                 <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()} accept=".md,text/markdown" on_file={open_task} />
             </RosterInput>
-            if let Some(error) = (*problem).clone() {
+            if let Some(error) = *problem {
                 <p class="problem" role="alert">{ words::notice(&Notice::UnreadableFile(error)).text() }</p>
             }
             if let Some(roster) = (*class).clone().map(PtrEq) { <Marks {roster} task={(*task).clone()} /> }

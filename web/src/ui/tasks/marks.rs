@@ -66,7 +66,7 @@ impl Check {
             Self::Assignment(book) => (gradebook::summary(book), book.to_spreadsheet()),
         };
         let save = Callback::from(move |_: MouseEvent| {
-            browser::download("homework.csv", "text/csv", csv.as_bytes())
+            browser::download("homework.csv", "text/csv", csv.as_bytes());
         });
         html! { <><p role="status">{ text }</p><Button test_id="save-marks" label={texts::homework::save()} onclick={save} /></> }
     }

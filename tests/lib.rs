@@ -16,7 +16,6 @@ pub mod real_etcd;
 pub mod recorded;
 pub mod recordings;
 pub mod transcripts;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod workloads;
 
 use glassraft_core::base::{Micros, NodeId, RequestId, Role};

@@ -111,12 +111,17 @@ fn the_system_can_follow_the_other_settings() {
 }
 
 #[test]
-fn a_link_has_the_task_and_maybe_a_run() {
-    for known in [
-        source("two-crashes"),
-        TaskSource::Text(text_with_goal("quiet")),
+fn a_link_has_the_task_without_its_solution_and_maybe_a_run() {
+    let text = text_with_goal("quiet");
+    let (public, _) = text.split_once("## Solution").expect("it has a solution");
+    for (written, known) in [
+        (source("two-crashes"), source("two-crashes")),
+        (
+            TaskSource::Text(text.clone()),
+            TaskSource::Text(public.to_owned()),
+        ),
     ] {
-        let fragment = known.to_fragment().expect("the task is short");
+        let fragment = written.to_fragment().expect("the task is short");
         assert_eq!(
             TaskSource::from_fragment(&fragment),
             Some(Ok((known.clone(), None)))

@@ -13,11 +13,14 @@ use std::process::{Child, Stdio};
 pub(crate) struct HeadStart(Child);
 
 impl HeadStart {
-    /// Starts `cargo build` for wasm with these arguments. Its errors are dropped, because a later step reports them.
-    pub(crate) fn start(arguments: impl IntoIterator<Item = &'static str>) -> Result<Self> {
+    /// Starts a subcommand of cargo for wasm. Its errors are dropped, because a later step reports them.
+    pub(crate) fn start(
+        subcommand: &str,
+        arguments: impl IntoIterator<Item = &'static str>,
+    ) -> Result<Self> {
         let mut build = patient_command(cargo_program());
         build
-            .args(["build", "--locked", "--target", WASM])
+            .args([subcommand, "--locked", "--target", WASM])
             .args(arguments);
         build.stdin(Stdio::null());
         build.stdout(Stdio::null()).stderr(Stdio::null());

@@ -26,6 +26,16 @@ const SOURCES: [&str; 11] = [
     "rust-toolchain.toml",
 ];
 
+/// Makes the link-time optimiser value instructions and calls at a hundred times their default cost.
+///
+/// Otherwise it inlines even a large function into its only caller. That hides the likeness between the copies of a generic
+/// function, on which compression relies. Inlining within each crate happens earlier, and is not affected.
+const LESS_INLINING: [&str; 3] = [
+    "--",
+    "-Cllvm-args=-inline-instr-cost=500",
+    "-Cllvm-args=-inline-call-penalty=2500",
+];
+
 /// What the page is built for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Purpose {
@@ -42,6 +52,16 @@ impl Purpose {
             Self::Serve => "serve",
             Self::Publish => "web",
         }
+    }
+
+    /// The arguments with which `cargo rustc` compiles the page.
+    pub(crate) fn arguments(self) -> Vec<&'static str> {
+        let mut arguments = vec!["--package", "glassraft-web", "--bin", "glassraft-web"];
+        arguments.extend(["--profile", self.profile()]);
+        if self == Self::Publish {
+            arguments.extend(LESS_INLINING);
+        }
+        arguments
     }
 
     /// Where the page is, when it is built.
@@ -61,8 +81,9 @@ pub(crate) fn dist() -> PathBuf {
 /// Builds the page.
 pub(crate) fn build(purpose: Purpose) -> Result<()> {
     let time = Stopwatch::start();
-    let mut page = package("build", "glassraft-web");
-    page.args(["--target", WASM, "--profile", purpose.profile()]);
+    let mut page = cargo();
+    page.args(["rustc", "--locked", "--target", WASM])
+        .args(purpose.arguments());
     let mut build = package("build", "glassraft-bundler");
     // Cargo cannot use all processors for the last part of the page.
     thread::scope(|scope| {

@@ -6,7 +6,7 @@ use crate::build;
 use crate::clients;
 use crate::conformance;
 use crate::head_start::HeadStart;
-use crate::page;
+use crate::page::{self, Purpose};
 use crate::programs;
 use crate::run::{cargo, check, command};
 use crate::setup::{self, Need, Tools, set_up};
@@ -144,13 +144,8 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
     let mut head_starts = Vec::new();
     if has_step("native") && has_step("wasm") {
         // One build for both would give the page other features than its own step does.
-        head_starts.push(HeadStart::start([
-            "--profile",
-            "web",
-            "--package",
-            "glassraft-web",
-        ])?);
-        head_starts.push(HeadStart::start(wasm_tests())?);
+        head_starts.push(HeadStart::start("rustc", Purpose::Publish.arguments())?);
+        head_starts.push(HeadStart::start("build", wasm_tests())?);
     }
     let mut done: Vec<(&str, Elapsed)> = Vec::new();
     for (number, step) in steps.iter().enumerate() {

@@ -204,8 +204,10 @@ pub(super) fn named_entries(node: &NodeFrame, indexes: &RangeInclusive<u64>) -> 
         let is_plain = !matches!(subject, Subject::Object(_)) && !is_made_up(entry);
         is_plain.then(|| value(bytes))
     });
+    // A sentence names up to three indexes, so each further digit leaves less room for the values.
+    let further_digits = 3 * (indexes.end().to_string().len() - 1);
     match written.collect::<Option<Vec<_>>>().map(list) {
-        Some(values) if width(&values.text()) <= MAX_VALUES_WIDTH => {
+        Some(values) if width(&values.text()) + further_digits <= MAX_VALUES_WIDTH => {
             phrase!(raft_rules::EntriesWithValues, entries, values)
         }
         _ => entries,

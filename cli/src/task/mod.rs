@@ -4,6 +4,7 @@ mod check;
 mod verdicts;
 mod verify;
 
+use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, anyhow, bail};
@@ -138,6 +139,7 @@ fn read_task(name: &str) -> anyhow::Result<TaskSource> {
     }
     let read = input::read_file(name.as_ref()).map_err(|error| {
         match nearest(name, built_in_tasks().map(|task| task.name)) {
+            _ if Path::new(name).exists() => error,
             Some(known) => anyhow!("{error:#}; did you mean `{known}'?"),
             None => anyhow!("{error:#}; `glassraft task' lists the built-in tasks"),
         }

@@ -153,11 +153,14 @@ impl NodeContents for RedisContents {
         let mut facts = Vec::new();
         if let Some(server) = &self.server {
             // From time 0 on, no key has expired: a replica keeps one until the primary deletes it.
-            let keys = server.data.iter(0).take(max);
+            let keys = server.data.all_stored(0).take(max);
             facts.extend(keys.map(|(key, entry)| {
                 let value = match entry.expires_at_ms {
-                    Some(_) => wording!("{value} (expires)", value = entry.value.to_string()),
-                    None => entry.value.to_string().into(),
+                    Some(_) => wording!(
+                        "{value} (expires)",
+                        value = entry.value.to_value().to_string()
+                    ),
+                    None => entry.value.to_value().to_string().into(),
                 };
                 let name = String::from_utf8_lossy(key);
                 Fact::new(wording!("Keys"), &*name, value)
@@ -212,8 +215,8 @@ impl NodeContents for RedisContents {
 
     fn value(&self, key: &str) -> Option<String> {
         // From time 0 on, no key has expired.
-        let entry = self.server.as_ref()?.data.get(key.as_bytes(), 0)?;
-        Some(entry.value.to_string())
+        let entry = self.server.as_ref()?.data.stored(key.as_bytes(), 0)?;
+        Some(entry.value.to_value().to_string())
     }
 
     fn is_ready(&self) -> bool {

@@ -2,20 +2,14 @@
 
 use bytes::Bytes;
 
-use super::{Keyspace, Value, WrongType};
-
-/// A field of a hash with its value.
-type Field = (Bytes, Bytes);
-
-/// A member of a sorted set behind its score.
-type Scored = (f64, Bytes);
+use super::{Data, Hash, Keyspace, List, Set, SortedSet, WrongType};
 
 impl Keyspace {
     /// The items of a list; none if there is no such key.
-    pub(crate) fn list(&self, key: &[u8], now_ms: u64) -> Result<&[Bytes], WrongType> {
-        match self.get(key, now_ms).map(|entry| &entry.value) {
-            None => Ok(&[]),
-            Some(Value::List(list)) => Ok(list),
+    pub(crate) fn list(&self, key: &[u8], now_ms: u64) -> Result<List, WrongType> {
+        match self.stored(key, now_ms).map(|entry| &entry.value) {
+            None => Ok(List::default()),
+            Some(Data::List(list)) => Ok(list.clone()),
             Some(_) => Err(WrongType),
         }
     }
@@ -24,19 +18,19 @@ impl Keyspace {
     pub(crate) fn edit_list<R>(
         &mut self,
         key: &Bytes,
-        edit: impl FnOnce(&mut Vec<Bytes>) -> R,
+        edit: impl FnOnce(&mut List) -> R,
     ) -> Result<R, WrongType> {
-        self.change(key, Value::List(Vec::new()), |value| match value {
-            Value::List(list) => Ok(edit(list)),
+        self.change(key, Data::List(List::default()), |value| match value {
+            Data::List(list) => Ok(edit(list)),
             _ => Err(WrongType),
         })
     }
 
     /// The fields of a hash; none if there is no such key.
-    pub(crate) fn hash(&self, key: &[u8], now_ms: u64) -> Result<&[Field], WrongType> {
-        match self.get(key, now_ms).map(|entry| &entry.value) {
-            None => Ok(&[]),
-            Some(Value::Hash(fields)) => Ok(fields),
+    pub(crate) fn hash(&self, key: &[u8], now_ms: u64) -> Result<Hash, WrongType> {
+        match self.stored(key, now_ms).map(|entry| &entry.value) {
+            None => Ok(Hash::default()),
+            Some(Data::Hash(fields)) => Ok(fields.clone()),
             Some(_) => Err(WrongType),
         }
     }
@@ -45,19 +39,19 @@ impl Keyspace {
     pub(crate) fn edit_hash<R>(
         &mut self,
         key: &Bytes,
-        edit: impl FnOnce(&mut Vec<Field>) -> R,
+        edit: impl FnOnce(&mut Hash) -> R,
     ) -> Result<R, WrongType> {
-        self.change(key, Value::Hash(Vec::new()), |value| match value {
-            Value::Hash(fields) => Ok(edit(fields)),
+        self.change(key, Data::Hash(Hash::default()), |value| match value {
+            Data::Hash(fields) => Ok(edit(fields)),
             _ => Err(WrongType),
         })
     }
 
     /// The members of a set; none if there is no such key.
-    pub(crate) fn members(&self, key: &[u8], now_ms: u64) -> Result<&[Bytes], WrongType> {
-        match self.get(key, now_ms).map(|entry| &entry.value) {
-            None => Ok(&[]),
-            Some(Value::Set(members)) => Ok(members),
+    pub(crate) fn members(&self, key: &[u8], now_ms: u64) -> Result<Set, WrongType> {
+        match self.stored(key, now_ms).map(|entry| &entry.value) {
+            None => Ok(Set::default()),
+            Some(Data::Set(members)) => Ok(members.clone()),
             Some(_) => Err(WrongType),
         }
     }
@@ -66,38 +60,36 @@ impl Keyspace {
     pub(crate) fn edit_set<R>(
         &mut self,
         key: &Bytes,
-        edit: impl FnOnce(&mut Vec<Bytes>) -> R,
+        edit: impl FnOnce(&mut Set) -> R,
     ) -> Result<R, WrongType> {
-        self.change(key, Value::Set(Vec::new()), |value| match value {
-            Value::Set(members) => Ok(edit(members)),
+        self.change(key, Data::Set(Set::default()), |value| match value {
+            Data::Set(members) => Ok(edit(members)),
             _ => Err(WrongType),
         })
     }
 
     /// The members of a sorted set, lowest score first; none if there is no such key.
-    pub(crate) fn scores(&self, key: &[u8], now_ms: u64) -> Result<&[Scored], WrongType> {
-        match self.get(key, now_ms).map(|entry| &entry.value) {
-            None => Ok(&[]),
-            Some(Value::SortedSet(members)) => Ok(members),
+    pub(crate) fn scores(&self, key: &[u8], now_ms: u64) -> Result<SortedSet, WrongType> {
+        match self.stored(key, now_ms).map(|entry| &entry.value) {
+            None => Ok(SortedSet::default()),
+            Some(Data::SortedSet(members)) => Ok(members.clone()),
             Some(_) => Err(WrongType),
         }
     }
 
-    /// Changes the members of a sorted set, which are sorted again afterwards.
+    /// Changes the members of a sorted set.
     pub(crate) fn edit_scores<R>(
         &mut self,
         key: &Bytes,
-        edit: impl FnOnce(&mut Vec<Scored>) -> R,
+        edit: impl FnOnce(&mut SortedSet) -> R,
     ) -> Result<R, WrongType> {
-        self.change(key, Value::SortedSet(Vec::new()), |value| match value {
-            Value::SortedSet(members) => {
-                let result = edit(members);
-                members.sort_by(|(one, first), (other, second)| {
-                    one.total_cmp(other).then_with(|| first.cmp(second))
-                });
-                Ok(result)
-            }
-            _ => Err(WrongType),
-        })
+        self.change(
+            key,
+            Data::SortedSet(SortedSet::default()),
+            |value| match value {
+                Data::SortedSet(members) => Ok(edit(members)),
+                _ => Err(WrongType),
+            },
+        )
     }
 }

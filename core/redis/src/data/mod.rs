@@ -1,35 +1,93 @@
 //! The keys of a server with their values.
 
 mod collections;
+mod list;
 mod numbers;
+mod stored;
 mod strings;
+mod table;
 mod value;
 
+pub(super) use list::List;
 pub(super) use numbers::{parse, parse_float, score_text, sum_text};
+pub(super) use stored::{Data, Stored};
 pub(super) use strings::IncrementError;
+pub(super) use table::{Hash, Set, SortedSet};
 pub use value::{Entry, Value};
 
-use std::sync::Arc;
+use std::fmt;
+use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
 use imbl::{OrdMap, OrdSet};
 
-use glassraft_world::promises::{Replicated, maps_stay_equal};
+use glassraft_world::promises::{Replicated, changed_keys};
 
 /// The keys of a server. Copies share what does not change.
 ///
 /// Keys that have expired stay until they are deleted: a primary does so when it meets them, and a
 /// replica only when its primary says so. Until then, reads hide them.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default)]
 pub struct Keyspace {
-    entries: OrdMap<Bytes, Arc<Entry>>,
+    entries: OrdMap<Bytes, Arc<Version>>,
     /// The time and the key of each entry that expires.
     expiries: OrdSet<(u64, Bytes)>,
 }
 
+/// What a key holds between two changes.
+struct Version {
+    stored: Stored,
+    /// The same in its public form, which is made only if a user of the library asks for it.
+    entry: OnceLock<Entry>,
+}
+
+impl Version {
+    fn entry(&self) -> &Entry {
+        self.entry.get_or_init(|| Entry {
+            value: self.stored.value.to_value(),
+            expires_at_ms: self.stored.expires_at_ms,
+        })
+    }
+}
+
+/// A version equals only itself, so that changed keys are found without reading their values.
+impl PartialEq for Version {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl fmt::Debug for Version {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.entry().fmt(f)
+    }
+}
+
+impl PartialEq for Keyspace {
+    fn eq(&self, other: &Self) -> bool {
+        self.len() == other.len()
+            && changed_keys(&self.entries, &other.entries)
+                .all(|key| self.kept(key) == other.kept(key))
+    }
+}
+
 impl Replicated for Keyspace {
     fn stay_equal(before: [&Self; 2], now: [&Self; 2]) -> bool {
-        maps_stay_equal(before, now, |keys| &keys.entries)
+        let mut changed =
+            (0..2).flat_map(|node| changed_keys(&before[node].entries, &now[node].entries));
+        changed.all(|key| {
+            match (
+                before.map(|keys| keys.kept(key)),
+                now.map(|keys| keys.kept(key)),
+            ) {
+                ([Some(a), Some(b)], [Some(c), Some(d)])
+                    if Stored::change_alike([a, b], [c, d]) =>
+                {
+                    true
+                }
+                (_, [one, other]) => one == other,
+            }
+        })
     }
 }
 
@@ -53,20 +111,50 @@ impl Keyspace {
     /// The key's entry, unless it has expired at `now_ms`.
     #[must_use]
     pub fn get(&self, key: &[u8], now_ms: u64) -> Option<&Entry> {
-        let entry = self.entries.get(key).map(Arc::as_ref);
-        entry.filter(|entry| !entry.has_expired(now_ms))
+        let version = self.entries.get(key)?;
+        (!version.stored.has_expired(now_ms)).then(|| version.entry())
     }
 
     /// All keys that have not expired, in the order of their bytes.
     pub fn iter(&self, now_ms: u64) -> impl Iterator<Item = (&Bytes, &Entry)> {
-        let entries = self.entries.iter().map(|(key, entry)| (key, &**entry));
-        entries.filter(move |(_, entry)| !entry.has_expired(now_ms))
+        self.versions(now_ms)
+            .map(|(key, version)| (key, version.entry()))
     }
 
-    pub(super) fn set(&mut self, key: Bytes, entry: Entry) {
-        let expires_at_ms = entry.expires_at_ms;
-        let old = self.entries.insert(key.clone(), Arc::new(entry));
-        self.move_expiry(key, old.and_then(|old| old.expires_at_ms), expires_at_ms);
+    /// Like [`Self::get`], but without copying the elements of a collection.
+    pub(super) fn stored(&self, key: &[u8], now_ms: u64) -> Option<&Stored> {
+        self.kept(key).filter(|stored| !stored.has_expired(now_ms))
+    }
+
+    /// Like [`Self::iter`], but without copying the elements of collections.
+    pub(super) fn all_stored(&self, now_ms: u64) -> impl Iterator<Item = (&Bytes, &Stored)> {
+        self.versions(now_ms)
+            .map(|(key, version)| (key, &version.stored))
+    }
+
+    fn versions(&self, now_ms: u64) -> impl Iterator<Item = (&Bytes, &Arc<Version>)> {
+        self.entries
+            .iter()
+            .filter(move |(_, version)| !version.stored.has_expired(now_ms))
+    }
+
+    /// What a key holds, even if it has expired.
+    fn kept(&self, key: &[u8]) -> Option<&Stored> {
+        self.entries.get(key).map(|version| &version.stored)
+    }
+
+    pub(super) fn set(&mut self, key: Bytes, stored: Stored) {
+        let expires_at_ms = stored.expires_at_ms;
+        let version = Version {
+            stored,
+            entry: OnceLock::new(),
+        };
+        let old = self.entries.insert(key.clone(), Arc::new(version));
+        self.move_expiry(
+            key,
+            old.and_then(|old| old.stored.expires_at_ms),
+            expires_at_ms,
+        );
     }
 
     /// Deletes a key. Returns whether it was there.
@@ -74,7 +162,7 @@ impl Keyspace {
         let Some((name, old)) = self.entries.remove_with_key(key) else {
             return false;
         };
-        self.move_expiry(name, old.expires_at_ms, None);
+        self.move_expiry(name, old.stored.expires_at_ms, None);
         true
     }
 
@@ -96,8 +184,8 @@ impl Keyspace {
         let Some((name, old)) = self.entries.get_key_value(key) else {
             return false;
         };
-        let entry = Entry {
-            value: old.value.clone(),
+        let entry = Stored {
+            value: old.stored.value.clone(),
             expires_at_ms,
         };
         self.set(name.clone(), entry);
@@ -118,18 +206,13 @@ impl Keyspace {
     fn change<R>(
         &mut self,
         key: &Bytes,
-        empty: Value,
-        change: impl FnOnce(&mut Value) -> Result<R, WrongType>,
+        empty: Data,
+        change: impl FnOnce(&mut Data) -> Result<R, WrongType>,
     ) -> Result<R, WrongType> {
-        let mut entry = self
-            .entries
-            .get(key)
-            .map(Arc::as_ref)
-            .cloned()
-            .unwrap_or(Entry {
-                value: empty,
-                expires_at_ms: None,
-            });
+        let mut entry = self.kept(key).cloned().unwrap_or(Stored {
+            value: empty,
+            expires_at_ms: None,
+        });
         let result = change(&mut entry.value)?;
         if entry.value.is_empty() {
             self.delete(key);
@@ -137,5 +220,48 @@ impl Keyspace {
             self.set(key.clone(), entry);
         }
         Ok(result)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const KEY: Bytes = Bytes::from_static(b"key");
+
+    type Add = fn(&mut Keyspace, Bytes) -> Result<(), WrongType>;
+
+    const ADDITIONS: [Add; 4] = [
+        |keys, item| keys.edit_list(&KEY, |list| list.push_back(item)),
+        |keys, item| keys.edit_set(&KEY, |set| _ = set.insert(&item, ())),
+        |keys, item| keys.edit_hash(&KEY, |hash| _ = hash.insert(&KEY, item)),
+        |keys, item| keys.edit_scores(&KEY, |set| _ = set.insert(&item, 1.0)),
+    ];
+
+    /// Comparing only the changes gives the same result as comparing the public values.
+    #[test]
+    fn replicas_differ_exactly_if_their_collections_do() {
+        for add in ADDITIONS {
+            let with = |keys: &Keyspace, item: u32| {
+                let mut changed = keys.clone();
+                add(&mut changed, item.to_string().into()).unwrap();
+                changed
+            };
+            let filled = || (0..300).fold(Keyspace::default(), |keys, item| with(&keys, item));
+            let (one, other) = (filled(), filled());
+            let primary = with(&one, 300);
+            for (replica, is_equal) in [
+                (with(&other, 300), true),
+                (with(&other, 301), false),
+                (other.clone(), false),
+            ] {
+                assert_eq!(primary.get(&KEY, 0) == replica.get(&KEY, 0), is_equal);
+                assert_eq!(primary == replica, is_equal);
+                assert_eq!(
+                    Keyspace::stay_equal([&one, &other], [&primary, &replica]),
+                    is_equal
+                );
+            }
+        }
     }
 }

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 use super::numbers::parse;
-use super::{Entry, Keyspace, Value, WrongType};
+use super::{Data, Keyspace, Stored, WrongType};
 
 /// Why a number cannot be changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,9 +16,9 @@ pub(crate) enum IncrementError {
 impl Keyspace {
     /// The string at a key.
     pub(crate) fn string(&self, key: &[u8], now_ms: u64) -> Result<Option<&Bytes>, WrongType> {
-        match self.get(key, now_ms).map(|entry| &entry.value) {
+        match self.stored(key, now_ms).map(|entry| &entry.value) {
             None => Ok(None),
-            Some(Value::String(text)) => Ok(Some(text)),
+            Some(Data::String(text)) => Ok(Some(text)),
             Some(_) => Err(WrongType),
         }
     }
@@ -58,11 +58,13 @@ impl Keyspace {
 
     /// Replaces the string at a key, which keeps its expiry.
     pub(crate) fn replace_string(&mut self, key: &Bytes, text: Bytes, now_ms: u64) {
-        let expires_at_ms = self.get(key, now_ms).and_then(|entry| entry.expires_at_ms);
-        let value = Value::String(text);
+        let expires_at_ms = self
+            .stored(key, now_ms)
+            .and_then(|entry| entry.expires_at_ms);
+        let value = Data::String(text);
         self.set(
             key.clone(),
-            Entry {
+            Stored {
                 value,
                 expires_at_ms,
             },

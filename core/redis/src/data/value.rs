@@ -33,16 +33,6 @@ impl Value {
             Self::SortedSet(_) => "zset",
         }
     }
-
-    /// Whether it is a collection without elements.
-    pub(super) fn is_empty(&self) -> bool {
-        match self {
-            Self::String(_) => false,
-            Self::List(items) | Self::Set(items) => items.is_empty(),
-            Self::Hash(fields) => fields.is_empty(),
-            Self::SortedSet(members) => members.is_empty(),
-        }
-    }
 }
 
 /// The value in one line.
@@ -72,10 +62,4 @@ pub struct Entry {
     pub value: Value,
     /// When the key expires, in ms since the run began, by the clock of the server.
     pub expires_at_ms: Option<u64>,
-}
-
-impl Entry {
-    pub(super) fn has_expired(&self, now_ms: u64) -> bool {
-        self.expires_at_ms.is_some_and(|at| at <= now_ms)
-    }
 }

@@ -46,7 +46,7 @@ impl Server {
     /// a key.
     fn keyspace_info(&self, now_ms: u64) -> String {
         let mut text = "# Keyspace\n".to_owned();
-        let entries = self.data.iter(now_ms).map(|(_, entry)| entry);
+        let entries = self.data.all_stored(now_ms).map(|(_, entry)| entry);
         let expiries = entries.filter_map(|entry| entry.expires_at_ms);
         let left_ms: Vec<u64> = expiries.map(|at_ms| at_ms - now_ms).collect();
         let (keys, expires) = (self.data.len(), left_ms.len());

@@ -1,7 +1,5 @@
 //! Commands that wait until a list has an item.
 
-use bytes::Bytes;
-
 use crate::data;
 use crate::reply::Reply;
 use crate::server::session::Blocked;
@@ -25,7 +23,7 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
         if call.server.data.list(key, call.now_ms)?.is_empty() {
             continue;
         }
-        let take = |list: &mut Vec<Bytes>| end.take(list, 1);
+        let take = |list: &mut data::List| end.take(list, 1);
         let items = call.server.data.edit_list(key, take)?;
         call.changed([word(name), key.clone()]);
         call.notify_edited(&name.to_lowercase(), key);

@@ -59,7 +59,7 @@ impl Call<'_> {
     /// Publishes what was done to a collection.
     pub(super) fn notify_edited(&mut self, event: &str, key: &Bytes) {
         self.notify(event, key);
-        if self.server.data.get(key, self.now_ms).is_none() {
+        if self.server.data.stored(key, self.now_ms).is_none() {
             self.notify("del", key);
         }
     }

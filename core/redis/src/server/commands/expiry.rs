@@ -5,7 +5,7 @@ use crate::reply::Reply;
 use super::call::{Call, CommandResult, now, word};
 
 pub(super) fn ttl(call: &mut Call<'_>) -> CommandResult {
-    let Some(entry) = call.server.data.get(&call.arguments[1], call.now_ms) else {
+    let Some(entry) = call.server.data.stored(&call.arguments[1], call.now_ms) else {
         return now(Reply::Integer(-2));
     };
     let Some(at_ms) = entry.expires_at_ms else {
@@ -21,7 +21,7 @@ pub(super) fn ttl(call: &mut Call<'_>) -> CommandResult {
 
 /// `EXPIRETIME` and `PEXPIRETIME`: when the key expires.
 pub(super) fn expiretime(call: &mut Call<'_>) -> CommandResult {
-    let Some(entry) = call.server.data.get(&call.arguments[1], call.now_ms) else {
+    let Some(entry) = call.server.data.stored(&call.arguments[1], call.now_ms) else {
         return now(Reply::Integer(-2));
     };
     let Some(at_ms) = entry.expires_at_ms else {
@@ -102,7 +102,7 @@ pub(super) fn expire(call: &mut Call<'_>) -> CommandResult {
         )));
     };
     let key = call.arguments[1].clone();
-    let entry = call.server.data.get(&key, call.now_ms);
+    let entry = call.server.data.stored(&key, call.now_ms);
     if !entry.is_some_and(|entry| condition.holds(entry.expires_at_ms, at_ms)) {
         return now(Reply::Integer(0));
     }
@@ -124,7 +124,7 @@ pub(super) fn expire(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn persist(call: &mut Call<'_>) -> CommandResult {
     let key = call.arguments[1].clone();
-    let entry = call.server.data.get(&key, call.now_ms);
+    let entry = call.server.data.stored(&key, call.now_ms);
     let had_expiry = entry.is_some_and(|entry| entry.expires_at_ms.is_some());
     if had_expiry {
         call.server.data.set_expiry(&key, None);

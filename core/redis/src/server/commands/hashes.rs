@@ -2,32 +2,10 @@
 
 use bytes::Bytes;
 
-use crate::data::{parse, parse_float, sum_text};
+use crate::data::{Hash, parse, parse_float, sum_text};
 use crate::reply::Reply;
 
 use super::call::{Call, CommandResult, bulks, now, syntax_error, word, wrong_arity};
-
-/// A field of a hash with its value.
-type Field = (Bytes, Bytes);
-
-fn value<'a>(fields: &'a [Field], name: &[u8]) -> Option<&'a Bytes> {
-    let found = fields.iter().find(|(known, _)| known == name);
-    found.map(|(_, value)| value)
-}
-
-/// Sets a field. Returns whether it is new.
-fn set(fields: &mut Vec<Field>, name: &Bytes, value: Bytes) -> bool {
-    match fields.iter_mut().find(|(known, _)| known == name) {
-        Some((_, known)) => {
-            *known = value;
-            false
-        }
-        None => {
-            fields.push((name.clone(), value));
-            true
-        }
-    }
-}
 
 /// `HSET`, and `HMSET`, which does not count the new fields.
 pub(super) fn hset(call: &mut Call<'_>) -> CommandResult {
@@ -37,7 +15,7 @@ pub(super) fn hset(call: &mut Call<'_>) -> CommandResult {
     }
     let pairs = rest.as_chunks::<2>().0.iter();
     let new = call.server.data.edit_hash(key, |fields| {
-        let new = pairs.filter(|[name, value]| set(fields, name, value.clone()));
+        let new = pairs.filter(|[name, value]| fields.insert(name, value.clone()));
         new.count()
     })?;
     call.edited("hset", key);
@@ -50,10 +28,10 @@ pub(super) fn hset(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn hsetnx(call: &mut Call<'_>) -> CommandResult {
     let (key, name, text) = (&call.arguments[1], &call.arguments[2], &call.arguments[3]);
-    if value(call.server.data.hash(key, call.now_ms)?, name).is_some() {
+    if call.server.data.hash(key, call.now_ms)?.contains(name) {
         return now(Reply::Integer(0));
     }
-    let add = |fields: &mut Vec<Field>| set(fields, name, text.clone());
+    let add = |fields: &mut Hash| fields.insert(name, text.clone());
     call.server.data.edit_hash(key, add)?;
     call.edited("hset", key);
     now(Reply::Integer(1))
@@ -61,11 +39,10 @@ pub(super) fn hsetnx(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn hdel(call: &mut Call<'_>) -> CommandResult {
     let (key, names) = (&call.arguments[1], &call.arguments[2..]);
-    let deleted = call.server.data.edit_hash(key, |fields| {
-        let before = fields.len();
-        fields.retain(|(name, _)| !names.contains(name));
-        before - fields.len()
-    })?;
+    let deleted = call
+        .server
+        .data
+        .edit_hash(key, |fields| fields.remove_all(names))?;
     if deleted > 0 {
         call.edited("hdel", key);
     }
@@ -74,31 +51,26 @@ pub(super) fn hdel(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn hget(call: &mut Call<'_>) -> CommandResult {
     let fields = call.server.data.hash(&call.arguments[1], call.now_ms)?;
-    let found = value(fields, &call.arguments[2]).cloned();
+    let found = fields.get(&call.arguments[2]).cloned();
     now(found.map_or(Reply::Nil, Reply::Bulk))
 }
 
 pub(super) fn hmget(call: &mut Call<'_>) -> CommandResult {
     let fields = call.server.data.hash(&call.arguments[1], call.now_ms)?;
     let names = call.arguments[2..].iter();
-    let found = names.map(|name| value(fields, name).cloned());
+    let found = names.map(|name| fields.get(name).cloned());
     let replies = found.map(|value| value.map_or(Reply::Nil, Reply::Bulk));
     now(Reply::Array(replies.collect()))
 }
 
 pub(super) fn hgetall(call: &mut Call<'_>) -> CommandResult {
-    let fields = call
-        .server
-        .data
-        .hash(&call.arguments[1], call.now_ms)?
-        .iter()
-        .flat_map(|(name, value)| [name, value]);
-    now(bulks(fields))
+    let fields = call.server.data.hash(&call.arguments[1], call.now_ms)?;
+    now(bulks(fields.iter().flat_map(|(name, value)| [name, value])))
 }
 
 pub(super) fn hkeys(call: &mut Call<'_>) -> CommandResult {
     let fields = call.server.data.hash(&call.arguments[1], call.now_ms)?;
-    now(bulks(fields.iter().map(|(name, _)| name)))
+    now(bulks(fields.names()))
 }
 
 pub(super) fn hvals(call: &mut Call<'_>) -> CommandResult {
@@ -113,26 +85,26 @@ pub(super) fn hlen(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn hexists(call: &mut Call<'_>) -> CommandResult {
     let fields = call.server.data.hash(&call.arguments[1], call.now_ms)?;
-    now(Reply::flag(value(fields, &call.arguments[2]).is_some()))
+    now(Reply::flag(fields.contains(&call.arguments[2])))
 }
 
 pub(super) fn hstrlen(call: &mut Call<'_>) -> CommandResult {
     let fields = call.server.data.hash(&call.arguments[1], call.now_ms)?;
-    let value = value(fields, &call.arguments[2]);
+    let value = fields.get(&call.arguments[2]);
     now(Reply::count(value.map_or(0, Bytes::len)))
 }
 
 pub(super) fn hincrby(call: &mut Call<'_>) -> CommandResult {
     let (key, name) = (&call.arguments[1], &call.arguments[2]);
     let by = call.integer(3)?;
-    let number = match value(call.server.data.hash(key, call.now_ms)?, name) {
+    let number = match call.server.data.hash(key, call.now_ms)?.get(name) {
         None => 0,
         Some(text) => parse(text).ok_or_else(|| Reply::error("hash value is not an integer"))?,
     };
     let sum = number
         .checked_add(by)
         .ok_or_else(|| Reply::error("increment or decrement would overflow"))?;
-    let change = |fields: &mut Vec<Field>| set(fields, name, word(sum.to_string()));
+    let change = |fields: &mut Hash| fields.insert(name, word(sum.to_string()));
     call.server.data.edit_hash(key, change)?;
     call.edited("hincrby", key);
     now(Reply::Integer(sum))
@@ -143,7 +115,7 @@ pub(super) fn hincrbyfloat(call: &mut Call<'_>) -> CommandResult {
         return Err(syntax_error());
     };
     let by = call.float(3)?;
-    let number = match value(call.server.data.hash(key, call.now_ms)?, name) {
+    let number = match call.server.data.hash(key, call.now_ms)?.get(name) {
         None => 0.0,
         Some(text) => parse_float(text).ok_or_else(|| Reply::error("hash value is not a float"))?,
     };
@@ -151,7 +123,7 @@ pub(super) fn hincrbyfloat(call: &mut Call<'_>) -> CommandResult {
         .filter(|sum| sum.is_finite())
         .ok_or_else(|| Reply::error("increment would produce NaN or Infinity"))?;
     let text = word(sum_text(sum));
-    let change = |fields: &mut Vec<Field>| set(fields, name, text.clone());
+    let change = |fields: &mut Hash| fields.insert(name, text.clone());
     call.server.data.edit_hash(key, change)?;
     // Replicas copy the sum, because another machine might round in another way.
     call.changed([word("HSET"), key.clone(), name.clone(), text.clone()]);
@@ -166,17 +138,14 @@ pub(super) fn hrandfield(call: &mut Call<'_>) -> CommandResult {
         4 if call.is(3, "WITHVALUES") => true,
         _ => return Err(syntax_error()),
     };
-    let fields = call
-        .server
-        .data
-        .hash(&call.arguments[1], call.now_ms)?
-        .to_vec();
+    let hash = call.server.data.hash(&call.arguments[1], call.now_ms)?;
+    let fields: Vec<_> = hash.iter().collect();
     if call.arguments.len() == 2 {
         let chosen = call.server.choose(&fields, 1).pop();
-        return now(chosen.map_or(Reply::Nil, |(name, _)| Reply::Bulk(name)));
+        return now(chosen.map_or(Reply::Nil, |(name, _)| Reply::Bulk(name.clone())));
     }
     let chosen = call.server.choose(&fields, call.integer(2)?);
-    let words = chosen.iter().flat_map(|(name, value)| {
+    let words = chosen.into_iter().flat_map(|(name, value)| {
         let value = with_values.then_some(value);
         [name].into_iter().chain(value)
     });

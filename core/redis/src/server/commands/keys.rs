@@ -11,12 +11,12 @@ use super::call::{Call, CommandResult, bulks, now, syntax_error, word};
 
 pub(super) fn exists(call: &mut Call<'_>) -> CommandResult {
     let keys = call.arguments[1..].iter();
-    let known = keys.filter(|key| call.server.data.get(key, call.now_ms).is_some());
+    let known = keys.filter(|key| call.server.data.stored(key, call.now_ms).is_some());
     now(Reply::count(known.count()))
 }
 
 pub(super) fn kind(call: &mut Call<'_>) -> CommandResult {
-    let entry = call.server.data.get(&call.arguments[1], call.now_ms);
+    let entry = call.server.data.stored(&call.arguments[1], call.now_ms);
     now(Reply::Status(
         entry.map_or("none", |entry| entry.value.kind()),
     ))
@@ -24,7 +24,7 @@ pub(super) fn kind(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn keys(call: &mut Call<'_>) -> CommandResult {
     let pattern = &call.arguments[1];
-    let keys = call.server.data.iter(call.now_ms).map(|(key, _)| key);
+    let keys = call.server.data.all_stored(call.now_ms).map(|(key, _)| key);
     now(bulks(keys.filter(|key| session::matches(pattern, key))))
 }
 
@@ -32,7 +32,7 @@ pub(super) fn randomkey(call: &mut Call<'_>) -> CommandResult {
     let keys: Vec<Bytes> = call
         .server
         .data
-        .iter(call.now_ms)
+        .all_stored(call.now_ms)
         .map(|(key, _)| key.clone())
         .collect();
     let key = call.server.choose(&keys, 1).pop();
@@ -88,10 +88,10 @@ pub(super) fn rename(call: &mut Call<'_>) -> CommandResult {
     let (from, to) = (&call.arguments[1], &call.arguments[2]);
     let keeps_other = call.name() == "renamenx";
     let data = &mut call.server.data;
-    let Some(entry) = data.get(from, call.now_ms).cloned() else {
+    let Some(entry) = data.stored(from, call.now_ms).cloned() else {
         return Err(Reply::error("no such key"));
     };
-    if keeps_other && data.get(to, call.now_ms).is_some() {
+    if keeps_other && data.stored(to, call.now_ms).is_some() {
         return now(Reply::Integer(0));
     }
     data.delete(from);
@@ -126,10 +126,10 @@ pub(super) fn copy(call: &mut Call<'_>) -> CommandResult {
         return Err(Reply::error(problem));
     }
     let data = &mut call.server.data;
-    let Some(entry) = data.get(from, call.now_ms).cloned() else {
+    let Some(entry) = data.stored(from, call.now_ms).cloned() else {
         return now(Reply::Integer(0));
     };
-    if !replaces && data.get(to, call.now_ms).is_some() {
+    if !replaces && data.stored(to, call.now_ms).is_some() {
         return now(Reply::Integer(0));
     }
     data.set(to.clone(), entry);

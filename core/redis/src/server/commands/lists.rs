@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 
+use crate::data::List;
 use crate::reply::Reply;
 
 use super::call::{Call, CommandResult, bulks, not_an_integer, now, syntax_error, wrong_arity};
@@ -37,20 +38,20 @@ impl End {
         }
     }
 
-    pub(super) fn add(self, list: &mut Vec<Bytes>, item: Bytes) {
+    pub(super) fn add(self, list: &mut List, item: Bytes) {
         match self {
-            Self::Left => list.insert(0, item),
-            Self::Right => list.push(item),
+            Self::Left => list.push_front(item),
+            Self::Right => list.push_back(item),
         }
     }
 
     /// Takes items, the outermost first.
-    pub(super) fn take(self, list: &mut Vec<Bytes>, count: usize) -> Vec<Bytes> {
-        let count = count.min(list.len());
-        match self {
-            Self::Left => list.drain(..count).collect(),
-            Self::Right => list.drain(list.len() - count..).rev().collect(),
-        }
+    pub(super) fn take(self, list: &mut List, count: usize) -> Vec<Bytes> {
+        let taken = (0..count).map_while(|_| match self {
+            Self::Left => list.pop_front(),
+            Self::Right => list.pop_back(),
+        });
+        taken.collect()
     }
 
     fn event(self, action: &str) -> String {
@@ -67,9 +68,8 @@ pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
         return now(Reply::Integer(0));
     }
     let length = call.server.data.edit_list(key, |list| {
-        match end {
-            End::Left => drop(list.splice(..0, items.iter().rev().cloned())),
-            End::Right => list.extend_from_slice(items),
+        for item in items {
+            end.add(list, item.clone());
         }
         list.len()
     })?;
@@ -86,7 +86,7 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
     if call.server.data.list(key, call.now_ms)?.is_empty() {
         return now(Reply::Nil);
     }
-    let take = |list: &mut Vec<Bytes>| end.take(list, count.unwrap_or(1));
+    let take = |list: &mut List| end.take(list, count.unwrap_or(1));
     let items = call.server.data.edit_list(key, take)?;
     if !items.is_empty() {
         call.edited(&end.event("pop"), key);
@@ -105,7 +105,7 @@ pub(super) fn llen(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn lrange(call: &mut Call<'_>) -> CommandResult {
     let (first, last) = (call.integer(2)?, call.integer(3)?);
     let list = call.server.data.list(&call.arguments[1], call.now_ms)?;
-    now(bulks(&list[range(list.len(), first, last)]))
+    now(bulks(list.range(range(list.len(), first, last))))
 }
 
 pub(super) fn lindex(call: &mut Call<'_>) -> CommandResult {
@@ -113,7 +113,7 @@ pub(super) fn lindex(call: &mut Call<'_>) -> CommandResult {
     if list.is_empty() {
         return now(Reply::Nil);
     }
-    let item = place(list.len(), call.integer(2)?).map(|place| list[place].clone());
+    let item = place(list.len(), call.integer(2)?).and_then(|place| list.get(place).cloned());
     now(item.map_or(Reply::Nil, Reply::Bulk))
 }
 
@@ -127,7 +127,7 @@ pub(super) fn lset(call: &mut Call<'_>) -> CommandResult {
     }
     let place =
         place(length, call.integer(2)?).ok_or_else(|| Reply::error("index out of range"))?;
-    let set = |list: &mut Vec<Bytes>| list[place] = item.clone();
+    let set = |list: &mut List| list.set(place, item.clone());
     call.server.data.edit_list(key, set)?;
     call.edited("lset", key);
     now(Reply::OK)
@@ -142,15 +142,20 @@ pub(super) fn lrem(call: &mut Call<'_>) -> CommandResult {
         Ok(count) => count,
     };
     let removed = call.server.data.edit_list(key, |list| {
-        let places = (0..list.len()).filter(|place| list[*place] == *item);
+        let places = list.places_of(item).into_iter();
         let found: Vec<usize> = if wanted < 0 {
             places.rev().take(most).collect()
         } else {
             places.take(most).collect()
         };
         let removed: BTreeSet<usize> = found.into_iter().collect();
-        let mut place = 0..;
-        list.retain(|_| place.next().is_none_or(|place| !removed.contains(&place)));
+        if !removed.is_empty() {
+            let kept = list
+                .iter()
+                .enumerate()
+                .filter(|(place, _)| !removed.contains(place));
+            *list = kept.map(|(_, other)| other.clone()).collect();
+        }
         removed.len()
     })?;
     if removed > 0 {
@@ -167,8 +172,9 @@ pub(super) fn ltrim(call: &mut Call<'_>) -> CommandResult {
     }
     call.server.data.edit_list(key, |list| {
         let kept = range(list.len(), first, last);
-        list.truncate(kept.end);
-        list.drain(..kept.start);
+        let surplus = list.len() - kept.end;
+        End::Right.take(list, surplus);
+        End::Left.take(list, kept.start);
     })?;
     call.edited("ltrim", key);
     now(Reply::OK)
@@ -193,7 +199,11 @@ pub(super) fn linsert(call: &mut Call<'_>) -> CommandResult {
         return now(Reply::Integer(-1));
     };
     let length = call.server.data.edit_list(key, |items| {
-        items.insert(place + behind, item.clone());
+        let (head, tail) = (
+            list.iter().take(place + behind),
+            list.iter().skip(place + behind),
+        );
+        *items = head.chain([item]).chain(tail).cloned().collect();
         items.len()
     })?;
     call.edited("linsert", key);
@@ -224,9 +234,7 @@ pub(super) fn lpos(call: &mut Call<'_>) -> CommandResult {
         ));
     }
     let list = call.server.data.list(&call.arguments[1], call.now_ms)?;
-    let mut places: Vec<usize> = (0..list.len())
-        .filter(|place| list[*place] == call.arguments[2])
-        .collect();
+    let mut places = list.places_of(&call.arguments[2]);
     if rank < 0 {
         places.reverse();
     }
@@ -252,12 +260,12 @@ pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
     }
     // Nothing is taken if the other key holds something else.
     call.server.data.list(to, call.now_ms)?;
-    let take = |list: &mut Vec<Bytes>| taken_at.take(list, 1);
+    let take = |list: &mut List| taken_at.take(list, 1);
     let items = call.server.data.edit_list(from, take)?;
     let Some(item) = items.into_iter().next() else {
         return now(Reply::Nil);
     };
-    let add = |list: &mut Vec<Bytes>| added_at.add(list, item.clone());
+    let add = |list: &mut List| added_at.add(list, item.clone());
     call.server.data.edit_list(to, add)?;
     // Replicas repeat the form that does not wait.
     let mut words: Vec<Bytes> = call.arguments.iter().take(5).cloned().collect();

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 
-use crate::data::{Value, parse};
+use crate::data::{Data, parse};
 use crate::reply::Reply;
 
 use super::call::{Call, CommandResult, now, unknown_subcommand, wrong_arity};
@@ -28,13 +28,13 @@ pub(super) fn object(call: &mut Call<'_>) -> CommandResult {
     let [_, _, key] = call.arguments else {
         return Err(wrong_arity(&format!("object|{action}")));
     };
-    let Some(entry) = call.server.data.get(key, call.now_ms) else {
+    let Some(entry) = call.server.data.stored(key, call.now_ms) else {
         return now(Reply::Nil);
     };
     match &*action {
         "encoding" => now(Reply::text(encoding(&entry.value))),
         "refcount" => now(Reply::Integer(match &entry.value {
-            Value::String(text) if is_shared(text) => i32::MAX.into(),
+            Data::String(text) if is_shared(text) => i32::MAX.into(),
             _ => 1,
         })),
         _ => Err(Reply::error(format!(
@@ -48,14 +48,14 @@ fn is_shared(text: &[u8]) -> bool {
     parse(text).is_some_and(|number| SHARED_NUMBERS.contains(&number))
 }
 
-fn encoding(value: &Value) -> &'static str {
+fn encoding(value: &Data) -> &'static str {
     let is_short = |item: &Bytes| item.len() <= MAX_COMPACT_BYTES;
     match value {
-        Value::String(text) if parse(text).is_some() => "int",
-        Value::String(text) if text.len() <= MAX_EMBEDDED_BYTES => "embstr",
-        Value::String(_) => "raw",
-        Value::List(_) => "quicklist",
-        Value::Hash(fields) => {
+        Data::String(text) if parse(text).is_some() => "int",
+        Data::String(text) if text.len() <= MAX_EMBEDDED_BYTES => "embstr",
+        Data::String(_) => "raw",
+        Data::List(_) => "quicklist",
+        Data::Hash(fields) => {
             let mut words = fields.iter().flat_map(|(name, text)| [name, text]);
             if fields.len() <= MAX_COMPACT && words.all(is_short) {
                 "listpack"
@@ -63,16 +63,16 @@ fn encoding(value: &Value) -> &'static str {
                 "hashtable"
             }
         }
-        Value::Set(members) => {
-            let mut numbers = members.iter().map(|member| parse(member));
+        Data::Set(members) => {
+            let mut numbers = members.names().map(|member| parse(member));
             if members.len() <= MAX_NUMBERS && numbers.all(|number| number.is_some()) {
                 "intset"
             } else {
                 "hashtable"
             }
         }
-        Value::SortedSet(members) => {
-            let mut names = members.iter().map(|(_, member)| member);
+        Data::SortedSet(members) => {
+            let mut names = members.names();
             if members.len() <= MAX_COMPACT && names.all(is_short) {
                 "listpack"
             } else {

@@ -49,40 +49,36 @@ fn finished<'a>(found: impl IntoIterator<Item = &'a Bytes>) -> CommandResult {
 
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
     let options = Options::parse(call, 1)?;
-    let keys = call.server.data.iter(call.now_ms).filter(|(key, entry)| {
-        let kind = options.kind.as_ref();
-        options.wants(key) && kind.is_none_or(|kind| kind == entry.value.kind())
-    });
+    let keys = call
+        .server
+        .data
+        .all_stored(call.now_ms)
+        .filter(|(key, entry)| {
+            let kind = options.kind.as_ref();
+            options.wants(key) && kind.is_none_or(|kind| kind == entry.value.kind())
+        });
     finished(keys.map(|(key, _)| key))
 }
 
 pub(super) fn hscan(call: &mut Call<'_>) -> CommandResult {
     let options = Options::parse(call, 2)?;
-    let fields = call
-        .server
-        .data
-        .hash(&call.arguments[1], call.now_ms)?
-        .iter()
-        .filter(|(name, _)| options.wants(name));
-    finished(fields.flat_map(|(name, value)| [name, value]))
+    let fields = call.server.data.hash(&call.arguments[1], call.now_ms)?;
+    let wanted = fields.iter().filter(|(name, _)| options.wants(name));
+    finished(wanted.flat_map(|(name, value)| [name, value]))
 }
 
 pub(super) fn sscan(call: &mut Call<'_>) -> CommandResult {
     let options = Options::parse(call, 2)?;
     let members = call.server.data.members(&call.arguments[1], call.now_ms)?;
-    let mut members = listed(members);
+    let mut members = listed(&members);
     members.retain(|member| options.wants(member));
     finished(&members)
 }
 
 pub(super) fn zscan(call: &mut Call<'_>) -> CommandResult {
     let options = Options::parse(call, 2)?;
-    let members = call
-        .server
-        .data
-        .scores(&call.arguments[1], call.now_ms)?
-        .iter()
-        .filter(|(_, member)| options.wants(member));
-    let words = members.flat_map(|(score, member)| [member.clone(), word(score_text(*score))]);
+    let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
+    let wanted = members.iter().filter(|(member, _)| options.wants(member));
+    let words = wanted.flat_map(|(member, score)| [member.clone(), word(score_text(*score))]);
     finished(&words.collect::<Vec<_>>())
 }

@@ -1,18 +1,11 @@
 //! Parts of sorted sets: by place or by score, in both directions.
 
-use std::collections::BTreeSet;
-
-use bytes::Bytes;
-
 use crate::data::parse_float;
 use crate::reply::Reply;
 
 use super::call::{Call, CommandResult, now, syntax_error};
 use super::slices::range;
-use super::sorted_sets::{listed, remove};
-
-/// A member behind its score.
-type Scored = (f64, Bytes);
+use super::sorted_sets::{in_order, listed, remove};
 
 /// An end of a range of scores.
 #[derive(Clone, Copy, Debug)]
@@ -92,8 +85,11 @@ pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
     let options = Options::parse(call)?;
     if !options.by_score {
         let (first, last) = (call.integer(2)?, call.integer(3)?);
-        let members = members(call, options.is_reversed)?;
-        let part = &members[range(members.len(), first, last)];
+        let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
+        let places = range(members.len(), first, last);
+        let part = in_order(&members, options.is_reversed)
+            .take(places.end)
+            .skip(places.start);
         return now(listed(part, options.with_scores));
     }
     let (first, last) = (&call.arguments[2], &call.arguments[3]);
@@ -103,23 +99,15 @@ pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
     } else {
         (Bound::parse(first)?, Bound::parse(last)?)
     };
-    let mut members = members(call, options.is_reversed)?;
-    members.retain(|(score, _)| is_between(*score, low, high));
+    let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
+    let found =
+        in_order(&members, options.is_reversed).filter(|(_, score)| is_between(**score, low, high));
     let (skipped, count) = options.limit.unwrap_or((0, -1));
     // A negative offset leaves out everything, and a negative count nothing.
     let skipped = usize::try_from(skipped).unwrap_or(usize::MAX);
     let count = usize::try_from(count).unwrap_or(usize::MAX);
-    let part = members.iter().skip(skipped).take(count);
+    let part = found.skip(skipped).take(count);
     now(listed(part, options.with_scores))
-}
-
-fn members(call: &Call<'_>, is_reversed: bool) -> Result<Vec<Scored>, Reply> {
-    let key = &call.arguments[1];
-    let mut members = call.server.data.scores(key, call.now_ms)?.to_vec();
-    if is_reversed {
-        members.reverse();
-    }
-    Ok(members)
 }
 
 pub(super) fn zcount(call: &mut Call<'_>) -> CommandResult {
@@ -127,7 +115,7 @@ pub(super) fn zcount(call: &mut Call<'_>) -> CommandResult {
     let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
     let found = members
         .iter()
-        .filter(|(score, _)| is_between(*score, low, high));
+        .filter(|(_, score)| is_between(**score, low, high));
     now(Reply::count(found.count()))
 }
 
@@ -138,17 +126,20 @@ fn bounds(call: &Call<'_>) -> Result<(Bound, Bound), Reply> {
 
 pub(super) fn zremrangebyscore(call: &mut Call<'_>) -> CommandResult {
     let (low, high) = bounds(call)?;
-    remove(call, "zremrangebyscore", |(score, _)| {
-        is_between(*score, low, high)
-    })
+    let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
+    let found = members
+        .iter()
+        .filter(|(_, score)| is_between(**score, low, high));
+    remove(call, "zremrangebyscore", found.map(|(name, _)| name))
 }
 
 pub(super) fn zremrangebyrank(call: &mut Call<'_>) -> CommandResult {
     let (first, last) = (call.integer(2)?, call.integer(3)?);
     let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
-    let removed: BTreeSet<Bytes> = members[range(members.len(), first, last)]
-        .iter()
-        .map(|(_, name)| name.clone())
-        .collect();
-    remove(call, "zremrangebyrank", |(_, name)| removed.contains(name))
+    let places = range(members.len(), first, last);
+    remove(
+        call,
+        "zremrangebyrank",
+        members.names().take(places.end).skip(places.start),
+    )
 }

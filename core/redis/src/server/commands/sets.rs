@@ -2,14 +2,14 @@
 
 use bytes::Bytes;
 
-use crate::data::{Entry, Value, parse};
+use crate::data::{Data, Set, Stored, parse};
 use crate::reply::Reply;
 
 use super::call::{Call, CommandResult, bulks, now, syntax_error, word};
 
 /// The members in the order in which Redis lists them: a set of whole numbers is sorted.
-pub(super) fn listed(members: &[Bytes]) -> Vec<Bytes> {
-    let mut members = members.to_vec();
+pub(super) fn listed(set: &Set) -> Vec<Bytes> {
+    let mut members: Vec<Bytes> = set.names().cloned().collect();
     if members.iter().all(|member| parse(member).is_some()) {
         members.sort_by_key(|member| parse(member));
     }
@@ -19,13 +19,10 @@ pub(super) fn listed(members: &[Bytes]) -> Vec<Bytes> {
 pub(super) fn sadd(call: &mut Call<'_>) -> CommandResult {
     let (key, added) = (&call.arguments[1], &call.arguments[2..]);
     let new = call.server.data.edit_set(key, |members| {
-        let before = members.len();
-        for member in added {
-            if !members.contains(member) {
-                members.push(member.clone());
-            }
-        }
-        members.len() - before
+        added
+            .iter()
+            .filter(|member| members.insert(member, ()))
+            .count()
     })?;
     if new > 0 {
         call.edited("sadd", key);
@@ -34,11 +31,10 @@ pub(super) fn sadd(call: &mut Call<'_>) -> CommandResult {
 }
 
 fn remove(call: &mut Call<'_>, key: &Bytes, removed: &[Bytes]) -> Result<usize, Reply> {
-    Ok(call.server.data.edit_set(key, |members| {
-        let before = members.len();
-        members.retain(|member| !removed.contains(member));
-        before - members.len()
-    })?)
+    Ok(call
+        .server
+        .data
+        .edit_set(key, |members| members.remove_all(removed))?)
 }
 
 pub(super) fn srem(call: &mut Call<'_>) -> CommandResult {
@@ -52,7 +48,7 @@ pub(super) fn srem(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn smembers(call: &mut Call<'_>) -> CommandResult {
     let members = call.server.data.members(&call.arguments[1], call.now_ms)?;
-    now(bulks(&listed(members)))
+    now(bulks(&listed(&members)))
 }
 
 pub(super) fn sismember(call: &mut Call<'_>) -> CommandResult {
@@ -86,11 +82,9 @@ pub(super) fn smove(call: &mut Call<'_>) -> CommandResult {
         return now(Reply::Integer(0));
     }
     remove(call, from, std::slice::from_ref(member))?;
-    call.server.data.edit_set(to, |members| {
-        if !members.contains(member) {
-            members.push(member.clone());
-        }
-    })?;
+    call.server
+        .data
+        .edit_set(to, |members| members.insert(member, ()))?;
     call.changed_as_typed();
     call.notify_edited("srem", from);
     call.notify("sadd", to);
@@ -104,7 +98,13 @@ pub(super) fn spop(call: &mut Call<'_>) -> CommandResult {
         return Err(syntax_error());
     }
     let count = call.count(2)?;
-    let members = call.server.data.members(key, call.now_ms)?.to_vec();
+    let members: Vec<Bytes> = call
+        .server
+        .data
+        .members(key, call.now_ms)?
+        .names()
+        .cloned()
+        .collect();
     let most = i64::try_from(count.unwrap_or(1)).unwrap_or(i64::MAX);
     let chosen = call.server.choose(&members, most);
     if !chosen.is_empty() {
@@ -122,11 +122,13 @@ pub(super) fn spop(call: &mut Call<'_>) -> CommandResult {
 
 /// Returns random members. With a negative count, members can repeat.
 pub(super) fn srandmember(call: &mut Call<'_>) -> CommandResult {
-    let members = call
+    let members: Vec<Bytes> = call
         .server
         .data
         .members(&call.arguments[1], call.now_ms)?
-        .to_vec();
+        .names()
+        .cloned()
+        .collect();
     match call.arguments.len() {
         2 => {
             let chosen = call.server.choose(&members, 1).pop();
@@ -140,28 +142,27 @@ pub(super) fn srandmember(call: &mut Call<'_>) -> CommandResult {
 }
 
 /// The union, the intersection or the difference of sets, as the name of the command says.
-fn combine(call: &Call<'_>, keys: &[Bytes]) -> Result<Vec<Bytes>, Reply> {
+fn combine(call: &Call<'_>, keys: &[Bytes]) -> Result<Set, Reply> {
     let name = call.name();
     let sets = keys
         .iter()
         .map(|key| call.server.data.members(key, call.now_ms))
         .collect::<Result<Vec<_>, _>>()?;
     let Some((first, others)) = sets.split_first() else {
-        return Ok(Vec::new());
+        return Ok(Set::default());
     };
-    let mut members = first.to_vec();
-    if name.starts_with("sunion") {
-        for member in others.iter().copied().flatten() {
-            if !members.contains(member) {
-                members.push(member.clone());
-            }
-        }
+    let members = first.names();
+    Ok(if name.starts_with("sunion") {
+        sets.iter().flat_map(Set::names).collect()
     } else if name.starts_with("sinter") {
-        members.retain(|member| others.iter().all(|other| other.contains(member)));
+        members
+            .filter(|member| others.iter().all(|other| other.contains(member)))
+            .collect()
     } else {
-        members.retain(|member| !others.iter().any(|other| other.contains(member)));
-    }
-    Ok(members)
+        members
+            .filter(|member| !others.iter().any(|other| other.contains(member)))
+            .collect()
+    })
 }
 
 pub(super) fn combination(call: &mut Call<'_>) -> CommandResult {
@@ -176,8 +177,8 @@ pub(super) fn store_combination(call: &mut Call<'_>) -> CommandResult {
     let count = members.len();
     let existed = call.server.data.delete(key);
     if count > 0 {
-        let entry = Entry {
-            value: Value::Set(members),
+        let entry = Stored {
+            value: Data::Set(members),
             expires_at_ms: None,
         };
         call.server.data.set(key.clone(), entry);

@@ -2,17 +2,24 @@
 
 use bytes::Bytes;
 
-use crate::data::{parse_float, score_text};
+use crate::data::{SortedSet, parse_float, score_text};
 use crate::reply::Reply;
 
 use super::call::{Call, CommandResult, now, syntax_error, word};
 
-/// A member behind its score.
-type Scored = (f64, Bytes);
+/// A member with its score.
+type Scored<'a> = (&'a Bytes, &'a f64);
 
-pub(super) fn score_of(members: &[Scored], member: &[u8]) -> Option<f64> {
-    let found = members.iter().find(|(_, known)| known == member);
-    found.map(|(score, _)| *score)
+/// The members from the lowest score up, or from the highest down.
+pub(super) fn in_order(members: &SortedSet, is_reversed: bool) -> impl Iterator<Item = Scored<'_>> {
+    let mut rest = members.iter();
+    std::iter::from_fn(move || {
+        if is_reversed {
+            rest.next_back()
+        } else {
+            rest.next()
+        }
+    })
 }
 
 fn score_reply(score: Option<f64>) -> Reply {
@@ -21,11 +28,11 @@ fn score_reply(score: Option<f64>) -> Reply {
 
 /// The members, each perhaps followed by its score.
 pub(super) fn listed<'a>(
-    members: impl IntoIterator<Item = &'a Scored>,
+    members: impl IntoIterator<Item = Scored<'a>>,
     with_scores: bool,
 ) -> Reply {
     let members = members.into_iter();
-    let replies = members.flat_map(|(score, member)| {
+    let replies = members.flat_map(|(member, score)| {
         let score = with_scores.then(|| Reply::text(score_text(*score)));
         [Reply::Bulk(member.clone())].into_iter().chain(score)
     });
@@ -93,20 +100,6 @@ impl AddOptions {
     }
 }
 
-/// Sets a score. Returns whether the member is new, and whether anything has changed.
-fn set(members: &mut Vec<Scored>, score: f64, member: &Bytes) -> (bool, bool) {
-    match members.iter_mut().find(|(_, known)| known == member) {
-        Some((known, _)) => {
-            let old = std::mem::replace(known, score);
-            (false, old.total_cmp(&score).is_ne())
-        }
-        None => {
-            members.push((score, member.clone()));
-            (true, true)
-        }
-    }
-}
-
 pub(super) fn zadd(call: &mut Call<'_>) -> CommandResult {
     let key = &call.arguments[1];
     let (options, first) = AddOptions::parse(call)?;
@@ -118,12 +111,11 @@ pub(super) fn zadd(call: &mut Call<'_>) -> CommandResult {
     let (mut new, mut changed, mut sum) = (0, 0, None);
     call.server.data.edit_scores(key, |members| {
         for (given, member) in scores {
-            let known = score_of(members, member);
+            let known = members.get(member).copied();
             let score = options.score(known, given).filter(|score| !score.is_nan());
             if let Some(score) = score {
-                let (is_new, has_changed) = set(members, score, member);
-                new += usize::from(is_new);
-                changed += usize::from(has_changed);
+                new += usize::from(members.insert(member, score));
+                changed += usize::from(known.is_none_or(|old| old.total_cmp(&score).is_ne()));
                 sum = Some(score);
             }
         }
@@ -143,12 +135,17 @@ pub(super) fn zadd(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn zincrby(call: &mut Call<'_>) -> CommandResult {
     let (key, member) = (&call.arguments[1], &call.arguments[3]);
     let by = call.float(2)?;
-    let known = score_of(call.server.data.scores(key, call.now_ms)?, member);
+    let known = call
+        .server
+        .data
+        .scores(key, call.now_ms)?
+        .get(member)
+        .copied();
     let sum = known.unwrap_or(0.0) + by;
     if sum.is_nan() {
         return Err(Reply::error("resulting score is not a number (NaN)"));
     }
-    let change = |members: &mut Vec<Scored>| set(members, sum, member);
+    let change = |members: &mut SortedSet| members.insert(member, sum);
     call.server.data.edit_scores(key, change)?;
     call.edited("zincr", key);
     now(score_reply(Some(sum)))
@@ -156,13 +153,13 @@ pub(super) fn zincrby(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn zscore(call: &mut Call<'_>) -> CommandResult {
     let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
-    now(score_reply(score_of(members, &call.arguments[2])))
+    now(score_reply(members.get(&call.arguments[2]).copied()))
 }
 
 pub(super) fn zmscore(call: &mut Call<'_>) -> CommandResult {
     let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
     let asked = call.arguments[2..].iter();
-    let replies = asked.map(|member| score_reply(score_of(members, member)));
+    let replies = asked.map(|member| score_reply(members.get(member).copied()));
     now(Reply::Array(replies.collect()))
 }
 
@@ -175,7 +172,7 @@ pub(super) fn zcard(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn zrank(call: &mut Call<'_>) -> CommandResult {
     let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
     let mut known = members.iter();
-    let place = known.position(|(_, member)| *member == call.arguments[2]);
+    let place = known.position(|(member, _)| *member == call.arguments[2]);
     let rank = place.map(|place| {
         if call.name() == "zrevrank" {
             members.len() - 1 - place
@@ -186,18 +183,17 @@ pub(super) fn zrank(call: &mut Call<'_>) -> CommandResult {
     now(rank.map_or(Reply::Nil, Reply::count))
 }
 
-/// Removes members that fulfil a condition, and replies with their number.
-pub(super) fn remove(
+/// Removes members, and replies with their number.
+pub(super) fn remove<'a>(
     call: &mut Call<'_>,
     event: &str,
-    is_removed: impl Fn(&Scored) -> bool,
+    names: impl IntoIterator<Item = &'a Bytes>,
 ) -> CommandResult {
     let key = &call.arguments[1];
-    let removed = call.server.data.edit_scores(key, |members| {
-        let before = members.len();
-        members.retain(|member| !is_removed(member));
-        before - members.len()
-    })?;
+    let removed = call
+        .server
+        .data
+        .edit_scores(key, |members| members.remove_all(names))?;
     if removed > 0 {
         call.edited(event, key);
     }
@@ -206,7 +202,7 @@ pub(super) fn remove(
 
 pub(super) fn zrem(call: &mut Call<'_>) -> CommandResult {
     let removed = &call.arguments[2..];
-    remove(call, "zrem", |(_, member)| removed.contains(member))
+    remove(call, "zrem", removed)
 }
 
 /// `ZPOPMIN` and `ZPOPMAX`: takes the members with the lowest or the highest scores.
@@ -216,21 +212,16 @@ pub(super) fn zpop(call: &mut Call<'_>) -> CommandResult {
     }
     let (key, name) = (&call.arguments[1], call.name());
     let count = call.count(2)?.unwrap_or(1);
-    if call.server.data.scores(key, call.now_ms)?.is_empty() {
-        return now(Reply::Array(Vec::new()));
-    }
-    let taken: Vec<Scored> = call.server.data.edit_scores(key, |members| {
-        let count = count.min(members.len());
-        if name == "zpopmin" {
-            members.drain(..count).collect()
-        } else {
-            members.drain(members.len() - count..).rev().collect()
-        }
-    })?;
+    let before = call.server.data.scores(key, call.now_ms)?;
+    let taken: Vec<_> = in_order(&before, name != "zpopmin").take(count).collect();
     if !taken.is_empty() {
+        let names = taken.iter().map(|(member, _)| *member);
+        call.server
+            .data
+            .edit_scores(key, |members| members.remove_all(names.clone()))?;
         let words = [word("ZREM"), key.clone()].into_iter();
-        call.changed(words.chain(taken.iter().map(|(_, member)| member.clone())));
+        call.changed(words.chain(names.cloned()));
         call.notify_edited(&name, key);
     }
-    now(listed(&taken, true))
+    now(listed(taken, true))
 }

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 
-use crate::data::{Entry, Value};
+use crate::data::{Data, Stored};
 use crate::reply::Reply;
 
 use super::call::{Call, CommandResult, now, syntax_error, word, wrong_arity};
@@ -87,8 +87,8 @@ fn expiry(call: &Call<'_>, option: &str, place: usize) -> Result<u64, Reply> {
 
 /// Sets a string, and tells the replicas.
 fn store(call: &mut Call<'_>, key: &Bytes, value: &Bytes, expires_at_ms: Option<u64>) {
-    let entry = Entry {
-        value: Value::String(value.clone()),
+    let entry = Stored {
+        value: Data::String(value.clone()),
         expires_at_ms,
     };
     call.server.data.set(key.clone(), entry);
@@ -109,7 +109,7 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     } else {
         Reply::OK
     };
-    let known = data.get(key, call.now_ms);
+    let known = data.stored(key, call.now_ms);
     if options
         .only_if
         .is_some_and(|exists| exists != known.is_some())
@@ -129,7 +129,7 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn setnx(call: &mut Call<'_>) -> CommandResult {
     let (key, value) = (&call.arguments[1], &call.arguments[2]);
-    let is_new = call.server.data.get(key, call.now_ms).is_none();
+    let is_new = call.server.data.stored(key, call.now_ms).is_none();
     if is_new {
         store(call, key, value, None);
     }
@@ -165,13 +165,13 @@ pub(super) fn mset(call: &mut Call<'_>) -> CommandResult {
     }
     let pairs = rest.as_chunks::<2>().0;
     let only_new = call.name() == "msetnx";
-    let is_known = |[key, _]: &[Bytes; 2]| call.server.data.get(key, call.now_ms).is_some();
+    let is_known = |[key, _]: &[Bytes; 2]| call.server.data.stored(key, call.now_ms).is_some();
     if only_new && pairs.iter().any(is_known) {
         return now(Reply::Integer(0));
     }
     for [key, value] in pairs {
-        let entry = Entry {
-            value: Value::String(value.clone()),
+        let entry = Stored {
+            value: Data::String(value.clone()),
             expires_at_ms: None,
         };
         call.server.data.set(key.clone(), entry);

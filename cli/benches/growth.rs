@@ -9,12 +9,17 @@ use std::time::Instant;
 const MAX_FACTOR: f64 = 15.0;
 
 /// The name of a case, its system, and its lines. Each line is repeated with every number in place of `#`.
-const SCRIPTS: [(&str, &str, &[&str]); 14] = [
+const SCRIPTS: [(&str, &str, &[&str]); 19] = [
     ("keys", "etcd", &["etcdctl put k# v"]),
     ("leases", "etcd", &["etcdctl lease grant 9000"]),
     ("keys", "redis", &["SET k# v"]),
     ("keys with an expiry", "redis", &["SET k# v EX 9000"]),
     ("deletes", "redis", &["SET k# v", "DEL k#"]),
+    ("one list", "redis", &["RPUSH k v#"]),
+    ("one queue", "redis", &["LPUSH k v#", "RPOP k"]),
+    ("one set", "redis", &["SADD k v#", "SREM k v#"]),
+    ("one hash", "redis", &["HSET k f# v", "HSET k f# w"]),
+    ("one sorted set", "redis", &["ZADD k # v#", "ZPOPMIN k"]),
     ("children", "zookeeper", &["create /k# v"]),
     ("ephemeral nodes", "zookeeper", &["create -e /k# v"]),
     (
@@ -47,6 +52,14 @@ fn main() {
     compare("check, appends", &["check"], 10_000, |count| {
         kv("append", "k", "some text").repeat(count) + &kv("get", "k", &"some text".repeat(count))
     });
+    for (name, outcome) in [("overlapping", "ok"), ("timed-out", "info")] {
+        compare(
+            &format!("check, {name} appends"),
+            &["check"],
+            10_000,
+            |count| appends(count, outcome),
+        );
+    }
     compare("check, keys", &["check"], 10_000, |count| {
         repeated(&[&kv("put", "#", "v"), &kv("get", "#", "v")], count / 2)
     });
@@ -71,6 +84,15 @@ fn repeated(lines: &[&str], count: usize) -> String {
 fn kv(operation: &str, key: &str, value: &str) -> String {
     let fields = format!(":process 0, :f :{operation}, :key {key:?}, :value {value:?}");
     format!("{{:type :invoke, {fields}}}\n{{:type :ok, {fields}}}\n")
+}
+
+/// Pairs of overlapping appends, of which the second ends with `outcome` and takes effect first, and a final read.
+fn appends(count: usize, outcome: &str) -> String {
+    let events = [(0, "invoke"), (1, "invoke"), (0, "ok"), (1, outcome)].map(|(process, kind)| {
+        format!("{{:process {process}, :type :{kind}, :f :append, :key \"k\", :value \"<{process} #>\"}}")
+    });
+    let value = repeated(&["<1 #><0 #>"], count / 2).replace('\n', "");
+    repeated(&[&events.join("\n")], count / 2) + &kv("get", "k", &value)
 }
 
 /// A history of a register in which one operation in 100 is a write that times out.

@@ -362,16 +362,32 @@ fn no_key_is_forgotten() {
     assert_verdict(&(puts + &kv("get", "0", "2")), "not linearizable");
 }
 
-/// Any order of the appends could precede the read, and there are too many to try.
+/// Appends of the numbers below `count`, which all overlap.
+fn overlapping_appends(count: usize, outcome: &str) -> String {
+    let events = ["invoke", outcome].into_iter().flat_map(|kind| {
+        (0..count).map(move |n| {
+            format!("{{:process {n}, :type :{kind}, :f :append, :key 1, :value \"<{n}>\"}}\n")
+        })
+    });
+    events.collect()
+}
+
+/// Any order of the appends could precede the put, and there are too many to try.
 #[test]
 fn a_search_that_is_too_long_is_undecided() {
-    let mut history = String::new();
-    for kind in ["invoke", "ok"] {
-        history.extend((0..9).map(|n| {
-            format!("{{:process {n}, :type :{kind}, :f :append, :key 1, :value \"{n}\"}}\n")
-        }));
+    let end = kv("put", "1", "\"right\"") + &kv("get", "1", "\"wrong\"");
+    assert_verdict(&(overlapping_appends(30, "ok") + &end), "undecided");
+}
+
+#[test]
+fn a_read_reveals_the_order_of_overlapping_and_timed_out_appends() {
+    for (count, outcome) in [(100, "ok"), (2_000, "info")] {
+        let value: String = (0..count).rev().map(|n| format!("<{n}>")).collect();
+        for (more, verdict) in [("", "linearizable"), ("<7>", "not linearizable")] {
+            let read = kv("get", "1", &format!("\"{value}{more}\""));
+            assert_verdict(&(overlapping_appends(count, outcome) + &read), verdict);
+        }
     }
-    assert_verdict(&(history + &kv("get", "1", "\"wrong\"")), "undecided");
 }
 
 #[test]

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 
 use aho_corasick::AhoCorasick;
-use bytes::{Bytes, BytesMut};
+use bytes::Bytes;
 use glassraft_core::check::{Effect, Step};
 use glassraft_core::etcd_api::TargetUnion;
 
-/// Stands for all values that nobody has seen. It is no value of a history, because no UTF-8 text contains this byte.
+/// Stands for all values that are never read. It is no value of a history, because no UTF-8 text contains this byte.
 const UNSEEN: Bytes = Bytes::from_static(&[0xfe]);
 
 /// An operation that has happened, or may have.
@@ -22,6 +22,10 @@ pub(super) struct Call {
 }
 
 impl Call {
+    pub(super) fn is_append(&self) -> bool {
+        matches!(self.effect.0[..], [Step::Appended { .. }])
+    }
+
     /// The text that it puts or appends, which is empty for a deletion.
     pub(super) fn written(&self) -> Option<Bytes> {
         match self.effect.0.last()? {
@@ -33,7 +37,7 @@ impl Call {
     }
 
     /// The value that it reads or compares with, which is empty for a missing key.
-    fn seen(&self) -> Option<Bytes> {
+    pub(super) fn seen(&self) -> Option<Bytes> {
         let value = match self.effect.0.first()? {
             Step::Read { pairs, .. } => pairs.values().find_map(|pair| pair.value.clone()),
             Step::Compared { compares, .. } => match &compares.first()?.target_union {
@@ -52,12 +56,8 @@ pub(super) fn simplify(mut calls: Vec<Call>) -> Vec<Call> {
     let last_seen_at = observers.filter_map(|call| call.end).max();
     calls.retain(|call| Some(call.start) < last_seen_at);
     calls.sort_by_key(|call| call.start);
-    if calls
-        .iter()
-        .any(|call| matches!(call.effect.0[..], [Step::Appended { .. }]))
-    {
+    if calls.iter().any(Call::is_append) {
         drop_unread_writes(&mut calls);
-        join_appends(&mut calls);
     } else {
         unify_unseen_puts(&mut calls);
     }
@@ -86,30 +86,7 @@ fn drop_unread_writes(calls: &mut Vec<Call>) {
     calls.retain(|call| uncertain_text(call).is_none_or(|text| !unread.contains(&text)));
 }
 
-/// Joins successive appends that overlap no other operation, because the checker copies the whole value for each one.
-fn join_appends(calls: &mut Vec<Call>) {
-    let mut rest = std::mem::take(calls).into_iter().peekable();
-    let (mut busy_until, mut was_alone) = (0, false);
-    while let Some(call) = rest.next() {
-        let end = call.end.unwrap_or(u64::MAX);
-        let is_alone = busy_until < call.start && rest.peek().is_some_and(|next| end < next.start);
-        busy_until = busy_until.max(end);
-        let previous = calls.last_mut().map(|last| &mut last.effect.0[..]);
-        match (previous, &call.effect.0[..]) {
-            (Some([Step::Appended { text, .. }]), [Step::Appended { text: more, .. }])
-                if was_alone && is_alone =>
-            {
-                let mut joined = BytesMut::from(std::mem::take(text));
-                joined.extend_from_slice(more);
-                *text = joined.freeze();
-            }
-            _ => calls.push(call),
-        }
-        was_alone = is_alone;
-    }
-}
-
-/// Gives the same value to the puts whose values nobody reads or compares with, so that one can stand in for another.
+/// Gives the same value to the puts whose values are never read or compared, so that one can stand in for another.
 fn unify_unseen_puts(calls: &mut [Call]) {
     let seen: BTreeSet<Bytes> = calls.iter().filter_map(Call::seen).collect();
     for call in calls {

@@ -9,6 +9,7 @@ use anyhow::{Context as _, bail, ensure};
 use bytes::Bytes;
 use glassraft_core::check::{Effect, KeySpan, Linearizability, LinearizabilityChecker, Outcome};
 
+use super::appends::judge_appends;
 use super::event::Event;
 use super::hindsight::{Call, simplify};
 use super::operation::Moment;
@@ -111,6 +112,11 @@ impl History {
 }
 
 fn judge_key(key: &Bytes, calls: &[Call]) -> Linearizability {
+    if calls.iter().any(Call::is_append)
+        && let Some(verdict) = judge_appends(calls)
+    {
+        return verdict;
+    }
     match search(LinearizabilityChecker::optimistic(), key, calls) {
         Linearizability::Undecided => search(LinearizabilityChecker::new(), key, calls),
         verdict => verdict,

@@ -2,8 +2,10 @@
 //!
 //! A history is read as [`event::Event`]s, from lines ([`log`]) or from maps ([`maps`]). [`operation`] says what
 //! they mean for the contents of the store, and [`history`] pairs them into the operations on each key. After
-//! [`hindsight`] has simplified these, the checker of the core searches for an order.
+//! [`hindsight`] has simplified these, the checker of the core searches for an order. A key with appends first gets
+//! the faster search of [`appends`], which works with the [`prefixes`] of what was read.
 
+mod appends;
 mod event;
 mod hindsight;
 mod history;
@@ -11,6 +13,7 @@ mod log;
 mod maps;
 mod nesting;
 mod operation;
+mod prefixes;
 
 use std::ffi::OsString;
 use std::process::ExitCode;

@@ -11,6 +11,7 @@ const BROKEN: u8 = 1;
 
 /// Prints each broken or undecided promise to standard error. Returns the exit status.
 pub(crate) fn report(observer: &RunObserver) -> ExitCode {
+    let observer = observer.concluded();
     let mut status = ExitCode::SUCCESS;
     let promised = observer
         .verdicts()

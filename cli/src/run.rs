@@ -169,8 +169,8 @@ fn print_result(
         Some(Format::Shiviz) => export::shiviz(output, trace.since(first)),
         Some(Format::Perfetto) => export::perfetto(output, trace.since(first)),
         Some(Format::Summary) => {
-            let verdicts = played
-                .observer
+            let observer = played.observer.concluded();
+            let verdicts = observer
                 .verdicts()
                 .map(|(property, verdict)| export::Verdict {
                     promise: property.name().to_owned(),
@@ -180,7 +180,7 @@ fn print_result(
                     },
                 });
             summary.verdicts = verdicts.collect();
-            let undecided = played.observer.undecided();
+            let undecided = observer.undecided();
             let names: Vec<&str> = undecided.iter().map(|promise| promise.name()).collect();
             summary.write(output, &names)
         }

@@ -119,8 +119,16 @@ fn zookeeper_connects_after_a_close() {
 #[test]
 fn a_property_whose_check_reaches_a_limit_is_undecided() {
     let mut lines = vec!["etcdctl lease grant 9000"; 501];
-    lines.push("show");
-    assert_prints(SystemKind::Etcd, &lines, "Lease Lifetime undecided");
+    lines.extend([
+        "show",
+        "expect no promise is broken",
+        "expect a promise is broken",
+        "until no promise is broken within 1s",
+    ]);
+    let output = output_under(Behaviour::PRESENT, SystemKind::Etcd, &lines);
+    assert!(output.contains("Lease Lifetime undecided"), "{output}");
+    assert_eq!(output.matches("Lease Lifetime is undecided").count(), 3);
+    assert_eq!(output.matches("[exit 1]").count(), 3);
 }
 
 #[test]

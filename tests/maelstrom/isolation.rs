@@ -197,4 +197,56 @@ fn the_last_transactions_of_a_long_run_are_judged_at_its_end() {
     let cluster = play(&("r 1; ".repeat(260) + "r 1 7"));
     let evidence = cluster.checks().clone().conclude(EventId(0));
     assert!(evidence.is_some_and(|text| text.starts_with("garbage-read")));
+    assert_eq!(cluster.observer().undecided(), [Promise::Isolation]);
+    assert_eq!(cluster.observer().concluded().violations(), 1);
+    let correct = play(&("r 1; ".repeat(260) + "r 1")).observer();
+    assert_eq!(correct.concluded().undecided(), []);
+}
+
+/// Keys 1 and 2 have two writes each, and the readers of either key have seen both writers of the other. Each order is
+/// possible by itself, but no combination is, unless one of these observations is left out.
+#[test]
+fn combinations_of_write_orders_are_searched() {
+    let text = "w 1 1, w 3 1; w 1 2, w 4 1; w 2 1, w 5 1; w 2 2, w 6 1; \
+                r 1 1, r 5 1, r 6 1; r 1 2, r 5 1, r 6 1; r 2 1, r 3 1, r 4 1; r 2 2, r 3 1, r 4 1";
+    let history = History {
+        has_lists: false,
+        all: parse(text, 0, true),
+    };
+    for model in [SnapshotIsolation, Serializable] {
+        assert!(!history.has_order(model));
+        assert_eq!(
+            history.play(model).broken(),
+            "Isolation: no-write-order: every order of the writes to key 101 and key 102 creates a forbidden cycle"
+        );
+        for left_out in 0..8 {
+            let mut correct = history.clone();
+            correct.all[4 + left_out / 2].steps.remove(1 + left_out % 2);
+            assert!(correct.has_order(model));
+            let cluster = correct.play(model);
+            assert_eq!(cluster.broken(), "", "{model:?}, {left_out}");
+            assert!(cluster.checks().undecided().is_empty());
+        }
+    }
+}
+
+/// With about 25 transactions in flight, the order of their starts says little about that of their writes.
+#[test]
+fn the_order_of_many_concurrent_writes_is_found() {
+    for model in [SnapshotIsolation, Serializable, StrictSerializable] {
+        for seed in 0..8 {
+            let mut dice = Dice::new(seed);
+            let mut history = History::random(&mut dice, model, false, 80);
+            for transaction in &mut history.all {
+                transaction.began += dice.roll(500);
+                transaction.ended += 500;
+            }
+            let observer = history.play(model).observer().concluded().into_owned();
+            assert_eq!(
+                (observer.violations(), observer.undecided()),
+                (0, Vec::new()),
+                "{model:?}, seed {seed}"
+            );
+        }
+    }
 }

@@ -8,6 +8,7 @@ mod histories;
 mod injected;
 mod isolation;
 mod kafka;
+mod lin_kv;
 mod plans;
 mod replies;
 mod services;
@@ -66,6 +67,7 @@ fn reads_are_judged_only_in_a_store() {
     cluster.ask(client, "write 1 3");
     assert_eq!(cluster.ask(client, "read 1"), "7");
     assert!(cluster.is_linearizable());
+    assert_eq!(cluster.observer().undecided(), [Promise::Linearizability]);
 }
 
 #[test]
@@ -457,6 +459,7 @@ fn an_unclear_request_breaks_no_promise() {
         assert_eq!(cluster.ask(client, write), "OK");
         assert_eq!(cluster.ask(client, read), "none");
         assert!(cluster.is_linearizable(), "{write}");
+        assert_eq!(cluster.observer().undecided(), [Promise::Linearizability]);
     }
 }
 

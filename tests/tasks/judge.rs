@@ -182,6 +182,26 @@ fn a_task_can_allow_to_break_a_rule() {
 }
 
 #[test]
+fn a_goal_about_properties_is_not_met_once_a_check_has_reached_its_limit() {
+    let careful = task_with_goal("no promise is broken and n1 is down");
+    assert!(attempt(&careful, "kill n1").judge.solved().is_some());
+    let played = attempt(
+        &careful,
+        &("etcdctl lease grant 9000; ".repeat(501) + "kill n1"),
+    );
+    assert!(played.judge.solved().is_none());
+    assert!(
+        played
+            .judge
+            .missing()
+            .contains("Lease Lifetime is undecided")
+    );
+    let mut at_once = Judge::new(Rc::clone(played.judge.task()));
+    at_once.observe(&played.run);
+    assert!(at_once == played.judge);
+}
+
+#[test]
 fn the_judge_gives_up_beyond_its_limits() {
     let (mut run, prepared) = task("two-crashes").prepare().expect("the task is valid");
     let mut late = Judge::new(Rc::new(prepared));

@@ -152,7 +152,12 @@ impl ProgramPlayer {
     /// What it means that a console line of the scene has just failed.
     pub(crate) fn line_failure(&self, error: &SceneError) -> Failure {
         let reason = error.reason.replace('\n', "; ");
-        let delay_us = match self.player.failure_rating() {
+        let rating = self.player.failure_rating();
+        let explains = |found: &Failure| found.is_certain || rating == Some(Rating::Uncertain);
+        if let Some(failure) = self.conclusion().filter(explains) {
+            return failure;
+        }
+        let delay_us = match rating {
             Some(Rating::Uncertain) => return self.doubt(reason),
             // The figures allow for the load that they notice, but a single stall can escape them.
             Some(_) => {

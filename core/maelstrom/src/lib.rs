@@ -16,7 +16,7 @@
 //! What judges:
 //! - `promises.rs`: what Raft promises, judged by the reports. It calls the other checks;
 //! - `answers.rs`: the simple workloads, and `calm.rs`: since when no fault hinders them;
-//! - `counter.rs`: the values that a counter can have, and `first_reads.rs`: reads before the first write;
+//! - `counter.rs`: the values that a counter can have;
 //! - `operations.rs`: requests with their answers, the end of a test, and its availability;
 //! - `kafka.rs`: logs and offsets;
 //! - `transactions/`: isolation;
@@ -31,7 +31,6 @@ mod clients;
 mod counter;
 mod exact;
 pub mod figures;
-mod first_reads;
 mod hints;
 pub mod kafka;
 pub mod line;

@@ -187,6 +187,11 @@ impl Operations {
         }
     }
 
+    /// Whether a client of the workload is still running.
+    pub(super) fn has_workers(&self) -> bool {
+        !self.workers.is_empty()
+    }
+
     /// A node whose final reads have all failed.
     pub(super) fn unread_node(&self) -> Option<NodeId> {
         self.final_reads

@@ -9,9 +9,9 @@ use glassraft_world::{Event, EventId, EventKind, NodeEvent};
 
 use super::answers::AnswerChecker;
 use super::figures::Figures;
-use super::first_reads::FirstReads;
 use super::kafka::Logs;
 use super::operations::{Operations, Step};
+use super::reply::reveals_store;
 use super::report::Report;
 use super::transactions::Transactions;
 
@@ -28,7 +28,7 @@ pub struct ProgramChecker {
     logs: BTreeMap<NodeId, ReportedLog>,
     answers: AnswerChecker,
     operations: Operations,
-    first_reads: FirstReads,
+    is_store: bool,
     /// The terms that have had a leader, up to [`MAX_REMEMBERED`].
     led_terms: BTreeSet<u64>,
     /// The logs of the workload `kafka`.
@@ -144,12 +144,25 @@ impl ProgramChecker {
             ),
             (Promise::OrderedLogs, self.kafka.undecided()),
             (Promise::Isolation, self.transactions.undecided().cloned()),
-            (Promise::Linearizability, self.first_reads.undecided()),
         ];
         let reasons = others
             .into_iter()
             .filter_map(|(promise, reason)| Some((promise, reason?)));
         reasons.chain(self.answers.undecided.clone()).collect()
+    }
+
+    /// Whether a response has shown that the program is a key-value store.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_store(&self) -> bool {
+        self.is_store
+    }
+
+    /// Whether transactions are waiting for the next batch, or for [`Self::conclude`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_backlog(&self) -> bool {
+        self.transactions.has_backlog()
     }
 
     /// Judges the latest transactions, which are otherwise checked only in batches and at the end of a test. Call it on
@@ -175,6 +188,7 @@ impl ProgramChecker {
 
     /// Passes what clients do to the checks of answers.
     fn judge_operations(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
+        let had_workers = self.operations.has_workers();
         match self.operations.observe(reporter.event, event) {
             Some(Step::Started(workload)) => {
                 self.answers.begin_test(workload);
@@ -185,17 +199,20 @@ impl ProgramChecker {
             }
             Some(Step::Asked(asked)) => {
                 self.answers.ask(&asked);
-                self.first_reads.ask(&asked);
                 self.kafka.ask(&asked);
                 self.transactions.ask(&asked);
                 self.figures.ask(&asked);
             }
             Some(Step::Answered(asked, answer)) => {
                 self.answers.hear(&asked, &answer, reporter);
-                self.first_reads.hear(&asked, &answer, reporter);
+                self.is_store |= !asked.body["key"].is_null()
+                    && reveals_store(asked.kind(), answer.outcome, answer.text);
                 self.kafka.hear(&asked, &answer, reporter);
                 self.transactions.hear(&asked, &answer, reporter);
                 self.figures.hear(&asked, &answer);
+            }
+            None if had_workers && !self.operations.has_workers() => {
+                self.transactions.analyse(reporter)
             }
             None => {}
         }

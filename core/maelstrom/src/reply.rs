@@ -26,6 +26,9 @@ const DEFINITE: [u64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 /// The error if there is no such key.
 const NO_SUCH_KEY: u64 = 20;
 
+/// The errors with which a program refuses a type of request that it does not know.
+const NOT_UNDERSTOOD: [u64; 2] = [10, 12];
+
 /// The fields with the answers of the workloads. A program may add others to a reply.
 const ANSWERS: [&str; 4] = ["value", "messages", "id", "echo"];
 
@@ -139,6 +142,19 @@ fn failure(body: &Body) -> (String, Outcome) {
     let said = body.fields.get("text").map(text).unwrap_or_default();
     let shown_code = code.map_or_else(String::new, |code| format!(" {code}"));
     (format!("error{shown_code}: {said}"), outcome)
+}
+
+/// Whether only a key-value store would end a request of this type in this way. A counter answers `read` too, but it
+/// never misses a key, and it does not understand writes.
+pub(super) fn reveals_store(asked: &str, outcome: Outcome, printed: &str) -> bool {
+    match (asked, outcome) {
+        ("read", Outcome::Done) => printed == NO_VALUE,
+        ("write" | "cas", Outcome::Done) => true,
+        ("write" | "cas", Outcome::Refused) => !NOT_UNDERSTOOD
+            .iter()
+            .any(|code| printed.starts_with(&format!("error {code}:"))),
+        _ => false,
+    }
 }
 
 /// The field of a reply with the answer.

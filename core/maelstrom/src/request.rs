@@ -120,7 +120,7 @@ pub(super) fn operation(words: &[String]) -> Option<KeyAccess> {
         [name, key] if name == "read" => Some(KeyAccess::Read(key.clone())),
         [name, key, value] if name == "write" => Some(write(key.clone(), value.clone())),
         [name, key, from, to] if name == "cas" => {
-            Some(KeyAccess::Replace(key.clone(), from.clone(), to.clone()))
+            Some(replace(key.clone(), from.clone(), to.clone()))
         }
         [body] => serde_json::from_str(body)
             .ok()
@@ -138,6 +138,15 @@ fn write(key: String, value: String) -> KeyAccess {
     }
 }
 
+/// A compare-and-swap, with the same exception.
+fn replace(key: String, from: String, to: String) -> KeyAccess {
+    if to == NO_VALUE {
+        KeyAccess::OtherWrite(Some(key))
+    } else {
+        KeyAccess::Replace(key, from, to)
+    }
+}
+
 /// What a body in JSON does with keys.
 fn typed_operation(body: &Value) -> Option<KeyAccess> {
     let field = |name: &str| body.get(name).filter(|value| !value.is_null()).map(text);
@@ -149,9 +158,7 @@ fn typed_operation(body: &Value) -> Option<KeyAccess> {
     Some(match (kind, field("value"), field("from"), field("to")) {
         ("read", ..) => return is_clear.then_some(KeyAccess::Read(key)),
         ("write", Some(value), ..) if is_clear => write(key, value),
-        ("cas", _, Some(from), Some(to)) if is_clear && !creates => {
-            KeyAccess::Replace(key, from, to)
-        }
+        ("cas", _, Some(from), Some(to)) if is_clear && !creates => replace(key, from, to),
         _ => KeyAccess::OtherWrite(Some(key)),
     })
 }

@@ -104,9 +104,16 @@ fn is_already_so(action: &Action, error: &ActionError) -> bool {
 
 fn expect(context: &CommandContext<'_>, condition: &Condition) -> CommandOutput {
     let run = &*context.run;
-    let state = ConditionContext::of(run.frame(), run.frame(), run.now(), context.observer);
+    let concluded = condition
+        .is_about_promises()
+        .then(|| context.observer.concluded());
+    let checks = concluded.as_deref().unwrap_or(context.observer);
+    let state = ConditionContext::of(run.frame(), run.frame(), run.now(), checks);
     if condition.holds(state) {
-        return CommandOutput::default();
+        let note = concluded.as_ref().and_then(|_| state.reservation());
+        return note.map_or_else(CommandOutput::default, |text| {
+            CommandOutput::failure(format!("expect: {text}"), 0)
+        });
     }
     let actual = condition.describe_actual(state);
     CommandOutput::failure(format!("expect: `{condition}' does not hold: {actual}"), 1)

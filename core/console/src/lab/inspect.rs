@@ -232,6 +232,7 @@ fn configurations(frame: &Frame) -> String {
 
 /// The broken promises, in one line.
 fn promises(run: &Run, observer: &RunObserver) -> String {
+    let observer = observer.concluded();
     let events = run.trace().len();
     let checked = match observer.seen() {
         seen if seen < events => format!(" (checked up to event {seen} of {events})"),

@@ -87,6 +87,7 @@ impl ConditionWait {
             frame,
             at: now,
             first_violation,
+            checks: None,
             figures: None,
             past: Past {
                 chronicle: &Chronicle::default(),

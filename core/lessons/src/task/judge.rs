@@ -99,7 +99,7 @@ impl Judge {
             frame: Frame::new(setup.nodes),
             before: None,
             chronicle: Chronicle::default(),
-            observer: needs_observer.then(RunObserver::new),
+            observer: needs_observer.then(|| RunObserver::of_system(setup.system_kind())),
             progress: task.courses.iter().map(untouched).collect(),
             next_check_at: None,
             changes: Vec::new(),
@@ -127,9 +127,6 @@ impl Judge {
         self.has_given_up |= run.trace().dropped() > self.frame.events;
         if self.has_given_up {
             return;
-        }
-        if let Some(observer) = &mut self.observer {
-            self.has_given_up = observer.catch_up(run.trace()).is_err();
         }
         for (id, event) in run.trace().since(EventId(self.frame.events)) {
             self.read_actions(run);
@@ -272,6 +269,9 @@ impl Judge {
 
     fn read_event(&mut self, id: EventId, event: &Event) {
         self.frame.apply(event);
+        if let Some(observer) = &mut self.observer {
+            observer.observe(id, event);
+        }
         if is_routine(event) {
             return;
         }
@@ -346,13 +346,12 @@ impl Judge {
 
     fn advance_goals(&mut self, at: Micros) -> Vec<GoalState> {
         let observer = self.observer.as_ref();
-        // The observer has read all events of the run.
-        let violation = observer.and_then(RunObserver::first_violation);
         let context = ConditionContext {
             before: self.before.as_ref().unwrap_or(&self.frame),
             frame: &self.frame,
             at,
-            first_violation: violation.filter(|(_, id)| id.0 < self.frame.events),
+            first_violation: observer.and_then(RunObserver::first_violation),
+            checks: observer,
             figures: None,
             past: Past {
                 chronicle: &self.chronicle,

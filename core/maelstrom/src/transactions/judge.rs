@@ -52,8 +52,10 @@ pub struct Transactions {
     has_news: bool,
     /// Why later transactions are not followed.
     stopped: Option<String>,
-    /// What a search has had to leave out.
+    /// What the last search has had to leave out.
     left_out: Option<String>,
+    /// What was left out under an earlier model.
+    left_out_earlier: Option<String>,
 }
 
 impl Transactions {
@@ -66,13 +68,22 @@ impl Transactions {
     /// Why the model that a workload has asked for could not be checked completely.
     pub(in super::super) fn undecided(&self) -> Option<&String> {
         self.model?;
-        self.stopped.as_ref().or(self.left_out.as_ref())
+        self.stopped
+            .as_ref()
+            .or(self.left_out.as_ref())
+            .or(self.left_out_earlier.as_ref())
+    }
+
+    pub(in super::super) fn has_backlog(&self) -> bool {
+        self.has_news && !self.has_anomaly
     }
 
     pub(in super::super) fn begin_test(&mut self, workload: &Workload) {
         if let Some(Exercise::TxnRwRegister | Exercise::TxnListAppend) = workload.exercise {
             let model = Some(workload.maelstrom.model);
-            if std::mem::replace(&mut self.model, model) != model {
+            if self.model != model {
+                self.left_out_earlier = self.undecided().cloned();
+                (self.model, self.left_out) = (model, None);
                 // They were held to another one.
                 let accesses = self.all.drain(..).flat_map(|earlier| earlier.accesses);
                 self.inherited
@@ -165,6 +176,7 @@ impl Transactions {
         }
         let model = self.model.unwrap_or(ConsistencyModel::ReadUncommitted);
         let analysis = Analysis::new(&self.all, &self.inherited, model);
+        self.left_out = None;
         let mut keys = analysis.keys.iter();
         if let Some((number, _)) = keys.find(|(_, key)| key.is_unclear && !key.reads.is_empty()) {
             self.left_out = Some(format!(
@@ -172,7 +184,10 @@ impl Transactions {
             ));
         }
         let evidence = analysis.bad_read().or_else(|| {
-            let (name, links) = forbidden_cycle(&analysis, &mut self.left_out)?;
+            let (name, links) = match anomaly(&analysis, &mut self.left_out)? {
+                Anomaly::Cycle(name, links) => (name, links),
+                Anomaly::NoOrder(involved) => return Some(no_order(&involved)),
+            };
             let steps: Vec<String> = links.iter().map(|link| step(&analysis, *link)).collect();
             let evidence = format!("{name}, a cycle: {}", steps.join("; "));
             let members = links.iter().map(|link| {
@@ -198,18 +213,23 @@ impl Transactions {
     }
 }
 
-/// The shortest cycle of the worst kind, with the name of that kind. `left_out` is set if a limit is reached.
-fn forbidden_cycle(
-    analysis: &Analysis<'_>,
-    left_out: &mut Option<String>,
-) -> Option<(String, Vec<Link>)> {
+/// What the graph reveals.
+enum Anomaly {
+    /// The shortest cycle of the worst kind, with the name of that kind.
+    Cycle(String, Vec<Link>),
+    /// Every order of the writes to these keys closes some cycle.
+    NoOrder(BTreeSet<i64>),
+}
+
+/// Searches the graph. `left_out` is set if a limit is reached.
+fn anomaly(analysis: &Analysis<'_>, left_out: &mut Option<String>) -> Option<Anomaly> {
     let (model, known) = (analysis.model, analysis.dependencies());
     if let Some(key) = known.crowded {
         *left_out = Some(format!(
             "key {key} has more than {MAX_UNORDERED} writes whose order is unknown"
         ));
     }
-    let mut search = |mut links: Vec<Link>| {
+    let mut search = |mut links: Vec<Link>, suffix: &str| {
         links.extend(&known.links);
         if model >= ConsistencyModel::SnapshotIsolation {
             let has_snapshots = model == ConsistencyModel::SnapshotIsolation;
@@ -220,23 +240,32 @@ fn forbidden_cycle(
                 has_snapshots,
             ) {
                 Conclusion::Cycle => {}
-                Conclusion::NothingFollows => return None,
-                Conclusion::OutOfRounds => {
+                Conclusion::Order => return None,
+                Conclusion::NoOrder(keys) => return Some(Anomaly::NoOrder(keys)),
+                Conclusion::Undecided => {
                     *left_out =
                         Some("the order of the writes takes too long to work out".to_owned());
                 }
             }
         }
-        worst_cycle(&links, model)
+        let (name, cycle) = worst_cycle(&links, model)?;
+        Some(Anomaly::Cycle(format!("{name}{suffix}"), cycle))
     };
-    let mut in_real_time = None;
-    if model == ConsistencyModel::StrictSerializable {
-        let (name, cycle) = search(analysis.links_of_time())?;
-        in_real_time = Some((format!("{name}-realtime"), cycle));
+    if model != ConsistencyModel::StrictSerializable {
+        return search(Vec::new(), "");
     }
-    search(Vec::new())
-        .map(|(name, cycle)| (name.to_owned(), cycle))
-        .or(in_real_time)
+    let in_real_time = search(analysis.links_of_time(), "-realtime")?;
+    search(Vec::new(), "")
+        .filter(|found| matches!(found, Anomaly::Cycle(..)))
+        .or(Some(in_real_time))
+}
+
+fn no_order(keys: &BTreeSet<i64>) -> String {
+    let names: Vec<String> = keys.iter().map(|key| format!("key {key}")).collect();
+    format!(
+        "no-write-order: every order of the writes to {} creates a forbidden cycle",
+        names.join(" and ")
+    )
 }
 
 fn worst_cycle(all: &[Link], model: ConsistencyModel) -> Option<(&'static str, Vec<Link>)> {

@@ -5,11 +5,13 @@
 //! - `analysis.rs`: their reads and writes, by key;
 //! - `reads.rs`: the anomalies that need no graph;
 //! - `dependencies.rs`: which transaction has to precede which;
-//! - `write_order.rs`: the order of writes that no read reveals directly;
+//! - `write_order.rs`: the order of writes that no read reveals directly, and `choices.rs`: the search among the orders
+//!   that remain possible;
 //! - `cycles.rs`: the shortest cycle among these dependencies;
 //! - `judge.rs`: what each consistency model forbids.
 
 mod analysis;
+mod choices;
 mod cycles;
 mod dependencies;
 mod history;

@@ -1,8 +1,8 @@
 //! Works out the order of writes that no read reveals directly, as is usual for registers.
 //!
 //! Of two writes to a key, one comes first, and its readers then precede the other. If one order would close a cycle,
-//! the other has to hold, and its links can decide further pairs. A pair for which both orders remain possible stays
-//! open, because trying all combinations takes exponential time.
+//! the other has to hold, and its links can decide further pairs. The pairs for which both orders remain possible
+//! are left to a search.
 //!
 //! The graph has two points for each transaction: its start and its commit. A link leads from a commit to a start,
 //! except that under snapshot isolation a reader only has to start before the write that it misses commits.
@@ -10,6 +10,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, BinaryHeap};
 
+use super::choices::{Failure, OpenPair, Search};
 use super::cycles::{Dependency, Link};
 
 /// The most writes to one key whose order is worked out. Each has a bit in a `u64`.
@@ -31,15 +32,17 @@ pub(super) struct Unordered {
     pub(super) writes: Vec<Write>,
 }
 
-/// Why no more links are added.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Whether the writes have an order.
 pub(super) enum Conclusion {
+    Order,
+    /// The links have a cycle.
     Cycle,
-    NothingFollows,
-    OutOfRounds,
+    /// The links have no cycle, but every order of the writes to these keys adds one.
+    NoOrder(BTreeSet<i64>),
+    Undecided,
 }
 
-/// Adds the links that follow from the others, among `count` transactions.
+/// Adds the links that follow from the others, among `count` transactions, and searches for an order of the rest.
 pub(super) fn complete(
     links: &mut Vec<Link>,
     keys: &[Unordered],
@@ -60,10 +63,10 @@ pub(super) fn complete(
             }
         }
         if links.len() == known {
-            return Conclusion::NothingFollows;
+            return graph.search(keys, has_snapshots);
         }
     }
-    Conclusion::OutOfRounds
+    Conclusion::Undecided
 }
 
 impl Unordered {
@@ -99,6 +102,14 @@ fn commit(transaction: usize) -> usize {
     2 * transaction + 1
 }
 
+fn edge(link: Link, has_snapshots: bool) -> (usize, usize) {
+    if has_snapshots && link.why.is_anti() {
+        (start(link.from), commit(link.to))
+    } else {
+        (commit(link.from), start(link.to))
+    }
+}
+
 /// A graph without cycles.
 struct Graph {
     onward: Vec<Vec<usize>>,
@@ -118,13 +129,7 @@ struct Past {
 impl Graph {
     /// `None` if the links have a cycle.
     fn sorted(links: &[Link], count: usize, has_snapshots: bool) -> Option<Self> {
-        let between = links.iter().map(|link| {
-            if has_snapshots && link.why.is_anti() {
-                (start(link.from), commit(link.to))
-            } else {
-                (commit(link.from), start(link.to))
-            }
-        });
+        let between = links.iter().map(|link| edge(*link, has_snapshots));
         let points = 2 * count;
         let (mut onward, mut awaited) = (vec![Vec::new(); points], vec![0_usize; points]);
         for (from, to) in between.chain((0..count).map(|place| (start(place), commit(place)))) {
@@ -151,6 +156,44 @@ impl Graph {
             order,
             ranks,
         })
+    }
+
+    /// Searches for an order of the pairs that are still open once nothing more is forced.
+    fn search(self, keys: &[Unordered], has_snapshots: bool) -> Conclusion {
+        let mut pairs = Vec::new();
+        for key in keys {
+            let (writes, past) = (&key.writes, self.pasts(&key.writes));
+            let precedes = |first: usize, second: usize| {
+                past(start(writes[second].writer)).committed >> first & 1 == 1
+            };
+            // Without snapshots, two writes that are never read fit into any serial order.
+            let matters = |write: usize| has_snapshots || !writes[write].readers.is_empty();
+            let edges = |first, second| {
+                key.links(first, second)
+                    .map(|link| edge(link, has_snapshots))
+                    .collect()
+            };
+            for (a, b) in (0..writes.len()).flat_map(|b| (0..b).map(move |a| (a, b))) {
+                if !precedes(a, b) && !precedes(b, a) && (matters(a) || matters(b)) {
+                    pairs.push(OpenPair {
+                        key: key.key,
+                        orders: [edges(a, b), edges(b, a)],
+                    });
+                }
+            }
+        }
+        pairs.sort_by_cached_key(|pair| {
+            pair.orders
+                .iter()
+                .flatten()
+                .map(|(_, to)| self.ranks[*to])
+                .max()
+        });
+        match Search::new(&pairs, &self.onward, self.order, self.ranks).run() {
+            Ok(()) => Conclusion::Order,
+            Err(Failure::Impossible(involved)) => Conclusion::NoOrder(involved),
+            Err(Failure::OutOfSteps) => Conclusion::Undecided,
+        }
     }
 
     /// The past of each point of the writers and their readers.

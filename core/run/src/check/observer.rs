@@ -1,6 +1,7 @@
 //! Checks that follow a run while it advances.
 
 use std::any::Any;
+use std::borrow::Cow;
 use std::fmt;
 
 use crate::systems;
@@ -60,7 +61,15 @@ impl std::error::Error for MissedEvents {}
 
 impl Default for RunObserver {
     fn default() -> Self {
-        let system = SystemKind::default();
+        Self::of_system(SystemKind::default())
+    }
+}
+
+impl RunObserver {
+    /// An observer for a run of this system, whose events are passed one by one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_system(system: SystemKind) -> Self {
         Self {
             system,
             verdicts: Verdicts::default(),
@@ -72,9 +81,7 @@ impl Default for RunObserver {
             seen: 0,
         }
     }
-}
 
-impl RunObserver {
     /// An observer for a run that has not started.
     #[must_use]
     pub fn new() -> Self {
@@ -105,17 +112,55 @@ impl RunObserver {
     /// an order of the latest operations, so call it for a report rather than after every event.
     #[must_use]
     pub fn undecided(&self) -> Vec<Promise> {
+        let is_partly_unseen = |promise| match promise {
+            Promise::Linearizability => {
+                self.linearizability.has_given_up() || self.programs.has_skipped_read
+            }
+            Promise::Isolation => self.programs().is_some_and(ProgramChecker::has_backlog),
+            _ => false,
+        };
+        self.held()
+            .filter(|promise| is_partly_unseen(*promise) || self.is_inconclusive(*promise))
+            .collect()
+    }
+
+    /// The first undecided promise whose check has tried and failed to reach a verdict. The others are undecided because
+    /// of a command that no check follows, or only until the next batch of transactions is judged.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn inconclusive(&self) -> Option<Promise> {
+        self.held().find(|promise| self.is_inconclusive(*promise))
+    }
+
+    fn is_inconclusive(&self, promise: Promise) -> bool {
+        match promise {
+            Promise::Linearizability => !self.linearizability.has_order(),
+            _ => self.verdicts.undecided.contains(&promise) || self.checker.is_undecided(promise),
+        }
+    }
+
+    /// The system's promises for which no violation was found.
+    fn held(&self) -> impl Iterator<Item = Promise> {
         let held = self
             .verdicts()
             .filter(|(promise, verdict)| verdict.is_held() && promise.is_promised_by(self.system));
         held.map(|(promise, _)| promise)
-            .filter(|promise| match promise {
-                Promise::Linearizability => !self.linearizability.has_order(),
-                _ => {
-                    self.verdicts.undecided.contains(promise) || self.checker.is_undecided(*promise)
-                }
-            })
-            .collect()
+    }
+
+    /// The checks after they have also judged the latest transactions of students' programs, which otherwise wait for
+    /// the next batch. This may search the whole history, so call it for a report rather than after every event.
+    #[must_use]
+    pub fn concluded(&self) -> Cow<'_, Self> {
+        if !self.programs().is_some_and(ProgramChecker::has_backlog) {
+            return Cow::Borrowed(self);
+        }
+        let (mut copy, event) = (self.clone(), EventId(self.seen.saturating_sub(1)));
+        let programs = (&mut *copy.checker as &mut dyn Any).downcast_mut::<ProgramChecker>();
+        if let Some(evidence) = programs.and_then(|checks| checks.conclude(event)) {
+            let verdicts = &mut copy.verdicts;
+            Reporter { event, verdicts }.violation(Promise::Isolation, evidence);
+        }
+        Cow::Owned(copy)
     }
 
     /// The system that is judged.
@@ -207,15 +252,18 @@ impl RunObserver {
                 };
                 self.checker.respond(&told, &mut report);
             }
-            self.check_order(id);
+            self.check_order();
         }
     }
 
-    /// Reports when the operations have no order any more.
-    fn check_order(&mut self, id: EventId) {
-        if let Linearizability::No { .. } = self.linearizability.verdict()
+    /// Reports when the operations have no order any more. A counter answers `read` too, so for a student's program the
+    /// report waits until that has turned out to be a key-value store, and the promise is undecided in the meantime.
+    fn check_order(&mut self) {
+        if let Linearizability::No { at } = self.linearizability.verdict()
             && self.verdict(Promise::Linearizability).is_held()
+            && self.programs().is_none_or(ProgramChecker::is_store)
         {
+            let id = EventId(at);
             let conflict = self.linearizability.find_conflict(&self.history, id);
             let started = conflict.iter().map(|operation| operation.start.event);
             let evidence = no_order(&started.collect::<Vec<EventId>>());
@@ -266,6 +314,7 @@ impl RunObserver {
 fn no_order(started: &[EventId]) -> String {
     let events: Vec<String> = started.iter().map(|event| event.0.to_string()).collect();
     let events = match &events[..] {
+        [only] => return format!("no write explains the response to the request at event {only}"),
         [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
         _ => events.join(""),
     };

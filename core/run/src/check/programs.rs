@@ -36,8 +36,8 @@ pub(super) enum Observed {
 pub(super) struct ProgramOperations {
     open: BTreeMap<RequestId, (RequestId, Rc<Request>)>,
     started: u64,
-    /// Whether a write has succeeded. Without one, a student's program may be a counter and not a key-value store.
-    has_written: bool,
+    /// Whether a student's program was asked for one of the `unjudged` keys.
+    pub(super) has_skipped_read: bool,
     /// The keys that were changed in a way that the checks do not follow.
     unjudged: BTreeSet<Bytes>,
 }
@@ -53,6 +53,15 @@ impl ProgramOperations {
         if makes_entries {
             self.unjudged.extend(TABLE_KEYS.map(Bytes::from));
         }
+    }
+
+    /// Whether a request is left out of the judgement.
+    fn skips(&mut self, system: SystemKind, request: &Request) -> bool {
+        let is_skipped = self.unjudged.contains(key_of(request));
+        self.has_skipped_read |= is_skipped
+            && system == SystemKind::Maelstrom
+            && matches!(request, Request::Range(_) | Request::Txn(_));
+        is_skipped
     }
 
     /// The start or the end of an operation, if the event is one.
@@ -84,7 +93,7 @@ impl ProgramOperations {
                     }
                     KeyAccess::OtherWrite(_) => return Some(Observed::OtherWrite),
                 };
-                if self.unjudged.contains(key_of(&request)) {
+                if self.skips(system, &request) {
                     return None;
                 }
                 self.started += 1;
@@ -101,10 +110,7 @@ impl ProgramOperations {
             ProgramEvent::Printed(output) => {
                 let outcome = output.outcome?;
                 let (id, request) = self.open.remove(program)?;
-                let reads = matches!(*request, Request::Range(_));
-                self.has_written |= !reads && outcome == Outcome::Done;
-                let is_store = system != SystemKind::Maelstrom || self.has_written;
-                let outcome = if self.unjudged.contains(key_of(&request)) || !is_store {
+                let outcome = if self.skips(system, &request) {
                     Outcome::Unknown
                 } else {
                     outcome

@@ -138,7 +138,7 @@ impl Course {
     /// Whether it asks if promises are kept.
     pub fn is_about_promises(&self) -> bool {
         let mut conditions = self.stages().flat_map(Stage::conditions);
-        conditions.any(|all| all.contains(&|one| *one == Condition::PropertyViolated))
+        conditions.any(Condition::is_about_promises)
     }
 
     fn stages(&self) -> impl Iterator<Item = &Stage> {

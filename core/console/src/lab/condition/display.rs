@@ -72,7 +72,9 @@ impl Condition {
                 format!("{open} requests are pending; last/commit/applied is {logs}")
             }
             Self::PropertyViolated => match context.first_violation {
-                None => "no property is violated".to_owned(),
+                None => context
+                    .reservation()
+                    .unwrap_or_else(|| "no property is violated".to_owned()),
                 Some((property, at)) => format!("event {} violated {}", at.0, property.name()),
             },
             Self::Logged { .. }

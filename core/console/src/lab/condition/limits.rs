@@ -22,11 +22,12 @@ pub fn limited_figures(line: &str) -> Vec<Figure> {
 }
 
 /// How the figures of a run compare with the limits of a line that has failed. `None` if anything else in the
-/// condition does not hold, or if the line has no condition.
+/// condition does not hold, or if the line has no condition. An undecided property counts as uncertain.
 pub fn rate_failure(line: &str, run: &Run, observer: &RunObserver) -> Option<Rating> {
     let (words, frame) = (condition_words(line)?, run.frame());
     let course = Course::parse(&mut Arguments::new(&words, frame)).ok()?;
-    let context = ConditionContext::of(frame, frame, run.now(), observer);
+    let checks = observer.concluded();
+    let context = ConditionContext::of(frame, frame, run.now(), &checks);
     rate(course.as_plain()?, context).filter(|rating| *rating != Rating::Below)
 }
 
@@ -40,6 +41,7 @@ fn rate(condition: &Condition, context: ConditionContext<'_>) -> Option<Rating> 
                 (_, worse) => worse,
             })
         }),
+        _ if condition.is_undecided(context) => Some(Rating::Uncertain),
         _ => condition.holds(context).then_some(Rating::Below),
     }
 }

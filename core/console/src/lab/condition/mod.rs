@@ -43,6 +43,8 @@ pub struct ConditionContext<'a> {
     /// The time since the start of the run. It can be later than the last event of `frame`.
     pub at: Micros,
     pub first_violation: Option<(Promise, EventId)>,
+    /// The checks, if they are known as they stood at this moment.
+    pub checks: Option<&'a RunObserver>,
     pub past: Past<'a>,
     /// Those of the present test, if the nodes run programs of students.
     pub figures: Option<&'a Figures>,
@@ -61,12 +63,23 @@ impl<'a> ConditionContext<'a> {
             frame,
             at,
             first_violation: observer.first_violation(),
+            checks: Some(observer),
             figures: observer.programs().map(|programs| &programs.figures),
             past: Past {
                 chronicle: &observer.chronicle,
                 since: EventId(0),
             },
         }
+    }
+
+    /// What has to be said instead of "no property is violated", if not everything was checked.
+    pub(crate) fn reservation(self) -> Option<String> {
+        let checks = self.checks.filter(|_| self.first_violation.is_none())?;
+        let promise = checks.inconclusive().or_else(|| checks.undecided().pop())?;
+        Some(format!(
+            "no violation was found, but {} is undecided because not everything could be checked",
+            promise.name()
+        ))
     }
 
     /// The same moment, with a past that begins at a later event.
@@ -243,9 +256,21 @@ impl Condition {
                 .figures
                 .and_then(|all| all.get(*figure))
                 .is_some_and(|value| value < *limit),
-            Self::Not(condition) => !condition.holds(context),
+            Self::Not(condition) => !condition.holds(context) && !condition.is_undecided(context),
             Self::All(all) => all.iter().all(|condition| condition.holds(context)),
         }
+    }
+
+    /// Whether the condition asks if a property is violated.
+    pub(crate) fn is_about_promises(&self) -> bool {
+        self.contains(&|one| *one == Self::PropertyViolated)
+    }
+
+    /// Whether it depends on a check that has reached no verdict, so that neither it nor its opposite holds.
+    fn is_undecided(&self, context: ConditionContext<'_>) -> bool {
+        self.is_about_promises()
+            && context.first_violation.is_none()
+            && context.checks.and_then(RunObserver::inconclusive).is_some()
     }
 
     /// The next time after `at` at which the condition can start to hold even if no event

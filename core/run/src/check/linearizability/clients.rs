@@ -14,6 +14,9 @@ use super::keys::KeySpan;
 use super::requests;
 use super::window::{Operation, smallest_conflict};
 
+/// How many of the first operations on a key are shown if they contradict its having been missing.
+const MAX_FIRST_SHOWN: usize = 16;
+
 /// A request that has not ended.
 #[derive(Clone, Debug)]
 struct OpenRequest {
@@ -77,13 +80,16 @@ impl ClientChecker {
         }
     }
 
-    /// Whether an order explains all responses, even those whose verdict waits for a request in flight.
+    /// Whether an order explains all responses that were followed, even those whose verdict waits for a request in flight.
     pub(crate) fn has_order(&self) -> bool {
-        !self.is_undecided
-            && self
-                .clusters
-                .iter()
-                .all(|cluster| cluster.checker.has_order())
+        self.clusters
+            .iter()
+            .all(|cluster| cluster.checker.has_order())
+    }
+
+    /// Whether a client has done something that cannot be judged.
+    pub(crate) fn has_given_up(&self) -> bool {
+        self.is_undecided
     }
 
     /// The number of operations that ended with a response.
@@ -211,6 +217,12 @@ impl ClientChecker {
             // An earlier value would explain the results of these appends, but the key had none.
             let done = connected.iter().filter(|it| it.outcome != Outcome::Failed);
             starts.extend(done.map(|operation| operation.start));
+        } else if starts.is_empty() {
+            // An earlier value would explain these responses too.
+            let done = connected
+                .iter()
+                .filter(|it| matches!(it.outcome, Outcome::Ok(_)));
+            starts.extend(done.take(MAX_FIRST_SHOWN).map(|operation| operation.start));
         }
         let shown = operations
             .iter()

@@ -1,0 +1,178 @@
+//! The verdict on `lin-kv`, from the first request on.
+
+use std::collections::BTreeMap;
+
+use glassraft_core::check::explain;
+use glassraft_core::world::{Action, ProgramAction};
+use glassraft_tests::chaos::Dice;
+use glassraft_tests::n;
+use serde_json::json;
+
+use super::cluster::Cluster;
+
+use End::{Done, Refused, TimedOut, Unknown};
+use Request::{Cas, Read, Write};
+
+/// The value of a key that does not exist.
+const MISSING: u64 = 0;
+
+#[derive(Clone, Copy, Debug)]
+enum Request {
+    Read(u64),
+    Write(u64),
+    Cas(u64, u64),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum End {
+    Done,
+    Refused(u64),
+    Unknown,
+    TimedOut,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Call {
+    key: usize,
+    request: Request,
+    end: End,
+    began: u64,
+    ended: u64,
+}
+
+/// Tries every order that respects real time, with and without each request whose outcome is unknown.
+fn has_order(calls: &[Call], values: [u64; 2]) -> bool {
+    let done = calls.iter().filter(|call| call.end == Done);
+    done.map(|call| call.ended).min().is_none_or(|first_end| {
+        (0..calls.len()).any(|place| {
+            let (mut others, mut after) = (calls.to_vec(), values);
+            let call = others.remove(place);
+            match call.request {
+                _ if call.began > first_end || matches!(call.end, Refused(_)) => return false,
+                Read(seen) | Cas(seen, _) if seen != values[call.key] => return false,
+                Read(_) => {}
+                Write(new) | Cas(_, new) => after[call.key] = new,
+            }
+            has_order(&others, after)
+        })
+    })
+}
+
+fn play(calls: &[Call]) -> Cluster {
+    let mut cluster = Cluster::of(|_, _| Vec::new(), 1);
+    let mut moments: Vec<_> = calls
+        .iter()
+        .enumerate()
+        .flat_map(|(place, call)| [(call.began, false, place), (call.ended, true, place)])
+        .collect();
+    moments.sort_unstable();
+    let mut clients = BTreeMap::new();
+    for (_, is_end, place) in moments {
+        let Call {
+            key, request, end, ..
+        } = calls[place];
+        let program = *clients
+            .entry(place)
+            .or_insert_with(|| cluster.start_client(1));
+        let (line, success) = match request {
+            Read(MISSING) => (format!("read {key}"), json!({"type": "error", "code": 20})),
+            Read(seen) => (
+                format!("read {key}"),
+                json!({"type": "read_ok", "value": seen}),
+            ),
+            Write(new) => (format!("write {key} {new}"), json!({"type": "write_ok"})),
+            Cas(old, new) => (format!("cas {key} {old} {new}"), json!({"type": "cas_ok"})),
+        };
+        if !is_end {
+            let input = ProgramAction::Line(line.split(' ').map(str::to_owned).collect());
+            cluster
+                .run
+                .act(Action::Program { program, input })
+                .expect("the client runs");
+            continue;
+        }
+        let mut body = match end {
+            Done => success,
+            Refused(code) => json!({"type": "error", "code": code}),
+            Unknown => json!({"type": "error", "code": 13}),
+            TimedOut => continue,
+        };
+        body["in_reply_to"] = 1.into();
+        let reply = json!({"dest": format!("c{}", program.0), "body": body});
+        cluster.print(n(1), &reply.to_string(), false);
+    }
+    cluster.run_for(6_000_000);
+    cluster.serve();
+    cluster
+}
+
+/// Requests to one key that follow each other.
+fn in_sequence(at: u64, key: usize, requests: &[(Request, End)]) -> Vec<Call> {
+    (at..)
+        .zip(requests)
+        .map(|(began, &(request, end))| Call {
+            key,
+            request,
+            end,
+            began,
+            ended: began,
+        })
+        .collect()
+}
+
+#[test]
+fn mistakes_before_the_first_successful_write_are_violations() {
+    for requests in [
+        &[(Write(5), Refused(11)), (Read(5), Done)][..],
+        &[(Write(5), Refused(10)), (Write(6), Done), (Read(5), Done)],
+        &[(Write(5), Unknown), (Read(5), Done), (Read(MISSING), Done)],
+        &[(Read(5), Done), (Write(5), Done), (Read(5), Done)],
+        &[(Cas(4, 5), Refused(20)), (Read(5), Done)],
+        &[(Cas(4, 5), Done)],
+    ] {
+        let cluster = play(&in_sequence(0, 0, requests));
+        let broken = cluster.broken();
+        assert!(broken.starts_with("Linearizability: "), "{requests:?}");
+        assert!(broken.ends_with(char::is_numeric), "{broken}");
+        assert!(explain(&cluster.run, &cluster.observer()).is_some());
+    }
+}
+
+#[test]
+fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
+    let mut counts = [0; 2];
+    for seed in 0..2_000 {
+        let (mut dice, mut calls) = (Dice::new(seed), Vec::new());
+        for _ in 0..2 + seed % 6 {
+            let (seen, old, new, began) = (
+                dice.roll(3),
+                1 + dice.roll(2),
+                1 + dice.roll(2),
+                dice.roll(20),
+            );
+            calls.push(Call {
+                key: dice.choose(&[0, 0, 0, 1]),
+                request: dice.choose(&[Read(seen), Write(new), Cas(old, new)]),
+                end: dice.choose(&[
+                    Done,
+                    Done,
+                    Done,
+                    Refused(11),
+                    Refused(22),
+                    Unknown,
+                    TimedOut,
+                ]),
+                began,
+                ended: began + dice.roll(10),
+            });
+        }
+        let (is_correct, observer) = (has_order(&calls, [MISSING; 2]), play(&calls).observer());
+        let passes = observer.violations() == 0 && observer.undecided().is_empty();
+        assert_eq!(passes, is_correct, "seed {seed}: {calls:?}");
+        // A successful write to another key shows that the program is no counter, which settles the verdict.
+        calls.extend(in_sequence(50, 2, &[(Write(1), Done)]));
+        assert_eq!(play(&calls).is_linearizable(), is_correct, "seed {seed}");
+        counts[usize::from(is_correct)] += 1;
+    }
+    assert!(counts.iter().all(|count| *count > 500), "{counts:?}");
+}

@@ -182,6 +182,15 @@ fn grade_finds_each_students_program_in_an_archive() {
         ("all/di/one.py", b""),
         ("all/di/two.py", b""),
         ("all/eli.zip", b"PK"),
+        (
+            "all/canvas_LATE_2_2003_main-1.sh",
+            br#". "${0%/*}/my_util.sh""#,
+        ),
+        ("all/canvas_LATE_2_2004_my_util-1.sh", echo),
+        ("all/canvas_LATE_2_2005_report.pdf", b"%PDF"),
+        ("all/HW_blackboard_attempt_2026-01-05-09-00-00.txt", b""),
+        ("all/HW_blackboard_attempt_2026-01-05-09-00-00_a.sh", b""),
+        ("all/HW_blackboard_attempt_2026-01-06-09-00-00_a.sh", echo),
         ("all/fay_1_2002_report.pdf", b"%PDF"),
     ]);
     let folder = tempfile::tempdir().expect("there is a place for it");
@@ -195,6 +204,8 @@ fn grade_finds_each_students_program_in_an_archive() {
         ("ada", "✓"),
         ("bo", "✓"),
         ("cy", "✓"),
+        ("canvas_2 ", "✓"),
+        ("blackboard ", "✓"),
         ("di", "named 1 or run or main or node"),
         ("eli", "damaged"),
         ("fay", "cannot be run"),

@@ -30,8 +30,7 @@ impl Archives {
         let entries = read_file(archive)
             .and_then(|bytes| unpack(&bytes, None, &mut self.budget))
             .map_err(Error::msg)?;
-        let folder = tempfile::tempdir().context("cannot create a temporary folder")?;
-        let root = std::path::absolute(folder.path())?;
+        let root = self.new_folder()?;
         for entry in entries {
             let name = entry.path.escape_debug();
             // On Windows, a name can begin with a drive.
@@ -50,13 +49,19 @@ impl Archives {
             };
             written.with_context(|| name.to_string())?;
         }
+        Ok(root)
+    }
+
+    pub(super) fn new_folder(&mut self) -> anyhow::Result<PathBuf> {
+        let folder = tempfile::tempdir().context("cannot create a temporary folder")?;
+        let root = std::path::absolute(folder.path())?;
         self.folders.push(folder);
         Ok(root)
     }
 }
 
 /// Writes an executable file, because learning platforms do not keep permissions.
-fn write(path: &Path, bytes: &[u8]) -> std::io::Result<()> {
+pub(super) fn write(path: &Path, bytes: &[u8]) -> std::io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
     fs::write(path, bytes)?;
     #[cfg(unix)]

@@ -6,6 +6,7 @@
 //! - `report.rs`: the table, JSON and `JUnit`.
 
 mod archives;
+mod attachments;
 mod candidates;
 mod exercise;
 mod options;

@@ -9,6 +9,7 @@ use crate::programs::{from_anywhere, quoted};
 use crate::roster::entries;
 
 use super::archives::{Archives, is_archive};
+use super::attachments;
 use super::candidates::{self, Candidates};
 
 /// What one student or team has handed in: a file, a folder or an archive.
@@ -39,8 +40,12 @@ impl Submission {
             "--program needs {{}} as a placeholder for each program's file or folder, as in `python3 {{}}/node.py'"
         );
         let line = template.map(from_anywhere).transpose()?;
+        let mut paths = students(folder, archives).with_context(|| folder.display().to_string())?;
+        if template.is_none_or(|given| given.contains("{}/")) {
+            paths = attachments::gather(&paths, archives)?;
+        }
         let mut all = Vec::new();
-        for path in students(folder, archives).with_context(|| folder.display().to_string())? {
+        for path in paths {
             let name = name_of(&path);
             let program = match (&line, candidates::command(&path)) {
                 (Some(given), _) => with_template(given, &path, archives)

@@ -12,5 +12,7 @@ mod reading;
 mod row;
 
 pub use marking::Marking;
-pub use reading::{Content, Document, Overrides, Roster, Student, decode, is_named_by_platform};
+pub use reading::{
+    Content, Document, Overrides, Roster, Student, attachment, decode, is_named_by_platform,
+};
 pub use row::{Row, Verdict};

@@ -24,7 +24,7 @@ mod vocabulary;
 mod wrapping;
 
 pub use document::{Content, Document, Overrides, decode};
-pub use platforms::is_named_by_platform;
+pub use platforms::{attachment, is_named_by_platform};
 pub use roster::{Roster, Student};
 
 impl Roster {

@@ -13,6 +13,47 @@ pub fn is_named_by_platform(entry: &str) -> bool {
     owner(entry).is_some()
 }
 
+/// For a file that a platform has renamed: the identifiers of its student, and the name under which it was uploaded. Both
+/// are safe as names in a folder.
+#[must_use]
+pub fn attachment(entry: &str) -> Option<(String, String)> {
+    let cells: Vec<String> = owner(entry)?
+        .identity
+        .into_iter()
+        .map(|(_, cell)| cell)
+        .collect();
+    let after = |mark: &str| {
+        let (_, rest) = entry.split_once(mark)?;
+        Some(
+            rest.split_once('_')
+                .map_or(rest, |(_, name)| name)
+                .to_owned(),
+        )
+    };
+    let original = if brightspace(entry).is_some() {
+        entry.splitn(4, " - ").last()?.to_owned()
+    } else {
+        after("_assignsubmission_")
+            .or_else(|| after("_attempt_"))
+            .or_else(|| after(&format!("_{}_", cells.last()?)).map(|name| without_version(&name)))?
+    };
+    let student = cells.join("_");
+    let is_safe =
+        |name: &str| !name.trim_matches('.').is_empty() && !name.contains(['/', '\\', ':']);
+    (is_safe(&student) && is_safe(&original)).then_some((student, original))
+}
+
+/// Canvas turns `util.py` into `util-1.py` when it is uploaded again.
+fn without_version(name: &str) -> String {
+    let (stem, extension) = name.split_at(name.rfind('.').unwrap_or(name.len()));
+    match stem.rsplit_once('-') {
+        Some((start, version)) if is_number(version) && start != "exercise" => {
+            format!("{start}{extension}")
+        }
+        _ => name.to_owned(),
+    }
+}
+
 pub(super) fn owner(entry: &str) -> Option<Owner<'_>> {
     moodle(entry)
         .or_else(|| blackboard(entry))

@@ -25,7 +25,7 @@ fn run(etcd: &RealEtcd, lines: &str) {
 
 #[test]
 fn each_member_appears_once_and_clusters_stay_apart() {
-    let [one, other] = [(); 2].map(|()| RealEtcd::start(1).expect("etcd is installed"));
+    let [one, mut other] = [(); 2].map(|()| RealEtcd::start(1).expect("etcd is installed"));
     run(&one, "etcdctl put a 1; etcdctl put a 2");
     run(&other, "etcdctl put a other");
     let live = Live::start_process(&[
@@ -45,6 +45,40 @@ fn each_member_appears_once_and_clusters_stay_apart() {
     });
     assert_eq!((report.clusters().len(), report.named_leader()), (2, None));
     assert_eq!(live.lab("n2$ etcdctl get a").0, "a\nother\n");
+
+    other.kill(0).expect("it runs");
+    let (later, catalogs) = told(&live, "its silence", |known, _| {
+        known.members[1].status.is_none()
+    });
+    assert_eq!((later.clusters(), later.named_leader()), (vec![1, 2], None));
+    for node in &later.frame(&catalogs).nodes {
+        assert_eq!(node.configuration.voters, [node.node]);
+    }
+}
+
+#[test]
+fn a_member_whose_response_is_overdue_is_neither_healthy_nor_silent() {
+    let cluster = Live::start(&["--nodes", "1"]);
+    let live = Live::start_process(&[
+        "--attach",
+        &cluster.urls()[0],
+        "--command-timeout=5m",
+        "--dial-timeout=5m",
+    ]);
+    cluster.act("pause n1");
+    let (report, _) = told(&live, "a warning", |known, _| {
+        !known.members[0].is_current()
+    });
+    let member = &report.members[0];
+    assert!(
+        member.status.is_some() && member.error.contains("overdue"),
+        "{member:?}"
+    );
+    assert_eq!(report.lag(member), None);
+    cluster.act("resume n1");
+    told(&live, "its response", |known, _| {
+        known.members[0].is_current()
+    });
 }
 
 #[test]
@@ -82,6 +116,7 @@ fn a_member_that_forgets_its_token_never_looks_silent() {
         &etcd.urls[0],
         "--user=root:pw",
         "--command-timeout=30s",
+        "--dial-timeout=30s",
     ]);
     let (mut socket, _) = tungstenite::connect(live.address("/live").replace("http", "ws"))
         .expect("the process answers");
@@ -100,7 +135,7 @@ fn a_member_that_forgets_its_token_never_looks_silent() {
             .filter_map(|line| line.strip_prefix("members "))
         {
             let report: ClusterReport = read_report(line).expect("a report");
-            assert_eq!(report.members[0].error, "");
+            assert!(report.members[0].status.is_some(), "{report:?}");
             revision = report.members[0].revision();
         }
         revision == Some(2)

@@ -6,7 +6,8 @@ use std::process::Command;
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 use rcgen::{
     BasicConstraints, CertificateParams, CertifiedIssuer, CustomExtension, DnType,
-    ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose, date_time_ymd,
+    ExtendedKeyUsagePurpose, GeneralSubtree, IsCa, KeyPair, KeyUsagePurpose, NameConstraints,
+    SanType, date_time_ymd,
 };
 
 use super::attached::told;
@@ -16,7 +17,7 @@ type Issued = CertifiedIssuer<'static, KeyPair>;
 
 /// The member's chain from its root down, the place of the trusted certificate in it, and whether it is accepted. A place
 /// beyond the end stands for a certificate like the first, but with another key.
-const CASES: [(&[&str], usize, bool); 22] = [
+const CASES: &[(&[&str], usize, bool)] = &[
     (&["ca"], 0, true),
     (&[""], 0, true),
     (&["ca", ""], 1, true),
@@ -39,7 +40,45 @@ const CASES: [(&[&str], usize, bool); 22] = [
     (&["ca unsigning", ""], 0, false),
     (&["ca", "ca unsigning", ""], 0, false),
     (&["ca last", "ca", ""], 0, false),
+    (
+        &["ca permits=etcd.test", "uri=spiffe://etcd.test/a"],
+        0,
+        true,
+    ),
+    (&["ca permits=etcd.test", "dns=other.test"], 0, false),
+    (&["ca permits=etcd.test", "uri=urn:a"], 0, false),
+    (&["ca permits=etcd.test", "mail=nobody"], 0, false),
+    (&["ca permits-identifier"], 0, false),
+    (&["ca permits-identifier", ""], 0, false),
+    (
+        &["uri=urn:%zz uri=a://u@[::1]:1/{b}?% uri=/a:b mail=nobody"],
+        0,
+        true,
+    ),
+    // etcd parses its own certificate, so it can serve a malformed one only further up its chain.
+    (&["ca", "ca uri=a://b:port", ""], 0, false),
+    (&["ca", "ca uri=a://b./", ""], 0, false),
+    (&["ca", "ca uri=a://b/%zz", ""], 0, false),
+    (&["ca", "ca uri=127.0.0.1:1", ""], 0, false),
+    (&["ca", "ca permits=etcd..test", ""], 0, false),
+    (&["ca", "ca repeated-policy", ""], 0, false),
+    (&["ca", "ca relative-crl", ""], 0, false),
 ];
+
+/// Critical name constraints with one permitted name.
+fn permitting(name: GeneralSubtree) -> NameConstraints {
+    NameConstraints {
+        permitted_subtrees: vec![name],
+        excluded_subtrees: Vec::new(),
+    }
+}
+
+fn standard_extension(number: u64, der: &[u8]) -> Vec<CustomExtension> {
+    vec![CustomExtension::from_oid_content(
+        &[2, 5, 29, number],
+        der.to_vec(),
+    )]
+}
 
 /// A certificate with these traits, signed by the last of a chain, or else by itself.
 fn issue(traits: &str, chain: &[Issued]) -> Issued {
@@ -53,7 +92,27 @@ fn issue(traits: &str, chain: &[Issued]) -> Issued {
     it.distinguished_name
         .push(DnType::OrganizationName, chain.len().to_string());
     for word in traits.split_whitespace() {
-        match word {
+        let (kind, value) = word.split_once('=').unwrap_or((word, ""));
+        let name = value.try_into().expect("it is ASCII");
+        match kind {
+            "uri" => it.subject_alt_names.push(SanType::URI(name)),
+            "dns" => it.subject_alt_names.push(SanType::DnsName(name)),
+            "mail" => it.subject_alt_names.push(SanType::Rfc822Name(name)),
+            "permits" => {
+                it.name_constraints = Some(permitting(GeneralSubtree::DnsName(value.to_owned())))
+            }
+            "permits-identifier" => {
+                it.custom_extensions =
+                    standard_extension(30, b"\x30\x09\xa0\x07\x30\x05\x88\x03\x2a\x03\x04");
+                it.custom_extensions[0].set_criticality(true);
+            }
+            "repeated-policy" => {
+                it.custom_extensions =
+                    standard_extension(32, b"\x30\x0a\x30\x03\x06\x01\x2a\x30\x03\x06\x01\x2a")
+            }
+            "relative-crl" => {
+                it.custom_extensions = standard_extension(31, b"\x30\x06\x30\x04\xa0\x02\xa1\x00")
+            }
             "ca" => it.is_ca = IsCa::Ca(BasicConstraints::Unconstrained),
             "last" => it.is_ca = IsCa::Ca(BasicConstraints::Constrained(0)),
             "expired" => it.not_after = date_time_ymd(2001, 1, 1),
@@ -107,7 +166,7 @@ fn a_certificate_is_accepted_exactly_if_etcdctl_accepts_it() {
     let [trusted, served, key] =
         ["ca", "crt", "key"].map(|name| folder.path().join(name).display().to_string());
     let mut running = None;
-    for (traits, place, is_accepted) in CASES {
+    for &(traits, place, is_accepted) in CASES {
         let mut chain = Vec::new();
         for each in traits {
             chain.push(issue(each, &chain));

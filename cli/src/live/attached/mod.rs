@@ -1,12 +1,14 @@
 //! `glassraft live --attach`: the page of a real cluster.
 //!
 //! [`poll`] asks each endpoint through a [`client`] for its status, its [`keys`] and its [`latencies`], and [`roster`]
-//! works out the members behind the endpoints. The flags of [`access`] describe each [`connection`], whose [`transport`]
-//! leaves certificates to [`trust`]. [`etcdctl`] is the console. Nothing is recorded, and nothing can be injected.
+//! works out the members and [`clusters`] behind the endpoints. The flags of [`access`] describe each [`connection`], whose
+//! [`transport`] leaves certificates to [`trust`] and [`syntax`]. [`etcdctl`] is the console. Nothing is recorded, and
+//! nothing can be injected.
 
 mod access;
 mod address;
 mod client;
+mod clusters;
 mod connection;
 mod etcdctl;
 mod hints;
@@ -14,6 +16,7 @@ mod keys;
 mod latencies;
 mod poll;
 mod roster;
+mod syntax;
 mod transport;
 mod trust;
 mod typed_flags;

@@ -11,12 +11,13 @@ use tokio::task::JoinSet;
 use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
 
 use super::client::Client;
+use super::clusters::{self, Endpoint};
 use super::keys::first_keys;
 use super::latencies::Latencies;
-use super::roster::{self, Endpoint};
+use super::roster;
 use crate::live::feed::Board;
 
-/// The time between two questions for the status, and between two for metrics and members.
+/// The time between two questions for the status and the members, and between two for metrics.
 const INTERVAL: Duration = Duration::from_secs(1);
 const LONG_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -83,12 +84,7 @@ impl Watcher {
             clients,
             state,
         });
-        let lists = places
-            .clone()
-            .map(|place| Arc::clone(&watcher).ask_members(place));
-        let first = lists.collect::<JoinSet<_>>();
         watcher.ask_all().join_all().await;
-        first.join_all().await;
         watcher.publish();
         watcher.state().print_problems();
         for place in places {
@@ -130,25 +126,25 @@ impl Watcher {
 
     async fn ask_status(self: Arc<Self>, place: usize) {
         let (before, start) = (self.state().endpoints.clone(), Instant::now());
-        let answer = self.clients[place].status().await;
+        // An outdated list beside a new status would make a change of members look like a second cluster.
+        let client = &self.clients[place];
+        let (answer, members) = tokio::join!(client.status(), client.members());
         let mut state = self.state();
         if let Ok(status) = &answer {
             let others = (0..before.len()).filter(|other| *other != place);
-            state.endpoints[place].twins = others
-                .filter(|other| before[*other].contradicts(status))
-                .collect();
+            let twins = others.filter(|other| before[*other].contradicts(status));
+            state.endpoints[place].strangers.extend(twins);
+        }
+        if let Ok(listed) = members {
+            state.endpoints[place].listed = listed;
         }
         state.note_status(place, answer, start.elapsed());
     }
 
-    async fn ask_members(self: Arc<Self>, place: usize) {
-        if let Ok(listed) = self.clients[place].members().await {
-            self.state().endpoints[place].listed = listed;
-        }
-    }
-
     fn publish(&self) {
         let mut state = self.state();
+        state.note_overdue();
+        clusters::compare(&mut state.endpoints);
         let (mut members, shown) = roster::members(&state.endpoints);
         for (member, place) in members.iter_mut().zip(&shown) {
             member.silent_s = state.answered[*place].elapsed().as_secs();
@@ -201,7 +197,6 @@ impl Watcher {
             let metrics = text.map(|it| latencies.add(Instant::now(), &it));
             self.state().endpoints[place].report.metrics = metrics;
             sleep(LONG_INTERVAL).await;
-            Arc::clone(&self).ask_members(place).await;
         }
     }
 }
@@ -220,19 +215,35 @@ impl State {
         took: Duration,
     ) {
         let Endpoint {
-            report, cluster, ..
+            report,
+            cluster,
+            progress,
+            ..
         } = &mut self.endpoints[place];
         if let Ok(status) = &answer {
             (*cluster, report.id) = status
                 .header
                 .as_ref()
                 .map_or((0, 0), |it| (it.cluster_id, it.member_id));
+            *progress = (status.raft_term, status.raft_index);
             self.answered[place] = Instant::now();
         }
         report.error = answer.as_ref().err().cloned().unwrap_or_default();
         report.status = answer.ok();
         report.answer_us = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
         self.waiting.remove(&place);
+    }
+
+    /// A member that has missed a round may be frozen or merely slow, so it keeps its status, but with a warning.
+    fn note_overdue(&mut self) {
+        for &place in &self.waiting {
+            let report = &mut self.endpoints[place].report;
+            if report.status.is_some() {
+                let age_s = self.answered[place].elapsed().as_secs();
+                report.error =
+                    format!("its response is overdue, so the status shown is {age_s} s old");
+            }
+        }
     }
 
     /// No member tells since when its leader leads, so this counts from the first answer that has named it. If no

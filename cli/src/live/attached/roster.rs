@@ -1,57 +1,16 @@
-//! Works out which members and clusters are behind the endpoints.
-//!
-//! Several endpoints can lead to one member, and a member can have none. Identifiers alone do not settle it, because
-//! etcd derives them from its flags: two containers with the default flags have the same ones, and so do a cluster and
-//! a member that has left it with `--force-new-cluster`.
+//! Works out which members are behind the endpoints. Several endpoints can lead to one member, and a member can have none.
+
+use std::collections::BTreeMap;
 
 use glassraft_core::base::MAX_NODES;
-use glassraft_core::etcd_api::{MemberInfo, StatusResponse};
+use glassraft_core::etcd_api::MemberInfo;
 use glassraft_core::trace::MemberReport;
 
 use super::address::Address;
+use super::clusters::{self, Endpoint};
 
 /// The maximum number of a member's advertised addresses that are polled.
 const MAX_ADDRESSES: usize = 4;
-
-/// What an endpoint has answered.
-#[derive(Clone, Default)]
-pub(super) struct Endpoint {
-    /// It keeps its last identifier while it is silent.
-    pub(super) report: MemberReport,
-    /// The last identifier of its cluster, or 0.
-    pub(super) cluster: u64,
-    /// Its last list of members.
-    pub(super) listed: Vec<MemberInfo>,
-    /// The places of the endpoints that have the same identifiers, but have proved to be other servers.
-    pub(super) twins: Vec<usize>,
-}
-
-impl Endpoint {
-    /// Whether a status has the identifiers of this endpoint, but cannot be a later status of the same server.
-    pub(super) fn contradicts(&self, later: &StatusResponse) -> bool {
-        let ids = later
-            .header
-            .as_ref()
-            .map(|it| (it.cluster_id, it.member_id));
-        ids == Some((self.cluster, self.report.id))
-            && self.report.status.as_ref().is_some_and(|earlier| {
-                later.raft_term < earlier.raft_term || later.raft_index < earlier.raft_index
-            })
-    }
-
-    fn leader(&self) -> Option<u64> {
-        let voter = self
-            .report
-            .status
-            .as_ref()
-            .filter(|status| !status.is_learner)?;
-        Some(voter.leader).filter(|id| *id != 0)
-    }
-
-    fn lists(&self, id: u64) -> bool {
-        self.listed.iter().any(|member| member.id == id)
-    }
-}
 
 fn advertised(member: &MemberInfo) -> impl Iterator<Item = Address> {
     member
@@ -73,18 +32,16 @@ pub(super) fn addresses_of(member: &MemberInfo, all: &[MemberInfo]) -> Vec<Addre
 /// Returns each member once, and the places of the endpoints that speak for the first ones. The rest are not polled.
 pub(super) fn members(answers: &[Endpoint]) -> (Vec<MemberReport>, Vec<usize>) {
     let mut endpoints = answers.to_vec();
-    for (place, endpoint) in endpoints.iter_mut().enumerate() {
-        endpoint.cluster = distinct_cluster(answers, place);
-        if let Some(header) = endpoint
-            .report
-            .status
-            .as_mut()
-            .and_then(|status| status.header.as_mut())
-        {
-            header.cluster_id = endpoint.cluster;
+    let groups = clusters::group(answers);
+    for (number, group) in (1..).zip(&groups) {
+        for place in group {
+            endpoints[*place].cluster = number;
         }
     }
     identify_silent(&mut endpoints);
+    if groups.len() > 1 {
+        number_clusters(&mut endpoints);
+    }
     let places = speakers(&endpoints);
     let named = places.iter().map(|place| {
         let Endpoint {
@@ -119,21 +76,15 @@ fn described(listed: &MemberInfo, report: MemberReport) -> MemberReport {
     }
 }
 
-/// The identifier of an endpoint's cluster, which is altered if a different cluster has the same one.
-fn distinct_cluster(endpoints: &[Endpoint], place: usize) -> u64 {
-    let own = &endpoints[place];
-    let is_stranger = |other: &Endpoint| {
-        other.cluster == own.cluster
-            && !own.lists(other.report.id)
-            && other.leader().is_some_and(|id| !own.lists(id))
-    };
-    let rival = own
-        .leader()
-        .filter(|id| own.lists(*id) && endpoints.iter().any(is_stranger));
-    let is_twin =
-        |other: &usize| own.twins.contains(other) || endpoints[*other].twins.contains(&place);
-    let earlier_twins = (0..place).filter(is_twin).count();
-    own.cluster ^ rival.unwrap_or(0) ^ earlier_twins as u64
+/// Numbers the clusters as the app does, in the order of their first members.
+fn number_clusters(endpoints: &mut [Endpoint]) {
+    let mut numbers = BTreeMap::new();
+    for endpoint in endpoints.iter_mut().filter(|it| it.cluster != 0) {
+        let next = numbers.len() as u64 + 1;
+        endpoint
+            .report
+            .set_cluster(*numbers.entry(endpoint.cluster).or_insert(next));
+    }
 }
 
 /// Assigns each endpoint that has never answered to a member that advertises it, preferably one without an endpoint.
@@ -163,14 +114,17 @@ fn identify_silent(endpoints: &mut [Endpoint]) {
 /// For each member, the place of its first endpoint that responds, or else of its first endpoint.
 fn speakers(endpoints: &[Endpoint]) -> Vec<usize> {
     let ids = |place: usize| (endpoints[place].cluster, endpoints[place].report.id);
-    let responds = |place: usize| endpoints[place].report.status.is_some();
+    let freshness = |place: usize| {
+        let report = &endpoints[place].report;
+        (report.is_current(), report.status.is_some())
+    };
     let mut places = Vec::new();
     for (place, endpoint) in endpoints.iter().enumerate() {
         match places
             .iter_mut()
             .find(|known| endpoint.report.id != 0 && ids(**known) == ids(place))
         {
-            Some(known) if responds(place) && !responds(*known) => *known = place,
+            Some(known) if freshness(place) > freshness(*known) => *known = place,
             Some(_) => {}
             None => places.push(place),
         }

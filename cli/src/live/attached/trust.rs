@@ -1,8 +1,8 @@
 //! Decides whether to trust a member's certificate, by the rules of Go's `crypto/x509`, which etcdctl follows.
 //!
-//! rustls verifies all signatures, chains and names, but differs from Go in two ways. Go accepts a certificate that is
+//! rustls verifies all signatures, chains and names, but differs from Go in three ways. Go accepts a certificate that is
 //! itself among the trusted ones. It also checks an authority's dates and permissions, whereas rustls looks only at its
-//! name and key.
+//! name and key. Finally, it refuses a certificate if the [`syntax`] of any part is wrong.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -23,12 +23,12 @@ use tokio_rustls::rustls::{
 use x509_cert::der::oid::db::rfc5280;
 use x509_cert::der::oid::{AssociatedOid, ObjectIdentifier};
 use x509_cert::der::{Decode as _, DecodeOwned};
-use x509_cert::ext::pkix::name::GeneralName;
 use x509_cert::ext::pkix::{
     BasicConstraints, ExtendedKeyUsage, KeyUsage, NameConstraints, SubjectAltName,
 };
 use x509_cert::{Certificate, TbsCertificate, Version};
 
+use super::syntax;
 use crate::live::tls::provider;
 
 /// The extensions that may be marked as critical.
@@ -83,8 +83,21 @@ impl Parsed {
             .all(|it| seen.insert(it.extn_id))
             && whole.signature_algorithm() == parsed.fields.signature();
         parsed.require(is_sound, "is malformed; reissue it")?;
-        parsed.extension::<BasicConstraints>()?;
-        parsed.extension::<KeyUsage>()?;
+        let names = parsed
+            .fields
+            .subject()
+            .iter()
+            .chain(parsed.fields.issuer().iter());
+        parsed.require(
+            names.map(|part| &part.value).all(syntax::is_text),
+            "has an unreadable subject or issuer; reissue it with names in UTF-8",
+        )?;
+        let extensions = parsed.fields.extensions().into_iter().flatten();
+        let malformed = Vec::from_iter(extensions.filter_map(syntax::malformed)).join(" and ");
+        parsed.require(
+            malformed.is_empty(),
+            &format!("has an invalid value for {malformed}; correct that and reissue it"),
+        )?;
         Ok(parsed)
     }
 
@@ -131,6 +144,12 @@ impl Parsed {
             self.has_usual_constraints()?,
             "constrains an unsupported kind of name; reissue it without that constraint",
         )?;
+        if let Ok(Some((true, names))) = self.fields.get_extension::<SubjectAltName>() {
+            self.require(
+                names.0.iter().any(syntax::is_usual),
+                "has only unsupported names in a critical subjectAltName; reissue it without that",
+            )?;
+        }
         let usages = self.extension::<ExtendedKeyUsage>()?;
         self.require(
             usages.is_none_or(|all| all.0.iter().any(|usage| FOR_SERVERS.contains(usage))),
@@ -147,20 +166,16 @@ impl Parsed {
         let Some((true, names)) = found else {
             return Ok(true);
         };
-        let mut all = names
-            .permitted_subtrees
-            .iter()
-            .chain(&names.excluded_subtrees)
-            .flatten();
-        Ok(all.all(|subtree| {
-            matches!(
-                subtree.base,
-                GeneralName::DnsName(_)
-                    | GeneralName::IpAddress(_)
-                    | GeneralName::Rfc822Name(_)
-                    | GeneralName::UniformResourceIdentifier(_)
-            )
-        }))
+        Ok(syntax::bases(&names).all(syntax::is_usual))
+    }
+
+    /// Checks a certificate below an authority that constrains names.
+    fn check_constrained(&self) -> Result<(), Error> {
+        let names = self.extension::<SubjectAltName>()?;
+        self.require(
+            names.is_none_or(|all| all.0.iter().all(syntax::is_comparable)),
+            "has a name that its authority's constraints cannot be applied to; reissue it with a valid domain in each DNS name, e-mail address and URI",
+        )
     }
 
     /// Checks a certificate that signs others. Returns how many further authorities may follow it.
@@ -194,6 +209,16 @@ fn verify_chain(
     let leaf = ParsedCertificate::try_from(&own.der)?;
     let unfit = sent.iter().find_map(|it| it.check_authority(now).err());
     let verify = |root: &Parsed| {
+        for authority in sent.iter().chain([root]) {
+            if authority.extension::<NameConstraints>()?.is_some() {
+                let others = sent
+                    .iter()
+                    .filter(|it| it.der != authority.der && it.der != root.der);
+                others
+                    .chain([own])
+                    .try_for_each(Parsed::check_constrained)?;
+            }
+        }
         let fit = sent
             .iter()
             .filter(|it| it.der != root.der && it.check_authority(now).is_ok());

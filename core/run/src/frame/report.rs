@@ -12,6 +12,10 @@ use glassraft_base::{Configuration, NodeId, Role};
 
 use super::{Frame, Keyspace, NodeFrame, NodeState, SharedKeyspace};
 
+/// Precedes the number of a silent member's cluster at the end of its error. [`MemberReport`] cannot gain a field for
+/// it, because that would break programs that construct one.
+const IN_CLUSTER: &str = "; it belongs to cluster ";
+
 /// What is known of a member of a real cluster.
 #[derive(Clone, PartialEq, Eq, Message)]
 pub struct MemberReport {
@@ -21,7 +25,7 @@ pub struct MemberReport {
     /// Its status; `None` if it does not give it now.
     #[prost(message, optional, tag = "2")]
     pub status: Option<StatusResponse>,
-    /// Why it does not.
+    /// Why it does not, or a warning that the status is out of date.
     #[prost(string, tag = "3")]
     pub error: String,
     /// 0 while it is unknown.
@@ -132,7 +136,7 @@ impl ClusterReport {
             .filter_map(|member| member.status.as_ref())
     }
 
-    /// The identifiers of the clusters to which the responding members belong, in the order of the nodes.
+    /// The identifiers of the clusters to which the members belong, in the order of the nodes.
     #[must_use]
     pub fn clusters(&self) -> Vec<u64> {
         let mut clusters = Vec::new();
@@ -152,9 +156,9 @@ impl ClusterReport {
 
     /// The members that can be in the same cluster as this one, including itself.
     pub fn peers(&self, member: &MemberReport) -> impl Iterator<Item = (NodeId, &MemberReport)> {
-        let own = member.cluster();
+        let (own, is_mixed) = (member.cluster(), self.is_mixed());
         self.nodes()
-            .filter(move |(_, other)| own.zip(other.cluster()).is_none_or(|(a, b)| a == b))
+            .filter(move |(_, other)| !is_mixed || other.cluster() == own)
     }
 
     /// The identifier and the term of the newest leader that a voter names, unless that leader says that it has stepped
@@ -190,7 +194,8 @@ impl ClusterReport {
             .peers(member)
             .filter_map(|(_, peer)| peer.status.as_ref());
         let committed = statuses.map(|status| status.raft_index).max()?;
-        Some(committed.saturating_sub(member.applied()?))
+        let applied = member.applied().filter(|_| member.is_current())?;
+        Some(committed.saturating_sub(applied))
     }
 
     /// Whether a member has an alarm such as `NOSPACE`. Each status lists those of all members.
@@ -255,10 +260,28 @@ impl MemberReport {
         !self.url.is_empty()
     }
 
-    /// The identifier of its cluster, while it reports its status.
+    /// Whether it has a status, and the next one is not overdue.
+    #[must_use]
+    pub fn is_current(&self) -> bool {
+        self.status.is_some() && self.error.is_empty()
+    }
+
+    /// The identifier of its cluster, from its status or from [`Self::set_cluster`].
     #[must_use]
     pub fn cluster(&self) -> Option<u64> {
-        Some(self.status.as_ref()?.header.as_ref()?.cluster_id)
+        match &self.status {
+            Some(status) => Some(status.header.as_ref()?.cluster_id),
+            None => self.error.rsplit_once(IN_CLUSTER)?.1.parse().ok(),
+        }
+    }
+
+    /// Assigns it to one of several clusters, even if it is silent. The number replaces etcd's identifier, which
+    /// different clusters can share.
+    pub fn set_cluster(&mut self, number: u64) {
+        match &mut self.status {
+            Some(status) => status.header.get_or_insert_default().cluster_id = number,
+            None => self.error = format!("{}{IN_CLUSTER}{number}", self.error),
+        }
     }
 
     /// Whether it responds with one of etcd's errors instead of its status, for example because it requires a login.

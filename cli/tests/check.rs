@@ -347,6 +347,22 @@ fn values_and_keys_of_different_types_differ() {
 }
 
 #[test]
+fn a_response_without_a_key_has_that_of_its_invocation() {
+    for (key, verdict) in [(1, "linearizable"), (2, "not linearizable")] {
+        let history = format!(
+            "{{:process 0, :type :invoke, :f :write, :key 1, :value 5}}\n\
+             {{:process 1, :type :invoke, :f :write, :key 2, :value 6}}\n\
+             {{:process 0, :type :ok, :f :write, :value 5}}\n\
+             {{:process 1, :type :ok, :f :write, :value 6}}\n\
+             {{:process 0, :type :invoke, :f :read, :key {key}, :value nil}}\n\
+             {{:process 0, :type :ok, :f :read, :value 5}}\n"
+        );
+        let ended = output(&["check", "--format", "jepsen", "-"], history.as_bytes());
+        assert_eq!(text(&ended.stdout), format!("standard input\t{verdict}\n"));
+    }
+}
+
+#[test]
 fn appending_a_number_appends_its_digits() {
     assert_verdict(
         &(kv("append", "1", "5") + &kv("get", "1", "\"5\"")),

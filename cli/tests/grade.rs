@@ -5,7 +5,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::process::{glassraft, output, text};
+use crate::process::{glassraft, output, patient_echo, text};
 
 /// Runs the solution of an exercise. The name of the folder says its language, and a mistake after a dot.
 const RUN: &str = r#"name=$(basename "$(dirname "$0")")
@@ -287,7 +287,7 @@ fn a_failure_is_uncertain_only_if_a_busy_computer_explains_all_of_it() {
 fn echo_after(line: &str) -> String {
     format!(
         r#"
-import json, os, signal, sys, time
+import json, os, signal, subprocess, sys, time
 def send(dest, body): print(json.dumps(dict(dest=dest, body=body)), flush=True)
 for line in sys.stdin:
     message = json.loads(line)
@@ -307,7 +307,8 @@ fn assert_reasons(options: &str, cases: &[(String, &str)]) {
     for (place, (line, _)) in cases.iter().enumerate() {
         write(folder.path(), &format!("{place:02}.py"), &echo_after(line));
     }
-    let grades = grade_folder(folder.path(), &format!("--exercises 1 {options}"), &[]);
+    fs::write(folder.path().join("1.md"), patient_echo()).expect("the folder can be written to");
+    let grades = grade_folder(folder.path(), &format!("--exercises 1.md {options}"), &[]);
     for (place, (_, expected)) in cases.iter().enumerate() {
         let reason = grades.json["programs"][place]["failed"]["1"].as_str();
         assert!(
@@ -373,68 +374,127 @@ fn a_crash_is_reported_with_its_exception() {
     assert_reasons("--jobs 3", &crashing);
 }
 
-/// On a busy computer, the mark can be `?`, because the program then cannot send much.
-#[test]
-fn an_endless_flood_ends_at_the_time_limit() {
+/// Grades one such server in a lesson. Returns its entry in the JSON file.
+fn grade_echo(line: &str, lesson: &str, seconds: u32) -> Value {
     let folder = tempfile::tempdir().expect("there is a place for it");
-    write(
-        folder.path(),
-        "eager.py",
-        &echo_after("while True: send('n0', {})"),
-    );
-    let printed = grade_folder(folder.path(), "--exercises 1 --time-limit 3", &[]).printed;
+    write(folder.path(), "echo.py", &echo_after(line));
+    fs::write(folder.path().join("1.md"), lesson).expect("the folder can be written to");
+    let options = format!("--exercises 1.md --time-limit {seconds}");
+    let grades = grade_folder(folder.path(), &options, &["--program", "exec python3 {}"]);
+    assert_eq!(grades.printed.lines().count(), 4, "{}", grades.printed);
+    grades.json["programs"][0].clone()
+}
+
+/// A lesson whose client sends a single request.
+fn one_echo(timeout: &str) -> String {
+    format!(
+        "---\ntitle: One echo\nsystem: your program\nnodes: 1\n---\n\n## The test\n\n```console\n\
+         clients 1 workload echo think 1s..1s timeout {timeout}\nsleep 1.5\nclients finish\n\
+         until finished within 2m\nexpect no property is violated\n```\n"
+    )
+}
+
+#[track_caller]
+fn assert_reason(program: &Value, mark: &str, start: &str) {
+    let reason = program[mark]["1"].as_str();
     assert!(
-        printed.contains("0 of 1") && printed.lines().count() == 4,
-        "{printed}"
+        reason.is_some_and(|text| text.starts_with(start)),
+        "{program}"
     );
 }
 
-/// The client waits until the whole flood has passed, however long that takes.
+/// How much the program can send in that time depends on the computer, so the next test checks the rest of the reason.
 #[test]
-fn a_flood_is_named_as_the_reason() {
-    let folder = tempfile::tempdir().expect("there is a place for it");
-    let line =
-        "[print('x' * 1000000) for _ in range(80)]; reply = dict(reply, type='error', code=11)";
-    write(folder.path(), "eager.py", &echo_after(line));
-    let lesson = "---\ntitle: One echo\nsystem: your program\nnodes: 1\n---\n\n## The test\n\n```console\n\
-        clients 1 workload echo think 1s..1s timeout 60s\nsleep 1.5\nclients finish\nuntil finished within 2m\nexpect finished\n```\n";
-    fs::write(folder.path().join("one.md"), lesson).expect("the folder can be written to");
-    let printed = grade_folder(folder.path(), "--exercises one.md", &[]).printed;
+fn an_endless_flood_ends_at_the_time_limit() {
+    let program = grade_echo("while True: send('n0', {})", &patient_echo(), 3);
     assert!(
-        printed.contains("one it sends too many messages"),
-        "{printed}"
+        program["passed"] == 0 && program.to_string().contains("it takes more than 3 s"),
+        "{program}"
+    );
+}
+
+/// The client waits until 80 MB have passed, however long that takes. The flood goes on after the reply.
+#[test]
+fn an_endless_flood_is_named_as_the_reason() {
+    let line = "[print('x' * 1000000) for _ in range(80)]; send(message['src'], dict(reply, type='error', code=11))
+        while True: send('n1', {})";
+    assert_reason(
+        &grade_echo(line, &one_echo("60s"), 120),
+        "failed",
+        "it sends too many messages",
     );
 }
 
 #[test]
 fn a_program_that_logs_a_lot_still_passes() {
-    let folder = tempfile::tempdir().expect("there is a place for it");
     let line = r#"print('{"got": 1}\n' * 1000 + 'x' * 1100000, file=sys.stderr)"#;
-    write(folder.path(), "chatty.py", &echo_after(line));
-    let grades = grade_folder(folder.path(), "--exercises 1", &[]);
-    assert_eq!(
-        grades.json["programs"][0]["passed"], 1,
-        "{}",
-        grades.printed
+    let program = grade_echo(line, &patient_echo(), 120);
+    assert_eq!(program["passed"], 1, "{program}");
+}
+
+/// Two processes share one processor, so each waits half of the time. The request fails once they have had their share,
+/// however long that takes.
+#[cfg(target_os = "linux")]
+#[test]
+fn a_program_that_spins_cannot_blame_the_computer() {
+    let line = "os.sched_setaffinity(0, [min(os.sched_getaffinity(0))]); is_child = os.fork() == 0
+        while is_child or time.process_time() < 2: pass
+        reply.update(type='error', code=11)";
+    assert_reason(
+        &grade_echo(line, &one_echo("60s"), 120),
+        "failed",
+        "it computes without pause",
     );
 }
 
-/// The program stands in for a busy computer by suspending its parent, the grader, for longer than a client waits.
+/// Lines that stand in for a busy computer by suspending their parent, the grader, until the client of a second run of
+/// the same lesson has given up.
+#[cfg(unix)]
+fn stall(lesson: &str) -> String {
+    let binary = env!("CARGO_BIN_EXE_glassraft");
+    let mute = r#"echo '{"dest":"c0","body":{"type":"init_ok"}}'; while read line; do :; done"#;
+    format!(
+        "os.kill(os.getppid(), signal.SIGSTOP)
+        try: subprocess.run([{binary:?}, 'lesson', '--program', {mute:?}, '-'], input=b{lesson:?}, capture_output=True)
+        finally: os.kill(os.getppid(), signal.SIGCONT)
+        continue"
+    )
+}
+
 #[cfg(unix)]
 #[test]
 fn a_timeout_during_a_stall_is_no_failure() {
-    let folder = tempfile::tempdir().expect("there is a place for it");
-    let line = "os.kill(os.getppid(), signal.SIGSTOP); time.sleep(5.5); os.kill(os.getppid(), signal.SIGCONT); continue";
-    write(folder.path(), "stalled.py", &echo_after(line));
+    let lesson = one_echo("2s");
+    assert_reason(
+        &grade_echo(&stall(&lesson), &lesson, 120),
+        "uncertain",
+        "cannot tell: the computer was busy",
+    );
+}
+
+#[cfg(unix)]
+#[test]
+fn an_exercise_that_was_held_up_beside_another_is_repeated() {
+    let (folder, lesson) = (
+        tempfile::tempdir().expect("there is a place for it"),
+        one_echo("2s"),
+    );
+    // The second start fails, which shows that there was one.
+    let once = format!(
+        "open(__file__ + '.started', 'x'){}",
+        echo_after(&stall(&lesson))
+    );
+    write(folder.path(), "first.py", &once);
+    write(folder.path(), "second.py", &echo_after("pass"));
+    fs::write(folder.path().join("1.md"), lesson).expect("the folder can be written to");
     let grades = grade_folder(
         folder.path(),
-        "--exercises 1",
+        "--exercises 1.md",
         &["--program", "exec python3 {}"],
     );
-    let reason = grades.json["programs"][0]["uncertain"]["1"].as_str();
-    assert!(
-        reason.is_some_and(|text| text.starts_with("cannot tell: the computer was busy")),
-        "{}",
-        grades.printed
+    assert_reason(
+        &grades.json["programs"][0],
+        "failed",
+        "it does not answer init: FileExistsError",
     );
 }

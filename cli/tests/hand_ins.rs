@@ -195,7 +195,9 @@ fn grade_finds_each_students_program_in_an_archive() {
     ]);
     let folder = tempfile::tempdir().expect("there is a place for it");
     fs::write(folder.path().join("class.zip"), class).expect("the folder can be written to");
-    let ended = glassraft(&["grade", "class.zip", "--exercises", "1"])
+    fs::write(folder.path().join("1.md"), crate::process::patient_echo())
+        .expect("the folder can be written to");
+    let ended = glassraft(&["grade", "class.zip", "--exercises", "1.md"])
         .current_dir(folder.path())
         .output()
         .expect("it starts");

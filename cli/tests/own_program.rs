@@ -2,6 +2,9 @@
 
 use std::{fs, thread};
 
+use glassraft_core::soak::{FaultPlan, PlanOptions};
+use glassraft_core::world::Exercise;
+
 use crate::process::{glassraft, output, text};
 
 /// A program of `tests/programs/`, which are written in Python.
@@ -290,17 +293,40 @@ fn a_wrong_option_names_the_right_values() {
     }
 }
 
+/// The plan is that of `--faults none`, but its clients outwait a busy computer.
 #[test]
 fn a_run_without_faults_counts_none() {
-    let echo = program("challenges.py 1");
-    let options =
-        "-w echo --time-limit 2 --concurrency 2n --node-count 1 --faults none --seeds 0..1";
-    let arguments: Vec<&str> = ["soak", "--program", &echo]
-        .into_iter()
-        .chain(options.split(' '))
-        .collect();
-    let printed = text(&output(&arguments, b"").stdout);
+    let options = PlanOptions {
+        nodes: 1,
+        exercise: Some(Exercise::Echo),
+        faults: Some(Vec::new()),
+        ..PlanOptions::default()
+    };
+    let plan = FaultPlan::random_for(0, &options, 2)
+        .to_string()
+        .replace("timeout 2s", "timeout 50s");
+    let arguments = [
+        "soak",
+        "--program",
+        &program("challenges.py 1"),
+        "--seeds",
+        "0..1",
+        "-",
+    ];
+    let printed = text(&output(&arguments, plan.as_bytes()).stdout);
     assert!(printed.starts_with("seed 0: ok, 0 faults"), "{printed}");
+}
+
+/// The program ends at once after `init`, so the test that is written does not depend on any timeout.
+#[test]
+fn the_options_of_maelstrom_shape_the_test() {
+    let node = r#"echo '{"dest":"c0","body":{"type":"init_ok"}}'"#;
+    let options = "-w echo --time-limit 30 --concurrency 2n --node-count 1 --faults none --seeds 0..1 --shorten 0";
+    let (_, test) = search(node, &Vec::from_iter(options.split(' ')));
+    assert!(
+        test.contains("clients 2 workload echo") && test.contains("## No fault"),
+        "{test}"
+    );
 }
 
 #[test]

@@ -29,3 +29,10 @@ pub(crate) fn output(arguments: &[&str], input: &[u8]) -> Output {
 pub(crate) fn text(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).expect("the output is UTF-8")
 }
+
+/// The first challenge with a client that outwaits a busy computer, for tests that are not about timeouts.
+pub(crate) fn patient_echo() -> String {
+    include_str!("../../docs/exercises/challenge-1.md")
+        .replace("workload echo", "workload echo timeout 60s")
+        .replace("until finished", "until finished within 2m")
+}

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::Path;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
@@ -117,6 +117,9 @@ pub(super) struct Examiner {
     interrupted: Arc<AtomicBool>,
     /// An exercise that runs alone has it for writing.
     computer: RwLock<()>,
+    /// How many exercises have begun, and how many have ended.
+    begun: AtomicUsize,
+    ended: AtomicUsize,
     /// The command lines that do not start.
     broken: Mutex<BTreeSet<String>>,
 }
@@ -128,6 +131,8 @@ impl Examiner {
             limits,
             interrupted,
             computer: RwLock::default(),
+            begun: AtomicUsize::new(0),
+            ended: AtomicUsize::new(0),
             broken: Mutex::default(),
         }
     }
@@ -138,6 +143,16 @@ impl Examiner {
 
     /// `None` if the user has interrupted it.
     pub(super) fn play(&self, program: &Submission, exercise: &Exercise) -> Option<Played> {
+        let (mut played, was_crowded_out) = self.attempt(program, exercise, exercise.runs_alone);
+        // One student's endless loop must not cost another student a mark.
+        if was_crowded_out && played.time < self.limits.time && !self.is_interrupted() {
+            played = self.attempt(program, exercise, true).0;
+        }
+        (!self.is_interrupted()).then_some(played)
+    }
+
+    /// Plays an exercise once. Also returns whether other exercises may have made its result uncertain.
+    fn attempt(&self, program: &Submission, exercise: &Exercise, is_alone: bool) -> (Played, bool) {
         let mut played = Played {
             exercise: exercise.name.clone(),
             mark: Mark::NotRun,
@@ -147,15 +162,17 @@ impl Examiner {
         };
         let command = match program.command(&exercise.name) {
             Ok(found) => found,
-            Err(reason) => return Some(Played { reason, ..played }),
+            Err(reason) => return (Played { reason, ..played }, false),
         };
-        let _alone = exercise.runs_alone.then(|| self.computer.write());
-        let _beside_others = (!exercise.runs_alone).then(|| self.computer.read());
+        let _alone = is_alone.then(|| self.computer.write());
+        let _beside_others = (!is_alone).then(|| self.computer.read());
         let broken = || self.broken.lock().unwrap_or_else(PoisonError::into_inner);
         if broken().contains(&command) {
             "the program does not start".clone_into(&mut played.reason);
-            return Some(played);
+            return (played, false);
         }
+        let earlier = self.ended.load(Ordering::Relaxed);
+        self.begun.fetch_add(1, Ordering::Relaxed);
         let (started, processes) = (Instant::now(), Processes::default());
         let result = self
             .start(exercise, &command, &processes)
@@ -168,6 +185,9 @@ impl Examiner {
                 played.lines = player.last_lines();
                 result
             });
+        let had_company = self.begun.load(Ordering::Relaxed) > earlier + 1;
+        self.ended.fetch_add(1, Ordering::Relaxed);
+        let is_delayed = result.as_ref().is_err_and(|failure| failure.is_delayed);
         played.time = started.elapsed();
         played.reason = result
             .as_ref()
@@ -179,7 +199,7 @@ impl Examiner {
             Err(failure) if failure.is_certain => Mark::Failed,
             Err(_) => Mark::Uncertain,
         };
-        (!self.is_interrupted()).then_some(played)
+        (played, had_company && is_delayed)
     }
 
     fn start(

@@ -37,6 +37,8 @@ pub(crate) struct Failure {
     reason: String,
     /// False if a correct program could have had the same result.
     pub(crate) is_certain: bool,
+    /// Whether it is uncertain only because the computer was busy.
+    pub(crate) is_delayed: bool,
 }
 
 impl Failure {
@@ -44,6 +46,7 @@ impl Failure {
         Self {
             reason,
             is_certain: true,
+            is_delayed: false,
         }
     }
 
@@ -51,6 +54,7 @@ impl Failure {
         Self {
             reason,
             is_certain: false,
+            is_delayed: false,
         }
     }
 }
@@ -135,7 +139,11 @@ impl ProgramPlayer {
         let evidence = without_events(&self.evidence()?);
         Some(
             if promise == Promise::Availability && !evidence.contains("malformed reply") {
-                self.weigh(&evidence, self.delayed_request())
+                let requests = &self.symptoms.requests;
+                self.weigh(
+                    &evidence,
+                    requests.excuse_for_test(|span| self.delay_in(span)),
+                )
             } else if observer
                 .programs()
                 .is_some_and(|checks| checks.is_only_late(event))
@@ -158,6 +166,7 @@ impl ProgramPlayer {
             return failure;
         }
         let delay_us = match rating {
+            Some(Rating::Uncertain) if self.load.spin().is_some() => None,
             Some(Rating::Uncertain) => return self.doubt(reason),
             // The figures allow for the load that they notice, but a single stall can escape them.
             Some(_) => {
@@ -209,6 +218,9 @@ impl ProgramPlayer {
         }
         undecided.retain(|promise, _| observer.verdict(*promise).is_held());
         let reason = if let Some((promise, why)) = undecided.pop_first() {
+            if why.starts_with("no final read") && self.load.spin().is_some() {
+                return Some(self.weigh(&why, None));
+            }
             format!("{} is undecided, because {why}", promise.name())
         } else if self.player.run().trace().dropped() > observer.seen() {
             "some events were dropped before they could be checked".to_owned()
@@ -227,11 +239,18 @@ impl ProgramPlayer {
         self.flood(&explained).unwrap_or_else(|| match delay_us {
             Some(us) => {
                 let seconds = us as f64 / 1e6;
-                Failure::uncertain(format!(
+                let doubt = format!(
                     "the computer was busy and held the programs up for {seconds:.1} s; {explained}"
-                ))
+                );
+                Failure {
+                    is_delayed: true,
+                    ..Failure::uncertain(doubt)
+                }
             }
-            None => Failure::certain(explained),
+            None => Failure::certain(match self.load.spin() {
+                Some(spin) => format!("{spin}; {explained}"),
+                None => explained,
+            }),
         })
     }
 
@@ -263,11 +282,10 @@ impl ProgramPlayer {
         Some(self.load.lost_us(&(start..end))).filter(|us| us * BUSY_PARTS >= length_us)
     }
 
-    /// The same for the first request that timed out on a busy computer.
+    /// The same for a request whose timeout can have made the current line fail.
     fn delayed_request(&self) -> Option<Micros> {
-        self.symptoms
-            .timeouts
-            .iter()
-            .find_map(|span| self.delay_in(span))
+        let step_began_at = self.player.steps().last().map_or(0, |step| step.end().at);
+        let mut timeouts = self.symptoms.requests.behind_line(step_began_at);
+        timeouts.find_map(|span| self.delay_in(span))
     }
 }

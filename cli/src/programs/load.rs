@@ -1,15 +1,17 @@
 //! How much time a cluster has lost because the computer was busy.
 //!
 //! Linux reports how long each thread has waited for a processor. Elsewhere, only the delays of Glassraft itself count.
+//! No time counts as lost while one of the programs spins, because it then causes the delays itself.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::ops::Range;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use glassraft_core::base::Micros;
+use glassraft_core::base::{Micros, NodeId};
 
 use super::process::Processes;
+use super::spin::{Spin, SpinFinder, Usage};
 
 /// How often the threads are looked at.
 const INTERVAL_US: Micros = 500_000;
@@ -22,8 +24,12 @@ const STALL_US: Micros = 200_000;
 pub(super) struct Load {
     /// Each interval, with the longest time for which a thread was held up in it.
     samples: Vec<(Range<Micros>, Micros)>,
-    /// How long each thread has waited so far.
-    threads: BTreeMap<PathBuf, Micros>,
+    /// The totals of each thread so far.
+    threads: BTreeMap<PathBuf, Usage>,
+    /// By the number of the process.
+    finders: BTreeMap<u64, SpinFinder>,
+    /// By their node and their start.
+    spins: BTreeMap<(NodeId, Micros), Spin>,
     sampled_at: Micros,
     round_at: Micros,
     /// How long the player was held up since the last sample.
@@ -31,30 +37,41 @@ pub(super) struct Load {
 }
 
 impl Load {
-    /// Notes a round of the player. `is_behind` says that it could not finish its work in the previous one.
-    pub(super) fn observe(&mut self, now: Micros, is_behind: bool, processes: &Processes) {
+    /// Notes a round of the player. `is_behind` says that it could not finish its work in the previous one. Returns
+    /// whether a sample is due.
+    pub(super) fn observe(&mut self, now: Micros, is_behind: bool) -> bool {
         let round_us = now - std::mem::replace(&mut self.round_at, now);
         if is_behind || round_us > STALL_US {
             self.stalled_us += round_us;
         }
-        if now - self.sampled_at >= INTERVAL_US {
-            self.sample(now, processes);
-        }
+        now - self.sampled_at >= INTERVAL_US
     }
 
-    /// Ends the current interval.
-    pub(super) fn sample(&mut self, now: Micros, processes: &Processes) {
+    pub(super) fn count_message(&mut self, process: u64) {
+        self.finders.entry(process).or_default().messages += 1;
+    }
+
+    /// Ends the current interval. `running` has the processes of this cluster, by their numbers.
+    pub(super) fn sample(&mut self, now: Micros, processes: &Processes, running: &[(NodeId, u64)]) {
         let mut lost_us = std::mem::take(&mut self.stalled_us);
-        let before = std::mem::take(&mut self.threads);
-        for thread in processes.threads() {
-            let times = fs::read_to_string(thread.join("schedstat")).unwrap_or_default();
-            let Some(Ok(waited_ns)) = times.split(' ').nth(1).map(str::parse::<u64>) else {
-                continue;
-            };
-            let (waited_us, known_us) =
-                (waited_ns / 1_000, before.get(&thread).copied().unwrap_or(0));
-            lost_us = lost_us.max(waited_us.saturating_sub(known_us));
-            self.threads.insert(thread, waited_us);
+        let (before, mut threads) = (std::mem::take(&mut self.threads), processes.threads());
+        for (node, number) in running {
+            let mut usage = Usage::default();
+            for thread in threads.remove(number).unwrap_or_default() {
+                let Some(total) = usage_of(&thread) else {
+                    continue;
+                };
+                let known = before.get(&thread).copied().unwrap_or_default();
+                let waited_us = total.waited_us.saturating_sub(known.waited_us);
+                lost_us = lost_us.max(waited_us);
+                usage.waited_us += waited_us;
+                usage.ran_us += total.ran_us.saturating_sub(known.ran_us);
+                self.threads.insert(thread, total);
+            }
+            let finder = self.finders.entry(*number).or_default();
+            if let Some(spin) = finder.sample(&(self.sampled_at..now), usage) {
+                self.spins.insert((*node, spin.span.start), spin.clone());
+            }
         }
         self.samples.push((self.sampled_at..now, lost_us));
         self.sampled_at = now;
@@ -70,9 +87,31 @@ impl Load {
         }
     }
 
+    /// The samples during which no program has spun.
+    fn blameless(&self) -> impl Iterator<Item = &(Range<Micros>, Micros)> {
+        self.samples.iter().filter(|(interval, _)| {
+            !self
+                .spins
+                .values()
+                .any(|spin| spin.span.contains(&interval.start))
+        })
+    }
+
+    /// Says that a program spins, if one still does, or has done so for a third of the run.
+    pub(super) fn spin(&self) -> Option<String> {
+        let lasting = self.spins.iter().filter(|(_, Spin { span, .. })| {
+            span.end == self.sampled_at || 3 * (span.end - span.start) >= self.sampled_at
+        });
+        let ((node, _), spin) = lasting.max_by_key(|(_, spin)| spin.ran_us)?;
+        let seconds = spin.ran_us as f64 / 1e6;
+        Some(format!(
+            "it computes without pause ({node} used {seconds:.1} s of processor time)"
+        ))
+    }
+
     /// How much of a span of time was lost.
     pub(super) fn lost_us(&self, span: &Range<Micros>) -> Micros {
-        let shares = self.samples.iter().filter_map(|(interval, us)| {
+        let shares = self.blameless().filter_map(|(interval, us)| {
             let overlap = interval
                 .end
                 .min(span.end)
@@ -86,9 +125,17 @@ impl Load {
     /// The longest delay within one interval since a time, if it amounts to a stall.
     pub(super) fn stall_us(&self, since: Micros) -> Option<Micros> {
         let later = self
-            .samples
-            .iter()
+            .blameless()
             .filter(|(interval, _)| interval.start >= since);
         later.map(|(_, us)| *us).max().filter(|us| *us > STALL_US)
     }
+}
+
+fn usage_of(thread: &Path) -> Option<Usage> {
+    let text = fs::read_to_string(thread.join("schedstat")).ok()?;
+    let mut times_ns = text.split(' ').map(str::parse::<u64>);
+    Some(Usage {
+        ran_us: times_ns.next()?.ok()? / 1_000,
+        waited_us: times_ns.next()?.ok()? / 1_000,
+    })
 }

@@ -11,6 +11,8 @@ mod load;
 mod names;
 mod player;
 mod process;
+mod requests;
+mod spin;
 mod symptoms;
 mod trials;
 
@@ -81,6 +83,14 @@ impl Programs {
             broken: None,
             start_error: None,
         }
+    }
+
+    /// Each node that is running, with the number of its process.
+    fn numbers(&self) -> Vec<(NodeId, u64)> {
+        self.running
+            .iter()
+            .map(|(node, (number, _))| (*node, *number))
+            .collect()
     }
 
     /// Ends all processes.

@@ -110,11 +110,13 @@ impl ProgramPlayer {
     /// A condition does not hold, a command fails, or a name is not defined.
     pub(crate) fn advance(&mut self) -> Result<bool, SceneError> {
         let now = self.elapsed_us();
-        self.load
-            .observe(now, self.is_behind, &self.programs.processes);
-        if self.unanswered.is_empty() && self.began_at.is_none() {
-            // The effort of starting the programs must not excuse what they do afterwards.
-            self.load.sample(now, &self.programs.processes);
+        let begins = self.unanswered.is_empty() && self.began_at.is_none();
+        // The effort of starting the programs must not excuse what they do afterwards, so it gets its own sample.
+        if self.load.observe(now, self.is_behind) || begins {
+            self.load
+                .sample(now, &self.programs.processes, &self.programs.numbers());
+        }
+        if begins {
             self.began_at = Some(now);
         }
         let turn_ends = Instant::now() + MAX_TURN;
@@ -244,6 +246,15 @@ impl ProgramPlayer {
 
     fn hear(&mut self, heard: Heard) {
         let node = heard.node;
+        if matches!(
+            heard.said,
+            Said::Line {
+                is_error: false,
+                ..
+            }
+        ) {
+            self.load.count_message(heard.process);
+        }
         let ending = match &heard.said {
             Said::Ended(status) => Some(status.clone()),
             Said::Line { .. } => None,

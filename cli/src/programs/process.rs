@@ -124,17 +124,25 @@ impl Processes {
         folders
     }
 
-    /// The folder in `/proc` of each of their threads.
-    pub(super) fn threads(&self) -> impl Iterator<Item = PathBuf> {
-        let tasks = self
-            .folders()
-            .into_iter()
-            .filter_map(|(_, folder)| fs::read_dir(folder.join("task")).ok());
-        tasks
-            .flatten()
-            .flatten()
-            .take(MAX_THREADS)
-            .map(|task| task.path())
+    /// The folder in `/proc` of each thread of a process and of its children, by the number of the process.
+    pub(super) fn threads(&self) -> BTreeMap<u64, Vec<PathBuf>> {
+        let folders = self.folders();
+        let groups = Vec::from_iter(
+            self.lock()
+                .children
+                .iter()
+                .map(|(number, child)| (*number, child.id())),
+        );
+        let threads = groups.iter().map(|(number, own)| {
+            let members = folders.iter().filter(|(group, _)| group == own);
+            let tasks = members.flat_map(|(_, folder)| fs::read_dir(folder.join("task")));
+            let paths = tasks.flatten().flatten().map(|task| task.path());
+            (
+                *number,
+                paths.take(MAX_THREADS.div_ceil(groups.len())).collect(),
+            )
+        });
+        threads.collect()
     }
 
     /// The memory of the largest process together with its children, in MB. 0 where there is no `/proc`.

@@ -1,14 +1,14 @@
 //! What a run shows about the programs apart from its verdicts: their last lines, their errors and how much they send.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::ops::Range;
 
-use glassraft_core::base::{Micros, NodeId, RequestId, shorten};
+use glassraft_core::base::{Micros, NodeId, shorten};
 use glassraft_core::systems::maelstrom::{HINT, MESSAGES_LEFT_OUT, NO_SUCH_NODE, Report};
-use glassraft_core::world::{Action, Event, EventKind, NodeEvent, Outcome, ProgramEvent};
+use glassraft_core::world::{Action, Event, EventKind, NodeEvent};
 
 use super::cause::CauseFinder;
 use super::process::{REPORTS_LEFT_OUT, TOO_LONG};
+use super::requests::Requests;
 
 /// How many lines of each program explain a failure, how many hints precede them, and how long each can be.
 const LAST_LINES: usize = 10;
@@ -31,9 +31,6 @@ const MAX_LOGGED: Volume = Volume {
 const FLOOD_IN_ALL: u64 = 30_000;
 const FLOOD_PER_REQUEST: u64 = 200;
 const FLOOD_PER_SECOND: u64 = 1_000;
-
-/// A request that fails sooner than this has not run into a timeout.
-const SHORTEST_TIMEOUT_US: Micros = 400_000;
 
 #[derive(Default)]
 struct Volume {
@@ -67,10 +64,7 @@ pub(super) struct Symptoms {
     /// The first node that sent more messages than are passed on, and the first that sent more reports.
     lost_messages: Option<NodeId>,
     pub(super) lost_reports: Option<NodeId>,
-    requests: u64,
-    asked_at: BTreeMap<RequestId, Micros>,
-    /// When requests have waited in vain.
-    pub(super) timeouts: Vec<Range<Micros>>,
+    pub(super) requests: Requests,
 }
 
 impl Symptoms {
@@ -97,6 +91,7 @@ impl Symptoms {
     }
 
     pub(super) fn observe(&mut self, event: &Event) {
+        self.requests.observe(event);
         match &event.kind {
             EventKind::Node {
                 node,
@@ -108,25 +103,6 @@ impl Symptoms {
                 ..
             } if message.is_reply => {
                 self.sent.bytes += message.line.len() as u64;
-            }
-            EventKind::Program {
-                id,
-                event: ProgramEvent::Typed(_),
-                ..
-            } => {
-                self.requests += 1;
-                self.asked_at.insert(*id, event.at);
-            }
-            EventKind::Program {
-                id,
-                event: ProgramEvent::Printed(output),
-                ..
-            } if output.outcome.is_some_and(Outcome::is_failure) => {
-                let asked = self
-                    .asked_at
-                    .remove(id)
-                    .filter(|at| event.at - at >= SHORTEST_TIMEOUT_US);
-                self.timeouts.extend(asked.map(|at| at..event.at));
             }
             _ => {}
         }
@@ -199,7 +175,7 @@ impl Symptoms {
     pub(super) fn flood(&self, now: Micros) -> Option<String> {
         let (Volume { lines, bytes }, seconds) = (&self.sent, now.div_ceil(1_000_000));
         let most = FLOOD_IN_ALL
-            .max(FLOOD_PER_REQUEST * self.requests)
+            .max(FLOOD_PER_REQUEST * self.requests.count)
             .max(FLOOD_PER_SECOND * seconds);
         let amount = if self.is_full() || lines + bytes / 1_000 > most {
             format!("{lines} lines and {} MB in {seconds} s", bytes / 1_000_000)

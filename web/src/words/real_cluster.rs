@@ -158,6 +158,9 @@ fn with_problem(leader: Phrase, report: &ClusterReport) -> Phrase {
     let silent = report
         .nodes()
         .find(|(_, member)| member.is_asked() && member.status.is_none());
+    let overdue = report
+        .nodes()
+        .find(|(_, member)| member.status.is_some() && !member.is_current());
     let lags = report
         .nodes()
         .filter_map(|(node, member)| Some((report.lag(member)?, node)));
@@ -176,6 +179,7 @@ fn with_problem(leader: Phrase, report: &ClusterReport) -> Phrase {
                 time = duration(member.silent_s)
             )
         }),
+        overdue.map(|(node, _)| real_cluster::is_overdue(node)),
         lags.max()
             .filter(|(count, _)| *count >= LAGGING)
             .map(|(count, node)| phrase!(real_cluster::Lags, node, count)),
@@ -273,6 +277,10 @@ mod tests {
             (
                 told(|report| report.members[1].status = None),
                 "4. n2 has not responded for 0 s.",
+            ),
+            (
+                told(|report| report.members[0].error = "overdue".to_owned()),
+                "4. n1 is slow to respond, so its status may be out of date.",
             ),
             (
                 with_status(|status| status.raft_applied_index = 380),

@@ -156,3 +156,6 @@ refuses = { $node } antwortet, verweigert aber die Auskunft über seinen Status.
 
 # no-status = no status
 no-status = kein Status
+
+# is-overdue = { $node } is slow to respond, so its status may be out of date.
+is-overdue = Die Antwort von { $node } steht noch aus, daher kann der Status veraltet sein.

@@ -69,3 +69,4 @@ cluster = Cluster
 mixed-note = Each cluster has its own terms, log and keys. To see the keys, attach to one cluster at a time.
 refuses = { $node } is responding, but refuses to report its status.
 no-status = no status
+is-overdue = { $node } is slow to respond, so its status may be out of date.

@@ -156,3 +156,6 @@ refuses = { $node } responde, pero se niega a informar de su estado.
 
 # no-status = no status
 no-status = sin estado
+
+# is-overdue = { $node } is slow to respond, so its status may be out of date.
+is-overdue = { $node } tarda en responder, por lo que su estado puede estar desactualizado.

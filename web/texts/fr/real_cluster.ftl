@@ -156,3 +156,6 @@ refuses = { $node } répond, mais refuse de communiquer son état.
 
 # no-status = no status
 no-status = état inconnu
+
+# is-overdue = { $node } is slow to respond, so its status may be out of date.
+is-overdue = { $node } tarde à répondre, donc son état n’est peut-être plus à jour.

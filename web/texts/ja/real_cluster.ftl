@@ -156,3 +156,6 @@ refuses = { $node }は応答していますが、状態の報告を拒否して�
 
 # no-status = no status
 no-status = 状態不明
+
+# is-overdue = { $node } is slow to respond, so its status may be out of date.
+is-overdue = { $node } の応答が遅れているため、表示中の状態は古い可能性があります。

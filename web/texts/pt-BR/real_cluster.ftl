@@ -156,3 +156,6 @@ refuses = { $node } responde, mas se recusa a informar seu estado.
 
 # no-status = no status
 no-status = sem estado
+
+# is-overdue = { $node } is slow to respond, so its status may be out of date.
+is-overdue = { $node } está demorando a responder, então seu estado pode estar desatualizado.

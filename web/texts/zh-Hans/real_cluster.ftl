@@ -156,3 +156,6 @@ refuses = { $node } 有响应，但拒绝报告自己的状态。
 
 # no-status = no status
 no-status = 状态未知
+
+# is-overdue = { $node } is slow to respond, so its status may be out of date.
+is-overdue = { $node } 响应迟缓，其状态可能已过时。

@@ -99,7 +99,7 @@ fn issue(traits: &str, chain: &[Issued]) -> Issued {
             "dns" => it.subject_alt_names.push(SanType::DnsName(name)),
             "mail" => it.subject_alt_names.push(SanType::Rfc822Name(name)),
             "permits" => {
-                it.name_constraints = Some(permitting(GeneralSubtree::DnsName(value.to_owned())))
+                it.name_constraints = Some(permitting(GeneralSubtree::DnsName(value.to_owned())));
             }
             "permits-identifier" => {
                 it.custom_extensions =
@@ -108,10 +108,10 @@ fn issue(traits: &str, chain: &[Issued]) -> Issued {
             }
             "repeated-policy" => {
                 it.custom_extensions =
-                    standard_extension(32, b"\x30\x0a\x30\x03\x06\x01\x2a\x30\x03\x06\x01\x2a")
+                    standard_extension(32, b"\x30\x0a\x30\x03\x06\x01\x2a\x30\x03\x06\x01\x2a");
             }
             "relative-crl" => {
-                it.custom_extensions = standard_extension(31, b"\x30\x06\x30\x04\xa0\x02\xa1\x00")
+                it.custom_extensions = standard_extension(31, b"\x30\x06\x30\x04\xa0\x02\xa1\x00");
             }
             "ca" => it.is_ca = IsCa::Ca(BasicConstraints::Unconstrained),
             "last" => it.is_ca = IsCa::Ca(BasicConstraints::Constrained(0)),

@@ -212,7 +212,7 @@ impl ProgramChecker {
                 self.figures.hear(&asked, &answer);
             }
             None if had_workers && !self.operations.has_workers() => {
-                self.transactions.analyse(reporter)
+                self.transactions.analyse(reporter);
             }
             None => {}
         }

@@ -73,6 +73,8 @@ pub enum Change {
     /// Maelstrom's services return values exactly as they were written. Its clients tell the text "5" from the number 5,
     /// and never poll from a negative offset.
     ExactValues,
+    /// When `etcdctl` exits or is killed, its pending requests are cancelled.
+    CancelledRequests,
 }
 
 impl Change {
@@ -100,7 +102,8 @@ impl Change {
             Self::StalledDisk
             | Self::ConsulEmptySeparator
             | Self::ConnectAfterClose
-            | Self::ExactValues => Behaviour(8),
+            | Self::ExactValues
+            | Self::CancelledRequests => Behaviour(8),
         }
     }
 }

@@ -12,7 +12,7 @@ use glassraft_base::etcd_api::{
     client_url,
 };
 use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream, lines};
-use glassraft_base::{MAX_TIME_US, Micros, NodeId, RequestId};
+use glassraft_base::{Change, MAX_TIME_US, Micros, NodeId, RequestId};
 use glassraft_run::Run;
 use glassraft_world::{Action, ProgramAction};
 
@@ -281,8 +281,15 @@ impl ClientState {
         }
     }
 
-    /// Closes the streams and the nested command.
+    /// Cancels the pending requests, and closes the streams and the nested command.
     pub(crate) fn close(&mut self, context: &mut CommandContext<'_>) {
+        let behaviour = context.run.recording().setup.behaviour;
+        if behaviour.has(Change::CancelledRequests) {
+            for open in self.requests.drain(..) {
+                let _already_ended = context.run.act(Action::CancelRequest { request: open.id });
+                let _unread = context.run.take_result(open.id);
+            }
+        }
         for stream in self.streams.drain(..).flatten() {
             let _already_closed = context.run.act(Action::CloseStream { stream });
         }

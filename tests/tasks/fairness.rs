@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use glassraft_core::task::built_in_tasks;
+use glassraft_core::task::{Task, built_in_tasks};
 
-use super::task;
+use super::{source, task};
 
 /// The abbreviations in `other_ways.txt`. `-X PUT` keeps its meaning, because they apply only at the start of a command.
 const SHORT: [(&str, &str); 4] = [
@@ -27,6 +27,14 @@ fn expanded(line: &str) -> String {
     }
 }
 
+fn task_of(heading: &str) -> Task {
+    let Some(name) = heading.strip_suffix('+') else {
+        return task(heading);
+    };
+    let text = source(name).text().replace("## Variant goal", "## Goal");
+    Task::parse(&text).expect("the task is valid")
+}
+
 #[test]
 fn each_task_can_be_solved_in_several_ways() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tasks/other_ways.txt");
@@ -38,7 +46,7 @@ fn each_task_can_be_solved_in_several_ways() {
             let (lines, reason) = row.split_once(" => ").unwrap_or((row, ""));
             let typed: Vec<String> = lines.split("; ").map(expanded).collect();
             *ways.entry(name).or_insert(0) += usize::from(reason.is_empty());
-            let surprise = match task(name).attempt(&typed.join("\n")) {
+            let surprise = match task_of(name).attempt(&typed.join("\n")) {
                 Err(error) => Some(error.to_string()),
                 Ok(played) if played.judge.solved().is_some() => {
                     (!reason.is_empty()).then(|| "solved".to_owned())

@@ -44,7 +44,7 @@ You can combine conditions with `and' and negate them with `not':
   majority | no majority | NODE reaches majority   ignoring paused nodes, and links that deliver nothing
   NODE has caught up                               it has applied every committed entry
   running | leaders | candidates | voters | learners = != > >= < <= NUMBER
-  crashes [of NODE] | elections | [ok|failed|lost] writes | [ok|failed|stale] reads
+  crashes [of NODE] | elections | [ok|completed|failed|lost] writes | [ok|completed|failed|stale] reads
       = != > >= < <= NUMBER                        so far; also `writes of VALUE', `reads at NODE'
   request NUMBER answered
   a property is violated | no property is violated       any checked property; see `show'
@@ -234,7 +234,7 @@ topics! {
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
         "request", "quiet", "a", "property", "violated", "changes", "with", "majority", "on", "and", "within", "all", "is",
         "logged", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections", "writes", "reads",
-        "ok", "failed", "lost", "stale", "for", "while", "next-index", "match-index", "rejections", "log", "logs"];
+        "ok", "completed", "failed", "lost", "stale", "for", "while", "next-index", "match-index", "rejections", "log", "logs"];
     Expect: "time", "expect", ["expect CONDITION", "expect output [%JOB] TEXT", "expect exit STATUS"], "check a condition, or a client's output or exit status", CONDITIONS,
         ["expect leader n2", "expect not value /k = v on n2", "expect n3 is down", "expect revision >= 5 on all",
         "expect no property is violated", "expect time < 1m", "expect output OK", "expect output %1 OK",
@@ -243,7 +243,7 @@ topics! {
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
         "request", "quiet", "property", "violated", "on", "and", "all", "is", "output", "exit",
         "logged", "majority", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections",
-        "writes", "reads", "ok", "failed", "lost", "stale", "next-index", "match-index", "rejections", "log", "logs"];
+        "writes", "reads", "ok", "completed", "failed", "lost", "stale", "next-index", "match-index", "rejections", "log", "logs"];
 
     Show: "looking", "show", ["show [KEY]", "show --progress", "show --logs"], "print each node's state, or its value for a key",
         "Without KEY, it also reports any violated properties, in the line labelled `promises'.\n\

@@ -89,6 +89,8 @@ pub(crate) struct AccessFilter {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fate {
     Ok,
+    /// It has succeeded in the part of the past that counts, even if it began earlier.
+    Completed,
     /// The client got an error or no answer. A write may have happened all the same.
     Failed,
     /// A write was confirmed, nothing has replaced it, and no node has it or can still apply it.
@@ -98,8 +100,9 @@ pub(super) enum Fate {
 }
 
 /// A condition is printed with the first name of its fate.
-const FATES: [(&str, Fate); 5] = [
+const FATES: [(&str, Fate); 6] = [
     ("ok", Fate::Ok),
+    ("completed", Fate::Completed),
     ("failed", Fate::Failed),
     ("lost", Fate::Lost),
     ("stale", Fate::Old),
@@ -164,13 +167,18 @@ impl Group {
 }
 
 impl AccessFilter {
-    /// `[ok|failed|lost|stale] writes|reads [of VALUE] [at NODE]`.
+    /// `[ok|completed|failed|lost|stale] writes|reads [of VALUE] [at NODE]`.
     fn parse(args: &mut Arguments<'_>) -> Result<Option<Self>, LabError> {
         let named = FATES.iter().find(|(name, _)| args.take(name));
         let fate = named.map(|(_, fate)| *fate);
         let is_write = match (fate, args.peek()) {
-            (None | Some(Fate::Ok | Fate::Failed | Fate::Lost), Some("writes")) => true,
-            (None | Some(Fate::Ok | Fate::Failed | Fate::Old), Some("reads")) => false,
+            (
+                None | Some(Fate::Ok | Fate::Completed | Fate::Failed | Fate::Lost),
+                Some("writes"),
+            ) => true,
+            (None | Some(Fate::Ok | Fate::Completed | Fate::Failed | Fate::Old), Some("reads")) => {
+                false
+            }
             (None, _) => return Ok(None),
             (Some(Fate::Lost), _) => return Err(args.expected("`writes', as in `lost writes > 0'")),
             (Some(Fate::Old), _) => return Err(args.expected("`reads', as in `stale reads > 0'")),
@@ -188,8 +196,15 @@ impl AccessFilter {
 
     /// The reads or writes that match, whatever became of them. The oldest is first.
     pub(super) fn attempts<'a>(&self, past: Past<'a>) -> impl Iterator<Item = &'a Access> {
+        self.overlapping(past).filter(move |access| {
+            access.started >= past.since || self.fate == Some(Fate::Completed)
+        })
+    }
+
+    /// The same, including those that were already pending at the first event that counts.
+    pub(super) fn overlapping<'a>(&self, past: Past<'a>) -> impl Iterator<Item = &'a Access> {
         past.chronicle.accesses.iter().filter(move |access| {
-            access.started >= past.since
+            access.end.is_none_or(|(end, _)| end >= past.since)
                 && access.is_write == self.is_write
                 && self.node.is_none_or(|node| node == access.node)
                 && self
@@ -202,21 +217,33 @@ impl AccessFilter {
     pub(super) fn matching<'a>(&self, frame: &Frame, past: Past<'a>) -> Vec<&'a Access> {
         let has_fate = |access: &&Access| match self.fate {
             None => true,
-            Some(Fate::Ok) => access.is_ok(),
+            Some(Fate::Ok | Fate::Completed) => access.is_ok(),
             Some(Fate::Failed) => access.has_failed(),
             Some(Fate::Lost) => access
                 .items()
-                .any(|item| is_lost(access, item, frame, past.chronicle)),
+                .any(|item| absence(access, item, frame, past.chronicle) == Some(Absence::Lost)),
             Some(Fate::Old) => access.is_old,
         };
         self.attempts(past).filter(has_fate).collect()
     }
 }
 
-fn is_lost(write: &Access, item: &Item, frame: &Frame, chronicle: &Chronicle) -> bool {
-    let (Some(key), Some(value)) = (&item.key, &item.value) else {
-        return false;
-    };
+/// Why no node has the value of an acknowledged write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Absence {
+    Lost,
+    MaybeReplaced,
+    MaybeExpired,
+}
+
+/// `None` if the value is unknown or was not acknowledged, or if a node has it or can still get it.
+pub(super) fn absence(
+    write: &Access,
+    item: &Item,
+    frame: &Frame,
+    chronicle: &Chronicle,
+) -> Option<Absence> {
+    let (key, value) = (item.key.as_ref()?, item.value.as_ref()?);
     // A node that is down can bring the value back.
     let lacks_it = |node: &NodeFrame| match node.state {
         NodeState::Down => false,
@@ -227,16 +254,19 @@ fn is_lost(write: &Access, item: &Item, frame: &Frame, chronicle: &Chronicle) ->
         let contents = node.contents.as_ref();
         contents.is_some_and(|held| held.get::<RedisContents>().is_some())
     };
-    // A value that has expired is not lost. Its lifetime began some time before the response, hence the margin.
-    let is_due = |end| item.lifetime_us.is_none_or(|us| frame.at - end < us / 2);
     // A node can report its new contents after its response, within the same step.
-    write.is_ok()
-        && write
-            .ended_at
-            .is_some_and(|end| end < frame.at && is_due(end))
-        && chronicle.rivals(write, key).next().is_none()
-        && frame.nodes.iter().all(|node| lacks_it(node))
-        && (frame.nodes.iter().all(|node| is_redis(node)) || is_quiet(frame))
+    let is_absent = write.is_ok()
+        && write.ended_at.is_some_and(|end| end < frame.at)
+        && frame.nodes.iter().all(|node| lacks_it(node));
+    if !is_absent {
+        None
+    } else if chronicle.rivals(write, key).next().is_some() {
+        Some(Absence::MaybeReplaced)
+    } else if chronicle.may_have_expired(write, key, frame.at) {
+        Some(Absence::MaybeExpired)
+    } else {
+        (frame.nodes.iter().all(|node| is_redis(node)) || is_quiet(frame)).then_some(Absence::Lost)
+    }
 }
 
 /// As it is typed.

@@ -157,9 +157,15 @@ impl Course {
         progress.met.is_some()
     }
 
-    /// What there is to see on the route that is met, or else on the first one, in a few words.
+    /// What there is to see on the route that is met, or else on the one that is closest to its end, in a few words.
     pub fn seen(&self, progress: &Progress, context: ConditionContext<'_>) -> Wording {
-        let index = progress.met.unwrap_or(0);
+        let places = progress.places.iter().enumerate();
+        let begun = places.filter(|(index, place)| *index == 0 || place.stage > 0);
+        let closest = begun.min_by_key(|(index, place)| self.0[*index].0.len() - place.stage);
+        let index = progress
+            .met
+            .or(closest.map(|(index, _)| index))
+            .unwrap_or(0);
         self.0[index].seen(
             progress.places.get(index).unwrap_or(&Place::default()),
             context,

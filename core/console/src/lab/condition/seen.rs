@@ -7,7 +7,7 @@ use glassraft_run::check::Access;
 use glassraft_run::{Frame, NodeFrame, NodeState};
 
 use super::cluster::{are_in_touch, has_logged, has_poor_link, is_quiet, reach};
-use super::count::{AccessFilter, Counted, Fate, Group};
+use super::count::{Absence, AccessFilter, Counted, Fate, Group, absence};
 use super::metric::NodeMetric;
 use super::{Condition, ConditionContext, NodeSelector};
 
@@ -358,7 +358,12 @@ fn accesses(filter: &AccessFilter, context: ConditionContext<'_>, period: Wordin
     let of = of_value(filter.value.as_deref());
     let at = filter.node.map_or("".into(), at_node);
     let Some(last) = filter.attempts(context.past).last() else {
-        return if filter.is_write {
+        return if let Some(early) = filter.overlapping(context.past).last() {
+            wording!(
+                "{outcome}, but it began too early to count",
+                outcome = access(early, true)
+            )
+        } else if filter.is_write {
             wording!(
                 "no write{of}{at} {period}",
                 of = of,
@@ -388,12 +393,7 @@ fn accesses(filter: &AccessFilter, context: ConditionContext<'_>, period: Wordin
                 outcome = access(last, true)
             )
         }
-        (Some(Fate::Lost), []) if last.is_ok() && last.values().next().is_none() => {
-            wording!(
-                "{outcome}, but only a write that sets a whole value counts",
-                outcome = access(last, true)
-            )
-        }
+        (Some(Fate::Lost), []) => not_lost(filter, last, context),
         (_, []) => access(last, true),
         (None, _) => all,
         (Some(Fate::Lost), [write]) => {
@@ -403,10 +403,37 @@ fn accesses(filter: &AccessFilter, context: ConditionContext<'_>, period: Wordin
             wording!("{outcome}, which is stale", outcome = access(read, false))
         }
         (_, [only]) => access(only, false),
-        (Some(Fate::Ok), _) => wording!("{requests} succeeded", requests = all),
+        (Some(Fate::Ok | Fate::Completed), _) => wording!("{requests} succeeded", requests = all),
         (Some(Fate::Failed), _) => wording!("{requests} failed", requests = all),
         (Some(Fate::Lost), _) => wording!("{requests} succeeded, but were lost", requests = all),
         (Some(Fate::Old), _) => wording!("{requests} returned stale values", requests = all),
+    }
+}
+
+/// Why none of the writes, of which `last` is the newest, counts as lost.
+fn not_lost(filter: &AccessFilter, last: &Access, context: ConditionContext<'_>) -> Wording {
+    let sets_value = |write: &&Access| write.is_ok() && write.values().next().is_some();
+    let writes: Vec<&Access> = filter.attempts(context.past).filter(sets_value).collect();
+    let outcome = |write: &Access| access(write, write.started == last.started);
+    let absent = writes.iter().rev().find_map(|write| {
+        let why = |item| absence(write, item, context.frame, context.past.chronicle);
+        Some((write.items().find_map(why)?, outcome(write)))
+    });
+    match (absent, writes.last()) {
+        (Some((Absence::MaybeExpired, seen)), _) => wording!(
+            "{outcome}, but its value may simply have expired",
+            outcome = seen
+        ),
+        (Some((_, seen)), _) => wording!(
+            "{outcome}, but another write may have replaced or deleted its value",
+            outcome = seen
+        ),
+        (None, Some(write)) => outcome(write),
+        (None, None) if last.is_ok() => wording!(
+            "{outcome}, but only a write that sets a whole value counts",
+            outcome = outcome(last)
+        ),
+        (None, None) => outcome(last),
     }
 }
 

@@ -3,8 +3,6 @@
 //! Each system describes its simplest reads and writes for the linearizability check. Students also use options and
 //! other commands, which are added here.
 
-use std::collections::BTreeMap;
-
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
@@ -15,21 +13,26 @@ use glassraft_base::etcd_api::KeyRange;
 use glassraft_world::{KeyAccess, SystemKind};
 
 use super::intent::{Answer, Form, Intent, Item, Reading, limited};
+use super::redis::of_redis;
 
 pub(super) fn intent(system: SystemKind, words: &[String]) -> Option<Intent> {
     let write = |item| Intent::Write(vec![item]);
     let vague = match (systems::info(system).operation)(words) {
         Some(KeyAccess::Read(key)) => return Some(read(&key, Form::Plain, false)),
         Some(KeyAccess::Write(key, value)) => return Some(write(Item::new(key, value))),
-        Some(KeyAccess::Replace(key, ..) | KeyAccess::Append(key, _) | KeyAccess::Delete(key)) => {
-            Some(Item::of_key(key))
-        }
+        Some(KeyAccess::Delete(key)) => Some(Item::deleted(key)),
+        Some(KeyAccess::Replace(key, ..) | KeyAccess::Append(key, _)) => Some(Item::of_key(key)),
         Some(KeyAccess::OtherWrite(key)) => Some(key.map(Item::of_key).unwrap_or_default()),
         None => None,
     };
     let texts: Vec<&str> = words.iter().map(String::as_str).collect();
     let exact = match (system, &texts[..]) {
-        (SystemKind::Redis, [name, rest @ ..]) => of_redis(&name.to_lowercase(), rest),
+        (SystemKind::Redis, [name, rest @ ..]) if vague.is_some() => {
+            of_redis(&name.to_lowercase(), rest)
+        }
+        (SystemKind::Redis, [name, key, ..]) if name.eq_ignore_ascii_case("mget") => {
+            Some(read(key, Form::Opaque, false))
+        }
         (SystemKind::ZooKeeper, [name, rest @ ..]) => of_zookeeper(name, rest),
         (SystemKind::Consul, ["kv", name, rest @ ..]) => of_consul(name, rest),
         (SystemKind::Consul, ["curl", rest @ ..]) => of_curl(rest, vague.is_some()),
@@ -47,65 +50,17 @@ fn read(key: &str, form: Form, wants_past: bool) -> Intent {
     })
 }
 
-/// A write whose values are known only if the response says that it was carried out.
-fn conditional(items: Vec<Item>) -> Intent {
-    let keys = items
-        .iter()
-        .map(|item| Item {
-            value: None,
-            ..item.clone()
-        })
-        .collect();
-    Intent::Either(items, keys)
-}
-
-fn of_redis(name: &str, arguments: &[&str]) -> Option<Intent> {
-    let set = |key: &str, value: &str, options: &[&str]| {
-        let mut item = Item::new(key, value);
-        for (index, option) in options.iter().enumerate() {
-            let unit_us: u64 = match &*option.to_lowercase() {
-                "ex" => 1_000_000,
-                "px" => 1_000,
-                "exat" | "pxat" | "keepttl" => 0,
-                _ => continue,
-            };
-            let amount = options.get(index + 1).and_then(|word| word.parse().ok());
-            item.lifetime_us = Some(unit_us.saturating_mul(amount.unwrap_or(0)));
-        }
-        vec![item]
-    };
-    let has = |option: &str| {
-        arguments
-            .iter()
-            .skip(2)
-            .any(|word| word.eq_ignore_ascii_case(option))
-    };
-    Some(conditional(match (name, arguments) {
-        // Its response means the opposite of the others'.
-        ("set", _) if has("nx") && has("get") => return None,
-        ("set" | "setnx" | "getset", [key, value, options @ ..]) => set(key, value, options),
-        ("setex", [key, time, value]) => set(key, value, &["ex", time]),
-        ("psetex", [key, time, value]) => set(key, value, &["px", time]),
-        ("mset" | "msetnx", _) => {
-            // Of two values for one key, the later one stays.
-            let pairs = BTreeMap::from_iter(
-                arguments
-                    .as_chunks()
-                    .0
-                    .iter()
-                    .map(|[key, value]| (key, value)),
-            );
-            limited(pairs.iter().map(|(key, value)| Item::new(key, value)))
-        }
-        ("mget", [key, ..]) => return Some(read(key, Form::Opaque, false)),
-        _ => return None,
-    }))
+/// A write whose value is known only if the response says that it was carried out.
+fn conditional(item: Item) -> Intent {
+    Intent::Either(vec![item.clone()], vec![item.uncertain()])
 }
 
 fn of_zookeeper(name: &str, arguments: &[&str]) -> Option<Intent> {
     let place = arguments.iter().position(|word| word.starts_with('/'))?;
     match (name, &arguments[place..]) {
         ("get", [path, ..]) => Some(read(path, Form::WithStat, false)),
+        ("delete", [path, ..]) => Some(Intent::Write(vec![Item::deleted(path)])),
+        ("deleteall", [path, ..]) => Some(Intent::Write(vec![Item::under(path)])),
         ("set", [path, value, ..]) if !value.starts_with('-') => {
             Some(Intent::Write(vec![Item::new(path, value)]))
         }
@@ -121,10 +76,21 @@ fn of_consul(name: &str, arguments: &[&str]) -> Option<Intent> {
     let form = match (name, arguments) {
         ("put", [.., key, value]) if !key.starts_with('-') && !has("base64") => {
             let lifetime_us = has("acquire").then_some(0);
-            return Some(conditional(vec![Item {
-                lifetime_us,
-                ..Item::new(key, value)
-            }]));
+            return Some(Intent::Either(
+                vec![Item {
+                    lifetime_us,
+                    ..Item::new(key, value)
+                }],
+                Vec::new(),
+            ));
+        }
+        ("delete", [.., prefix]) if has("recurse") && !prefix.starts_with('-') => {
+            return Some(Intent::Write(vec![Item::under(
+                prefix.trim_start_matches('/'),
+            )]));
+        }
+        ("delete", [.., key]) if !key.starts_with('-') => {
+            return Some(conditional(Item::deleted(key)));
         }
         ("export", _) => Form::Json,
         ("get", _) if has("keys") || has("base64") => Form::Opaque,
@@ -168,7 +134,7 @@ fn of_curl(arguments: &[&str], is_write: bool) -> Option<Intent> {
         ..Item::new(key, arguments.get(flag + 1)?)
     };
     let is_put = arguments.iter().any(|word| word.ends_with("PUT"));
-    is_put.then(|| conditional(vec![item]))
+    is_put.then(|| conditional(item))
 }
 
 /// What a program has printed as the successful response to a command.
@@ -179,11 +145,18 @@ pub(super) fn answer(system: SystemKind, intent: &Intent, text: &str) -> Answer 
         }
         _ => Vec::new(),
     };
-    let is_denial = ["", "(nil)", "0", "(integer) 0", "false"]
-        .contains(&text.lines().last().unwrap_or_default());
+    let denials: &[&str] = match intent {
+        // `SET NX GET` prints the old value, which can be any text.
+        Intent::Either(success, _) if success.is_empty() => &["", "(nil)"],
+        _ => &["", "(nil)", "0", "(integer) 0", "false"],
+    };
+    let is_denial = denials.contains(&text.lines().last().unwrap_or_default());
+    // A command in a transaction can fail while the others are carried out.
+    let has_error =
+        text.starts_with("Error!") || text.contains("ERR ") || text.contains("WRONGTYPE ");
     Answer {
         items,
-        has_held: !is_denial && !text.starts_with("Error!"),
+        has_held: !is_denial && !has_error,
     }
 }
 

@@ -12,15 +12,69 @@ pub(super) const MAX_KEYS: usize = 16;
 /// A key that a write can change or that a read has returned.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Item {
-    /// `None` if it can be any key.
+    /// `None` if it can be any key in `range`.
     pub key: Option<String>,
-    /// `None` if it is unknown, or if the key is deleted.
+    /// `None` if nothing is known that narrows down the keys.
+    pub(super) range: Option<KeyRange>,
+    /// `None` if it is unknown, or if the write sets no value.
     pub value: Option<String>,
     /// For how long the value is certain not to expire; `None` if it never does.
-    pub lifetime_us: Option<Micros>,
+    pub(super) lifetime_us: Option<Micros>,
+    pub(super) effect: Effect,
+}
+
+/// What a write does to a key.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Effect {
+    /// It sets the value and the lifetime. If the value is unknown, it can do anything.
+    #[default]
+    Set,
+    /// It sets the value, and the key expires when it would have expired anyway.
+    SetValue,
+    /// It leaves the value as it is.
+    SetLifetime,
+    Delete,
 }
 
 impl Item {
+    pub(super) fn deleted(key: impl AsRef<[u8]>) -> Self {
+        let mut item = Self::of_key(key);
+        if item.key.is_some() {
+            item.effect = Effect::Delete;
+        }
+        item
+    }
+
+    /// Any of the keys that begin with a prefix.
+    pub(super) fn under(prefix: &str) -> Self {
+        // No text contains this byte.
+        let end = [prefix.as_bytes(), &[0xff]].concat();
+        Self {
+            range: text(prefix.as_bytes()).map(|start| KeyRange::Between(start.into(), end.into())),
+            ..Self::default()
+        }
+    }
+
+    /// The item of a write that may or may not have been carried out.
+    pub(super) fn uncertain(self) -> Self {
+        if self.effect == Effect::SetLifetime {
+            return self;
+        }
+        Self {
+            value: None,
+            effect: Effect::Set,
+            ..self
+        }
+    }
+
+    pub(super) fn may_be_about(&self, key: &str) -> bool {
+        self.key.as_ref().is_none_or(|own| own == key)
+            && self
+                .range
+                .as_ref()
+                .is_none_or(|range| range.contains(key.as_bytes()))
+    }
+
     pub(super) fn new(key: impl AsRef<[u8]>, value: impl AsRef<[u8]>) -> Self {
         Self {
             value: text(value.as_ref()),

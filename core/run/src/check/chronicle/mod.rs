@@ -2,6 +2,7 @@
 
 mod commands;
 mod intent;
+mod redis;
 mod requests;
 
 use std::collections::VecDeque;
@@ -9,14 +10,18 @@ use std::collections::VecDeque;
 use glassraft_base::etcd_api::KeyRange;
 use glassraft_base::{HaltReason, Micros, NodeId, RequestId, Role};
 use glassraft_world::{
-    Event, EventId, EventKind, NodeEvent, Note, Outcome, Output, ProgramEvent, SystemKind,
+    Action, ClockChange, Event, EventId, EventKind, NodeEvent, Note, Outcome, Output, ProgramEvent,
+    SystemKind,
 };
 
 pub use intent::Item;
-use intent::{Answer, Form, Intent, MAX_KEYS, Reading, limited};
+use intent::{Answer, Effect, Form, Intent, MAX_KEYS, Reading, limited};
 
 /// The maximum number of crashes, of elections, of rejections, and of reads and writes together. The oldest are forgotten.
 const MAX_RECORDS: usize = 1_000;
+
+/// Redis counts lifetimes in whole milliseconds, so a key can expire this much earlier.
+const ROUNDING_US: Micros = 1_000;
 
 /// What Redis answers to a command in a transaction, which it has not executed yet.
 const QUEUED: &str = "QUEUED";
@@ -34,6 +39,7 @@ pub struct Access {
     /// What Redis has queued since this `MULTI`, until the transaction ends.
     queued: Option<Vec<Item>>,
     pub started: EventId,
+    started_at: Micros,
     /// `None` while it is open.
     pub end: Option<(EventId, Outcome)>,
     /// The time of its end.
@@ -75,12 +81,14 @@ impl Access {
 
     /// The items that may be about a key.
     fn items_of(&self, key: &str) -> impl Iterator<Item = &Item> {
-        self.items()
-            .filter(move |item| item.key.as_ref().is_none_or(|own| own == key))
+        self.items().filter(move |item| item.may_be_about(key))
     }
 
     fn can_change(&self, key: &str) -> bool {
-        self.is_write && self.items_of(key).next().is_some()
+        self.is_write
+            && self
+                .items_of(key)
+                .any(|item| item.effect != Effect::SetLifetime)
     }
 
     fn was_confirmed_before(&self, event: EventId) -> bool {
@@ -101,6 +109,10 @@ pub struct Chronicle {
     leaving: Option<NodeId>,
     /// The time of the last event.
     now: Micros,
+    /// By how many millionths the fastest clock has ever been too fast.
+    fastest_ppm: u64,
+    /// The sum of all jumps of clocks.
+    jumped_us: Micros,
 }
 
 impl Chronicle {
@@ -114,6 +126,7 @@ impl Chronicle {
         }
         match &event.kind {
             EventKind::Node { node, event: inner } => self.observe_node(id, *node, inner),
+            EventKind::Acted { action, .. } => self.observe_action(action),
             EventKind::Requested {
                 id: number,
                 node,
@@ -165,6 +178,35 @@ impl Chronicle {
         })
     }
 
+    /// Whether the value that a write has given to a key can have expired by a certain time.
+    pub fn may_have_expired(&self, write: &Access, key: &str, at: Micros) -> bool {
+        let inherits = write
+            .items_of(key)
+            .any(|item| item.effect == Effect::SetValue);
+        let mut relevant = self.accesses.iter().filter(|other| {
+            (inherits || !other.was_confirmed_before(write.started))
+                && !matches!(other.end, Some((_, Outcome::Refused)))
+        });
+        relevant.any(|other| {
+            let passed_us = at.saturating_sub(other.started_at);
+            let gained_us = passed_us.saturating_mul(self.fastest_ppm) / 1_000_000 + self.jumped_us;
+            let mut lifetimes = other.items_of(key).filter_map(|item| item.lifetime_us);
+            lifetimes.any(|us| us <= passed_us + gained_us + ROUNDING_US)
+        })
+    }
+
+    fn observe_action(&mut self, action: &Action) {
+        let Action::Clock { change, .. } = action else {
+            return;
+        };
+        match *change {
+            ClockChange::Rate(ppm) => {
+                self.fastest_ppm = self.fastest_ppm.max(u64::try_from(ppm).unwrap_or(0))
+            }
+            ClockChange::Jump(us) => self.jumped_us += us,
+        }
+    }
+
     fn observe_node(&mut self, id: EventId, node: NodeId, event: &NodeEvent) {
         match event {
             NodeEvent::Halted {
@@ -199,9 +241,12 @@ impl Chronicle {
             {
                 queued.retain(|item| item.key.as_ref().is_none_or(|key| !write.can_change(key)));
                 // The response to `EXEC` is not taken apart, so the effect of a conditional write stays unknown.
-                if let Intent::Write(items) | Intent::Either(_, items) = write.intent {
-                    *queued = limited(queued.drain(..).chain(items));
-                }
+                let is_certain = matches!(write.intent, Intent::Write(_));
+                let items = write
+                    .items()
+                    .cloned()
+                    .map(|item| if is_certain { item } else { item.uncertain() });
+                *queued = limited(queued.drain(..).chain(items));
             }
             return;
         }
@@ -220,7 +265,8 @@ impl Chronicle {
             "discard" | "reset" => multi.queued = None,
             "exec" => {
                 if let Some(items) = multi.queued.take() {
-                    multi.intent = Intent::Either(items, Vec::new());
+                    let uncertain = items.iter().cloned().map(Item::uncertain).collect();
+                    multi.intent = Intent::Either(items, uncertain);
                     (multi.end, multi.ended_at) = (None, None);
                 }
             }
@@ -250,6 +296,7 @@ impl Chronicle {
             returned: Vec::new(),
             queued: None,
             started,
+            started_at: self.now,
             end: None,
             ended_at: None,
             is_old: false,
@@ -334,15 +381,18 @@ impl Chronicle {
             return false;
         };
         let is_same = |item: &Item| item.value.as_deref() == value;
-        let differs = |item: &Item| {
-            item.value.is_some()
-                && !is_same(item)
-                && (value.is_some() || item.lifetime_us.is_none())
+        let differs = |item: &Item| match item.effect {
+            Effect::Set | Effect::SetValue => item.value.is_some() && !is_same(item),
+            Effect::SetLifetime => true,
+            Effect::Delete => value.is_some(),
         };
         let writes_another = |write: &Access| write.items_of(key).all(differs);
         writes_another(newest)
             && self.rivals(newest, key).all(writes_another)
-            && (value.is_none() || writes.any(|write| write.items_of(key).any(is_same)))
+            && match value {
+                Some(_) => writes.any(|write| write.items_of(key).any(is_same)),
+                None => !self.may_have_expired(newest, key, self.now),
+            }
     }
 }
 

@@ -5,7 +5,7 @@ use glassraft_base::etcd_api::{
     RequestUnion, Response, ResponseUnion, TxnRequest,
 };
 
-use super::intent::{Answer, Form, Intent, Item, MAX_KEYS, Reading, limited, text};
+use super::intent::{Answer, Effect, Form, Intent, Item, MAX_KEYS, Reading, limited, text};
 
 pub(super) fn intent(request: &Request) -> Option<Intent> {
     Some(match request {
@@ -13,7 +13,8 @@ pub(super) fn intent(request: &Request) -> Option<Intent> {
         Request::Put(put) => Intent::Write(vec![stored(put)]),
         Request::DeleteRange(delete) => Intent::Write(vec![deleted(delete)]),
         Request::Txn(txn) => return intent_of_txn(txn),
-        Request::LeaseRevoke(_) => Intent::Write(vec![Item::default()]),
+        // It deletes only keys with a lease, which count as able to expire at any time.
+        Request::LeaseRevoke(_) => Intent::Write(Vec::new()),
         _ => return None,
     })
 }
@@ -54,12 +55,19 @@ fn stored(put: &PutRequest) -> Item {
         key: text(&put.key),
         value: text(&put.value).filter(|_| !put.ignore_value),
         lifetime_us: (put.lease != 0 || put.ignore_lease).then_some(0),
+        ..Item::default()
     }
 }
 
 fn deleted(delete: &DeleteRangeRequest) -> Item {
     if delete.range_end.is_empty() {
-        Item::of_key(&delete.key)
+        Item::deleted(&delete.key)
+    } else if text(&delete.key).and(text(&delete.range_end)).is_some() {
+        Item {
+            range: Some(KeyRange::new(&delete.key, &delete.range_end)),
+            effect: Effect::Delete,
+            ..Item::default()
+        }
     } else {
         Item::default()
     }

@@ -63,6 +63,7 @@ const CASES: &[(&[&str], usize, bool)] = &[
     (&["ca", "ca permits=etcd..test", ""], 0, false),
     (&["ca", "ca repeated-policy", ""], 0, false),
     (&["ca", "ca relative-crl", ""], 0, false),
+    (&["ca", "ca large-arc", ""], 0, false),
 ];
 
 /// Critical name constraints with one permitted name.
@@ -112,6 +113,12 @@ fn issue(traits: &str, chain: &[Issued]) -> Issued {
             }
             "relative-crl" => {
                 it.custom_extensions = standard_extension(31, b"\x30\x06\x30\x04\xa0\x02\xa1\x00");
+            }
+            "large-arc" => {
+                it.custom_extensions = vec![CustomExtension::from_oid_content(
+                    &[1, 2, 3, 3_000_000_000],
+                    vec![5, 0],
+                )];
             }
             "ca" => it.is_ca = IsCa::Ca(BasicConstraints::Unconstrained),
             "last" => it.is_ca = IsCa::Ca(BasicConstraints::Constrained(0)),

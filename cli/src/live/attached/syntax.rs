@@ -34,7 +34,10 @@ pub(super) fn malformed(extension: &Extension) -> Option<&'static str> {
         rfc5280::ID_CE_KEY_USAGE => ("keyUsage", KeyUsage::from_der(der).is_ok()),
         rfc5280::ID_CE_EXT_KEY_USAGE => (
             "extendedKeyUsage",
-            Vec::<Any>::from_der(der).is_ok_and(|all| all.iter().all(is_identifier)),
+            Vec::<Any>::from_der(der).is_ok_and(|all| {
+                all.iter()
+                    .all(|usage| is_identifier(usage) && has_small_arcs(usage.value()))
+            }),
         ),
         rfc5280::ID_CE_CRL_DISTRIBUTION_POINTS => ("crlDistributionPoints", are_full_names(der)),
         rfc5280::ID_CE_CERTIFICATE_POLICIES => ("certificatePolicies", are_distinct_policies(der)),
@@ -58,9 +61,15 @@ pub(super) fn malformed(extension: &Extension) -> Option<&'static str> {
             "authorityInfoAccess",
             is_optional && AuthorityInfoAccessSyntax::from_der(der).is_ok(),
         ),
-        _ => return None,
+        other => ("identifier", has_small_arcs(other.as_bytes())),
     };
     (!is_sound).then_some(name)
+}
+
+/// Whether each number of an object identifier fits into 31 bits, as Go requires everywhere but in policies.
+pub(super) fn has_small_arcs(identifier: &[u8]) -> bool {
+    let mut arcs = identifier.split_inclusive(|byte| *byte < 0x80);
+    arcs.all(|arc| arc.len() < 5 || arc.len() == 5 && arc[0] < 0x88)
 }
 
 /// Whether a part of a subject or an issuer is a string that Go can read.

@@ -83,13 +83,15 @@ impl Parsed {
             .all(|it| seen.insert(it.extn_id))
             && whole.signature_algorithm() == parsed.fields.signature();
         parsed.require(is_sound, "is malformed; reissue it")?;
-        let names = parsed
+        let mut names = parsed
             .fields
             .subject()
             .iter()
             .chain(parsed.fields.issuer().iter());
         parsed.require(
-            names.map(|part| &part.value).all(syntax::is_text),
+            names.all(|part| {
+                syntax::is_text(&part.value) && syntax::has_small_arcs(part.oid.as_bytes())
+            }),
             "has an unreadable subject or issuer; reissue it with names in UTF-8",
         )?;
         let extensions = parsed.fields.extensions().into_iter().flatten();

@@ -438,7 +438,7 @@ fn a_program_that_logs_a_lot_still_passes() {
 #[test]
 fn a_program_that_spins_cannot_blame_the_computer() {
     let line = "os.sched_setaffinity(0, [min(os.sched_getaffinity(0))]); is_child = os.fork() == 0
-        while is_child or time.process_time() < 2: pass
+        while is_child or time.process_time() < 4: pass
         reply.update(type='error', code=11)";
     assert_reason(
         &grade_echo(line, &one_echo("60s"), 120),

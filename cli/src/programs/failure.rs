@@ -166,7 +166,7 @@ impl ProgramPlayer {
             return failure;
         }
         let delay_us = match rating {
-            Some(Rating::Uncertain) if self.load.spin().is_some() => None,
+            Some(Rating::Uncertain) if self.load.is_self_inflicted() => None,
             Some(Rating::Uncertain) => return self.doubt(reason),
             // The figures allow for the load that they notice, but a single stall can escape them.
             Some(_) => {
@@ -218,7 +218,7 @@ impl ProgramPlayer {
         }
         undecided.retain(|promise, _| observer.verdict(*promise).is_held());
         let reason = if let Some((promise, why)) = undecided.pop_first() {
-            if why.starts_with("no final read") && self.load.spin().is_some() {
+            if why.starts_with("no final read") && self.load.is_self_inflicted() {
                 return Some(self.weigh(&why, None));
             }
             format!("{} is undecided, because {why}", promise.name())

@@ -1,7 +1,7 @@
 //! How much time a cluster has lost because the computer was busy.
 //!
 //! Linux reports how long each thread has waited for a processor. Elsewhere, only the delays of Glassraft itself count.
-//! No time counts as lost while one of the programs spins, because it then causes the delays itself.
+//! No time counts as lost during a long spin, because the programs then cause the delays themselves.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -18,6 +18,10 @@ const INTERVAL_US: Micros = 500_000;
 
 /// A longer time between two rounds of the player means that it was held up itself.
 const STALL_US: Micros = 200_000;
+
+/// Programs that have spun for this much processor time would have outlasted a client's timeout on an idle processor too.
+/// Less can be the slow warm-up of a correct program.
+const WASTED_US: Micros = 5_000_000;
 
 /// The delays of one run, whose length is limited.
 #[derive(Default)]
@@ -87,13 +91,24 @@ impl Load {
         }
     }
 
-    /// The samples during which no program has spun.
+    fn has_wasted_time(&self) -> bool {
+        self.spins.values().map(|spin| spin.ran_us).sum::<Micros>() >= WASTED_US
+    }
+
+    /// Whether a program spins, and has done so for too long to blame the computer.
+    pub(super) fn is_self_inflicted(&self) -> bool {
+        self.has_wasted_time() && self.spin().is_some()
+    }
+
+    /// The samples whose delays the programs have not caused by spinning.
     fn blameless(&self) -> impl Iterator<Item = &(Range<Micros>, Micros)> {
-        self.samples.iter().filter(|(interval, _)| {
-            !self
-                .spins
-                .values()
-                .any(|spin| spin.span.contains(&interval.start))
+        let has_wasted_time = self.has_wasted_time();
+        self.samples.iter().filter(move |(interval, _)| {
+            !has_wasted_time
+                || !self
+                    .spins
+                    .values()
+                    .any(|spin| spin.span.contains(&interval.start))
         })
     }
 
@@ -138,4 +153,20 @@ fn usage_of(thread: &Path) -> Option<Usage> {
         ran_us: times_ns.next()?.ok()? / 1_000,
         waited_us: times_ns.next()?.ok()? / 1_000,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_warm_up_keeps_the_excuse_that_a_long_spin_loses() {
+        for (ran_us, lost_us) in [(1_300_000, 4_000_000), (6_000_000, 0)] {
+            let (mut load, mut spin) = (Load::default(), Spin::default());
+            (spin.span, spin.ran_us) = (0..10_000_000, ran_us);
+            load.samples.push((spin.span.clone(), 4_000_000));
+            load.spins.insert((NodeId::new(1).unwrap(), 0), spin);
+            assert_eq!(load.lost_us(&(0..10_000_000)), lost_us);
+        }
+    }
 }

@@ -176,3 +176,25 @@ fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
     }
     assert!(counts.iter().all(|count| *count > 500), "{counts:?}");
 }
+
+#[test]
+fn a_counter_that_is_read_with_a_key_is_not_judged_as_a_store() {
+    let mut cluster = Cluster::of(
+        |_, message| {
+            let kind = format!("{}_ok", message.body["type"].as_str().unwrap());
+            vec![message.reply(json!({"type": kind, "value": 0}))]
+        },
+        1,
+    );
+    let client = cluster.start_client(1);
+    for (line, undecided) in [("read 1", 1), (r#"{"type":"add","delta":0}"#, 0)] {
+        cluster.ask(client, line);
+        let observer = cluster.observer();
+        assert_eq!(observer.undecided_so_far(), observer.undecided());
+        assert_eq!(
+            (observer.violations(), observer.undecided().len()),
+            (0, undecided),
+            "{line}"
+        );
+    }
+}

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use glassraft_base::{NodeId, Role};
 use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter, Verdict, Verdicts};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Event, EventId, EventKind, NodeEvent};
+use glassraft_world::{Event, EventId, EventKind, NodeEvent, Outcome};
 
 use super::answers::AnswerChecker;
 use super::figures::Figures;
@@ -29,6 +29,7 @@ pub struct ProgramChecker {
     answers: AnswerChecker,
     operations: Operations,
     is_store: bool,
+    has_added: bool,
     /// The terms that have had a leader, up to [`MAX_REMEMBERED`].
     led_terms: BTreeSet<u64>,
     /// The logs of the workload `kafka`.
@@ -158,6 +159,13 @@ impl ProgramChecker {
         self.is_store
     }
 
+    /// Whether the program has accepted an `add`, and has shown no sign of being a key-value store.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_counter(&self) -> bool {
+        self.has_added && !self.is_store
+    }
+
     /// Whether transactions are waiting for the next batch, or for [`Self::conclude`].
     #[doc(hidden)]
     #[must_use]
@@ -207,6 +215,7 @@ impl ProgramChecker {
                 self.answers.hear(&asked, &answer, reporter);
                 self.is_store |= !asked.body["key"].is_null()
                     && reveals_store(asked.kind(), answer.outcome, answer.text);
+                self.has_added |= asked.kind() == "add" && answer.outcome == Outcome::Done;
                 self.kafka.hear(&asked, &answer, reporter);
                 self.transactions.hear(&asked, &answer, reporter);
                 self.figures.hear(&asked, &answer);

@@ -189,7 +189,7 @@ impl Session {
             actions: self.recording().actions.len(),
             prepared: self.origin.prepared(),
             promises: self.promises(),
-            undecided: self.console.observer().undecided(),
+            undecided: self.console.observer().undecided_so_far(),
             explanation: self.explanation(),
             object_requests: self.caches.object_requests(&self.branches, frame),
             judged: self.judged(),

@@ -108,7 +108,10 @@ fn expect(context: &CommandContext<'_>, condition: &Condition) -> CommandOutput 
         .is_about_promises()
         .then(|| context.observer.concluded());
     let checks = concluded.as_deref().unwrap_or(context.observer);
-    let state = ConditionContext::of(run.frame(), run.frame(), run.now(), checks);
+    let state = ConditionContext {
+        is_final: true,
+        ..ConditionContext::of(run.frame(), run.frame(), run.now(), checks)
+    };
     if condition.holds(state) {
         let note = concluded.as_ref().and_then(|_| state.reservation());
         return note.map_or_else(CommandOutput::default, |text| {

@@ -88,6 +88,7 @@ impl ConditionWait {
             at: now,
             first_violation,
             checks: None,
+            is_final: false,
             figures: None,
             past: Past {
                 chronicle: &Chronicle::default(),

@@ -352,6 +352,7 @@ impl Judge {
             at,
             first_violation: observer.and_then(RunObserver::first_violation),
             checks: observer,
+            is_final: false,
             figures: None,
             past: Past {
                 chronicle: &self.chronicle,

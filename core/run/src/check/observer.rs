@@ -112,29 +112,51 @@ impl RunObserver {
     /// an order of the latest operations, so call it for a report rather than after every event.
     #[must_use]
     pub fn undecided(&self) -> Vec<Promise> {
-        let is_partly_unseen = |promise| match promise {
+        self.all_undecided(true)
+    }
+
+    /// The same without that search, for a display that follows the run. Operations that overlap a request in flight are
+    /// judged once it has ended.
+    #[must_use]
+    pub fn undecided_so_far(&self) -> Vec<Promise> {
+        self.all_undecided(false)
+    }
+
+    fn all_undecided(&self, is_final: bool) -> Vec<Promise> {
+        self.held()
+            .filter(|promise| {
+                self.is_partly_unseen(*promise) || self.is_inconclusive(*promise, is_final)
+            })
+            .collect()
+    }
+
+    /// The first promise whose check has tried and failed to reach a verdict. Only a final answer includes the operations
+    /// that wait for a request in flight, because it has to search for their order.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn inconclusive(&self, is_final: bool) -> Option<Promise> {
+        self.held()
+            .find(|promise| self.is_inconclusive(*promise, is_final))
+    }
+
+    /// Whether there was a command that no check follows, or transactions are waiting for the next batch.
+    fn is_partly_unseen(&self, promise: Promise) -> bool {
+        match promise {
             Promise::Linearizability => {
                 self.linearizability.has_given_up() || self.programs.has_skipped_read
             }
             Promise::Isolation => self.programs().is_some_and(ProgramChecker::has_backlog),
             _ => false,
-        };
-        self.held()
-            .filter(|promise| is_partly_unseen(*promise) || self.is_inconclusive(*promise))
-            .collect()
+        }
     }
 
-    /// The first undecided promise whose check has tried and failed to reach a verdict. The others are undecided because
-    /// of a command that no check follows, or only until the next batch of transactions is judged.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn inconclusive(&self) -> Option<Promise> {
-        self.held().find(|promise| self.is_inconclusive(*promise))
-    }
-
-    fn is_inconclusive(&self, promise: Promise) -> bool {
+    fn is_inconclusive(&self, promise: Promise, is_final: bool) -> bool {
         match promise {
-            Promise::Linearizability => !self.linearizability.has_order(),
+            Promise::Linearizability if self.programs().is_some_and(ProgramChecker::is_counter) => {
+                false
+            }
+            Promise::Linearizability if is_final => !self.linearizability.has_order(),
+            Promise::Linearizability => !self.linearizability.has_settled_order(),
             _ => self.verdicts.undecided.contains(&promise) || self.checker.is_undecided(promise),
         }
     }

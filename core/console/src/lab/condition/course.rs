@@ -291,7 +291,11 @@ impl Stage {
                 _ => {}
             }
         }
-        progress.decided.is_some() != self.is_prohibition()
+        if self.is_prohibition() {
+            progress.decided.is_none() && !self.conditions().any(|one| one.is_undecided(context))
+        } else {
+            progress.decided.is_some()
+        }
     }
 
     fn holds_now(&self, progress: &mut Place, context: ConditionContext<'_>) -> bool {

@@ -27,7 +27,10 @@ pub fn rate_failure(line: &str, run: &Run, observer: &RunObserver) -> Option<Rat
     let (words, frame) = (condition_words(line)?, run.frame());
     let course = Course::parse(&mut Arguments::new(&words, frame)).ok()?;
     let checks = observer.concluded();
-    let context = ConditionContext::of(frame, frame, run.now(), &checks);
+    let context = ConditionContext {
+        is_final: true,
+        ..ConditionContext::of(frame, frame, run.now(), &checks)
+    };
     rate(course.as_plain()?, context).filter(|rating| *rating != Rating::Below)
 }
 

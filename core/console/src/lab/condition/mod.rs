@@ -45,6 +45,8 @@ pub struct ConditionContext<'a> {
     pub first_violation: Option<(Promise, EventId)>,
     /// The checks, if they are known as they stood at this moment.
     pub checks: Option<&'a RunObserver>,
+    /// Whether the condition is evaluated once rather than after every event, so that the checks may take their time.
+    pub is_final: bool,
     pub past: Past<'a>,
     /// Those of the present test, if the nodes run programs of students.
     pub figures: Option<&'a Figures>,
@@ -64,6 +66,7 @@ impl<'a> ConditionContext<'a> {
             at,
             first_violation: observer.first_violation(),
             checks: Some(observer),
+            is_final: false,
             figures: observer.programs().map(|programs| &programs.figures),
             past: Past {
                 chronicle: &observer.chronicle,
@@ -75,7 +78,9 @@ impl<'a> ConditionContext<'a> {
     /// What has to be said instead of "no property is violated", if not everything was checked.
     pub(crate) fn reservation(self) -> Option<String> {
         let checks = self.checks.filter(|_| self.first_violation.is_none())?;
-        let promise = checks.inconclusive().or_else(|| checks.undecided().pop())?;
+        let promise = checks
+            .inconclusive(self.is_final)
+            .or_else(|| checks.undecided_so_far().pop())?;
         Some(format!(
             "no violation was found, but {} is undecided because not everything could be checked",
             promise.name()
@@ -270,7 +275,10 @@ impl Condition {
     fn is_undecided(&self, context: ConditionContext<'_>) -> bool {
         self.is_about_promises()
             && context.first_violation.is_none()
-            && context.checks.and_then(RunObserver::inconclusive).is_some()
+            && context
+                .checks
+                .and_then(|checks| checks.inconclusive(context.is_final))
+                .is_some()
     }
 
     /// The next time after `at` at which the condition can start to hold even if no event

@@ -87,6 +87,13 @@ impl ClientChecker {
             .all(|cluster| cluster.checker.has_order())
     }
 
+    /// Whether an order explains the responses that have their verdict already.
+    pub(crate) fn has_settled_order(&self) -> bool {
+        self.clusters
+            .iter()
+            .all(|cluster| cluster.checker.verdict() == Linearizability::Yes)
+    }
+
     /// Whether a client has done something that cannot be judged.
     pub(crate) fn has_given_up(&self) -> bool {
         self.is_undecided

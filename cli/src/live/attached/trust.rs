@@ -83,13 +83,13 @@ impl Parsed {
             .all(|it| seen.insert(it.extn_id))
             && whole.signature_algorithm() == parsed.fields.signature();
         parsed.require(is_sound, "is malformed; reissue it")?;
-        let mut names = parsed
+        let names = parsed
             .fields
             .subject()
             .iter()
             .chain(parsed.fields.issuer().iter());
         parsed.require(
-            names.all(|part| {
+            names.into_iter().all(|part| {
                 syntax::is_text(&part.value) && syntax::has_small_arcs(part.oid.as_bytes())
             }),
             "has an unreadable subject or issuer; reissue it with names in UTF-8",

@@ -201,7 +201,7 @@ impl Chronicle {
         };
         match *change {
             ClockChange::Rate(ppm) => {
-                self.fastest_ppm = self.fastest_ppm.max(u64::try_from(ppm).unwrap_or(0))
+                self.fastest_ppm = self.fastest_ppm.max(u64::try_from(ppm).unwrap_or(0));
             }
             ClockChange::Jump(us) => self.jumped_us += us,
         }

@@ -124,12 +124,11 @@ fn a_property_whose_check_reaches_a_limit_is_undecided() {
         "expect no promise is broken",
         "expect a promise is broken",
         "until no promise is broken within 1s",
-        "until never a promise is broken within 1s",
     ]);
     let output = output_under(Behaviour::PRESENT, SystemKind::Etcd, &lines);
     assert!(output.contains("Lease Lifetime undecided"), "{output}");
-    assert_eq!(output.matches("Lease Lifetime is undecided").count(), 4);
-    assert_eq!(output.matches("[exit 1]").count(), 4);
+    assert_eq!(output.matches("Lease Lifetime is undecided").count(), 3);
+    assert_eq!(output.matches("[exit 1]").count(), 3);
 }
 
 #[test]

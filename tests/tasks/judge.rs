@@ -183,22 +183,27 @@ fn a_task_can_allow_to_break_a_rule() {
 
 #[test]
 fn a_goal_about_properties_is_not_met_once_a_check_has_reached_its_limit() {
-    let careful = task_with_goal("no promise is broken and n1 is down");
-    assert!(attempt(&careful, "kill n1").judge.solved().is_some());
-    let played = attempt(
-        &careful,
-        &("etcdctl lease grant 9000; ".repeat(501) + "kill n1"),
-    );
-    assert!(played.judge.solved().is_none());
-    assert!(
-        played
-            .judge
-            .missing()
-            .contains("Lease Lifetime is undecided")
-    );
-    let mut at_once = Judge::new(Rc::clone(played.judge.task()));
-    at_once.observe(&played.run);
-    assert!(at_once == played.judge);
+    for goal in [
+        "no promise is broken and n1 is down",
+        "never a promise is broken\nn1 is down",
+    ] {
+        let careful = task_with_goal(goal);
+        assert!(attempt(&careful, "kill n1").judge.solved().is_some());
+        let played = attempt(
+            &careful,
+            &("etcdctl lease grant 9000; ".repeat(501) + "kill n1"),
+        );
+        assert!(played.judge.solved().is_none());
+        assert!(
+            played
+                .judge
+                .missing()
+                .contains("Lease Lifetime is undecided")
+        );
+        let mut at_once = Judge::new(Rc::clone(played.judge.task()));
+        at_once.observe(&played.run);
+        assert!(at_once == played.judge);
+    }
 }
 
 #[test]

@@ -1,9 +1,9 @@
 """The fixture for pytest, with failing and interrupted tests in a pytest of their own."""
 
+import http.client
 import pathlib
 import re
 import signal
-import socket
 import ssl
 import subprocess
 import sys
@@ -97,6 +97,14 @@ def test_clusters_run_side_by_side():
 
 
 # Also without a chance to clean up.
+def accepted_connection(page):
+    """A connection that has served a request. One that is still in the backlog would be reset rather than closed."""
+    client = http.client.HTTPConnection(page.hostname, page.port, timeout=TIMEOUT)
+    client.request("GET", "/")
+    client.getresponse().read()
+    return client.sock
+
+
 @pytest.mark.parametrize("name", ["SIGINT", "SIGTERM", "SIGKILL"])
 def test_the_cluster_ends_with_an_interrupted_test(pytester, name):
     pytester.makepyfile(
@@ -110,7 +118,7 @@ def test_the_cluster_ends_with_an_interrupted_test(pytester, name):
     with pytester.popen(command, stdout=subprocess.PIPE, text=True) as process:
         page = next(filter(None, (re.search(r"http:\S+", line) for line in process.stdout)))
         page = urllib.parse.urlsplit(page[0])
-        with socket.create_connection((page.hostname, page.port), TIMEOUT) as connection:
+        with accepted_connection(page) as connection:
             process.send_signal(getattr(signal, name))
             assert connection.recv(1) == b""
 

@@ -63,7 +63,9 @@ test("the cluster ends with a killed process", async () => {
   const tests = spawn(process.execPath, ["--input-type=module", "--eval", program]);
   const [page] = await once(tests.stdout, "data");
   const connection = connect(new URL(page).port, "127.0.0.1");
-  await once(connection, "connect");
+  // A connection that is still in the backlog would be reset rather than closed.
+  connection.write(`HEAD / HTTP/1.1\r\nHost: ${new URL(page).host}\r\n\r\n`);
+  await once(connection, "data");
   tests.kill("SIGKILL");
   await once(connection.resume(), "close");
 });

@@ -413,7 +413,7 @@ fn an_endless_flood_ends_at_the_time_limit() {
     );
 }
 
-/// The client waits until 80 MB have passed, however long that takes. The flood goes on after the reply.
+/// The client waits until 80 MB have passed, however long that takes. The flood continues after the reply.
 #[test]
 fn an_endless_flood_is_named_as_the_reason() {
     let line = "[print('x' * 1000000) for _ in range(80)]; send(message['src'], dict(reply, type='error', code=11))

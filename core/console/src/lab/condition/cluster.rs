@@ -49,7 +49,7 @@ pub(super) fn has_poor_link(frame: &Frame, nodes: &[NodeId]) -> bool {
     })
 }
 
-/// Whether a lost message is gone. The systems that talk over TCP send it again, so a loss only delays it.
+/// Whether a loss is permanent. The systems that use TCP resend the message, so a loss only delays it.
 fn loses_messages(frame: &Frame) -> bool {
     let mut contents = frame.nodes.iter().filter_map(|node| node.contents.as_ref());
     contents.all(|held| held.get::<RaftContents>().is_some() || held.get::<Report>().is_some())

@@ -8,12 +8,12 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::json;
 
-use crate::film::{keep, output};
 use crate::keyboard::press;
 use crate::languages::{languages, wait_for_language};
 use crate::page::{Page, with_page};
 use crate::rules::{LESSON, MISMATCH};
 use crate::scenes::wait_for_pause;
+use crate::video::{keep, output};
 
 /// Names, with width and height in inches.
 const PAPERS: [(&str, f64, f64); 2] = [("a4", 8.27, 11.69), ("letter", 8.5, 11.0)];

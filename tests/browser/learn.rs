@@ -211,19 +211,19 @@ fn what_two_tabs_have_finished_is_joined() -> Result<()> {
 }
 
 #[test]
-fn on_a_phone_the_path_covers_the_stage_until_a_lesson_begins() -> Result<()> {
+fn on_a_phone_the_path_covers_the_view_until_a_lesson_begins() -> Result<()> {
     with_page("path-phone", "", |page| {
         let is_covered = "document.querySelector('[data-testid=\"path-cover\"]')?.open === true";
         page.session().set_view(PHONE)?;
         page.click("tab-scenes")?;
         page.wait_for("the path", is_covered)?;
         page.click("show-cluster")?;
-        page.wait_for("the stage", &format!("!({is_covered})"))?;
+        page.wait_for("the view", &format!("!({is_covered})"))?;
         page.click("tab-scenes")?;
         page.wait_for("the path", is_covered)?;
         page.click("continue")?;
         arrive_at(page, 1)?;
-        page.wait_for("the stage", &format!("!({is_covered})"))
+        page.wait_for("the view", &format!("!({is_covered})"))
             .map(drop)
     })
 }

@@ -59,7 +59,7 @@ fn the_sketch_stands_where_the_cluster_appears() -> Result<()> {
         for view in [VIEWS[0], WINDOW, PHONE] {
             page.session().set_size(view)?;
             open_held(page, server.url())?;
-            let frames = ".head, .stage, .picture, .playback";
+            let frames = ".head, .views, .picture, .playback";
             let (sketched_frames, sketched) =
                 (boxes(page, frames)?, boxes(page, "#start-nodes b")?);
             release(page)?;

@@ -6,10 +6,10 @@ use anyhow::{Context as _, Result, ensure};
 use glassraft_core::practice::{Input, Kind, Question, QuestionId, Sheet, Value};
 use serde_json::json;
 
-use crate::film::output;
 use crate::handout::print;
 use crate::keyboard::{press, tab_to, wait_for_focus};
 use crate::page::{Page, with_page};
+use crate::video::output;
 use crate::viewports::{PHONE, resize};
 
 fn shown_question(page: &Page) -> Result<Question> {

@@ -9,11 +9,11 @@ use glassraft_webdriver::{Driver, Programs};
 use serde_json::json;
 
 use crate::class::{Phone, start};
-use crate::film::output;
 use crate::handout::print;
 use crate::keyboard::{press, wait_for_focus};
 use crate::page::{Page, with_page, with_page_at};
 use crate::speaker::open_speaker;
+use crate::video::output;
 
 const SHORTEST: &str = "raft-in-15-minutes";
 
@@ -240,12 +240,12 @@ fn the_speaker_sees_the_notes_what_comes_next_and_the_delay() -> Result<()> {
         page.click(&format!("lecture-{SHORTEST}"))?;
         turn_to(page, "PageDown", "Replicated state machines")?;
         ensure!(!shown(page)?.contains("never lie"));
-        let stage = open_speaker(page)?;
+        let projector = open_speaker(page)?;
         let speaker = page.session().window()?;
         page.wait_for_text("lecture-notes", "never lie")?;
         page.wait_for_text("coming-parts", "One value, then five")?;
         page.wait_for_text("punctuality", "On time")?;
-        page.session().switch(&stage)?;
+        page.session().switch(&projector)?;
         page.session().run(
             "const later = Date.now() + 600_000; Date.now = () => later",
             &[],

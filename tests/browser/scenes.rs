@@ -174,7 +174,7 @@ fn the_presenter_mode_has_keys_for_the_class() -> Result<()> {
         // Any key ends it.
         press(page, "x")?;
         page.wait_for(
-            "the stage",
+            "the view",
             "document.querySelector('[data-testid=\"blank\"]') === null",
         )?;
         press(page, "Escape")?;

@@ -77,11 +77,11 @@ fn a_links_latency_can_be_set_by_keyboard_and_survives_a_reload() -> Result<()> 
     })
 }
 
-/// Nodes and columns that overlap or leave the stage.
+/// Nodes and columns that overlap or leave the view.
 const COLLISIONS: &str = r#"(() => {
     const box = element => element.getBoundingClientRect();
     const all = (selector, root = document) => [...root.querySelectorAll(selector)];
-    const stage = box(document.querySelector('.picture'));
+    const picture = box(document.querySelector('.picture'));
     const things = [
         ...all('[data-testid^="node-"][data-role]').map(node => [node.dataset.testid, box(node.querySelector('.body'))]),
         ...all('.column-body').map((column, place) => [`column ${place + 1}`, box(column)]),
@@ -91,8 +91,8 @@ const COLLISIONS: &str = r#"(() => {
         && a.top + SLACK < b.bottom && b.top + SLACK < a.bottom;
     const found = [];
     for (const [place, [name, it]] of things.entries()) {
-        if (it.left < stage.left - SLACK || it.right > stage.right + SLACK
-            || it.top < stage.top - SLACK || it.bottom > stage.bottom + SLACK) found.push(`${name} leaves the stage`);
+        if (it.left < picture.left - SLACK || it.right > picture.right + SLACK
+            || it.top < picture.top - SLACK || it.bottom > picture.bottom + SLACK) found.push(`${name} leaves the view`);
         // A node stands at the top of its column.
         const others = things.slice(place + 1).filter(([other]) => other !== name.replace('node-', 'column '));
         for (const [other, that] of others) if (meets(it, that)) found.push(`${name} covers ${other}`);

@@ -60,7 +60,7 @@ pub(crate) fn save_picture(page: &Page, button: &str) -> Result<[u64; 3]> {
 
 /// A file has none of the page's style rules, so it must not need them.
 #[test]
-fn the_stage_is_saved_as_pictures() -> Result<()> {
+fn the_view_is_saved_as_pictures() -> Result<()> {
     with_page("pictures", "#nodes=5&seed=7", |page| {
         page.session().run(KEEP_OUTPUT, &[])?;
         page.leader_after(0)?;
@@ -110,7 +110,7 @@ fn the_link_is_shown_as_a_large_qr_code() -> Result<()> {
     })
 }
 
-/// The copied code holds the moment. The frame shows only the stage, and leads to the whole page.
+/// The copied code holds the moment. The frame shows only the view, and leads to the whole page.
 #[test]
 fn a_moment_can_be_embedded() -> Result<()> {
     with_page("embedded", "#nodes=5&seed=7", |page| {
@@ -135,7 +135,7 @@ fn a_moment_can_be_embedded() -> Result<()> {
         wait_until_event(page, &format!("=== {copied}"))?;
         let others =
             "document.querySelectorAll('.head, .panel, [data-testid=\"console-input\"]').length";
-        ensure!(page.session().eval(others)? == 0, "not only the stage");
+        ensure!(page.session().eval(others)? == 0, "not only the view");
         page.click("next")?;
         wait_until_event(page, &format!("> {copied}"))?;
         let shown = page.event()?;
@@ -147,7 +147,7 @@ fn a_moment_can_be_embedded() -> Result<()> {
         page.open(&whole)?;
         wait_until_event(page, &format!("=== {shown}"))?;
         wait_until_playing(page, false)?;
-        ensure!(page.session().eval(others)? == 3, "only the stage");
+        ensure!(page.session().eval(others)? == 3, "only the view");
         Ok(())
     })
 }
@@ -166,7 +166,7 @@ fn an_embedded_scene_has_its_text() -> Result<()> {
         for view in VIEWS {
             page.session().set_view(view)?;
             page.wait_for(
-                &format!("the stage at {}", view.name),
+                &format!("the view at {}", view.name),
                 "document.querySelector('.picture svg')?.getBoundingClientRect().width > innerWidth / 2.2",
             )?;
         }

@@ -1,4 +1,4 @@
-//! The speaker's window beside the stage.
+//! The speaker's window beside the projector's.
 
 use std::time::Instant;
 
@@ -13,7 +13,7 @@ use crate::rules::{LESSON, MISMATCH};
 
 const AT_QUESTION: &str = "#scene=minority-cannot-write&pause=3&view=present";
 
-/// The copy of the stage in the speaker's window.
+/// The copy of the view in the speaker's window.
 const PROJECTOR: &str = "document.querySelector('[data-testid=\"projector\"]')?.contentDocument";
 
 /// Waits until this many windows are open, and returns them.
@@ -32,19 +32,19 @@ fn wait_for_windows(page: &Page, count: usize) -> Result<Vec<String>> {
     }
 }
 
-/// Opens the speaker's window, and switches to it. Returns the handle of the stage.
+/// Opens the speaker's window, and switches to it. Returns the handle of the projector's window.
 pub(crate) fn open_speaker(page: &Page) -> Result<String> {
-    let stage = page.session().window()?;
+    let projector = page.session().window()?;
     press(page, "s")?;
     for window in wait_for_windows(page, 2)?
         .iter()
-        .filter(|window| **window != stage)
+        .filter(|window| **window != projector)
     {
         page.session().switch(window)?;
     }
     page.session().set_view(WINDOW)?;
     page.attribute("speaker", "class")?;
-    Ok(stage)
+    Ok(projector)
 }
 
 fn wait_for_projector(page: &Page, selector: &str, text: &str) -> Result<()> {
@@ -58,7 +58,7 @@ fn wait_for_projector(page: &Page, selector: &str, text: &str) -> Result<()> {
 fn the_speaker_leads_a_lesson_from_a_file() -> Result<()> {
     with_page_at(&one_file::address(AT_QUESTION)?, "speaker", |page| {
         page.attribute("question", "data-answered")?;
-        let stage = open_speaker(page)?;
+        let projector = open_speaker(page)?;
         page.wait_for_text("speaker-clock", "0:0")?;
         page.wait_for_text("speaker-notes", "appends the entry to its log")?;
         wait_for_projector(page, ".question", "What will the client get?")?;
@@ -95,7 +95,7 @@ fn the_speaker_leads_a_lesson_from_a_file() -> Result<()> {
         )?;
         page.session()
             .run("setTimeout(() => window.close())", &[])?;
-        page.session().switch(&stage)?;
+        page.session().switch(&projector)?;
         wait_for_windows(page, 1)?;
         press(page, "PageUp")?;
         page.wait_for_attribute("question", "data-answered", "false")?;
@@ -103,14 +103,14 @@ fn the_speaker_leads_a_lesson_from_a_file() -> Result<()> {
         let clock = page.text("speaker-clock")?.unwrap_or_default();
         ensure!(clock.as_str() >= "0:02", "{clock}");
 
-        page.session().switch(&stage)?;
+        page.session().switch(&projector)?;
         page.reload()?;
         wait_for_windows(page, 1).map(drop)
     })
 }
 
 #[test]
-fn the_stage_says_that_the_window_is_blocked() -> Result<()> {
+fn the_view_says_that_the_window_is_blocked() -> Result<()> {
     with_page("speaker-blocked", AT_QUESTION, |page| {
         page.session().run(
             "window.allowed = window.open; window.open = () => null",

@@ -263,7 +263,7 @@ fn the_first_view_fits_a_low_window() -> Result<()> {
 }
 
 #[test]
-fn who_types_sees_the_stage() -> Result<()> {
+fn who_types_sees_the_view() -> Result<()> {
     with_page("room-typing", "#nodes=5&seed=7", |page| {
         page.leader_after(0)?;
         resize(page, LOW[0])?;

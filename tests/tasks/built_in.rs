@@ -43,7 +43,7 @@ fn chars(text: &Text) -> usize {
 }
 
 #[test]
-fn the_texts_fit_beside_the_stage() {
+fn the_texts_fit_beside_the_view() {
     for name in built_in_tasks().map(|task| task.name) {
         let (_, prepared) = task(name).prepare().expect("the task is valid");
         assert!(

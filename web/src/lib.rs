@@ -8,7 +8,7 @@
 //! - `words`: which text a situation needs;
 //! - `texts`: the texts, from the Fluent files in `web/texts/`;
 //! - `browser`: the browser's functions, each behind one small function;
-//! - `formats`: films and series of pictures as files;
+//! - `formats`: videos and series of pictures as files;
 //! - `model`: plain data that several layers share.
 //!
 //! Components send commands to the `Store`. After each animation frame with a change,

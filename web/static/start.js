@@ -30,7 +30,7 @@ const showProgress = async (response) => {
 // The sketch cannot know which node leads, so its nodes glide to the places of the real ones before it fades.
 const handOver = async () => {
   if (!startScreen.classList.contains("sketched") || matchMedia("(prefers-reduced-motion)").matches) return;
-  // The app measures its stage before it draws on it.
+  // The app measures its view before it draws on it.
   await new Promise(requestAnimationFrame);
   await new Promise(requestAnimationFrame);
   const timing = { duration: 250, easing: "ease-in-out", fill: "forwards" };

@@ -1,4 +1,4 @@
-//! What phones get: a small page, its connection, the stage as a picture, and after a vote the whole page with the
+//! What phones get: a small page, its connection, the view as a picture, and after a vote the whole page with the
 //! run so far.
 
 use std::collections::HashMap;

@@ -78,7 +78,7 @@ impl Ballot {
 pub(super) struct Room {
     phones: BTreeMap<PhoneId, Phone>,
     screen: Screen,
-    /// The stage by language, if the screen has one.
+    /// The view by language, if the screen has one.
     pictures: BTreeMap<Option<String>, Compressed>,
     /// The tags of the languages that phones have asked for.
     pub(super) languages: BTreeSet<&'static str>,
@@ -328,7 +328,7 @@ impl Room {
         }
     }
 
-    /// The stage, if this is the present screen.
+    /// The view, if this is the present screen.
     pub(super) fn picture(&self, screen: u64, language: Option<&str>) -> Option<Compressed> {
         let picture = self.pictures.get(&self.screen.content(language).language);
         picture.cloned().filter(|_| screen == self.screens)

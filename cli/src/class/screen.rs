@@ -19,7 +19,7 @@ pub(super) struct Content {
     pub(super) language: Option<String>,
     /// `None` on the blank screen.
     pub(super) texts: Option<PhoneTexts>,
-    /// The stage as an SVG file; empty for none.
+    /// The view as an SVG file; empty for none.
     pub(super) picture: String,
     pub(super) result: Option<PhoneResult>,
 }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use glassraft_base::{NodeId, RequestId};
 use glassraft_world::{MessageKind, Packet, SystemKind, Topology};
 
-/// The types of messages that have a name on the stage. Others are called "message".
+/// The types of messages that have a name in the view. Others are called "message".
 pub(super) const TYPES: &[&str] = &[
     "message",
     "request_vote",

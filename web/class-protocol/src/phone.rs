@@ -51,6 +51,6 @@ pub struct BallotView {
 pub struct ScreenUpdate {
     /// `None` until the projector shows something.
     pub screen: Option<PhoneTexts>,
-    /// The number under which the phone can load the stage; `None` if the screen has no picture.
+    /// The number under which the phone can load the view; `None` if the screen has no picture.
     pub picture: Option<u64>,
 }

@@ -8,7 +8,7 @@ pub struct PhoneScreen<Tag = String> {
     /// Tells scenes apart, in any language.
     pub scene: String,
     pub texts: PhoneTexts<Tag>,
-    /// The stage as an SVG file; empty for none.
+    /// The view as an SVG file; empty for none.
     pub picture: String,
     pub question: Option<PhoneQuestion>,
     /// What the run has shown.

@@ -9,8 +9,8 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlCanvasElement;
 
-use crate::formats::{Chunk, Video};
-use crate::model::FilmFormat;
+use crate::formats::{Chunk, EncodedVideo};
+use crate::model::VideoFormat;
 
 use super::canvas::Canvas;
 use super::environment::sleep;
@@ -22,7 +22,7 @@ const LONGEST_MS: u32 = 400;
 /// The maximum number of pictures that wait for the encoder.
 const MAX_WAITING: u32 = 4;
 
-/// Bits a second for each pixel of the picture. Little of the stage moves, so most are never needed.
+/// Bits a second for each pixel of the picture. Little of the view moves, so most are never needed.
 const BITS_PER_PIXEL: u32 = 2;
 
 // web-sys has these only behind a flag of the compiler.
@@ -65,10 +65,10 @@ fn object(value: &Value) -> Result<JsValue, JsValue> {
     JSON::parse(&value.to_string())
 }
 
-fn config(format: FilmFormat, (width, height): (u16, u16)) -> Result<JsValue, JsValue> {
+fn config(format: VideoFormat, (width, height): (u16, u16)) -> Result<JsValue, JsValue> {
     object(&json!({
         // The baseline profile of H.264 plays everywhere, and keeps the pictures in their order.
-        "codec": if format == FilmFormat::Mp4 { "avc1.42E028" } else { "vp09.00.40.08" },
+        "codec": if format == VideoFormat::Mp4 { "avc1.42E028" } else { "vp09.00.40.08" },
         "avc": { "format": "annexb" },
         "width": width,
         "height": height,
@@ -78,13 +78,13 @@ fn config(format: FilmFormat, (width, height): (u16, u16)) -> Result<JsValue, Js
     }))
 }
 
-/// Whether the browser can write a film of this format and size.
-pub(crate) async fn can_write(format: FilmFormat, size: (u16, u16)) -> bool {
+/// Whether the browser can write a video of this format and size.
+pub(crate) async fn can_write(format: VideoFormat, size: (u16, u16)) -> bool {
     let ask = async || {
         let answer = VideoEncoder::is_config_supported(&config(format, size)?)?;
         Reflect::get(&JsFuture::from(answer).await?, &"supported".into())
     };
-    matches!(format, FilmFormat::Gif | FilmFormat::Pictures)
+    matches!(format, VideoFormat::Gif | VideoFormat::Pictures)
         || ask().await.is_ok_and(|supported| supported.is_truthy())
 }
 
@@ -100,7 +100,7 @@ pub(crate) struct Encoder {
 }
 
 impl Encoder {
-    pub(crate) fn new(format: FilmFormat, size: (u16, u16)) -> Result<Self, JsValue> {
+    pub(crate) fn new(format: VideoFormat, size: (u16, u16)) -> Result<Self, JsValue> {
         let chunks = Rc::<RefCell<Vec<Chunk>>>::default();
         let encoded = Rc::clone(&chunks);
         let on_chunk = Closure::new(move |chunk| encoded.borrow_mut().push(read(&chunk)));
@@ -145,9 +145,9 @@ impl Encoder {
         Ok(())
     }
 
-    pub(crate) async fn finish(self) -> Result<Video, JsValue> {
+    pub(crate) async fn finish(self) -> Result<EncodedVideo, JsValue> {
         JsFuture::from(self.browser.flush()).await?;
-        Ok(Video {
+        Ok(EncodedVideo {
             width: self.size.0,
             height: self.size.1,
             duration_ms: self.at_ms,

@@ -1,4 +1,4 @@
-//! The stories, lessons and tasks of changed rules, and what the stage says in runs with such rules.
+//! The stories, lessons and tasks of changed rules, and what the view says in runs with such rules.
 
 use glassraft_core::check::RunObserver;
 use glassraft_core::harm::Harm;

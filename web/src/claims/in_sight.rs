@@ -15,7 +15,7 @@ use regex::Regex;
 use scraper::{ElementRef, Html, Selector};
 
 use crate::session::{SceneView, Store};
-use crate::ui::stage::still::{self, SCREENS, SMALL_SCREENS};
+use crate::ui::views::still::{self, SCREENS, SMALL_SCREENS};
 
 use super::marks;
 

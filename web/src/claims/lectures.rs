@@ -17,7 +17,7 @@ const RANDOM_STREAM: u64 = 0x1ec7;
 
 const BOOKS: [&str; 4] = ["dune", "solaris", "ubik", "emma"];
 
-/// A random lecture, with the times at which the stage is checked.
+/// A random lecture, with the times at which the view is checked.
 pub(super) fn lecture(seed: u64) -> (Run, Vec<Micros>) {
     let mut random = Pcg32::new(seed, RANDOM_STREAM);
     let nodes = *[1, 3, 3, 5, 5]

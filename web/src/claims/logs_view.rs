@@ -10,7 +10,7 @@ use glassraft_core::trace::{Frame, RaftStepTracker, Run};
 use glassraft_core::world::{Action, EventId, Setup, SystemKind};
 
 use crate::session::Store;
-use crate::ui::stage::still::{self, SCREENS, SMALL_SCREENS, Screen};
+use crate::ui::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::marks;
 

@@ -1,8 +1,8 @@
-//! What the stage says is so.
+//! What the view says is so.
 //!
 //! Each sentence has a [`Claim`](claim::Claim): its words, and a condition on what the nodes hold when it appears. The
 //! picture has such conditions, too. They are written apart from the code that chooses the words and draws the marks, as
-//! the checks of the promises are. Random runs with all faults, all scenes and the solutions of all tasks hold the stage
+//! the checks of the promises are. Random runs with all faults, all scenes and the solutions of all tasks hold the view
 //! to them. A text without a condition fails, too.
 //!
 //! # Modules
@@ -14,7 +14,7 @@
 //! - `rules`: the claims about steps of Raft and their rules;
 //! - `sequence`: the claims of the Sequence view;
 //! - `what_if`: the answers about a table of logs, its storyboards and its lessons;
-//! - `changes`: the stories, lessons and tasks of changed rules, and the stage in their runs;
+//! - `changes`: the stories, lessons and tasks of changed rules, and the view in their runs;
 //! - `logs_view`: the runs and the moments in which the Logs view is checked;
 //! - `in_sight`: that a picture shows what its lesson names;
 //! - `clean`: that the Cluster view can be read, and draws what a lesson needs;

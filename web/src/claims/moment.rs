@@ -19,7 +19,7 @@ pub(super) struct Moment<'a> {
     /// The state before the event, and after it.
     pub(super) before: Frame,
     pub(super) after: Frame,
-    /// What the stage shows; later than `after` if nothing that is worth a sentence has happened since.
+    /// What the view shows; later than `after` if nothing that is worth a sentence has happened since.
     pub(super) shown: Frame,
 }
 

@@ -15,7 +15,7 @@ use glassraft_core::world::{Action, EventId, SystemKind, Workload};
 use crate::model::Voice;
 use crate::session::Store;
 use crate::ui::headline;
-use crate::ui::stage::still::{self, SCREENS, Screen};
+use crate::ui::views::still::{self, SCREENS, Screen};
 
 use super::lectures::lecture;
 use super::marks;
@@ -34,7 +34,7 @@ const SENTENCES_PER_KIND: usize = 4;
 /// Only every fourth picture is checked, because drawing one takes much longer than reading a headline.
 const MOMENTS_PER_PICTURE: usize = 4;
 
-/// What is checked of the stage.
+/// What is checked of the view.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Scope {
     Headline,
@@ -82,7 +82,7 @@ pub(super) fn check_runs(system: SystemKind, seeds: Range<u64>, drawn: &Range<u6
     findings
 }
 
-/// Plays all scenes, and checks the stage at each pause.
+/// Plays all scenes, and checks the view at each pause.
 pub(super) fn check_scenes() -> Findings {
     let mut findings = Findings::default();
     for scene in built_in_scenes() {

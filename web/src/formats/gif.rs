@@ -1,4 +1,4 @@
-//! A film as a GIF that repeats. Each picture holds only the pixels that differ from the one before.
+//! A video as a GIF that repeats. Each picture holds only the pixels that differ from the one before.
 
 use std::error::Error;
 use std::ops::Range;
@@ -98,13 +98,13 @@ mod tests {
     fn only_what_changes_is_written_and_its_colour_is_exact() -> Result<(), Box<dyn Error>> {
         let (page, green) = ([0xee, 0xf1, 0xf4, 0xff], [0x1e, 0x7a, 0x44, 0xff]);
         let mut pixels = [page; 40 * 30];
-        let mut film = Gif::new(40, 30)?;
-        film.add(pixels.concat(), 80)?;
+        let mut video = Gif::new(40, 30)?;
+        video.add(pixels.concat(), 80)?;
         (pixels[5 * 40 + 7], pixels[6 * 40 + 9]) = (green, green);
-        film.add(pixels.concat(), 900)?;
-        film.add(pixels.concat(), 80)?;
+        video.add(pixels.concat(), 900)?;
+        video.add(pixels.concat(), 80)?;
 
-        let file = film.finish()?;
+        let file = video.finish()?;
         let mut options = gif::DecodeOptions::new();
         options.set_color_output(gif::ColorOutput::RGBA);
         let frames: Result<Vec<_>, _> = options.read_info(&file[..])?.into_iter().collect();

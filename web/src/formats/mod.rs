@@ -1,4 +1,4 @@
-//! Films and series of pictures as files. Libraries write the formats, and nothing here needs a browser.
+//! Videos and series of pictures as files. Libraries write the formats, and nothing here needs a browser.
 
 mod archive;
 mod gif;
@@ -7,4 +7,4 @@ mod video;
 
 pub(crate) use archive::archive;
 pub(crate) use gif::Gif;
-pub(crate) use video::{Chunk, Video};
+pub(crate) use video::{Chunk, EncodedVideo};

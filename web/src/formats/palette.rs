@@ -1,6 +1,6 @@
 //! The few colours of a picture in a GIF.
 //!
-//! The stage has large areas of one colour, and many mixtures at their edges. So the most frequent colours are kept
+//! The view has large areas of one colour, and many mixtures at their edges. So the most frequent colours are kept
 //! exactly, and each other one becomes the nearest of them.
 
 use std::cmp::Reverse;

@@ -24,8 +24,8 @@ pub(crate) struct Chunk {
     pub(crate) bytes: Vec<u8>,
 }
 
-/// An encoded film.
-pub(crate) struct Video {
+/// An encoded video.
+pub(crate) struct EncodedVideo {
     pub(crate) width: u16,
     pub(crate) height: u16,
     pub(crate) duration_ms: u32,
@@ -33,7 +33,7 @@ pub(crate) struct Video {
     pub(crate) chunks: Vec<Chunk>,
 }
 
-impl Video {
+impl EncodedVideo {
     /// The file for chunks of H.264 in the form of its Annex B.
     pub(crate) fn mp4(&self) -> Result<Vec<u8>, Box<dyn Error>> {
         let rate = self.chunks.len() as f64 * 1_000.0 / f64::from(self.duration_ms);

@@ -1,11 +1,11 @@
-//! What the page shows in place of the stage: a backup, or a part of a test of a student's program.
+//! What the page shows in place of the view: a backup, or a part of a test of a student's program.
 
 use glassraft_core::world::EventId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Inspection {
-    /// The stage, also when there is an anomaly to show.
-    Stage,
+    /// The view, also when there is an anomaly to show.
+    Views,
     /// The messages of the request in this event.
     Request(EventId),
     /// The backup with which the run has begun.

@@ -1,4 +1,4 @@
-//! What a lecturer is asked in place of the sentence above the stage.
+//! What a lecturer is asked in place of the sentence above the view.
 
 use glassraft_core::base::NodeId;
 

@@ -9,7 +9,6 @@ mod condition;
 mod exercise;
 mod figure;
 mod file_error;
-mod film;
 mod form;
 mod form_field;
 mod hand_made;
@@ -31,6 +30,7 @@ mod saved_session;
 mod settings;
 mod table_draft;
 mod task;
+mod video;
 
 pub(crate) use assignment::{Author, OpenAssignment};
 pub(crate) use class::{
@@ -41,7 +41,6 @@ pub(crate) use condition::{ConditionPreset, UntilResult};
 pub(crate) use exercise::{Exercise, PracticeLink};
 pub(crate) use figure::{Figure, FigureEntry, FigureRow, Ring, state_of};
 pub(crate) use file_error::{FileError, MAX_FILE_MIB};
-pub(crate) use film::{FilmFormat, FilmSubject, StepName};
 pub(crate) use form::{FormSubject, InputError};
 pub(crate) use form_field::FormField;
 pub(crate) use hand_made::{Call, HandMade, is_made_up};
@@ -66,3 +65,4 @@ pub(crate) use saved_session::{
 pub(crate) use settings::{Speed, Theme, Voice};
 pub(crate) use table_draft::{Answered, Asked, FIRST_TABLE, TableDraft, TableMode, TableTopic};
 pub(crate) use task::{TaskOwner, TaskToOpen};
+pub(crate) use video::{StepName, VideoFormat, VideoSubject};

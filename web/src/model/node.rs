@@ -1,4 +1,4 @@
-//! The states of nodes and messages on the stage.
+//! The states of nodes and messages in the view.
 
 use glassraft_core::base::Role;
 use glassraft_core::trace::{Frame, InFlightMessage, NodeFrame, NodeState};

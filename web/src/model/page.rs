@@ -10,9 +10,9 @@ pub(crate) enum PageView {
     /// Everything.
     #[default]
     Full,
-    /// The stage and a few buttons, for a frame in another page.
+    /// The view and a few buttons, for a frame in another page.
     Embedded,
-    /// The stage in large letters, for a class.
+    /// The view in large letters, for a class.
     Presenting,
 }
 

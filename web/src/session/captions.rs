@@ -1,4 +1,4 @@
-//! Which sentence is shown above the stage, and for how long.
+//! Which sentence is shown above the view, and for how long.
 //!
 //! Events happen faster than anyone can read, so while the run plays, each sentence stays for its reading time. It is then
 //! followed by the most important one that has come meanwhile. While the user steps, every sentence is shown.

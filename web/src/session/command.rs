@@ -103,7 +103,7 @@ pub(crate) enum SessionCommand {
 
     /// A command of the one who stands in front.
     Lecture(LectureCommand),
-    /// Shows something of a test of programs in place of the stage, or the stage again.
+    /// Shows something of a test of programs in place of the view, or the view again.
     Inspect(Inspection),
 
     // The class.
@@ -279,7 +279,7 @@ pub(crate) enum PlanCommand {
 /// A command of a lecturer.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum LectureCommand {
-    /// Ask something in place of the sentence above the stage, or show that again.
+    /// Ask something in place of the sentence above the view, or show that again.
     Ask(Option<Prompt>),
     /// Keep what was typed, to recall it later.
     Remember(Draft),

@@ -1,6 +1,6 @@
 //! The animation of a step, forwards or back.
 //!
-//! A step changes what is shown only at its end. Until then, the stage shows the moments in between, so that the
+//! A step changes what is shown only at its end. Until then, the view shows the moments in between, so that the
 //! eye can follow.
 
 use glassraft_core::base::Micros;

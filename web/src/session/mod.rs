@@ -18,7 +18,7 @@
 //!
 //! A [`scene`] moves along a run that was played before, and a [`task`] judges the run of a student.
 //!
-//! A [`film`] is a list of moments of a copy of the run.
+//! A [`video`] is a list of moments of a copy of the run.
 //!
 //! A page of `glassraft live` follows the cluster of that process ([`following`]).
 //!
@@ -39,7 +39,6 @@ mod covers;
 mod event_list;
 mod events;
 mod explanation;
-mod film;
 mod findings;
 mod following;
 mod fresh;
@@ -71,6 +70,7 @@ mod task_progress;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
 mod timeline;
+mod video;
 mod view;
 mod wait;
 mod work;
@@ -83,7 +83,6 @@ pub(crate) use command::{
 };
 pub(crate) use comparison::{BranchComparison, BranchFindings, BranchTimelines, DifferentLane};
 pub(crate) use conflict::Conflict;
-pub(crate) use film::{Film, Shot};
 pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};
@@ -100,6 +99,7 @@ pub(crate) use story::{Story, StoryMessage};
 pub(crate) use talk::Turn;
 pub(crate) use task_progress::{EarlierAttempt, TaskView};
 pub(crate) use timeline::{ShownMark, TimelineWindow};
+pub(crate) use video::{Shot, Video};
 pub(crate) use view::{
     EventDetail, EventRow, FollowedCluster, QuestionState, ReadReply, SceneView, ThrottledView,
     View, Violation, WaitStatus,

@@ -21,7 +21,7 @@ pub(super) const REPLY_SHOWN_US: Micros = 900_000;
 /// The maximum number of replies that are shown at once.
 const MAX_REPLIES: usize = 64;
 
-/// The content of the stage: the state of the cluster, the time, the caption and recent replies.
+/// The content of the view: the state of the cluster, the time, the caption and recent replies.
 pub(super) struct Picture {
     /// The state after all events that were applied.
     pub(super) frame: Frame,

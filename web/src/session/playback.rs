@@ -103,7 +103,7 @@ impl Playback {
         self.live = true;
     }
 
-    /// Shows a moment with what clients have heard shortly before, as a picture of a film.
+    /// Shows a moment with what clients have heard shortly before, as a picture of a video.
     pub(super) fn show_with_replies(&mut self, run: &Run, Position { events, at }: Position) {
         let earlier = run.event_count_at(at.saturating_sub(REPLY_SHOWN_US));
         let Ok(frame) = run.frame_after(earlier.unwrap_or(events).min(events)) else {

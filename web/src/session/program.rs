@@ -27,7 +27,7 @@ pub(crate) struct ProgramLine {
     pub(crate) count: usize,
 }
 
-/// How long the stage shows the end of a message to an unknown receiver.
+/// How long the view shows the end of a message to an unknown receiver.
 pub(crate) const STRAY_SHOWN_US: Micros = 2_000_000;
 
 /// A message to a receiver that does not exist.

@@ -65,7 +65,7 @@ pub(crate) struct View {
     pub(crate) talk: Talk,
     /// Whether the speaker's window is open.
     pub(crate) has_speaker: bool,
-    /// What is asked in place of the sentence above the stage.
+    /// What is asked in place of the sentence above the view.
     pub(crate) prompt: Option<Rc<Prompt>>,
     /// What was written by that prompt, the newest first.
     pub(crate) written: Rc<Vec<Draft>>,
@@ -127,7 +127,7 @@ pub(crate) struct ThrottledView {
     pub(crate) situation: Rc<Situation>,
     /// The latest step in which a node of the raft crate changed or decided something.
     pub(crate) step: Option<Rc<RaftStep>>,
-    /// The sentence above the stage.
+    /// The sentence above the view.
     pub(crate) caption: Option<Rc<Caption>>,
     /// The sentence for screen readers.
     pub(crate) announcement: Option<Rc<Caption>>,

@@ -5,8 +5,8 @@
 //! without arguments is a string, and any other one a [`Phrase`], in which names of nodes and values stay marked.
 //!
 //! A message with several arguments is a struct with a field for each, so that they cannot be swapped unnoticed.
-//! [`phrase!`] fills it in: `side = { $voters } of { $of }` in `stage.ftl` is
-//! `phrase!(stage::Side, voters = up.count, of = up.of)`.
+//! [`phrase!`] fills it in: `side = { $voters } of { $of }` in `views.ftl` is
+//! `phrase!(views::Side, voters = up.count, of = up.of)`.
 //!
 //! A file in `web/texts/en/library/` tells the same as the file with its name, as the story of a library. What it lacks is
 //! told in the terms of Raft. The messages of such a pair take the arguments of both files, and the [`Voice`]: as the

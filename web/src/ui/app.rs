@@ -22,12 +22,12 @@ use crate::ui::console::Console;
 use crate::ui::lecture::write_draft;
 use crate::ui::playback::Playback;
 use crate::ui::practice::Practice;
-use crate::ui::quick_actions::StageWithActions;
+use crate::ui::quick_actions::ViewsWithActions;
 use crate::ui::sessions::Sessions;
 use crate::ui::share::Share;
 use crate::ui::speaker::Speaker;
-use crate::ui::stage::is_mesh;
 use crate::ui::systems::SideBySide;
+use crate::ui::views::is_mesh;
 use crate::ui::what_if::{TableEditor, TableWithAnswers};
 use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
 use crate::words;
@@ -165,7 +165,7 @@ fn Page() -> Html {
                         } else if let Some(mistake) = change {
                             <ChangePage {mistake} />
                         } else {
-                            <StageWithActions />
+                            <ViewsWithActions />
                             <Playback />
                             <Console />
                         }
@@ -192,7 +192,7 @@ fn Page() -> Html {
     }
 }
 
-/// The first stop of the Tab key leads past stage, playback and console. It is a button, because the fragment of the
+/// The first stop of the Tab key leads past view, playback and console. It is a button, because the fragment of the
 /// address holds the run.
 fn skip_link() -> Html {
     let onclick = Callback::from(|_: MouseEvent| browser::focus_named("panel"));

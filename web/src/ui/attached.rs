@@ -10,8 +10,8 @@ use crate::session::{Session, use_store, use_view};
 use crate::texts::numbers::grouped;
 use crate::texts::{phrase, real_cluster};
 use crate::ui::console::Console;
-use crate::ui::stage::Stage;
 use crate::ui::tables::CatalogTable;
+use crate::ui::views::Views;
 use crate::words::real_cluster::{
     Fact, answer, behind, cluster, commit, fill, peer, sync, unknown_role,
 };
@@ -27,7 +27,7 @@ pub(crate) fn Attached() -> Html {
     let is_mixed = use_view(|view| view.report().is_some_and(|report| report.is_mixed()));
     html! {
         <main class="attached">
-            <Stage />
+            <Views />
             if may_act { <Console /> }
             <section class="card panel"><Members />if knows_keys && !is_mixed { <CatalogTable /> }</section>
         </main>
@@ -45,7 +45,7 @@ fn Members() -> Html {
     let roles = report.nodes().map(|(node, member)| {
         let state = frame.node(node).map(|known| DisplayState::of(known));
         let role = match state.filter(|known| !known.is_down()) {
-            Some(known) => words::stage::role(voice, SystemKind::Etcd, known),
+            Some(known) => words::views::role(voice, SystemKind::Etcd, known),
             None => unknown_role(member),
         };
         Some(Fact {

@@ -1,4 +1,4 @@
-//! A backup of a real etcd, in place of the stage: what takes the room, and its keys.
+//! A backup of a real etcd, in place of the view: what takes the room, and its keys.
 
 use std::rc::Rc;
 

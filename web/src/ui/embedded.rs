@@ -1,4 +1,4 @@
-//! The page in a frame of another page: the stage, a few buttons, and the text of a scene or a task.
+//! The page in a frame of another page: the view, a few buttons, and the text of a scene or a task.
 
 use yew::prelude::*;
 
@@ -8,8 +8,8 @@ use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::rules::{RuleLine, RulesPanel};
 use crate::ui::scenes::ScenePanel;
-use crate::ui::stage::Stage;
 use crate::ui::tasks::TaskPanel;
+use crate::ui::views::Views;
 use crate::ui::widgets::Button;
 
 #[component]
@@ -26,7 +26,7 @@ pub(crate) fn Embedded() -> Html {
     html! {
         <main class={classes!("embedded", has_text.then_some("has-text"))}>
             <h1 class="unseen">{ texts::header::name() }</h1>
-            <Stage>if !shows_rules { <RuleLine /> }</Stage>
+            <Views>if !shows_rules { <RuleLine /> }</Views>
             if let Some(scene) = scene {
                 <section class="card embedded-text scroller" tabindex="0"><ScenePanel {scene} embedded=true /></section>
             } else if let Some(task) = task {

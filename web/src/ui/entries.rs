@@ -1,4 +1,4 @@
-//! Texts about log entries, for the stage and for the table of logs.
+//! Texts about log entries, for the view and for the table of logs.
 
 use std::rc::Rc;
 
@@ -150,6 +150,6 @@ pub(crate) fn EntryStatus(props: &EntryStatusProps) -> Html {
         let frame = &view.throttled.frame;
         (copies(&frame.nodes, &frame.links, entry), view.voice)
     });
-    let text = copies.map(|copies| words::stage::copies(voice, &copies));
+    let text = copies.map(|copies| words::views::copies(voice, &copies));
     html! { <p class="entry-status" role="status" data-testid="entry-status">{ text }</p> }
 }

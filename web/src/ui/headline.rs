@@ -1,4 +1,4 @@
-//! The sentence about what is shown: above the stage, and as the title of its pictures.
+//! The sentence about what is shown: above the view, and as the title of its pictures.
 
 use glassraft_core::base::Micros;
 
@@ -15,7 +15,7 @@ pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
     let heading = &scene.played.steps[scene.pauses[scene.current].step].heading;
     // The sentence above a table or a generated question is part of the question.
     let is_about_run = view.voted_table().is_none() && view.posed_question().is_none();
-    is_about_run.then(|| words::film::phrase(heading))
+    is_about_run.then(|| words::video::phrase(heading))
 }
 
 /// The text that leads up to the open question, which often makes no sense without it.
@@ -31,7 +31,7 @@ pub(crate) fn question_context(view: &View) -> Option<Phrase> {
     step_heading(view).and(
         paragraphs
             .iter()
-            .map(words::film::phrase)
+            .map(words::video::phrase)
             .reduce(Phrase::then),
     )
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::{DisplayState, MessageFlag, Voice};
 use crate::session::use_view;
 use crate::texts::{self, keys};
-use crate::ui::stage::{
+use crate::ui::views::{
     flag_shape, marks_of_columns, marks_of_logs, marks_of_network, marks_of_sequence,
     message_shape, node_shape,
 };
@@ -117,7 +117,7 @@ fn shapes(voice: Voice, system: SystemKind) -> Html {
     let extensions = [DisplayState::Up(Role::PreCandidate), DisplayState::Learner];
     let has = |state: &DisplayState| system != SystemKind::Raft || !extensions.contains(state);
     let states = STATES.into_iter().filter(has).map(|state| {
-        let name = words::stage::role(voice, system, state);
+        let name = words::views::role(voice, system, state);
         item(name, node_shape(state, 11.0))
     });
     let count = match system {
@@ -128,13 +128,13 @@ fn shapes(voice: Voice, system: SystemKind) -> Html {
     };
     let messages = MESSAGES.into_iter().take(count).filter_map(|kind| {
         let packet = example(kind)?;
-        let name = words::stage::message(voice, kind);
+        let name = words::views::message(voice, kind);
         Some(item(name, message_shape(&packet, 1.0)))
     });
     let flags = MessageFlag::ALL.into_iter().filter_map(|flag| {
         let packet = example(MessageKind::Append)?;
         let shape = html! { <>{ message_shape(&packet, 1.0) }{ flag_shape(flag, 1.0) }</> };
-        Some(item(words::stage::flag(flag), shape))
+        Some(item(words::views::flag(flag), shape))
     });
     let kinds = [
         (texts::help::committed(), ""),

@@ -1,4 +1,4 @@
-//! What replaces the stage: what the user has opened, or else the picture of an anomaly.
+//! What replaces the view: what the user has opened, or else the picture of an anomaly.
 
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
@@ -38,13 +38,13 @@ pub(crate) fn use_inspection() -> Inspection {
     };
     chosen
         .or_else(|| Some(anomaly()?.0))
-        .unwrap_or(Inspection::Stage)
+        .unwrap_or(Inspection::Views)
 }
 
-/// `None` for the stage itself.
+/// `None` for the view itself.
 pub(crate) fn inspected(store: &Store, inspection: Inspection) -> Option<Html> {
     let content = match inspection {
-        Inspection::Stage => return None,
+        Inspection::Views => return None,
         Inspection::Request(event) => html! { <><Request key={event.0} {event} /></> },
         Inspection::Backup => {
             let (backup, key) = (PtrEq(store.query(Session::backup)?), store.view().runs);
@@ -54,7 +54,7 @@ pub(crate) fn inspected(store: &Store, inspection: Inspection) -> Option<Html> {
         Inspection::Cycle => html! { <Cycle /> },
     };
     Some(
-        html! { <section class="card stage inspected" data-testid="inspected">{ content }</section> },
+        html! { <section class="card views inspected" data-testid="inspected">{ content }</section> },
     )
 }
 

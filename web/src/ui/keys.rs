@@ -304,10 +304,10 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         "/" | "`" if has_console => return Some(KeyAction::FocusConsole),
         "Escape"
             if view.setup.system_kind() == SystemKind::Maelstrom
-                && view.inspection != Some(Inspection::Stage)
+                && view.inspection != Some(Inspection::Views)
                 && !is_waiting(&view) =>
         {
-            SessionCommand::Inspect(Inspection::Stage)
+            SessionCommand::Inspect(Inspection::Views)
         }
         "Escape" if is_waiting(&view) => SessionCommand::Cancel,
         "Escape" if has_console && view.throttled.task.is_some() => {

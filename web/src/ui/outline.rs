@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{PlanCommand, SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::film::LectureHandout;
+use crate::ui::video::LectureHandout;
 use crate::ui::widgets::{Button, CopyButton, DialogContentProps, phrase_html};
 use crate::words;
 

@@ -1,4 +1,4 @@
-//! The view for a projector: the sentence, the stage, a thin timeline, and the keys; or what a class votes on.
+//! The screen for a projector: the sentence, the view, a thin timeline, and the keys; or what a class votes on.
 
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
 use crate::ui::scenes::SceneQuestion;
 use crate::ui::slide::Slide;
-use crate::ui::stage::{Stage, StageKind};
+use crate::ui::views::{DisplayKind, Views};
 use crate::ui::widgets::{key_button, use_lost_focus};
 
 #[component]
@@ -54,11 +54,11 @@ pub(crate) fn Presenting() -> Html {
         }
         html! {
             <>
-                <Stage kind={StageKind::Projected} {on_sentence}>
+                <Views kind={DisplayKind::Projected} {on_sentence}>
                     <Prompted />
                     <RuleLine />
                     if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
-                </Stage>
+                </Views>
                 if let Some(scene) = scene { <SceneQuestion {scene} /> }
                 <ThinTimeline />
                 <KeyLine />

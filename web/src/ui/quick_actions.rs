@@ -1,4 +1,4 @@
-//! The buttons below the stage: write a value, cut the network, ask what if. The presenter mode has keys for the same.
+//! The buttons below the view: write a value, cut the network, ask what if. The presenter mode has keys for the same.
 
 use glassraft_core::scene::Picture;
 use glassraft_core::world::{Exercise, SystemKind};
@@ -13,14 +13,14 @@ use crate::ui::kept::use_kept_state;
 use crate::ui::lecture::Prompted;
 use crate::ui::paper::ask_for_message;
 use crate::ui::share::save_as_svg;
-use crate::ui::stage::{Stage, hidden_messages, is_mesh};
+use crate::ui::views::{Views, hidden_messages, is_mesh};
 use crate::ui::widgets::Button;
 
 const FIRST_NUMBER: u64 = 10_000_000;
 
-/// The stage of the whole page, with the buttons below it.
+/// The view of the whole page, with the buttons below it.
 #[component]
-pub(crate) fn StageWithActions() -> Html {
+pub(crate) fn ViewsWithActions() -> Html {
     let shows_all = use_kept_state("all messages", false);
     let set = shows_all.setter();
     let on_show = use_callback((), move |all: bool, ()| set.set(all));
@@ -30,10 +30,10 @@ pub(crate) fn StageWithActions() -> Html {
         return other;
     }
     html! {
-        <Stage shows_all={*shows_all && !has_scene}>
+        <Views shows_all={*shows_all && !has_scene}>
             <Prompted />
             if !has_scene { <QuickActions shows_all={*shows_all} {on_show} /> }
-        </Stage>
+        </Views>
     }
 }
 

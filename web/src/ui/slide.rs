@@ -42,7 +42,7 @@ impl SlideTexts {
     pub(crate) fn of(slide: &lecture::Slide) -> Self {
         let lines = slide.lines.iter();
         Self {
-            title: words::film::phrase(&slide.title),
+            title: words::video::phrase(&slide.title),
             lines: lines
                 .map(|it| (it.marker.clone(), it.text.clone()))
                 .collect(),

@@ -34,7 +34,7 @@ pub(crate) fn not_repeated(reason: &str) -> Phrase {
     }
 }
 
-/// What the clients have seen, as the sentence above the stage.
+/// What the clients have seen, as the sentence above the view.
 pub(crate) fn headline(lost: &LostWrite) -> Phrase {
     let (reader, writer) = (client(lost.reader), client(lost.writer));
     let written = value(&lost.written);

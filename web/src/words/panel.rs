@@ -1,4 +1,4 @@
-//! The panel beside the stage, with its tables.
+//! The panel beside the view, with its tables.
 
 use glassraft_core::etcd_api::lock_name;
 use glassraft_core::kubernetes::name_of;

@@ -9,7 +9,7 @@ use glassraft_core::share::RunStart;
 use crate::model::{Plan, Punctuality, TableDraft, TableMode};
 use crate::texts::{self, Phrase, lessons, phrase};
 
-use super::{changes, film, learn, what_if};
+use super::{changes, learn, video, what_if};
 
 /// The part with this index, translated.
 pub(crate) fn part(plan: &Plan, index: usize) -> Part {
@@ -18,11 +18,11 @@ pub(crate) fn part(plan: &Plan, index: usize) -> Part {
 
 pub(crate) fn title(part: &Part) -> Phrase {
     match &part.content {
-        Content::Slide(slide) => film::phrase(&slide.title),
+        Content::Slide(slide) => video::phrase(&slide.title),
         Content::Lesson(source) => learn::scene_title(source).into(),
         Content::Table(table) => texts::plan::table(table.logs_only().to_string()),
         Content::Change(change) => texts::plan::change(changes::label((*change).into())),
-        Content::Vote(vote) => film::phrase(&vote.question),
+        Content::Vote(vote) => video::phrase(&vote.question),
         _ => Phrase::default(),
     }
 }

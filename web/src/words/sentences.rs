@@ -5,7 +5,7 @@ use glassraft_core::narration::Sentence;
 
 use crate::model::Voice;
 use crate::texts::{Argument, Phrase, list, phrase, sentences};
-use crate::words::stage::message;
+use crate::words::views::message;
 use crate::words::{actions, clients, elections, events, log, situation, systems, workloads};
 
 pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {

@@ -1,3 +1,308 @@
+# cluster-view = Cluster view
+cluster-view = Vista del clúster
+
+# modified = modified Raft
+modified = Raft modificado
+
+# modified-by = { $modified }:
+modified-by = { $modified }:
+
+# log = Log
+log = Log
+
+# log-short = Log
+log-short = Log
+
+# catalog = Catalog
+catalog = Catálogo
+
+# keys = Keys
+keys = Claves
+
+# services = Services
+services = Servicios
+
+# disk-erased = disk erased
+disk-erased = disco borrado
+
+# nothing-on-disk = nothing on disk
+nothing-on-disk = nada en disco
+
+# kept = kept on disk
+kept = sigue en disco
+
+# log-kept = log kept on disk
+log-kept = el log sigue en disco
+
+# kept-short = on disk
+kept-short = en disco
+
+# log-kept-short = log on disk
+log-kept-short = log en disco
+
+# first-entry = no-op
+first-entry = no-op
+
+# old = stale
+old = obsoleto
+
+# empty = empty
+empty = vacío
+
+# deleted = deleted
+deleted = borrada
+
+# none = none
+none = nada
+
+# locked = locked
+locked = dueño
+
+# waits = waiting
+waits = espera
+
+# no-key = no { $key }
+no-key = sin { $key }
+
+# key-value = { $key } { $value }
+key-value = { $key } { $value }
+
+# catalog-says = Catalog: { $values }
+catalog-says = Catálogo: { $values }
+
+# lost-catalog-said = Catalog before the crash: { $values }
+lost-catalog-said = Catálogo antes de la caída: { $values }
+
+# lease = lease: { $seconds } s
+lease = lease: { $seconds } s
+
+# more-keys = + { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }
+more-keys = + { $keys ->
+    [one] 1 clave
+   *[other] { $keys } claves
+}
+
+# more-same-keys = + { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }, the same everywhere
+more-same-keys = + { $keys ->
+    [one] 1 clave, igual en todos
+   *[other] { $keys } claves, iguales en todos
+}
+
+# shown-keys = Catalogs: { $keys }
+shown-keys = Catálogos: { $keys }
+
+# no-keys = The catalogs are empty.
+no-keys = Los catálogos están vacíos.
+
+# click = click:
+click = clic:
+
+# crash = crash it
+crash = tumbar
+
+# restart = restart it
+restart = reiniciar
+
+# crash-hint = click to crash it, Shift+Enter for more
+crash-hint = clic: tumbar, Mayús+Enter: más
+
+# restart-hint = click to restart it, Shift+Enter for more
+restart-hint = clic: reiniciar, Mayús+Enter: más
+
+# no-entries = no entries
+no-entries = sin entradas
+
+# entries = { $entries ->
+#     [one] 1 entry
+#    *[other] { $entries } entries
+# }
+entries = { $entries ->
+    [one] 1 entrada
+   *[other] { $entries } entradas
+}
+
+# none-committed = { $entries ->
+#     [one] 1 entry, not committed
+#    *[other] { $entries } entries, none committed
+# }
+none-committed = { $entries ->
+    [one] 1 entrada, sin confirmar
+   *[other] { $entries } entradas, ninguna confirmada
+}
+
+# some-committed = { $entries } entries, { $committed } committed
+some-committed = { $entries } entradas, confirmadas: { $committed }
+
+# all-committed = { $entries ->
+#     [one] 1 entry, committed
+#    *[other] { $entries } entries, all committed
+# }
+all-committed = { $entries ->
+    [one] 1 entrada, confirmada
+   *[other] { $entries } entradas, todas confirmadas
+}
+
+# on-disks = { $system ->
+#     [redis] on { $copies } of { $of } servers
+#     [maelstrom] in { $copies } of { $of } logs
+#    *[other] on { $copies } of { $of } disks
+# }
+on-disks = { $system ->
+    [redis] en { $copies } de { $of } servidores
+    [maelstrom] en { $copies } de { $of } logs
+   *[other] en { $copies } de { $of } discos
+}
+
+# can-commit = can commit
+can-commit = sí confirma
+
+# cannot-commit = cannot commit
+cannot-commit = no confirma
+
+# side = { $voters } of { $of }
+side = { $voters } de { $of }
+
+# side-voters = { $voters } of { $of } voters
+side-voters = { $voters } de { $of } votantes
+
+# new-side = { $voters } of { $of } new
+new-side = { $voters } de { $of } nuevos
+
+# old-side = { $voters } of { $of } old
+old-side = { $voters } de { $of } antiguos
+
+# majority = a majority
+majority = mayoría
+
+# no-majority = no majority
+no-majority = sin mayoría
+
+# alone = isolated
+alone = aislado
+
+# cut-off-with = on the same side of the partition as { $nodes }
+cut-off-with = en el mismo lado de la partición que { $nodes }
+
+# lost-at-cut = { GROUPED($messages) } lost
+lost-at-cut = { $messages ->
+    [one] 1 perdido
+   *[other] { GROUPED($messages) } perdidos
+}
+
+# no-such-key = no such key
+no-such-key = no existe
+
+# waits-for-answer = waiting …
+waits-for-answer = espera…
+
+# waits-for = { $requests } pending
+waits-for = { $requests } en curso
+
+# connected = connected
+connected = conectado
+
+# client-paused = paused
+client-paused = pausado
+
+# a-lease = a lease
+a-lease = un lease
+
+# reconnects = reconnecting …
+reconnects = reconecta…
+
+# answered = ✓ OK
+answered = ✓ OK
+
+# gives-up = gave up
+gives-up = desiste
+
+# failed = ✕ error
+failed = ✕ error
+
+# holds = holds { $name }
+holds = tiene { $name }
+
+# queues = wants { $name }
+queues = pide { $name }
+
+# watches = watches { $name }
+watches = observa { $name }
+
+# renews = renews a lease
+renews = renueva un lease
+
+# why = Why?
+why = ¿Por qué?
+
+# why-hint = Show the causes of this event
+why-hint = Ver las causas de este evento
+
+# caused-by-action = Caused by a user action.
+caused-by-action = Lo causó una acción del usuario.
+
+# caused-by-timer = Caused by a timer expiring.
+caused-by-timer = Lo causó un temporizador al vencer.
+
+# caused-by-start = Caused by the start of the run.
+caused-by-start = Lo causó el inicio de la ejecución.
+
+# causes-dropped = Earlier events are no longer recorded.
+causes-dropped = Los eventos anteriores ya no están grabados.
+
+# more-causes = … and more. Go to the last event listed to see earlier causes.
+more-causes = … y más. Ve al último evento de la lista para ver causas anteriores.
+
+# time = t = { $time } s
+time = t = { $time } s
+
+# events-dropped = { $events ->
+#     [one] the oldest event is no longer recorded
+#    *[other] the oldest { GROUPED($events) } events are no longer recorded
+# }
+events-dropped = { $events ->
+    [one] el evento más antiguo ya no está grabado
+   *[other] los { GROUPED($events) } eventos más antiguos ya no están grabados
+}
+
+# linearizable = ✓ linearizable: { $operations ->
+#     [one] 1 operation
+#    *[other] { GROUPED($operations) } operations
+# }
+linearizable = ✓ linealizable: { $operations ->
+    [one] 1 operación
+   *[other] { GROUPED($operations) } operaciones
+}
+
+# undecided = linearizability undecided: { $operations ->
+#     [one] 1 operation
+#    *[other] { GROUPED($operations) } operations
+# }
+undecided = linealizabilidad sin decidir: { $operations ->
+    [one] 1 operación
+   *[other] { GROUPED($operations) } operaciones
+}
+
+# may-be-old = { $reads ->
+#     [one] 1 read may be stale
+#    *[other] { GROUPED($reads) } reads may be stale
+# }
+may-be-old = { $reads ->
+    [one] 1 lectura quizá obsoleta
+   *[other] { GROUPED($reads) } lecturas quizá obsoletas
+}
+
+# broken = ✕ violated: { $promise }
+broken = ✕ se violó: { $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = sin decidir: { $promise }
+
 # label = View
 label = Vista
 

@@ -1,3 +1,311 @@
+# cluster-view = Cluster view
+cluster-view = Vue du cluster
+
+# modified = modified Raft
+modified = Raft modifié
+
+# modified-by = { $modified }:
+modified-by = { $modified } :
+
+# log = Log
+log = Journal
+
+# log-short = Log
+log-short = Log
+
+# catalog = Catalog
+catalog = Catalogue
+
+# keys = Keys
+keys = Clés
+
+# services = Services
+services = Services
+
+# disk-erased = disk erased
+disk-erased = disque effacé
+
+# nothing-on-disk = nothing on disk
+nothing-on-disk = rien sur disque
+
+# kept = kept on disk
+kept = sur disque
+
+# log-kept = log kept on disk
+log-kept = journal sur disque
+
+# kept-short = on disk
+kept-short = sur disque
+
+# log-kept-short = log on disk
+log-kept-short = journal gardé
+
+# first-entry = no-op
+first-entry = no-op
+
+# old = stale
+old = périmée
+
+# empty = empty
+empty = vide
+
+# deleted = deleted
+deleted = supprimée
+
+# none = none
+none = rien
+
+# locked = locked
+locked = détenu
+
+# waits = waiting
+waits = attend
+
+# no-key = no { $key }
+no-key = pas de { $key }
+
+# key-value = { $key } { $value }
+key-value = { $key } { $value }
+
+# catalog-says = Catalog: { $values }
+catalog-says = Catalogue : { $values }
+
+# lost-catalog-said = Catalog before the crash: { $values }
+lost-catalog-said = Catalogue avant la panne : { $values }
+
+# lease = lease: { $seconds } s
+lease = bail : { $seconds } s
+
+# more-keys = + { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }
+more-keys = + { $keys ->
+    [one] { $keys } clé
+   *[other] { $keys } clés
+}
+
+# more-same-keys = + { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }, the same everywhere
+more-same-keys = + { $keys ->
+    [one] { $keys } clé, identique partout
+   *[other] { $keys } clés, identiques partout
+}
+
+# shown-keys = Catalogs: { $keys }
+shown-keys = Catalogues : { $keys }
+
+# no-keys = The catalogs are empty.
+no-keys = Les catalogues sont vides.
+
+# click = click:
+click = clic :
+
+# crash = crash it
+crash = le tuer
+
+# restart = restart it
+restart = redémarrer
+
+# crash-hint = click to crash it, Shift+Enter for more
+crash-hint = clic pour le tuer, Maj+Entrée pour le menu
+
+# restart-hint = click to restart it, Shift+Enter for more
+restart-hint = clic pour le redémarrer, Maj+Entrée pour le menu
+
+# no-entries = no entries
+no-entries = aucune entrée
+
+# entries = { $entries ->
+#     [one] 1 entry
+#    *[other] { $entries } entries
+# }
+entries = { $entries ->
+    [one] { $entries } entrée
+   *[other] { $entries } entrées
+}
+
+# none-committed = { $entries ->
+#     [one] 1 entry, not committed
+#    *[other] { $entries } entries, none committed
+# }
+none-committed = { $entries ->
+    [1] 1 entrée, non validée
+   *[other] { $entries } entrées, aucune validée
+}
+
+# some-committed = { $entries } entries, { $committed } committed
+some-committed = { $committed ->
+    [one] { $entries } entrées, { $committed } validée
+   *[other] { $entries } entrées, { $committed } validées
+}
+
+# all-committed = { $entries ->
+#     [one] 1 entry, committed
+#    *[other] { $entries } entries, all committed
+# }
+all-committed = { $entries ->
+    [1] 1 entrée, validée
+   *[other] { $entries } entrées, toutes validées
+}
+
+# on-disks = { $system ->
+#     [redis] on { $copies } of { $of } servers
+#     [maelstrom] in { $copies } of { $of } logs
+#    *[other] on { $copies } of { $of } disks
+# }
+on-disks = { $system ->
+    [redis] sur { $copies }/{ $of } serveurs
+    [maelstrom] dans { $copies }/{ $of } journaux
+   *[other] sur { $copies }/{ $of } disques
+}
+
+# can-commit = can commit
+can-commit = peut valider
+
+# cannot-commit = cannot commit
+cannot-commit = ne valide plus
+
+# side = { $voters } of { $of }
+side = { $voters } sur { $of }
+
+# side-voters = { $voters } of { $of } voters
+side-voters = { $voters } votants sur { $of }
+
+# new-side = { $voters } of { $of } new
+new-side = { $voters }/{ $of } nouveaux
+
+# old-side = { $voters } of { $of } old
+old-side = { $voters }/{ $of } anciens
+
+# majority = a majority
+majority = majorité
+
+# no-majority = no majority
+no-majority = sans majorité
+
+# alone = isolated
+alone = isolé
+
+# cut-off-with = on the same side of the partition as { $nodes }
+cut-off-with = du même côté de la partition que { $nodes }
+
+# lost-at-cut = { GROUPED($messages) } lost
+lost-at-cut = { $messages ->
+    [one] { $messages } perdu
+   *[other] { GROUPED($messages) } perdus
+}
+
+# no-such-key = no such key
+no-such-key = clé absente
+
+# waits-for-answer = waiting …
+waits-for-answer = attend…
+
+# waits-for = { $requests } pending
+waits-for = { $requests } en cours
+
+# connected = connected
+connected = connecté
+
+# client-paused = paused
+client-paused = en pause
+
+# a-lease = a lease
+a-lease = un bail
+
+# reconnects = reconnecting …
+reconnects = reconnexion…
+
+# answered = ✓ OK
+answered = ✓ OK
+
+# gives-up = gave up
+gives-up = abandon
+
+# failed = ✕ error
+failed = ✕ erreur
+
+# holds = holds { $name }
+holds = détient { $name }
+
+# queues = wants { $name }
+queues = veut { $name }
+
+# watches = watches { $name }
+watches = observe { $name }
+
+# renews = renews a lease
+renews = renouvelle un bail
+
+# why = Why?
+why = Cause
+
+# why-hint = Show the causes of this event
+why-hint = Voir les causes de cet événement
+
+# caused-by-action = Caused by a user action.
+caused-by-action = Provoqué par une action de l’utilisateur.
+
+# caused-by-timer = Caused by a timer expiring.
+caused-by-timer = Provoqué par l’expiration d’un minuteur.
+
+# caused-by-start = Caused by the start of the run.
+caused-by-start = Provoqué par le début de l’exécution.
+
+# causes-dropped = Earlier events are no longer recorded.
+causes-dropped = Les événements antérieurs ne sont plus conservés.
+
+# more-causes = … and more. Go to the last event listed to see earlier causes.
+more-causes = … et d’autres. Allez au dernier événement listé pour voir les causes antérieures.
+
+# time = t = { $time } s
+time = t = { $time } s
+
+# events-dropped = { $events ->
+#     [one] the oldest event is no longer recorded
+#    *[other] the oldest { GROUPED($events) } events are no longer recorded
+# }
+events-dropped = { $events ->
+    [1] le premier événement n’est plus conservé
+   *[other] les { GROUPED($events) } premiers événements ne sont plus conservés
+}
+
+# linearizable = ✓ linearizable: { $operations ->
+#     [one] 1 operation
+#    *[other] { GROUPED($operations) } operations
+# }
+linearizable = ✓ linéarisable : { $operations ->
+    [one] { $operations } opération
+   *[other] { GROUPED($operations) } opérations
+}
+
+# undecided = linearizability undecided: { $operations ->
+#     [one] 1 operation
+#    *[other] { GROUPED($operations) } operations
+# }
+undecided = linéarisabilité indécise : { $operations ->
+    [one] { $operations } opération
+   *[other] { GROUPED($operations) } opérations
+}
+
+# may-be-old = { $reads ->
+#     [one] 1 read may be stale
+#    *[other] { GROUPED($reads) } reads may be stale
+# }
+may-be-old = { $reads ->
+    [one] { $reads } lecture peut être périmée
+   *[other] { GROUPED($reads) } lectures peuvent être périmées
+}
+
+# broken = ✕ violated: { $promise }
+broken = ✕ violation : { $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = verdict indécis : { $promise }
+
 # label = View
 label = Vue
 

@@ -1,3 +1,284 @@
+# cluster-view = Cluster view
+cluster-view = 集群视图
+
+# modified = modified Raft
+modified = 改动过的 Raft
+
+# modified-by = { $modified }:
+modified-by = { $modified }：
+
+# log = Log
+log = 日志
+
+# log-short = Log
+log-short = 日志
+
+# catalog = Catalog
+catalog = 目录
+
+# keys = Keys
+keys = 键
+
+# services = Services
+services = 服务
+
+# disk-erased = disk erased
+disk-erased = 磁盘已清空
+
+# nothing-on-disk = nothing on disk
+nothing-on-disk = 磁盘上无数据
+
+# kept = kept on disk
+kept = 保留在磁盘上
+
+# log-kept = log kept on disk
+log-kept = 日志仍在磁盘上
+
+# kept-short = on disk
+kept-short = 已落盘
+
+# log-kept-short = log on disk
+log-kept-short = 日志已落盘
+
+# first-entry = no-op
+first-entry = 空操作
+
+# old = stale
+old = 旧
+
+# empty = empty
+empty = 空
+
+# deleted = deleted
+deleted = 已删除
+
+# none = none
+none = 无
+
+# locked = locked
+locked = 持锁
+
+# waits = waiting
+waits = 等待
+
+# no-key = no { $key }
+no-key = 没有 { $key }
+
+# key-value = { $key } { $value }
+key-value = { $key } { $value }
+
+# catalog-says = Catalog: { $values }
+catalog-says = 目录：{ $values }
+
+# lost-catalog-said = Catalog before the crash: { $values }
+lost-catalog-said = 崩溃前的目录：{ $values }
+
+# lease = lease: { $seconds } s
+lease = 租约 { $seconds } s
+
+# more-keys = + { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }
+more-keys = + { $keys } 个键
+
+# more-same-keys = + { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }, the same everywhere
+more-same-keys = + { $keys } 个键，各节点相同
+
+# shown-keys = Catalogs: { $keys }
+shown-keys = 目录：{ $keys }
+
+# no-keys = The catalogs are empty.
+no-keys = 目录都是空的。
+
+# click = click:
+click = 点击：
+
+# crash = crash it
+crash = 使其崩溃
+
+# restart = restart it
+restart = 使其重启
+
+# crash-hint = click to crash it, Shift+Enter for more
+crash-hint = 点击使其崩溃，按 Shift+Enter 查看更多
+
+# restart-hint = click to restart it, Shift+Enter for more
+restart-hint = 点击使其重启，按 Shift+Enter 查看更多
+
+# no-entries = no entries
+no-entries = 没有条目
+
+# entries = { $entries ->
+#     [one] 1 entry
+#    *[other] { $entries } entries
+# }
+entries = { $entries } 个条目
+
+# none-committed = { $entries ->
+#     [one] 1 entry, not committed
+#    *[other] { $entries } entries, none committed
+# }
+none-committed = { $entries ->
+    [1] 1 个条目，未提交
+   *[other] { $entries } 个条目，均未提交
+}
+
+# some-committed = { $entries } entries, { $committed } committed
+some-committed = { $entries } 个条目，{ $committed } 个已提交
+
+# all-committed = { $entries ->
+#     [one] 1 entry, committed
+#    *[other] { $entries } entries, all committed
+# }
+all-committed = { $entries ->
+    [1] 1 个条目，已提交
+   *[other] { $entries } 个条目，均已提交
+}
+
+# on-disks = { $system ->
+#     [redis] on { $copies } of { $of } servers
+#     [maelstrom] in { $copies } of { $of } logs
+#    *[other] on { $copies } of { $of } disks
+# }
+on-disks = { $system ->
+    [redis] { $copies }/{ $of } 台服务器
+    [maelstrom] { $copies }/{ $of } 份日志
+   *[other] { $copies }/{ $of } 已落盘
+}
+
+# can-commit = can commit
+can-commit = 可以提交
+
+# cannot-commit = cannot commit
+cannot-commit = 无法提交
+
+# side = { $voters } of { $of }
+side = { $voters }/{ $of }
+
+# side-voters = { $voters } of { $of } voters
+side-voters = 投票成员 { $voters }/{ $of }
+
+# new-side = { $voters } of { $of } new
+new-side = 新成员 { $voters }/{ $of }
+
+# old-side = { $voters } of { $of } old
+old-side = 旧成员 { $voters }/{ $of }
+
+# majority = a majority
+majority = 多数派
+
+# no-majority = no majority
+no-majority = 未过半
+
+# alone = isolated
+alone = 已被隔离
+
+# cut-off-with = on the same side of the partition as { $nodes }
+cut-off-with = 与 { $nodes } 位于分区的同一侧
+
+# lost-at-cut = { GROUPED($messages) } lost
+lost-at-cut = 丢{ GROUPED($messages) }条
+
+# no-such-key = no such key
+no-such-key = 键不存在
+
+# waits-for-answer = waiting …
+waits-for-answer = 等待中…
+
+# waits-for = { $requests } pending
+waits-for = 等 { $requests } 个响应
+
+# connected = connected
+connected = 已连接
+
+# client-paused = paused
+client-paused = 已暂停
+
+# a-lease = a lease
+a-lease = 租约
+
+# reconnects = reconnecting …
+reconnects = 重连中…
+
+# answered = ✓ OK
+answered = ✓ OK
+
+# gives-up = gave up
+gives-up = 放弃
+
+# failed = ✕ error
+failed = ✕ 错误
+
+# holds = holds { $name }
+holds = 持有 { $name }
+
+# queues = wants { $name }
+queues = 等待 { $name }
+
+# watches = watches { $name }
+watches = 监听 { $name }
+
+# renews = renews a lease
+renews = 续约中
+
+# why = Why?
+why = 为什么？
+
+# why-hint = Show the causes of this event
+why-hint = 显示此事件的起因
+
+# caused-by-action = Caused by a user action.
+caused-by-action = 由用户操作引起。
+
+# caused-by-timer = Caused by a timer expiring.
+caused-by-timer = 由计时器到期引起。
+
+# caused-by-start = Caused by the start of the run.
+caused-by-start = 由运行开始引起。
+
+# causes-dropped = Earlier events are no longer recorded.
+causes-dropped = 更早的事件已无记录。
+
+# more-causes = … and more. Go to the last event listed to see earlier causes.
+more-causes = ……还有更多。跳到列出的最后一个事件，可查看更早的起因。
+
+# time = t = { $time } s
+time = t = { $time } s
+
+# events-dropped = { $events ->
+#     [one] the oldest event is no longer recorded
+#    *[other] the oldest { GROUPED($events) } events are no longer recorded
+# }
+events-dropped = 最早的 { GROUPED($events) } 个事件已无记录
+
+# linearizable = ✓ linearizable: { $operations ->
+#     [one] 1 operation
+#    *[other] { GROUPED($operations) } operations
+# }
+linearizable = ✓ 线性一致：{ GROUPED($operations) } 个操作
+
+# undecided = linearizability undecided: { $operations ->
+#     [one] 1 operation
+#    *[other] { GROUPED($operations) } operations
+# }
+undecided = 线性一致性未能判定：{ GROUPED($operations) } 个操作
+
+# may-be-old = { $reads ->
+#     [one] 1 read may be stale
+#    *[other] { GROUPED($reads) } reads may be stale
+# }
+may-be-old = { GROUPED($reads) } 次读取可能是旧值
+
+# broken = ✕ violated: { $promise }
+broken = ✕ 违反：{ $promise }
+
+# promise-undecided = undecided: { $promise }
+promise-undecided = 未能判定：{ $promise }
+
 # label = View
 label = 视图
 

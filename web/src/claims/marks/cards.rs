@@ -6,11 +6,11 @@ use glassraft_core::world::{MessageKind, RaftMessage};
 use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has_class, inside, texts};
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    let cards = stage.read(".message-card");
-    let Some(step) = stage.run.raft_step_at(stage.frame.events) else {
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    let cards = rendered.read(".message-card");
+    let Some(step) = rendered.run.raft_step_at(rendered.frame.events) else {
         return ensure(cards.is_empty(), || "a card without a step".to_owned());
     };
     for card in cards {
@@ -23,14 +23,14 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
             format!("the step has no “{}”", attribute(card, "aria-label"))
         })?;
     }
-    check_deleted(stage, &step)?;
-    check_compared(stage, &step)
+    check_deleted(rendered, &step)?;
+    check_compared(rendered, &step)
 }
 
 /// A small struck cell stands for an entry that the node had before the step, and has no longer.
-fn check_deleted(stage: &Stage<'_>, step: &RaftStep) -> Result<(), String> {
-    let own = stage.peek(&format!("[data-row='{}'] .deleted", step.node.number()));
-    let all = stage.read(".deleted");
+fn check_deleted(rendered: &Rendered<'_>, step: &RaftStep) -> Result<(), String> {
+    let own = rendered.peek(&format!("[data-row='{}'] .deleted", step.node.number()));
+    let all = rendered.read(".deleted");
     ensure(own.len() == all.len(), || {
         "another node has deleted entries".to_owned()
     })?;
@@ -79,9 +79,9 @@ fn shows(card: ElementRef<'_>, message: &RaftMessage) -> bool {
 }
 
 /// The lit cells explain the reply: an append is rejected, or a vote refused, exactly if they say so.
-fn check_compared(stage: &Stage<'_>, step: &RaftStep) -> Result<(), String> {
+fn check_compared(rendered: &Rendered<'_>, step: &RaftStep) -> Result<(), String> {
     let lit = |node: glassraft_core::base::NodeId| -> Option<u64> {
-        let cell = stage
+        let cell = rendered
             .peek(&format!("[data-row='{}'] .compared", node.number()))
             .pop()?;
         attribute(cell, "data-index").parse().ok()

@@ -8,21 +8,21 @@ use glassraft_core::world::{EventId, EventKind, NodeEvent, RestoredState, System
 use scraper::ElementRef;
 
 use super::element::{ensure, has_class, inside, is_part_of, node_in, text, texts};
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     // The tooltip has the whole key.
-    let names = stage.read(".names .key-name title");
+    let names = rendered.read(".names .key-name title");
     let mut keys: Vec<String> = Vec::new();
     for name in names.into_iter().map(text) {
         if !keys.contains(&name) {
             keys.push(name);
         }
     }
-    let are_services = !stage.peek(".names.services").is_empty();
-    for column in stage.read(".column") {
+    let are_services = !rendered.peek(".names.services").is_empty();
+    for column in rendered.read(".column") {
         let node = node_in(column, "data-column")
-            .and_then(|node| stage.frame.node(node))
+            .and_then(|node| rendered.frame.node(node))
             .ok_or("a column of no node")?;
         let values = inside(column, ".value");
         ensure(values.len() == keys.len(), || {
@@ -32,7 +32,7 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
             let result = if are_services {
                 check_service(value, key, node)
             } else {
-                check_value(value, key.as_bytes(), stage, node)
+                check_value(value, key.as_bytes(), rendered, node)
             };
             result.map_err(|error| format!("{key} at {}: {error}", node.node))?;
         }
@@ -76,15 +76,15 @@ fn held<'a>(node: &'a NodeFrame, key: &[u8]) -> Option<Cow<'a, [u8]>> {
 fn check_value(
     element: ElementRef<'_>,
     key: &[u8],
-    stage: &Stage<'_>,
+    rendered: &Rendered<'_>,
     node: &NodeFrame,
 ) -> Result<(), String> {
-    let frame = stage.frame;
+    let frame = rendered.frame;
     let own = held(node, key);
     let shown = texts(element, ".turns text").concat();
     let is_so = match (shown.as_str(), &own) {
         ("none", None) => true,
-        ("deleted", None) => was_deleted(stage.run, frame, node, key),
+        ("deleted", None) => was_deleted(rendered.run, frame, node, key),
         ("empty", Some(value)) if value.is_empty() => true,
         ("locked", Some(_)) => node.has_lock(key) == Some(true),
         ("waiting", Some(_)) => node.has_lock(key) == Some(false),
@@ -103,7 +103,7 @@ fn check_value(
     // Colours compare the nodes that run.
     let runs = node.role().is_some();
     let running = frame.nodes.iter().filter(|other| other.role().is_some());
-    let newest_node = match stage.run.setup().system_kind() {
+    let newest_node = match rendered.run.setup().system_kind() {
         // The primary with the highest epoch overwrites all others.
         SystemKind::Redis => running.clone().max_by_key(|other| {
             let is_primary = other.role() == Some(Role::Leader);

@@ -7,17 +7,17 @@ use glassraft_core::world::{EventId, EventKind, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{ensure, has_class, is_part_of, node_in, texts};
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    for client in stage.read("[data-testid='client']") {
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    for client in rendered.read("[data-testid='client']") {
         let node = node_in(client, "data-node")
-            .and_then(|node| stage.frame.node(node))
+            .and_then(|node| rendered.frame.node(node))
             .ok_or("a client of no node")?;
         let result = if has_class(client, "badge") {
-            check_mark(client, stage, node)
+            check_mark(client, rendered, node)
         } else {
-            check_box(client, stage, node)
+            check_box(client, rendered, node)
         };
         result.map_err(|error| format!("the client of {}: {error}", node.node))?;
     }
@@ -25,21 +25,21 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
 }
 
 /// How many requests to a node are open: those of the user, or those of the simulated clients.
-fn open(stage: &Stage<'_>, node: &NodeFrame, of_user: bool) -> usize {
-    let is_simulated = |id: &RequestId| stage.frame.clients.values().any(|own| own == id);
-    let requests = stage.frame.requests.iter();
+fn open(rendered: &Rendered<'_>, node: &NodeFrame, of_user: bool) -> usize {
+    let is_simulated = |id: &RequestId| rendered.frame.clients.values().any(|own| own == id);
+    let requests = rendered.frame.requests.iter();
     let open = requests.filter(|(id, open)| open.node == node.node && is_simulated(id) != of_user);
     open.count()
 }
 
 /// What the last client heard from a node: its response, and whether the outcome is unknown.
 fn heard<'a>(
-    stage: &'a Stage<'_>,
+    rendered: &'a Rendered<'_>,
     node: &NodeFrame,
 ) -> Option<(&'a Result<Response, glassraft_core::etcd_api::Error>, bool)> {
-    let mut events = (0..stage.frame.events)
+    let mut events = (0..rendered.frame.events)
         .rev()
-        .filter_map(|id| stage.run.trace().get(EventId(id)));
+        .filter_map(|id| rendered.run.trace().get(EventId(id)));
     events.find_map(|event| match &event.kind {
         EventKind::Responded {
             node: at,
@@ -51,13 +51,17 @@ fn heard<'a>(
     })
 }
 
-fn check_box(client: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Result<(), String> {
+fn check_box(
+    client: ElementRef<'_>,
+    rendered: &Rendered<'_>,
+    node: &NodeFrame,
+) -> Result<(), String> {
     let (name, says) = (
         texts(client, ".name").concat(),
         texts(client, ".detail").concat(),
     );
-    let waits = open(stage, node, true);
-    let response = heard(stage, node);
+    let waits = open(rendered, node, true);
+    let response = heard(rendered, node);
     let read = match response {
         Some((Ok(Response::Range(read)), _)) => Some(read),
         _ => None,
@@ -65,14 +69,14 @@ fn check_box(client: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Res
     let verb = name.split_once(' ').map(|(_, verb)| verb);
     let is_so = match (verb, says.as_str()) {
         // Programs of other systems than etcd have connections of their own.
-        _ if stage.view.setup.system_kind() != SystemKind::Etcd => true,
+        _ if rendered.view.setup.system_kind() != SystemKind::Etcd => true,
         (None, "waiting …") => waits == 1,
         (None, says) if says.ends_with(" pending") => says == format!("{waits} pending"),
         (None, "✓ OK") => waits == 0 && matches!(response, Some((Ok(_), _))),
         (None, "gave up") => waits == 0 && matches!(response, Some((Err(_), true))),
         (None, "✕ error") => waits == 0 && matches!(response, Some((Err(_), false))),
         (None, "no such key") => read.is_some_and(|read| read.kvs.is_empty()),
-        (None, "reconnecting …") => stage
+        (None, "reconnecting …") => rendered
             .frame
             .streams
             .values()
@@ -81,7 +85,7 @@ fn check_box(client: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Res
             let mut values = read.kvs.iter().map(|kv| &kv.value);
             values.any(|part| is_part_of(value, part))
         }),
-        (Some(_), _) => stage
+        (Some(_), _) => rendered
             .frame
             .streams
             .values()
@@ -92,13 +96,17 @@ fn check_box(client: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Res
     })
 }
 
-fn check_mark(client: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Result<(), String> {
+fn check_mark(
+    client: ElementRef<'_>,
+    rendered: &Rendered<'_>,
+    node: &NodeFrame,
+) -> Result<(), String> {
     let count = texts(client, ".glyph").concat();
     // The mark is that of the user's client, or else that of the simulated ones.
-    let waiting = [open(stage, node, true), open(stage, node, false)];
+    let waiting = [open(rendered, node, true), open(rendered, node, false)];
     let is_so = |requests: &usize| match count.as_str() {
         // Programs of other systems than etcd have connections of their own.
-        _ if stage.view.setup.system_kind() != SystemKind::Etcd => true,
+        _ if rendered.view.setup.system_kind() != SystemKind::Etcd => true,
         "" => true,
         "?" => *requests == 1,
         "99+" => *requests > 99,

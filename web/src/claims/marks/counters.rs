@@ -10,26 +10,26 @@ use scraper::ElementRef;
 use super::element::{ensure, has, inside, is_part_of, node_in, texts};
 use super::logs::names;
 use super::nodes::is_outdated;
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    for front in stage.read("[data-testid^='front-']") {
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    for front in rendered.read("[data-testid^='front-']") {
         let node = node_in(front, "data-testid")
-            .and_then(|node| stage.frame.node(node))
+            .and_then(|node| rendered.frame.node(node))
             .ok_or("a counter of no node")?;
         // Where a column is narrow, lines are broken.
         let said = texts(front, ":scope > text").join(" ");
         let result = match &inside(front, ".votes")[..] {
-            [votes] => check_votes(*votes, stage, node),
+            [votes] => check_votes(*votes, rendered, node),
             _ if has(front, ".vote-count") => {
                 let voters = node.configuration.voters.len();
-                let count = stage.frame.votes(node.node).arrived.len().min(voters);
+                let count = rendered.frame.votes(node.node).arrived.len().min(voters);
                 ensure(said == format!("{count} of {voters}"), || {
                     format!("“{said}”, but it has {count} votes")
                 })
             }
-            _ if said.contains(" in t") => check_followers(front, &said, stage, node),
-            _ => check_copies(front, &said, stage, node),
+            _ if said.contains(" in t") => check_followers(front, &said, rendered, node),
+            _ => check_copies(front, &said, rendered, node),
         };
         result.map_err(|error| format!("below {}: {error}", node.node))?;
     }
@@ -37,7 +37,11 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
 }
 
 /// A filled box is a vote that has arrived, and a dashed one is under way.
-fn check_votes(votes: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Result<(), String> {
+fn check_votes(
+    votes: ElementRef<'_>,
+    rendered: &Rendered<'_>,
+    node: &NodeFrame,
+) -> Result<(), String> {
     let boxes = inside(votes, ".pip").len();
     let voters = node.configuration.voters.len();
     ensure(boxes == voters, || {
@@ -46,12 +50,12 @@ fn check_votes(votes: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Re
     for name in texts(votes, ".pip.on text") {
         let is_own = name == node.node.to_string();
         ensure(
-            is_own || has_voted(stage.run, stage.frame, &name, node),
+            is_own || has_voted(rendered.run, rendered.frame, &name, node),
             || format!("{name} has not voted for it"),
         )?;
     }
     for name in texts(votes, ".pip.pending text") {
-        let is_under_way = stage.frame.in_flight.iter().any(|flight| {
+        let is_under_way = rendered.frame.in_flight.iter().any(|flight| {
             let packet = &flight.packet;
             is_vote(packet.kind)
                 && !packet.reject
@@ -90,7 +94,7 @@ fn has_voted(run: &Run, frame: &Frame, voter: &str, node: &NodeFrame) -> bool {
 fn check_copies(
     front: ElementRef<'_>,
     said: &str,
-    Stage { frame, view, .. }: &Stage<'_>,
+    Rendered { frame, view, .. }: &Rendered<'_>,
     leader: &NodeFrame,
 ) -> Result<(), String> {
     let name = texts(front, ".name").concat();
@@ -185,7 +189,7 @@ fn numbers(text: &str) -> (Option<u64>, Option<u64>) {
 fn check_followers(
     front: ElementRef<'_>,
     said: &str,
-    Stage { frame, run, .. }: &Stage<'_>,
+    Rendered { frame, run, .. }: &Rendered<'_>,
     leader: &NodeFrame,
 ) -> Result<(), String> {
     let voters: Vec<_> = leader

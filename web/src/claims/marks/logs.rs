@@ -9,17 +9,17 @@ use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
 use super::nodes::known_commit;
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    stage.read(".log-line");
-    for column in stage.read(".column") {
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    rendered.read(".log-line");
+    for column in rendered.read(".column") {
         let node = node_in(column, "data-column")
-            .and_then(|node| stage.frame.node(node))
+            .and_then(|node| rendered.frame.node(node))
             .ok_or("a column of no node")?;
-        let last_indices = stage.frame.nodes.iter().map(|other| other.last_index());
+        let last_indices = rendered.frame.nodes.iter().map(|other| other.last_index());
         let cells = inside(column, ".log-line > g:not(.applied)");
-        check_log(&cells, stage, node, last_indices.max().unwrap_or(0))
+        check_log(&cells, rendered, node, last_indices.max().unwrap_or(0))
             .map_err(|error| format!("the log of {}: {error}", node.node))?;
         let labels = texts(column, ".kept");
         check_disk(&labels, node).map_err(|error| format!("the disk of {}: {error}", node.node))?;
@@ -30,12 +30,12 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
 /// A viewer takes the log to have the shown entries, and as many more as `+8` says.
 fn check_log(
     cells: &[ElementRef<'_>],
-    stage: &Stage<'_>,
+    rendered: &Rendered<'_>,
     node: &NodeFrame,
     newest: u64,
 ) -> Result<(), String> {
-    let frame = stage.frame;
-    let committed = known_commit(stage, node);
+    let frame = rendered.frame;
+    let committed = known_commit(rendered, node);
     let mut next = 1;
     for cell in cells {
         let index: u64 = attribute(*cell, "data-index").parse().unwrap_or(0);

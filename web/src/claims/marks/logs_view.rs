@@ -13,7 +13,7 @@ use crate::session::SceneView;
 
 use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
 use super::logs::names;
-use super::stage::Stage;
+use super::rendered::Rendered;
 
 /// A column as its heading shows it: the indexes, and the edges in pixels.
 struct Column {
@@ -35,11 +35,11 @@ fn newest_leader(frame: &Frame) -> Option<&NodeFrame> {
     leaders.max_by_key(|leader| leader.term)
 }
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    let frame = stage.frame;
-    stage.read(".header, .legend, .selector, .modified");
-    let columns = columns(stage)?;
-    let rows = stage.read(".row");
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    let frame = rendered.frame;
+    rendered.read(".header, .legend, .selector, .modified");
+    let columns = columns(rendered)?;
+    let rows = rendered.read(".row");
     ensure(rows.len() == frame.nodes.len(), || {
         "a node has no row".to_owned()
     })?;
@@ -48,23 +48,23 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
             ensure(node_in(row, "data-row") == Some(node.node), || {
                 "it has changed places".to_owned()
             }),
-            check_fields(row, stage, node),
-            check_log(row, stage, node, &columns),
+            check_fields(row, rendered, node),
+            check_log(row, rendered, node, &columns),
             check_marks(row, frame, node, &columns),
             check_sentences(attribute(row, "aria-label"), frame, node),
         ];
         let result: Result<(), String> = results.into_iter().collect();
         result.map_err(|error| format!("the row of {}: {error}", node.node))?;
     }
-    check_badges(stage)?;
-    check_network(stage)
+    check_badges(rendered)?;
+    check_network(rendered)
 }
 
 /// The columns follow each other from index 1 on, fit into the picture, and do not fold the first difference.
-fn columns(stage: &Stage<'_>) -> Result<Vec<Column>, String> {
-    let (nodes, mut next) = (&stage.frame.nodes, 1);
+fn columns(rendered: &Rendered<'_>) -> Result<Vec<Column>, String> {
+    let (nodes, mut next) = (&rendered.frame.nodes, 1);
     let mut columns = Vec::new();
-    for heading in stage.read(".index") {
+    for heading in rendered.read(".index") {
         let (first, last): (u64, u64) =
             (number(heading, "data-first"), number(heading, "data-last"));
         let says = if first == last {
@@ -89,7 +89,7 @@ fn columns(stage: &Stage<'_>) -> Result<Vec<Column>, String> {
     ensure(next == last + 2, || {
         format!("the columns end before {next}, and the logs at {last}")
     })?;
-    let width: f64 = stage
+    let width: f64 = rendered
         .peek(".logs-view")
         .first()
         .map_or(0.0, |picture| number(*picture, "width"));
@@ -113,8 +113,12 @@ fn columns(stage: &Stage<'_>) -> Result<Vec<Column>, String> {
     Ok(columns)
 }
 
-fn check_fields(row: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Result<(), String> {
-    let mut keys = stage.peek(".header .key title").into_iter().map(text);
+fn check_fields(
+    row: ElementRef<'_>,
+    rendered: &Rendered<'_>,
+    node: &NodeFrame,
+) -> Result<(), String> {
+    let mut keys = rendered.peek(".header .key title").into_iter().map(text);
     ensure(has(row, "[data-field='currentTerm']"), || {
         "it has no term".to_owned()
     })?;
@@ -126,7 +130,7 @@ fn check_fields(row: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Res
             "commitIndex" => shown == node.commit.to_string(),
             "lastApplied" if node.role().is_none() => shown == "–",
             "lastApplied" => shown == node.applied_index().to_string(),
-            "membership" => stage.frame.nodes.iter().any(|other| {
+            "membership" => rendered.frame.nodes.iter().any(|other| {
                 let halves = [&other.configuration.outgoing, &other.configuration.voters];
                 let part = match halves.map(|half| half.contains(&node.node)) {
                     [true, true] => "both",
@@ -139,7 +143,7 @@ fn check_fields(row: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Res
             "catalog" => match node.held(keys.next().ok_or("a value without a key")?.as_bytes()) {
                 None => ["none", "deleted"].contains(&&*shown),
                 Some(value) if value.is_empty() => ["empty", "locked", "waits"].contains(&&*shown),
-                Some(value) => is_part_of(&shown, &value) || stage.frame.has_kubernetes(),
+                Some(value) => is_part_of(&shown, &value) || rendered.frame.has_kubernetes(),
             },
             _ => false,
         };
@@ -152,7 +156,7 @@ fn check_fields(row: ElementRef<'_>, stage: &Stage<'_>, node: &NodeFrame) -> Res
             "joining" => node.configuration.voters.is_empty(),
             "old leader" => {
                 node.role() == Some(Role::Leader)
-                    && newest_leader(stage.frame).is_some_and(|new| new.term > node.term)
+                    && newest_leader(rendered.frame).is_some_and(|new| new.term > node.term)
             }
             other => other == node.state.name(),
         };
@@ -179,11 +183,11 @@ fn is_contradicted(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
 /// Each column has a box exactly if the node has an entry there, and the box looks like the last such entry.
 fn check_log(
     row: ElementRef<'_>,
-    stage: &Stage<'_>,
+    rendered: &Rendered<'_>,
     node: &NodeFrame,
     columns: &[Column],
 ) -> Result<(), String> {
-    let lesson = stage.view.throttled.scene.as_ref();
+    let lesson = rendered.view.throttled.scene.as_ref();
     let is_asking = lesson.is_some_and(SceneView::waits_for_answer);
     let mut chips = inside(row, ".chip:not(.deleted)").into_iter();
     for column in columns {
@@ -218,7 +222,7 @@ fn check_log(
             (
                 "contradicted",
                 has(chip, ".struck"),
-                !is_asking && is_contradicted(stage.frame, node, index),
+                !is_asking && is_contradicted(rendered.frame, node, index),
             ),
         ];
         for (mark, is_shown, is_so) in marks {
@@ -370,12 +374,12 @@ thread_local! {
     static RUN: Regex = Regex::new(r"entr(?:y|ies) (\d+)(?: to (\d+))? of term (\d+)").expect("the expression is valid");
 }
 
-fn check_badges(stage: &Stage<'_>) -> Result<(), String> {
-    let badges = stage.read(".node");
-    ensure(badges.len() == stage.frame.nodes.len(), || {
+fn check_badges(rendered: &Rendered<'_>) -> Result<(), String> {
+    let badges = rendered.read(".node");
+    ensure(badges.len() == rendered.frame.nodes.len(), || {
         "a node has no badge".to_owned()
     })?;
-    for (badge, node) in badges.into_iter().zip(&stage.frame.nodes) {
+    for (badge, node) in badges.into_iter().zip(&rendered.frame.nodes) {
         let shapes = [
             (".body.leader", node.role() == Some(Role::Leader)),
             (".body.candidate", node.role() == Some(Role::Candidate)),
@@ -389,29 +393,29 @@ fn check_badges(stage: &Stage<'_>) -> Result<(), String> {
             format!("the badge of {} is wrong", node.node)
         })?;
     }
-    let leaders = stage
+    let leaders = rendered
         .frame
         .nodes
         .iter()
         .filter(|node| node.role() == Some(Role::Leader))
         .count();
-    let buttons = stage.peek(".selector").len();
+    let buttons = rendered.peek(".selector").len();
     ensure(buttons == if leaders > 1 { leaders } else { 0 }, || {
         format!("{buttons} buttons for {leaders} leaders")
     })
 }
 
 /// Nodes with different letters cannot talk to each other, and a link with a cross is cut.
-fn check_network(stage: &Stage<'_>) -> Result<(), String> {
+fn check_network(rendered: &Rendered<'_>) -> Result<(), String> {
     let nodes = |element: ElementRef<'_>, name: &str| -> Vec<NodeId> {
         let names = attribute(element, name).split(' ');
         names
             .filter_map(|node| NodeId::new(node.strip_prefix('n')?.parse().ok()?))
             .collect()
     };
-    let is_cut = |from, to| stage.frame.links.get(from, to).cut;
+    let is_cut = |from, to| rendered.frame.links.get(from, to).cut;
     let mut letters = Vec::new();
-    for side in stage.read("[data-side]") {
+    for side in rendered.read("[data-side]") {
         letters.extend(
             nodes(side, "data-side")
                 .into_iter()
@@ -425,7 +429,7 @@ fn check_network(stage: &Stage<'_>) -> Result<(), String> {
             })?;
         }
     }
-    for link in stage.read("[data-cut]") {
+    for link in rendered.read("[data-cut]") {
         let ends = nodes(link, "data-cut");
         ensure(is_cut(ends[0], ends[1]), || {
             format!("the link {ends:?} is not cut")

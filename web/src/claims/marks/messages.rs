@@ -7,17 +7,17 @@ use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, node_in, text, texts};
 use super::logs::names;
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    for message in stage.read(".message") {
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    for message in rendered.read(".message") {
         let id = attribute(message, "data-testid").trim_start_matches("message-");
         let id = EventId(id.parse().map_err(|_| "a message without a number")?);
-        let event = stage.run.trace().get(id).map(|event| &event.kind);
+        let event = rendered.run.trace().get(id).map(|event| &event.kind);
         let Some(EventKind::Sent { packet, .. }) = event else {
             return Err(format!("message {} was not sent", id.0));
         };
-        let result = check_message(message, id, packet, stage);
+        let result = check_message(message, id, packet, rendered);
         result.map_err(|error| {
             format!(
                 "{:?} from {} to {}: {error}",
@@ -25,19 +25,19 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
             )
         })?;
     }
-    stage
+    rendered
         .read(".queue")
         .into_iter()
-        .try_for_each(|queue| check_queue(queue, stage))
+        .try_for_each(|queue| check_queue(queue, rendered))
 }
 
 fn check_message(
     message: ElementRef<'_>,
     id: EventId,
     packet: &Packet,
-    stage: &Stage<'_>,
+    rendered: &Rendered<'_>,
 ) -> Result<(), String> {
-    let frame = stage.frame;
+    let frame = rendered.frame;
     let flight = frame.in_flight.get(id);
     let loss = frame.lost_messages.iter().find(|loss| loss.sent == id);
     let is_lost = has_class(message, "lost");
@@ -134,12 +134,12 @@ fn check_label(label: &str, packet: &Packet) -> Result<(), String> {
 }
 
 /// The messages that have reached a paused node, and wait there. Only those count that still change something.
-fn check_queue(queue: ElementRef<'_>, stage: &Stage<'_>) -> Result<(), String> {
+fn check_queue(queue: ElementRef<'_>, rendered: &Rendered<'_>) -> Result<(), String> {
     let node: NodeId = node_in(queue, "data-testid").ok_or("a queue of no node")?;
-    let frame = stage.frame;
+    let frame = rendered.frame;
     let flights = frame.in_flight.iter();
     let waiting = flights.filter(|flight| {
-        let has_arrived = flight.arrives_at.is_some_and(|at| at <= stage.view.now);
+        let has_arrived = flight.arrives_at.is_some_and(|at| at <= rendered.view.now);
         flight.packet.to == node && has_arrived && frame.news(&flight.packet).is_some()
     });
     let (count, shown) = (waiting.count().to_string(), texts(queue, "text").concat());

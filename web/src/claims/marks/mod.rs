@@ -1,6 +1,6 @@
 //! The claims of the picture: its labels, counts, marks, and colours with a meaning, and what a screen reader says.
 //!
-//! Each check reads its elements of the stage, and compares them with what the nodes hold. A text that no check has read
+//! Each check reads its elements of the view, and compares them with what the nodes hold. A text that no check has read
 //! fails, too.
 
 mod cards;
@@ -14,7 +14,7 @@ mod messages;
 mod network;
 mod nodes;
 mod notes;
-mod stage;
+mod rendered;
 
 use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::trace::Run;
@@ -22,9 +22,9 @@ use scraper::{Html, Selector};
 
 use crate::session::View;
 
-use stage::Stage;
+use rendered::Rendered;
 
-type Check = fn(&Stage<'_>) -> Result<(), String>;
+type Check = fn(&Rendered<'_>) -> Result<(), String>;
 
 const CHECKS: &[Check] = &[
     nodes::check,
@@ -44,21 +44,21 @@ const OF_LOGS_VIEW: &[Check] = &[
     clients::check,
 ];
 
-/// Checks a stage. Returns what is wrong.
+/// Checks a view. Returns what is wrong.
 pub(super) fn check(html: &str, view: &View, run: &Run) -> Vec<String> {
     let html = Html::parse_fragment(html);
-    let stage = Stage::new(&html, view, run);
+    let rendered = Rendered::new(&html, view, run);
     // The headline has claims of its own.
-    stage.read("header");
+    rendered.read("header");
     let checks = match view.picture {
         Picture::Logs => OF_LOGS_VIEW,
         _ => CHECKS,
     };
-    let results = checks.iter().map(|check| check(&stage));
+    let results = checks.iter().map(|check| check(&rendered));
     let mut wrong: Vec<String> = results.filter_map(Result::err).collect();
     wrong.extend(broken_links(&html));
     wrong.extend(
-        stage
+        rendered
             .unread()
             .map(|text| format!("no check reads “{text}”")),
     );

@@ -10,15 +10,15 @@ use scraper::ElementRef;
 use crate::claims::moment::is_majority;
 
 use super::element::{attribute, ensure, has, has_class, inside, node_in, text, texts};
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    let frame = stage.frame;
-    for link in stage.read("[data-testid^='link-']") {
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    let frame = rendered.frame;
+    for link in rendered.read("[data-testid^='link-']") {
         check_link(link, frame)?;
     }
-    let nodes = stage.read(".node");
-    let sides = stage.read("[data-testid='side']");
+    let nodes = rendered.read(".node");
+    let sides = rendered.read("[data-testid='side']");
     let members: Vec<Vec<NodeId>> = sides.iter().map(|side| members(*side, &nodes)).collect();
     for (side, own) in sides.iter().zip(&members) {
         let others = members.iter().filter(|other| *other != own).flatten();
@@ -31,7 +31,7 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
         check_side(*side, own, &members, frame)
             .map_err(|error| format!("the side of {own:?}: {error}"))?;
     }
-    for cross in stage.read("[data-testid='lost-at-cut']") {
+    for cross in rendered.read("[data-testid='lost-at-cut']") {
         let count = |sender: NodeId| {
             let lost = frame
                 .lost_messages

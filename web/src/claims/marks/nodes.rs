@@ -9,18 +9,18 @@ use glassraft_core::world::{EventId, EventKind, NodeEvent, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, texts};
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    let shown = stage.read(".node");
-    ensure(shown.len() == stage.frame.nodes.len(), || {
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    let shown = rendered.read(".node");
+    ensure(shown.len() == rendered.frame.nodes.len(), || {
         format!("{} nodes are shown", shown.len())
     })?;
-    for (element, node) in shown.into_iter().zip(&stage.frame.nodes) {
+    for (element, node) in shown.into_iter().zip(&rendered.frame.nodes) {
         let name = node.node;
-        check_shape(element, stage.frame, node).map_err(|error| format!("{name}: {error}"))?;
-        check_lines(element, stage.frame, node).map_err(|error| format!("{name}: {error}"))?;
-        check_spoken(element, stage, node).map_err(|error| format!("{name}: {error}"))?;
+        check_shape(element, rendered.frame, node).map_err(|error| format!("{name}: {error}"))?;
+        check_lines(element, rendered.frame, node).map_err(|error| format!("{name}: {error}"))?;
+        check_spoken(element, rendered, node).map_err(|error| format!("{name}: {error}"))?;
     }
     Ok(())
 }
@@ -147,13 +147,13 @@ fn check_lines(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Resu
 
 /// Up to which entry a node's log is committed: as it knows itself or, if it is down, as any node with the same entry has
 /// ever known.
-pub(super) fn known_commit(stage: &Stage<'_>, node: &NodeFrame) -> u64 {
+pub(super) fn known_commit(rendered: &Rendered<'_>, node: &NodeFrame) -> u64 {
     if node.role().is_some() {
         return node.commit;
     }
-    let nodes = stage.frame.nodes.iter();
+    let nodes = rendered.frame.nodes.iter();
     let ever: Vec<Rc<NodeFrame>> = nodes
-        .filter_map(|other| at_last_commit(stage, other))
+        .filter_map(|other| at_last_commit(rendered, other))
         .collect();
     let term = |of: &NodeFrame, index| of.entry(index).map(LogEntry::term);
     let knows = |index: &u64| {
@@ -167,26 +167,26 @@ pub(super) fn known_commit(stage: &Stage<'_>, node: &NodeFrame) -> u64 {
 }
 
 /// A node as it was when it last learned that an entry is committed.
-fn at_last_commit(stage: &Stage<'_>, node: &NodeFrame) -> Option<Rc<NodeFrame>> {
-    let events = stage.run.trace().since(EventId(0)).rev();
-    let mut past = events.skip_while(|(id, _)| id.0 >= stage.frame.events);
+fn at_last_commit(rendered: &Rendered<'_>, node: &NodeFrame) -> Option<Rc<NodeFrame>> {
+    let events = rendered.run.trace().since(EventId(0)).rev();
+    let mut past = events.skip_while(|(id, _)| id.0 >= rendered.frame.events);
     let (last, _) = past.find(|(_, event)| match &event.kind {
         EventKind::Node { node: at, event } => {
             *at == node.node && matches!(event, NodeEvent::Committed { .. })
         }
         _ => false,
     })?;
-    let then = stage.run.frame_after(last.0 + 1).ok()?;
+    let then = rendered.run.frame_after(last.0 + 1).ok()?;
     then.nodes.get(node.node.index()).cloned()
 }
 
 /// A screen reader says the visible texts first, and then: “2 entries, 1 committed”.
 fn check_spoken(
     element: ElementRef<'_>,
-    stage: &Stage<'_>,
+    rendered: &Rendered<'_>,
     node: &NodeFrame,
 ) -> Result<(), String> {
-    let frame = stage.frame;
+    let frame = rendered.frame;
     let spoken = attribute(element, "aria-label");
     let wrong = |what: &str| Err(format!("{what} is wrong in “{spoken}”"));
     let lines = inside(element, ".name, .detail");
@@ -204,9 +204,9 @@ fn check_spoken(
         return wrong("the role");
     }
     // Redis commits nothing.
-    let is_redis = stage.run.setup().system_kind() == SystemKind::Redis;
+    let is_redis = rendered.run.setup().system_kind() == SystemKind::Redis;
     let count = node.log.len();
-    let last_committed = known_commit(stage, node).min(node.last_index());
+    let last_committed = known_commit(rendered, node).min(node.last_index());
     let committed = (last_committed + 1).saturating_sub(node.first_index);
     let entries = match (count, committed) {
         (0, _) => "no entries".to_owned(),

@@ -4,15 +4,17 @@ use glassraft_core::base::Role;
 use glassraft_core::trace::NodeFrame;
 
 use super::element::{attribute, ensure, text, texts};
-use super::stage::Stage;
+use super::rendered::Rendered;
 
-pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
-    stage.read(".names");
-    check_timers(stage)?;
-    check_leases(stage)?;
-    check_notes(stage)?;
-    for label in stage.read(".modified") {
-        let names = stage.frame.broken_rule_names(&stage.view.setup.options);
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    rendered.read(".names");
+    check_timers(rendered)?;
+    check_leases(rendered)?;
+    check_notes(rendered)?;
+    for label in rendered.read(".modified") {
+        let names = rendered
+            .frame
+            .broken_rule_names(&rendered.view.setup.options);
         let shown = texts(label, "tspan");
         ensure(
             !names.is_empty() && (shown.is_empty() || shown == names),
@@ -23,9 +25,9 @@ pub(super) fn check(stage: &Stage<'_>) -> Result<(), String> {
 }
 
 /// An arc is as long as the part of the timer that has passed.
-fn check_timers(stage: &Stage<'_>) -> Result<(), String> {
-    let nodes = stage.read(".node");
-    for timer in stage.read(".timer") {
+fn check_timers(rendered: &Rendered<'_>) -> Result<(), String> {
+    let nodes = rendered.read(".node");
+    for timer in rendered.read(".timer") {
         let parent = timer.parent().and_then(scraper::ElementRef::wrap);
         let place = parent
             .map(|parent| attribute(parent, "transform"))
@@ -34,7 +36,7 @@ fn check_timers(stage: &Stage<'_>) -> Result<(), String> {
             .iter()
             .position(|node| attribute(*node, "transform") == place);
         let node = index
-            .and_then(|index| stage.frame.nodes.get(index))
+            .and_then(|index| rendered.frame.nodes.get(index))
             .ok_or("a timer of no node")?;
         let running = node
             .election_timer
@@ -43,7 +45,7 @@ fn check_timers(stage: &Stage<'_>) -> Result<(), String> {
             .split_once(' ')
             .unwrap_or_default();
         let part = parts.0.parse::<f64>().unwrap_or(0.0) / parts.1.parse::<f64>().unwrap_or(1.0);
-        let passed = running.progress(stage.view.now);
+        let passed = running.progress(rendered.view.now);
         ensure((part - passed).abs() < 0.02, || {
             format!(
                 "the timer of {} shows {part:.2}, but it is {passed:.2}",
@@ -54,14 +56,14 @@ fn check_timers(stage: &Stage<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn check_leases(stage: &Stage<'_>) -> Result<(), String> {
-    let leader = stage.frame.leader();
-    for lease in stage.read(".leases text").into_iter().map(text) {
+fn check_leases(rendered: &Rendered<'_>) -> Result<(), String> {
+    let leader = rendered.frame.leader();
+    for lease in rendered.read(".leases text").into_iter().map(text) {
         let mut timers = leader.iter().flat_map(|leader| leader.lease_timers.iter());
         let is_so = timers.any(|(_, timer)| {
             let left = timer
                 .expires_at
-                .saturating_sub(stage.view.now)
+                .saturating_sub(rendered.view.now)
                 .div_ceil(1_000_000);
             lease == format!("lease: {left} s")
         });
@@ -82,16 +84,16 @@ fn keys(node: &NodeFrame) -> usize {
 }
 
 /// “+ 3 keys, the same everywhere”, or the names of the shown keys on a phone.
-fn check_notes(stage: &Stage<'_>) -> Result<(), String> {
-    let frame = stage.frame;
-    stage.read(".first-click").iter().try_for_each(|_| {
+fn check_notes(rendered: &Rendered<'_>) -> Result<(), String> {
+    let frame = rendered.frame;
+    rendered.read(".first-click").iter().try_for_each(|_| {
         let leads = frame
             .nodes
             .iter()
             .any(|node| node.role() == Some(Role::Leader));
         ensure(leads, || "there is no leader to click".to_owned())
     })?;
-    for note in stage.read(".keys-note").into_iter().map(text) {
+    for note in rendered.read(".keys-note").into_iter().map(text) {
         let most = frame.nodes.iter().map(|node| keys(node)).max().unwrap_or(0);
         let is_so = match note.strip_prefix("+ ") {
             Some(more) => {

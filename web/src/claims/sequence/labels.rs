@@ -9,7 +9,7 @@ use glassraft_core::world::{
 };
 
 use crate::claims::marks::element::{ensure, is_part_of, node_in, text};
-use crate::ui::stage::text_em;
+use crate::ui::views::text_em;
 
 use super::diagram::{Diagram, event_in, numbers};
 
@@ -116,7 +116,7 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
                 names(said, &range.kvs[0].value)
             }
             Ok(Response::Range(range)) if range.count == 0 => {
-                said == crate::texts::stage::no_such_key()
+                said == crate::texts::views::no_such_key()
             }
             Ok(Response::Txn(txn)) => said == if txn.succeeded { "SUCCESS" } else { "FAILURE" },
             Ok(_) => said == "OK",

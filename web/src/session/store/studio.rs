@@ -1,4 +1,4 @@
-//! Copies of the run and of its scene, from which films are drawn. The page's own run is left alone.
+//! Copies of the run and of its scene, from which videos are drawn. The page's own run is left alone.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -8,8 +8,8 @@ use glassraft_core::share::{Position, link};
 
 use crate::browser;
 use crate::model::{CommandError, PageView};
-use crate::session::film::{self, AHEAD_US, Film, Shot};
 use crate::session::state::Session;
+use crate::session::video::{self, AHEAD_US, Shot, Video};
 use crate::session::view::{SceneView, View};
 use crate::session::work::SceneOpening;
 use crate::words::plan::Staging;
@@ -19,9 +19,9 @@ use super::{Store, update};
 /// How long a copy is computed at a time, in ms.
 const BUDGET_MS: f64 = 20.0;
 
-/// The films about the shown moment, and the stores that show their pictures.
+/// The videos about the shown moment, and the stores that show their pictures.
 pub(crate) struct Studio {
-    pub(crate) films: Vec<Rc<Film>>,
+    pub(crate) videos: Vec<Rc<Video>>,
     run: Store,
     lesson: Option<Store>,
 }
@@ -45,14 +45,14 @@ impl Studio {
         if !finish(&mut copy, is_wanted).await? {
             return Ok(None);
         }
-        let mut films = film::of_run(copy.run(), shown);
+        let mut videos = video::of_run(copy.run(), shown);
         let mut lesson = None;
         if let Some(source) = source {
             let mut scene = Session::open_scene(source, SceneOpening::Start)?;
             if !finish(&mut scene, is_wanted).await? {
                 return Ok(None);
             }
-            films.extend(film::of_lesson(&mut scene));
+            videos.extend(video::of_lesson(&mut scene));
             let original = page.view();
             let store = projected(scene, page, original.picture_choice.chosen());
             // While the lesson asks about a table or a generated question, that is drawn in place of the run.
@@ -63,21 +63,21 @@ impl Studio {
             lesson = Some(store);
         }
         Ok(Some(Self {
-            films: films.into_iter().map(Rc::new).collect(),
+            videos: videos.into_iter().map(Rc::new).collect(),
             run: projected(copy, page, Some(page.view().picture)),
             lesson,
         }))
     }
 
-    /// The film of a part of a lecture.
+    /// The video of a part of a lecture.
     pub(crate) fn of_part(page: &Store, staging: Staging) -> Result<Self, CommandError> {
         let mut scene = Session::open_scene(staging.lesson, SceneOpening::Start)?;
         scene.finish_opening()?;
-        let films = Vec::from_iter(film::of_lesson(&mut scene).map(Rc::new));
+        let videos = Vec::from_iter(video::of_lesson(&mut scene).map(Rc::new));
         let store = projected(scene, page, None);
         store.adjust(|view| (view.table, view.table_mode) = (staging.table, staging.table_mode));
         Ok(Self {
-            films,
+            videos,
             run: store.clone(),
             lesson: Some(store),
         })

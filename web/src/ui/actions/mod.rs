@@ -1,4 +1,4 @@
-//! The commands behind the buttons below the stage, and behind the keys of the presenter mode.
+//! The commands behind the buttons below the view, and behind the keys of the presenter mode.
 
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;

@@ -7,7 +7,7 @@ use crate::model::Exercise;
 use crate::session::use_store;
 use crate::texts::{assignment, told};
 use crate::ui::practice::parts;
-use crate::ui::stage::question_svg;
+use crate::ui::views::question_svg;
 use crate::ui::widgets::phrase_html;
 use crate::words;
 

@@ -81,8 +81,8 @@ fn lane_html(
         };
         let text = format!(
             "{} · {}",
-            words::stage::role(voice, system, state),
-            words::stage::term(voice, system, span.term)
+            words::views::role(voice, system, state),
+            words::views::term(voice, system, span.term)
         );
         let text = (right - left >= TEXT).then_some(text);
         html! {

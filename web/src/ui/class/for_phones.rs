@@ -1,4 +1,4 @@
-//! What phones show: the stage as a picture, and the texts. Phones need no simulation for that.
+//! What phones show: the view as a picture, and the texts. Phones need no simulation for that.
 
 use glassraft_core::scene::{SpanStyle, Text};
 use web_sys::Element;
@@ -11,19 +11,19 @@ use crate::texts::{self, Phrase, Piece, phrase};
 use crate::ui::headline::{headline, step_heading};
 use crate::ui::rules::DecidingRule;
 use crate::ui::slide::SlideTexts;
-use crate::ui::stage::{BarePicture, StageKind};
+use crate::ui::views::{BarePicture, DisplayKind};
 use crate::words;
 
 use super::languages::{languages, send};
 
-/// How long the stage has to stand still before phones get it, in ms.
+/// How long the view has to stand still before phones get it, in ms.
 const SETTLED_MS: u32 = 120;
 
 /// The drawing, and the buttons in it.
 const DRAWING: &str = ".for-phones .picture > div > svg";
 const CONTROLS: &str = ".dots";
 
-/// The stage on a phone.
+/// The view on a phone.
 const SIZE: Size = Size {
     width: 390.0,
     height: 320.0,
@@ -60,13 +60,13 @@ pub(crate) fn ForPhones() -> Html {
         let sending = (!is_playing).then(|| send(store, SETTLED_MS, make));
         move || drop(sending)
     });
-    html! { <div class="for-phones card stage" aria-hidden="true" inert=true><div class="picture" ref={place} /></div> }
+    html! { <div class="for-phones card views" aria-hidden="true" inert=true><div class="picture" ref={place} /></div> }
 }
 
-/// The stage as an SVG file. It is drawn in the page, whose style rules give it its colours.
+/// The view as an SVG file. It is drawn in the page, whose style rules give it its colours.
 async fn picture(store: &Store, place: &NodeRef) -> Option<String> {
     let content = html! {
-        <ContextProvider<Store> context={store.clone()}><BarePicture kind={StageKind::Page} size={SIZE} /></ContextProvider<Store>>
+        <ContextProvider<Store> context={store.clone()}><BarePicture kind={DisplayKind::Page} size={SIZE} /></ContextProvider<Store>>
     };
     let read = || browser::svg_file(DRAWING, CONTROLS, texts::language(), "", "");
     let root = place.cast::<Element>()?;

@@ -1,4 +1,4 @@
-//! A question to the class: the stage, the answers in letters for the last row, and how many have answered. Once the
+//! A question to the class: the view, the answers in letters for the last row, and how many have answered. Once the
 //! run has shown what happens, the votes stand beside it.
 
 use std::rc::Rc;
@@ -14,12 +14,12 @@ use crate::ui::headline::{above_vote, headline, question_context};
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
 use crate::ui::scenes::{letter, text_html};
-use crate::ui::stage::Stage;
+use crate::ui::views::Views;
 use crate::ui::widgets::{phrase_html, px};
 
 use super::figures::{DotArea, bar, dots};
 
-/// The width for which a stage of a phone is drawn, in pixels.
+/// The width for which a view of a phone is drawn, in pixels.
 pub(super) const PHONE_WIDTH: f64 = 390.0;
 
 /// Longer questions and answers have smaller letters, so that they have room.
@@ -86,7 +86,7 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
                 }
                 <h2 class={classes!(is_long.then_some("long"))}>{ title }</h2>
             </header>
-            <ScaledStage />
+            <ScaledViews />
             { choices(question, pause.answered && scene.arrived, votes) }
             if pause.answered { <RuleLine /><ThinTimeline /> } else { <Count class={Rc::clone(class)} {phase} on_next={on_next} /> }
         </>
@@ -179,20 +179,20 @@ pub(super) fn Count(props: &CountProps) -> Html {
     }
 }
 
-/// The stage as on a phone, enlarged to its place: beside the answers, there is no room for the columns of a projector.
+/// The view as on a phone, enlarged to its place: beside the answers, there is no room for the columns of a projector.
 #[component]
-fn ScaledStage() -> Html {
-    let (place, stage) = (use_node_ref(), use_node_ref());
+fn ScaledViews() -> Html {
+    let (place, views) = (use_node_ref(), use_node_ref());
     let size = use_size(&place);
-    use_effect_with((size, stage.clone()), |(size, stage)| {
+    use_effect_with((size, views.clone()), |(size, views)| {
         let scale = (size.width / PHONE_WIDTH).max(0.1);
         for (property, value) in [
             ("width", format!("{}px", px(size.width / scale))),
             ("height", format!("{}px", px(size.height / scale))),
             ("transform", format!("scale({scale:.4})")),
         ] {
-            browser::set_style(stage, property, &value);
+            browser::set_style(views, property, &value);
         }
     });
-    html! { <div class="scaled-stage" ref={place}><div ref={stage}><Stage /></div></div> }
+    html! { <div class="scaled-views" ref={place}><div ref={views}><Views /></div></div> }
 }

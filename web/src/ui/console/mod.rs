@@ -1,7 +1,7 @@
 //! The console: a prompt for every node, and above it the output of commands.
 //!
 //! It is one line high until it gets the focus. Then its output covers the timeline and a part of the
-//! stage.
+//! view.
 
 mod prompt;
 mod status;

@@ -41,7 +41,7 @@ fn content(store: &Store, voice: (Voice, SystemKind), detail: &EventDetail) -> H
             <>
                 <h3>{ texts::event_list::causes() }</h3>
                 <ol class="event-links">{ for lines.take(MAX_CAUSES).map(|row| link(store, voice, row)) }</ol>
-                <p class="note">{ words::stage::root(root) }</p>
+                <p class="note">{ words::views::root(root) }</p>
             </>
         }
     });

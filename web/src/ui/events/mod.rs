@@ -58,7 +58,7 @@ pub(crate) fn Events() -> Html {
     let total = listed.total;
     let showing = (total > 0).then(|| phrase!(texts::panel::Showing, from, to, total).text());
     let dropped =
-        (context.dropped > 0).then(|| texts::stage::events_dropped(context.dropped).text());
+        (context.dropped > 0).then(|| texts::views::events_dropped(context.dropped).text());
     html! {
         <>
             <div class="events" data-testid="events">

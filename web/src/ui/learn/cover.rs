@@ -1,4 +1,4 @@
-//! The path on a phone, where it covers the stage. The phone's Back closes it, as it does every dialog.
+//! The path on a phone, where it covers the view. The phone's Back closes it, as it does every dialog.
 
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ pub(crate) struct PathCoverProps {
 #[component]
 pub(crate) fn PathCover(props: &PathCoverProps) -> Html {
     let dialog = use_modal(true);
-    // What the student opens from here needs the stage, and so does a notice.
+    // What the student opens from here needs the view, and so does a notice.
     let opened = use_view(|view| (view.runs, view.notice.clone()));
     let first = use_memo((), |()| opened.clone());
     let on_close = props.on_close.clone();

@@ -51,7 +51,7 @@ pub(super) fn OwnValue(props: &OwnValueProps) -> Html {
         }
     };
     html! {
-        <div class="stage-prompt own-value">
+        <div class="view-prompt own-value">
             { input("value", lecture::write(), value, &props.draft.value) }
             { input("key", lecture::to_key(), key, &props.draft.key) }
             <p data-testid="own-line" role="status">{ below }</p>

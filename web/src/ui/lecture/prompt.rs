@@ -1,4 +1,4 @@
-//! What is asked in place of the sentence above the stage, or below the picture. Nothing covers the picture.
+//! What is asked in place of the sentence above the view, or below the picture. Nothing covers the picture.
 
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ pub(crate) fn Prompted() -> Html {
         Some(&Prompt::Hand(node)) => html! { <HandForm key={node.number()} {node} /> },
         Some(Prompt::Write(draft)) => html! { <OwnValue draft={draft.clone()} /> },
         Some(Prompt::WhatIf) => html! {
-            <div class="stage-prompt what-if" data-testid="what-if" role="group" aria-label={texts::lecture::what_if()}>
+            <div class="view-prompt what-if" data-testid="what-if" role="group" aria-label={texts::lecture::what_if()}>
                 <b>{ texts::lecture::what_if() }</b>{ buttons }
             </div>
         },

@@ -31,14 +31,14 @@ pub(crate) struct OpenMenu {
     pub(crate) target: MenuTarget,
     /// The subject of the first menu, if this one was opened from another.
     pub(crate) from: MenuTarget,
-    /// The position in the stage, in CSS pixels.
+    /// The position in the view, in CSS pixels.
     pub(crate) at: (f64, f64),
 }
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct MenuProps {
     pub(crate) open: OpenMenu,
-    /// The size of the stage, in CSS pixels. The menu stays inside.
+    /// The size of the view, in CSS pixels. The menu stays inside.
     pub(crate) room: (f64, f64),
     /// Called with the next menu to open, or `None` to close this one.
     pub(crate) on_change: Callback<Option<MenuTarget>>,
@@ -142,7 +142,7 @@ const AROUND_PX: f64 = 52.0;
 
 const FORM_AROUND_PX: f64 = 104.0;
 
-/// The position of the menu, so that all of it is inside the stage.
+/// The position of the menu, so that all of it is inside the view.
 fn place(props: &MenuProps, rows: usize) -> [(&'static str, f64); 3] {
     let (width, height) = props.room;
     let is_form = matches!(props.open.target, MenuTarget::Form(_));

@@ -96,7 +96,7 @@ fn chart(chart: &Operations, width: f64, is_modified: bool) -> Html {
     html! {
         <svg width={px(width)} height={px(height)} role="img" aria-label={texts::playback::conflict()} data-testid="conflict">
             if is_modified {
-                <text class="modified end" x={px(width - 2.0)} y="14">{ texts::stage::modified() }</text>
+                <text class="modified end" x={px(width - 2.0)} y="14">{ texts::views::modified() }</text>
             }
             { for marks }
             { for rows }

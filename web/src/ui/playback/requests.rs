@@ -107,7 +107,7 @@ fn draw(
     };
     let text = words::playback::client_request(&request.words, answer);
     let text_x = until.unwrap_or(from) + 5.0;
-    // The client's box on the stage shows an open request.
+    // The client's box in the view shows an open request.
     let has_room = until.is_some() && text_x + texts::width(&text) as f64 * LETTER_PX < next_x;
     let width = until.map_or(3.0, |until| (until - from).max(3.0));
     let (clicked, event) = (store.clone(), request.event);

@@ -15,7 +15,7 @@ use crate::texts;
 use crate::ui::widgets::px;
 use crate::words;
 
-/// With more nodes, the chart would leave no room for the stage.
+/// With more nodes, the chart would leave no room for the view.
 const MAX_LANES: usize = 15;
 
 /// The room for names on the left, in CSS pixels.

@@ -116,7 +116,7 @@ pub(super) fn Timeline() -> Html {
     html! {
         <div class="timeline" ref={place} data-testid="timeline" role="slider" tabindex="0"
             aria-label={texts::playback::timeline()} aria-valuemin="0" aria-valuemax={(end / 100_000).to_string()}
-            aria-valuenow={(now / 100_000).to_string()} aria-valuetext={texts::stage::time(seconds(now, 3)).text()}
+            aria-valuenow={(now / 100_000).to_string()} aria-valuetext={texts::views::time(seconds(now, 3)).text()}
             onpointerdown={scrub.down} onpointermove={scrub.moved} onpointerup={scrub.up.clone()}
             onpointercancel={scrub.up} onkeydown={scrub.key}>
             if size.width > 80.0 {

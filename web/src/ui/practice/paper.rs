@@ -4,7 +4,7 @@ use glassraft_core::practice::{Input, Part, Question, Reason, Value, Variant};
 use yew::prelude::*;
 
 use crate::texts::told;
-use crate::ui::stage::question_svg;
+use crate::ui::views::question_svg;
 
 pub(super) fn sheets(variants: &[Variant], has_key: bool) -> Html {
     let keys = variants.iter().filter(|_| has_key).map(key);

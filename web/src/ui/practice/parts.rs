@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::model::{Exercise, Figure, FigureRow};
 use crate::texts::{self, practice, told};
-use crate::ui::stage::figure_svg;
+use crate::ui::views::figure_svg;
 use crate::words;
 
 /// `enter` gets the index of a part and its new value.

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::Exercise;
 use crate::session::{PracticeCommand, SessionCommand, Store, use_store};
 use crate::texts::{self, practice};
-use crate::ui::stage::question_svg;
+use crate::ui::views::question_svg;
 use crate::ui::widgets::{phrase_html, use_lost_focus};
 use crate::words;
 

@@ -1,4 +1,4 @@
-//! The dialog for sharing: the run as a link, a picture, a film, a handout or a file.
+//! The dialog for sharing: the run as a link, a picture, a video, a handout or a file.
 
 mod files;
 mod links;
@@ -9,9 +9,9 @@ pub(crate) use pictures::save_as_svg;
 use yew::prelude::*;
 
 use crate::session::use_view;
-use crate::texts::{film, handout, plan, share};
+use crate::texts::{handout, plan, share, video};
 use crate::ui::branches::Hash;
-use crate::ui::film::{FilmMaker, Handout, LectureHandout};
+use crate::ui::video::{Handout, LectureHandout, VideoMaker};
 
 use files::{Exports, Files};
 use links::Links;
@@ -22,7 +22,7 @@ use pictures::Pictures;
 enum Part {
     Link,
     Picture,
-    Film,
+    Video,
     Handout,
     /// The handout of the open lecture.
     Lecture,
@@ -37,7 +37,7 @@ pub(crate) fn Share() -> Html {
     let parts = [
         (Part::Link, "link", share::link()),
         (Part::Picture, "picture", share::pictures()),
-        (Part::Film, "film", film::name()),
+        (Part::Video, "film", video::name()),
         (Part::Handout, "handout", handout::name()),
         (Part::Lecture, "lecture", plan::lecture()),
         (Part::File, "file", share::files()),
@@ -61,7 +61,7 @@ pub(crate) fn Share() -> Html {
     let content = match *shown {
         Part::Link => html! { <Links /> },
         Part::Picture => html! { <Pictures /> },
-        Part::Film => html! { <FilmMaker /> },
+        Part::Video => html! { <VideoMaker /> },
         Part::Handout => html! { <Handout /> },
         Part::Lecture => html! { { for lecture.map(|plan| html! { <LectureHandout {plan} /> }) } },
         Part::File => html! { <Files /> },

@@ -1,4 +1,4 @@
-//! The stage as a picture for slides and papers.
+//! The view as a picture for slides and papers.
 
 use yew::prelude::*;
 
@@ -8,8 +8,8 @@ use crate::texts::{self, numbers::seconds, phrase};
 use crate::ui::headline::headline;
 use crate::ui::widgets::{Button, Section};
 
-/// The drawing on the stage, as a CSS selector.
-const STAGE: &str = ".picture svg";
+/// The drawing in the view, as a CSS selector.
+const DRAWING: &str = ".picture svg";
 
 /// The buttons of the nodes and what else only takes clicks, which are no part of the picture.
 const CONTROLS: &str = ".dots, .way-back, .plot, .arrow-reach, .told-event";
@@ -36,7 +36,7 @@ pub(super) fn Pictures() -> Html {
     }
 }
 
-/// Saves what the stage shows to the user's downloads.
+/// Saves what the view shows to the user's downloads.
 pub(crate) fn save_as_svg(store: &Store) -> Callback<MouseEvent> {
     let store = store.clone();
     Callback::from(move |_| {
@@ -46,7 +46,7 @@ pub(crate) fn save_as_svg(store: &Store) -> Callback<MouseEvent> {
     })
 }
 
-/// The stage as an SVG file. Its title is the sentence above the stage.
+/// The view as an SVG file. Its title is the sentence above the view.
 fn picture(store: &Store) -> Option<String> {
     let view = store.view();
     let title = headline(&view).map_or_else(
@@ -59,5 +59,5 @@ fn picture(store: &Store) -> Option<String> {
         events = view.frame.events
     )
     .text();
-    browser::svg_file(STAGE, CONTROLS, texts::language(), &title, &moment)
+    browser::svg_file(DRAWING, CONTROLS, texts::language(), &title, &moment)
 }

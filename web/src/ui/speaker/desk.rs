@@ -58,7 +58,7 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
     let is_improvising = use_view(View::is_improvising);
     let all_keys =
         (shows_all_keys || scene.is_none() && systems.is_none()) && !shows_slide && !is_alone;
-    let has_stage = is_presenting && systems.is_none();
+    let has_view = is_presenting && systems.is_none();
     let asks = scene.as_ref().is_some_and(|open| {
         let pause = open.pauses[open.current];
         open.played.steps[pause.step].question.is_some() && !open.left && !pause.answered
@@ -86,8 +86,8 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
                 if is_improvising { { key_button("0", "0", texts::plan::lecture()) } }
                 if has_class && !shows_slide { { key_button("v", "V", speaker::ask_anew()) } }
                 if has_class { { key_button("q", "Q", speaker::phone_code()) } }
-                if has_stage && all_keys { { lecture_keys(asks && !has_class) } }
-                if has_stage { { key_button(".", ".", speaker::dark()) } }
+                if has_view && all_keys { { lecture_keys(asks && !has_class) } }
+                if has_view { { key_button(".", ".", speaker::dark()) } }
                 { key_button("s", "S", lecture::close()) }
                 { key_button("?", "?", if shows_all_keys { speaker::fewer_keys() } else { speaker::all_keys() }) }
             </nav>

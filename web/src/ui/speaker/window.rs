@@ -15,7 +15,7 @@ use super::answers::UNCOVER;
 use super::desk::{CLOCK, Desk, DeskState};
 use super::plan::JUMP;
 
-/// How long the stage says that the window was blocked, in ms.
+/// How long the main window says that the window was blocked, in ms.
 const NOTICE_MS: u32 = 5_000;
 
 /// The page keeps this component while the window is closed, so the clock keeps running.

@@ -9,7 +9,7 @@ use crate::model::{DisplayState, Voice};
 use crate::session::{LaneNode, LaneStep};
 use crate::texts::{self, Phrase, numbers, phrase};
 use crate::ui::scenes::{command_html, text_html};
-use crate::ui::stage::{hatch, node_shape, text_em};
+use crate::ui::views::{hatch, node_shape, text_em};
 use crate::ui::widgets::px;
 use crate::words::{self, shortened};
 
@@ -130,7 +130,7 @@ fn picture(system: SystemKind, step: &LaneStep) -> Html {
 fn spoken(system: SystemKind, step: &LaneStep) -> String {
     let answer = step.answer().map(|entry| (entry.node, heard(entry).1));
     let nodes = step.nodes.iter().map(|node| {
-        let role = words::stage::role(Voice::Technical, system, node.state);
+        let role = words::views::role(Voice::Technical, system, node.state);
         let value = node.value.as_ref();
         let answer = answer.filter(|(at, _)| *at == node.node);
         let known = [

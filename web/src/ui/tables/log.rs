@@ -272,7 +272,7 @@ fn what(logs: &Logs, entry: EntryId, text: &str, on_ask: &Callback<EntryId>) -> 
         return html! { <code>{ text }</code> };
     };
     let onclick = on_ask.reform(move |_: MouseEvent| entry);
-    let label = words::stage::copies(logs.voice, &copies);
+    let label = words::views::copies(logs.voice, &copies);
     html! {
         <div>
             <button type="button" class="plain" data-testid="open-entry" {onclick}><code>{ text }</code></button>

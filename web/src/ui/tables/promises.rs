@@ -21,7 +21,7 @@ pub(crate) fn Promises() -> Html {
         .iter()
         .all(|(promise, broken)| *promise != Promise::Linearizability || broken.is_none());
     let has_judged = has_order && judged.count + judged.may_be_old > 0;
-    let operations = words::stage::judged(
+    let operations = words::views::judged(
         judged.count,
         judged.may_be_old,
         undecided.contains(&Promise::Linearizability),
@@ -30,7 +30,7 @@ pub(crate) fn Promises() -> Html {
         let name = words::panel::promise(promise);
         let Some(violation) = violation else {
             let label = if undecided.contains(&promise) {
-                texts::stage::promise_undecided(name).text()
+                texts::views::promise_undecided(name).text()
             } else {
                 format!("✓ {name}")
             };

@@ -1,4 +1,4 @@
-//! The panel of a task. While the task is open, it has no dark button: the next action is on the stage.
+//! The panel of a task. While the task is open, it has no dark button: the next action is in the view.
 
 use std::rc::Rc;
 

@@ -11,7 +11,7 @@ use crate::browser::{self, Size, use_size};
 use crate::model::{Asked, Figure, FigureEntry, FigureRow, Ring, TableDraft};
 use crate::session::{SessionCommand, Store, TableCommand, use_store};
 use crate::texts::{self, phrase, what_if};
-use crate::ui::stage::{badge, entry_classes, verdict_sign};
+use crate::ui::views::{badge, entry_classes, verdict_sign};
 use crate::ui::widgets::px;
 use crate::words::{self, clipped};
 

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{Asked, Figure, TableDraft};
 use crate::texts::{self, what_if};
-use crate::ui::stage::figure_svg;
+use crate::ui::views::figure_svg;
 use crate::ui::widgets::Button;
 use crate::words::{
     self,

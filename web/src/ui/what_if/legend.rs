@@ -4,7 +4,7 @@ use glassraft_core::logs::Fate;
 use yew::prelude::*;
 
 use crate::model::Figure;
-use crate::ui::stage::fate_class;
+use crate::ui::views::fate_class;
 use crate::words;
 
 /// Explains the marks that are in use.

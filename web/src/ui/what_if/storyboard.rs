@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::ui::stage::figure_svg;
+use crate::ui::views::figure_svg;
 use crate::ui::widgets::phrase_html;
 use crate::words::what_if::StoryPanel;
 

@@ -1,4 +1,4 @@
-//! The top of what replaces the stage.
+//! The top of what replaces the view.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::texts::workloads;
 
 /// A sentence, a note about the picture, and the way back.
 pub(crate) fn inspection_head(store: &Store, title: Html, note: &str) -> Html {
-    let onclick = store.on_click(SessionCommand::Inspect(Inspection::Stage));
+    let onclick = store.on_click(SessionCommand::Inspect(Inspection::Views));
     html! {
         <header>
             <h2 data-testid="inspected-title">{ title }</h2>

@@ -1,4 +1,4 @@
-//! What a test of a student's program shows beside the stage, or in its place.
+//! What a test of a student's program shows beside the view, or in its place.
 //!
 //! - `request.rs`: one request across all nodes;
 //! - `logs.rs`: the logs of the workload `kafka`;

@@ -1,0 +1,206 @@
+//! The Cluster view: entries with their values, partitions, clients.
+
+use anyhow::{Context as _, Result, ensure};
+use serde_json::json;
+
+use crate::keyboard::press;
+use crate::logs::wait_for_entry;
+use crate::page::{Page, with_page};
+use crate::{pause, wait_until_event};
+
+/// In this run n5 is the first leader.
+const START: &str = "#nodes=5&seed=3177";
+
+/// The logs of the view that end with this value.
+fn logs_with(value: &str) -> String {
+    format!(
+        "[...document.querySelectorAll('.picture .log-line')].filter(log => log.textContent.trim().endsWith('{value}')).length"
+    )
+}
+
+/// Starts a command without waiting for its end.
+fn type_line(page: &Page, node: u64, line: &str) -> Result<()> {
+    page.choose("console-node", node)?;
+    let input = "[data-testid=\"console-input\"]";
+    page.session().type_into(input, &format!("{line}\u{E007}"))
+}
+
+#[test]
+fn an_entry_shows_its_value_at_every_node() -> Result<()> {
+    with_page("values", START, |page| {
+        page.leader_after(0)?;
+        page.command(1, "etcdctl put /shelf/4 dune")?;
+        let dune = logs_with("dune");
+        page.wait_for("dune at five nodes", &format!("{dune} === 5"))?;
+        page.click("picture-logs")?;
+        wait_for_entry(page, 2, "put /shelf/4 dune", "12345")
+    })
+}
+
+/// How many catalogs show the new value, and how many still the old one.
+const CATALOGS: &str = "['new', 'old'].map(which => document.querySelectorAll(`.picture .value.${which}`).length).join()";
+
+/// A visitor without a link finds two books, writes another one, and sees one catalog change after the other.
+#[test]
+fn a_value_spreads_from_catalog_to_catalog() -> Result<()> {
+    with_page("spread", "", |page| {
+        let books = "[...document.querySelectorAll('[data-column]')].filter(column =>
+            ['dune', 'ubik'].every(book => column.textContent.includes(book))).length === 5";
+        page.wait_for("two books at five nodes", books)?;
+        page.set_pace(0)?;
+        page.click("try-put")?;
+        page.show_tab("tab-write")?;
+        pause(page)?;
+        let expected = ["0,0", "1,4", "2,3", "3,2", "4,1", "0,0"];
+        let mut seen = vec![];
+        for _ in 0..40 {
+            let now = page.session().eval(CATALOGS)?;
+            seen.push(now.as_str().context("a text")?.to_owned());
+            seen.dedup();
+            if seen == expected {
+                break;
+            }
+            page.click("next-step")?;
+            page.two_frames()?;
+        }
+        ensure!(seen == expected, "{seen:?}");
+        Ok(())
+    })
+}
+
+/// With motion, a step takes a while, and ends at the same event.
+#[test]
+fn steps_end_at_the_same_event_with_and_without_motion() -> Result<()> {
+    with_page("motion", START, |page| {
+        page.leader_after(0)?;
+        pause(page)?;
+        let mut events = vec![];
+        for _ in 0..5 {
+            let event = page.event()?;
+            page.click("step-back")?;
+            wait_until_event(page, &format!("< {event}"))?;
+            events.push(page.event()?);
+        }
+        let motion =
+            json!({ "features": [{ "name": "prefers-reduced-motion", "value": "no-preference" }] });
+        page.session()
+            .developer_tools("Emulation.setEmulatedMedia", &motion)?;
+        for event in events.iter().rev().skip(1) {
+            page.click("step")?;
+            wait_until_event(page, &format!("=== {event}"))?;
+        }
+        for event in &events[1..] {
+            page.click("step-back")?;
+            wait_until_event(page, &format!("=== {event}"))?;
+        }
+        Ok(())
+    })
+}
+
+/// The nodes that are inside of each side of the partition.
+const SIDES: &str = "[...document.querySelectorAll('[data-testid=\"side\"]')].map(side => {
+    const area = side.querySelector('.side-area').getBoundingClientRect();
+    const nodes = [...document.querySelectorAll('[data-testid^=\"node-\"][data-role]')].filter(node => {
+        const box = node.querySelector('.body').getBoundingClientRect();
+        return box.left >= area.left && box.right <= area.right && box.top >= area.top && box.bottom <= area.bottom;
+    });
+    return nodes.map(node => node.dataset.testid.slice(5)).join('') + ' ' + side.dataset.majority;
+}).join()";
+
+#[test]
+fn the_network_can_be_cut_with_and_without_a_leader() -> Result<()> {
+    with_page("cut", "#nodes=3&seed=7", |page| {
+        page.click("try-cut")?;
+        page.wait_for("n1 alone", &format!("{SIDES} === '1 false,23 true'"))?;
+        page.click("try-cut")?;
+        page.wait_for("no sides", &format!("{SIDES} === ''"))?;
+        let leader = page.leader_after(0)?.id;
+        page.click("try-cut")?;
+        let alone = format!("{SIDES}.split(',').includes('{leader} false')");
+        page.wait_for("a lonely leader", &alone).map(drop)
+    })
+}
+
+#[test]
+fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Result<()> {
+    with_page("sides", START, |page| {
+        page.leader_after(0)?;
+        page.command(5, "etcdctl put /shelf/4 dune")?;
+        // The old leader steps down a second after the partition, so the write has to follow at once.
+        pause(page)?;
+        page.command(1, "partition n4 n5 | n1 n2 n3")?;
+        page.wait_for("two sides", &format!("{SIDES} === '123 true,45 false'"))?;
+        let across = "document.querySelector('[data-testid=\"link-1-5\"] .link') === null";
+        ensure!(
+            page.session().eval(across)? == true,
+            "a link crosses the cut"
+        );
+
+        type_line(page, 5, "etcdctl --command-timeout 2s put /shelf/4 emma")?;
+        // The page pauses itself, because the leader could step down before a click from outside arrives.
+        let script = format!(
+            "const one = name => document.querySelector(`[data-testid=${{name}}]`);
+            const isStuck = () => one('client')?.textContent.includes('waiting')
+                && Number(one('lost-at-cut')?.dataset.count) > 0 && {} === 2;
+            one('play').click();
+            while (!isStuck()) await new Promise(requestAnimationFrame);
+            one('play').click();",
+            logs_with("emma")
+        );
+        page.session()
+            .run(&script, &[])
+            .context("a waiting client, copies lost at the cut, and emma at two nodes")?;
+        page.click("picture-logs")?;
+        wait_for_entry(page, 3, "put /shelf/4 emma", "45")?;
+        let entry = "document.querySelector('[data-row=\"5\"] .cell[data-index=\"3\"]')";
+        let click = format!("{entry}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
+        page.session().run(&click, &[])?;
+        let shown = page.wait_for(
+            "the state of the entry",
+            "document.querySelector('[data-testid=\"entry-status\"]')?.textContent || null",
+        )?;
+        let status = shown.as_str().context("a text")?;
+        ensure!(
+            status.contains(
+                "of 5 disks, but it needs a quorum of 3. The links to n1, n2 and n3 are cut."
+            ),
+            "{status}"
+        );
+
+        page.click("play")?;
+        // The other side elects a leader, whose entry has the same index.
+        wait_for_entry(page, 3, "no-op", "123")?;
+        page.click("picture-cluster")?;
+        page.show_tab("tab-lab")?;
+        page.click("heal")?;
+        page.wait_for("no sides", &format!("{SIDES} === ''"))?;
+        page.click("picture-logs")?;
+        wait_for_entry(page, 3, "no-op", "12345")
+    })
+}
+
+#[test]
+fn a_node_says_what_a_click_does() -> Result<()> {
+    with_page("click-action", START, |page| {
+        page.leader_after(0)?;
+        let visible = "[...document.querySelectorAll('[data-testid=\"node-1\"] text')]
+            .filter(text => getComputedStyle(text).display !== 'none').map(text => text.textContent).join(' ')";
+        let label = "document.querySelector('[data-testid=\"node-1\"]').ariaLabel";
+        let is_in_label = format!("{label}.startsWith({visible})");
+        ensure!(
+            page.session().eval(&is_in_label)? == true,
+            "the label lacks the visible text"
+        );
+        page.session().run(
+            "const head = document.querySelector('h1'); head.tabIndex = -1; head.focus()",
+            &[],
+        )?;
+        press(page, "Tab")?;
+        page.session().run(
+            "document.querySelector('[data-testid=\"node-1\"]').focus()",
+            &[],
+        )?;
+        page.wait_for("the action", &format!("{visible} === 'n1 click: crash it'"))
+            .map(drop)
+    })
+}

@@ -1,0 +1,83 @@
+//! The parts of a node that the view draws.
+
+use glassraft_core::base::{NodeId, Role};
+use glassraft_core::trace::{Frame, NodeFrame};
+
+use crate::model::DisplayState;
+use crate::words::NodeFacts;
+
+/// A node without its timer, its log and its catalog.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct NodeAppearance {
+    pub(super) node: NodeId,
+    pub(super) state: DisplayState,
+    pub(super) term: u64,
+    /// Whether it leads an older term than another leader.
+    pub(super) outdated: bool,
+    /// Whether another node that runs is in another term.
+    pub(super) marks_term: bool,
+    /// Whether a student's program says so.
+    pub(super) reports_role: bool,
+    pub(super) commit: u64,
+    /// How much of the log is known to be committed, also by others if the node is down.
+    known_commit: u64,
+    /// The index before the first entry of the log.
+    compacted: u64,
+    pub(super) applied: u64,
+    pub(super) last: u64,
+}
+
+impl NodeAppearance {
+    pub(super) fn of(frame: &Frame, node: &NodeFrame) -> Self {
+        let mut running = frame.nodes.iter().filter(|other| other.role().is_some());
+        Self {
+            node: node.node,
+            state: display_state(frame, node),
+            term: node.term,
+            outdated: is_outdated(frame, node),
+            marks_term: node.term > 0 && running.any(|other| ![0, node.term].contains(&other.term)),
+            reports_role: node.reports_role(),
+            commit: node.commit,
+            known_commit: frame.known_commit(node),
+            compacted: node.first_index - 1,
+            applied: node.applied,
+            last: node.last_index(),
+        }
+    }
+
+    /// The facts for its label for screen readers.
+    pub(super) fn facts(&self) -> NodeFacts {
+        NodeFacts {
+            entries: self.last - self.compacted,
+            committed: self.known_commit.saturating_sub(self.compacted),
+        }
+    }
+
+    /// The name of the state for tests and styles.
+    pub(super) fn state_name(&self) -> &'static str {
+        self.state.name()
+    }
+}
+
+/// The state in which every view draws a node.
+pub(super) fn display_state(frame: &Frame, node: &NodeFrame) -> DisplayState {
+    match DisplayState::of(node) {
+        DisplayState::Learner if is_promoted(frame, node) => DisplayState::Up(Role::Follower),
+        state => state,
+    }
+}
+
+/// Whether a node that takes itself for a learner is a voter in the newest configuration. The leader counts it from
+/// then on, although the node has yet to hear of the change.
+fn is_promoted(frame: &Frame, node: &NodeFrame) -> bool {
+    let newest = frame.nodes.iter().max_by_key(|other| other.applied);
+    newest.is_some_and(|other| {
+        other.applied > node.applied && other.configuration.voters.contains(&node.node)
+    })
+}
+
+/// Whether a node still leads, although another one leads a newer term.
+pub(super) fn is_outdated(frame: &Frame, node: &NodeFrame) -> bool {
+    node.role() == Some(Role::Leader)
+        && frame.leader().is_some_and(|leader| leader.term > node.term)
+}

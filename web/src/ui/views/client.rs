@@ -1,0 +1,263 @@
+//! The clients of the nodes: the user's as a box that says what it has heard, those of the workload as a mark.
+
+use glassraft_core::base::{NodeId, RequestId};
+use glassraft_core::trace::StreamUse;
+use glassraft_core::world::Outcome;
+use yew::prelude::*;
+
+use crate::model::Voice;
+use crate::session::{ReadReply, View, use_view};
+use crate::texts;
+use crate::ui::widgets::px;
+use crate::words::{self, ClientStatus, beginning};
+
+use super::geometry::{Area, Point};
+use super::layout::Layout;
+use super::space::Space;
+use super::text_width::bold_em;
+
+/// The longest value in a box.
+const MAX_CHARS: usize = 10;
+
+/// Beside a node of this radius, a mark leaves its name free. It is scaled with smaller and larger ones.
+const MARKED_RADIUS_PX: f64 = 20.0;
+
+/// What the clients at a node do.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct AtNode {
+    node: usize,
+    user: Option<(ClientStatus, Option<ReadReply>)>,
+    workload: Option<ClientStatus>,
+}
+
+pub(super) fn all(view: &View) -> Vec<AtNode> {
+    let nodes = view.frame.nodes.iter();
+    nodes.filter_map(|node| at_node(view, node.node)).collect()
+}
+
+/// The user's client as a box if that has room, and otherwise a mark.
+pub(super) fn draw(
+    client: &AtNode,
+    voice: Voice,
+    layout: &Layout,
+    lifts: &[f64],
+    space: &mut Space,
+) -> Option<Html> {
+    let node = layout.center(client.node, *lifts.get(client.node)?)?;
+    let drawn = draw_box(client, voice, node, layout, space).or_else(|| {
+        let of_user = client.user.as_ref().map(|(status, _)| status);
+        let status = of_user.or(client.workload.as_ref())?;
+        let radius = layout.measures.radius;
+        let scale = (radius / 36.0).max(layout.measures.least / 10.9);
+        let wanted = Area::around(corner(node, radius), 24.0 * scale, 22.0 * scale);
+        Some(bubble(
+            client.node,
+            status,
+            space.take(wanted, 30.0 * scale)?,
+            scale,
+        ))
+    })?;
+    Some(html! { <g key={client.node}>{ drawn }</g> })
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ClientMarksProps {
+    /// The centres of the nodes, by [`NodeId::index`].
+    pub(super) centers: Vec<Point>,
+    pub(super) radius: f64,
+}
+
+/// The clients as marks alone, for a picture that has no room for boxes.
+#[component]
+pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
+    let drawn = use_view(all).into_iter().filter_map(|client| {
+        let status = client.user.map(|(status, _)| status).or(client.workload)?;
+        // Without a sign in it, a mark would only be a blot.
+        if matches!(status, ClientStatus::Connected | ClientStatus::Streams(_)) {
+            return None;
+        }
+        let Point { x, y } = *props.centers.get(client.node)?;
+        let transform = format!("translate({x:.1} {y:.1}) scale({:.2})", props.radius / MARKED_RADIUS_PX);
+        Some(html! { <g key={client.node} {transform}>{ bubble(client.node, &status, corner(Point::default(), MARKED_RADIUS_PX), 0.75) }</g> })
+    });
+    html! { <g class="clients">{ for drawn }</g> }
+}
+
+fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
+    let (of_user, workload) = (status(view, node, false), status(view, node, true));
+    // Kubernetes reads and watches all the time. Only waiting and failing are worth showing.
+    let is_news = |status: &ClientStatus| {
+        matches!(
+            status,
+            ClientStatus::Waiting(_) | ClientStatus::GaveUp | ClientStatus::Failed
+        )
+    };
+    let is_busy = view.frame.has_kubernetes();
+    let user = of_user.filter(|(status, _)| !is_busy || is_news(status));
+    let client = AtNode {
+        node: node.index(),
+        user,
+        workload: workload.map(|(status, _)| status),
+    };
+    (client.user.is_some() || client.workload.is_some()).then_some(client)
+}
+
+/// The status of the clients at a node, and what was read. An open request counts more than the last reply.
+fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Option<ReadReply>)> {
+    let is_workload = |request: &RequestId| view.frame.clients.values().any(|id| id == request);
+    let open = view
+        .frame
+        .requests
+        .iter()
+        .filter(|(id, request)| request.node == node && is_workload(id) == workload);
+    if let Some(status) = program_status(view, node).filter(|_| !workload) {
+        return Some((status, None));
+    }
+    match open.count() {
+        0 => {
+            let mut replies = view.replies.iter().rev();
+            let reply = replies.find(|reply| reply.node == node && reply.workload == workload);
+            let Some(reply) = reply else {
+                let stream = view.frame.stream_use(node).filter(|_| !workload)?;
+                return Some((ClientStatus::Streams(stream), None));
+            };
+            let status = if reply.ok {
+                ClientStatus::Answered
+            } else if reply.unknown {
+                ClientStatus::GaveUp
+            } else {
+                ClientStatus::Failed
+            };
+            Some((status, reply.read.clone()))
+        }
+        count => Some((ClientStatus::Waiting(count), None)),
+    }
+}
+
+/// The status of the newest client program at a node.
+fn program_status(view: &View, node: NodeId) -> Option<ClientStatus> {
+    let mut programs = view.frame.programs.values().rev();
+    let program = programs.find(|program| program.node == node)?;
+    let outcome = program.printed.as_ref().and_then(|output| output.outcome);
+    Some(match outcome {
+        _ if program.is_paused => ClientStatus::Paused,
+        Some(Outcome::Done) => ClientStatus::Answered,
+        Some(Outcome::Refused) => ClientStatus::Failed,
+        Some(Outcome::Unknown) => ClientStatus::GaveUp,
+        None if program.typed.is_some() && program.prompt.is_none() => ClientStatus::Waiting(1),
+        None => ClientStatus::Connected,
+    })
+}
+
+fn class(status: &ClientStatus) -> &'static str {
+    match status {
+        ClientStatus::Answered | ClientStatus::Streams(StreamUse::Holds(_)) => "ok",
+        ClientStatus::Waiting(_) | ClientStatus::Connected | ClientStatus::Streams(_) => "waiting",
+        ClientStatus::Paused => "paused",
+        ClientStatus::GaveUp | ClientStatus::Failed => "failed",
+    }
+}
+
+/// A box above the ways of the messages, with a line to the node at this point. Where two lines of text have no room, they
+/// stand side by side.
+fn draw_box(
+    client: &AtNode,
+    voice: Voice,
+    node: Point,
+    layout: &Layout,
+    space: &mut Space,
+) -> Option<Html> {
+    let (status, read) = client.user.as_ref()?;
+    let (measures, column) = (&layout.measures, layout.columns.get(client.node)?);
+    let row = layout.rows.get(column.row)?;
+    let name = words::views::client(voice, status);
+    let heard = match read {
+        Some(ReadReply {
+            value: Some(value), ..
+        }) => words::kubernetes::fact(value).unwrap_or_else(|| beginning(value, MAX_CHARS)),
+        Some(ReadReply { value: None, .. }) => texts::views::no_such_key().to_owned(),
+        None => words::views::client_status(status),
+    };
+    let (name_em, heard_em) = (bold_em(name), bold_em(&heard));
+    let forms = [
+        (measures.small, true),
+        (measures.least, true),
+        (measures.least, false),
+    ];
+    let (place, font, is_stacked) = forms.into_iter().find_map(|(font, is_stacked)| {
+        let (width, height) = if is_stacked {
+            ((name_em.max(heard_em).max(4.0) + 0.8) * font, 2.7 * font)
+        } else {
+            ((name_em + heard_em + 1.2) * font, 1.5 * font)
+        };
+        // Beside a leader, the box prefers the side that has fewer ways.
+        let wanted = Point {
+            x: node.x + (node.x - layout.size.width / 2.0).signum() * 0.1,
+            y: (row.high - measures.crown() - font).max(row.top) + height / 2.0,
+        };
+        let reach = width / 2.0 + measures.radius * 1.5 + font;
+        let middle = space.take(Area::around(wanted, width + font, height + 2.0), reach)?;
+        Some((Area::around(middle, width, height), font, is_stacked))
+    })?;
+    let middle = place.middle();
+    let line = |class: &'static str, text: &str, (across, down): (f64, f64)| {
+        let (x, y) = if is_stacked {
+            (middle.x, middle.y + down * font)
+        } else {
+            (middle.x + across * font, middle.y)
+        };
+        html! { <text {class} x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}>{ text }</text> }
+    };
+    let edge = node.toward(
+        middle,
+        measures.radius / (middle.x - node.x).hypot(middle.y - node.y),
+    );
+    let is_old = read.as_ref().is_some_and(|read| read.is_old);
+    Some(html! {
+        <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client" data-node={(client.node + 1).to_string()}>
+            <path class="client-line" d={format!("M{:.1} {:.1}L{:.1} {:.1}", middle.x, middle.y, edge.x, edge.y)} />
+            <rect x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(place.height)} rx="7" />
+            { line("name", name, (-heard_em / 2.0 - 0.2, -0.58)) }
+            { line("detail", &heard, (name_em / 2.0 + 0.2, 0.55)) }
+        </g>
+    })
+}
+
+/// Where a node has the mark of its clients. The button of its menu is on the other side.
+fn corner(node: Point, radius: f64) -> Point {
+    Point {
+        x: node.x - radius * 0.86,
+        y: node.y - radius * 0.86,
+    }
+}
+
+/// A speech bubble that points to the node.
+pub(super) fn bubble(of: usize, status: &ClientStatus, Point { x, y }: Point, scale: f64) -> Html {
+    let glyph = match status {
+        // A number could not be read in a shrunken bubble, so only its tooltip counts the requests.
+        ClientStatus::Waiting(_) if scale < 1.0 => {
+            html! { <path class="glyph-line" d="M-3-3a3 3 0 1 1 3 3v1.5M0 5.5v.01" /> }
+        }
+        ClientStatus::Waiting(count) => {
+            let text = match count {
+                1 => "?".to_owned(),
+                2..100 => count.to_string(),
+                _ => "99+".to_owned(),
+            };
+            html! { <text class="glyph" font-size="11" dy="0.36em">{ text }</text> }
+        }
+        ClientStatus::Connected | ClientStatus::Streams(_) => html! {},
+        ClientStatus::Paused => html! { <path class="glyph-line" d="M-2.6-3v6M2.6-3v6" /> },
+        ClientStatus::Answered => html! { <path class="glyph-line" d="M-4 .2-1.2 3.2 4-3" /> },
+        ClientStatus::GaveUp | ClientStatus::Failed => {
+            html! { <path class="glyph-line" d="M-3.2-3.2 3.2 3.2M3.2-3.2-3.2 3.2" /> }
+        }
+    };
+    html! {
+        <g class={classes!("badge", class(status))} data-testid="client" data-node={(of + 1).to_string()} transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
+            <title>{ words::views::client_title(status) }</title>
+            <path class="bubble" transform="scale(-1 1)" d="M-9-9h18a3 3 0 0 1 3 3v12a3 3 0 0 1-3 3H-4l-6 6 1-6a3 3 0 0 1-3-3V-6a3 3 0 0 1 3-3z" />
+            { glyph }
+        </g>
+    }
+}

@@ -1,0 +1,94 @@
+//! Every column has its place at every size.
+
+use super::*;
+
+/// The view on a desktop, a projector, a phone, in a frame, and others.
+const SIZES: [(f64, f64, DisplayKind); 8] = [
+    (1036.0, 536.0, DisplayKind::Page),
+    (908.0, 414.0, DisplayKind::Page),
+    (1280.0, 506.0, DisplayKind::Projected),
+    (1920.0, 760.0, DisplayKind::Projected),
+    (390.0, 444.0, DisplayKind::Page),
+    (374.0, 350.0, DisplayKind::Page),
+    (600.0, 260.0, DisplayKind::Page),
+    (848.0, 446.0, DisplayKind::Page),
+];
+
+fn sides(groups: &[&[u8]]) -> Sides {
+    let ids = |group: &&[u8]| group.iter().copied().filter_map(NodeId::new).collect();
+    Sides {
+        groups: groups.iter().map(ids).collect(),
+        bridge: None,
+    }
+}
+
+/// Columns side by side, none outside of the view, and their parts one below the other.
+fn check(layout: &Layout) {
+    let mut columns: Vec<_> = layout.columns.iter().collect();
+    columns.sort_by(|a, b| (a.row, a.x).partial_cmp(&(b.row, b.x)).expect("numbers"));
+    for pair in columns.windows(2) {
+        let is_apart = pair[0].row != pair[1].row || pair[0].x + pair[0].width <= pair[1].x;
+        assert!(is_apart, "{layout:?}");
+    }
+    for column in columns {
+        let right = column.x + column.width;
+        assert!(
+            column.width > 10.0 && right <= layout.size.width,
+            "{layout:?}"
+        );
+    }
+    for row in &layout.rows {
+        let heights = [row.top, row.high, row.low, row.log, row.card, row.end];
+        assert!(heights.is_sorted(), "{layout:?}");
+    }
+}
+
+#[test]
+fn every_number_of_nodes_has_its_columns() {
+    for (width, height, kind) in SIZES {
+        for nodes in 1..=15 {
+            let size = Size { width, height };
+            for base in [Base::Catalogs, Base::ProgramEnds, Base::Nothing] {
+                let needs = Needs {
+                    nodes,
+                    base,
+                    ..Needs::default()
+                };
+                let layout = Layout::new(&needs, size, kind);
+                assert_eq!(layout.columns.len(), nodes);
+                check(&layout);
+            }
+        }
+    }
+}
+
+#[test]
+fn the_sides_of_a_partition_have_boxes() {
+    let splits: [(usize, &[&[u8]]); 5] = [
+        (5, &[&[1, 2, 3], &[4, 5]]),
+        (5, &[&[1, 2, 3, 4], &[5]]),
+        (3, &[&[1], &[2, 3]]),
+        (7, &[&[1, 2, 6], &[3, 4, 5, 7]]),
+        (5, &[&[1, 2], &[3], &[4, 5]]),
+    ];
+    for (width, height, kind) in SIZES {
+        for (nodes, groups) in splits {
+            let size = Size { width, height };
+            for base in [Base::Catalogs, Base::ProgramEnds, Base::Nothing] {
+                let needs = Needs {
+                    nodes,
+                    sides: sides(groups),
+                    base,
+                    is_modified: true,
+                    key_em: 8.0,
+                };
+                let layout = Layout::new(&needs, size, kind);
+                assert_eq!(layout.sides.len(), groups.len(), "{groups:?} {size:?}");
+                check(&layout);
+                let middle = layout.center(0, 0.0).expect("a node");
+                let side = layout.sides[layout.columns[0].side.expect("a side")];
+                assert!(side.x < middle.x && middle.x < side.right());
+            }
+        }
+    }
+}

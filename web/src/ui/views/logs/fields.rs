@@ -1,0 +1,141 @@
+//! The fields on both sides of a log: what a node keeps beside its entries.
+
+use std::rc::Rc;
+
+use glassraft_core::base::{Configuration, Role};
+use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_core::world::SystemKind;
+
+use crate::model::{DisplayState, Voice};
+use crate::{texts, words};
+
+use super::super::appearance::NodeAppearance;
+use super::super::content::KeyValues;
+use super::super::node::role;
+use super::super::text_width::text_em;
+use super::heights::Heights;
+
+/// The letters of a value in a catalog, as a part of those of the row.
+pub(super) const VALUE_EM: f64 = 0.8;
+
+/// In place of a field that has no value.
+const NOTHING: &str = "–";
+
+#[derive(Clone, Debug)]
+pub(super) enum Field {
+    /// The role of each node in a word, and the width of the widest usual one in em.
+    Role(Rc<[String]>, f64),
+    /// The buttons that choose between several leaders.
+    Selector,
+    /// Which of the two halves of a joint configuration a node belongs to.
+    Membership(Rc<Configuration>),
+    CurrentTerm,
+    VotedFor,
+    CommitIndex,
+    LastApplied,
+    Catalog(Rc<[u8]>, KeyValues),
+}
+
+impl Field {
+    /// It has room for every role in an election, so that the logs stay in their place during one.
+    pub(super) fn roles(frame: &Frame, voice: Voice, system: SystemKind) -> Self {
+        let looks = frame
+            .nodes
+            .iter()
+            .map(|node| NodeAppearance::of(frame, node));
+        let longest = if system == SystemKind::Raft {
+            Role::Candidate
+        } else {
+            Role::PreCandidate
+        };
+        let usual_em = text_em(words::views::role(voice, system, DisplayState::Up(longest)));
+        Self::Role(
+            looks.map(|look| role(&look, voice, system)).collect(),
+            usual_em,
+        )
+    }
+
+    /// The name in the paper, or for tests and styles.
+    pub(super) fn name(&self) -> &'static str {
+        match self {
+            Self::Role(..) => "role",
+            Self::Selector => "selector",
+            Self::Membership(_) => "membership",
+            Self::CurrentTerm => "currentTerm",
+            Self::VotedFor => "votedFor",
+            Self::CommitIndex => "commitIndex",
+            Self::LastApplied => "lastApplied",
+            Self::Catalog(..) => "catalog",
+        }
+    }
+
+    /// The upper and the lower line of its heading. The names of the paper are broken at their capitals.
+    pub(super) fn heading(&self, heights: &Heights) -> (&'static str, &'static str) {
+        match self {
+            Self::Role(..) | Self::Selector | Self::Catalog(..) => ("", ""),
+            Self::Membership(_) => ("", texts::logs_view::configuration()),
+            Self::CurrentTerm if !heights.has_tall_header => ("", "term"),
+            Self::VotedFor if !heights.has_tall_header => ("", "vote"),
+            Self::CommitIndex if !heights.has_tall_header => ("", "commit"),
+            Self::LastApplied if !heights.has_tall_header => ("", "applied"),
+            _ => {
+                let name = self.name();
+                name.split_at(name.find(char::is_uppercase).unwrap_or(0))
+            }
+        }
+    }
+
+    /// What it says of a node.
+    pub(super) fn text(&self, node: &NodeFrame) -> String {
+        match self {
+            Self::Role(names, _) => names[node.node.index()].clone(),
+            Self::Selector => String::new(),
+            Self::Membership(configuration) => membership(configuration, node).to_owned(),
+            Self::CurrentTerm => node.term.to_string(),
+            Self::VotedFor => node
+                .vote
+                .map_or(NOTHING.to_owned(), |vote| vote.to_string()),
+            Self::CommitIndex => node.commit.to_string(),
+            Self::LastApplied if node.role().is_none() => NOTHING.to_owned(),
+            Self::LastApplied => node.applied_index().to_string(),
+            Self::Catalog(_, of_key) => of_key.values[node.node.index()].text.clone(),
+        }
+    }
+
+    /// The size of its letters.
+    pub(super) fn font(&self, heights: &Heights) -> f64 {
+        let wanted = match self {
+            Self::Role(..) => (heights.small * 0.85).min(heights.font),
+            Self::CurrentTerm => heights.font * 0.95,
+            Self::Membership(_) => heights.small.min(heights.font),
+            // Small letters cannot afford to shrink.
+            _ => (heights.font * VALUE_EM).max(heights.font.min(12.0)),
+        };
+        wanted.max(heights.least)
+    }
+
+    pub(super) fn width(&self, heights: &Heights, nodes: &[Rc<NodeFrame>]) -> f64 {
+        let Heights { small, font, .. } = *heights;
+        let texts = nodes.iter().map(|node| text_em(&self.text(node)));
+        let widest = texts.fold(0.0, f64::max) * self.font(heights);
+        let (upper, lower) = self.heading(heights);
+        let heading = text_em(upper).max(text_em(lower)) * small;
+        match self {
+            Self::Role(_, usual_em) => widest.max(usual_em * self.font(heights)),
+            Self::Selector => font * 1.5,
+            // It has room for a usual value from the start, so that the log does not move with each write.
+            Self::Catalog(..) => (widest * 1.13 + font).max(small * 5.4),
+            _ => widest.max(heading) + small * 0.6,
+        }
+    }
+}
+
+fn membership(configuration: &Configuration, node: &NodeFrame) -> &'static str {
+    let is_old = configuration.outgoing.contains(&node.node);
+    match (is_old, configuration.voters.contains(&node.node)) {
+        (true, true) => texts::logs_view::in_both(),
+        (true, false) => texts::logs_view::in_old(),
+        (false, true) => texts::logs_view::in_new(),
+        (false, false) => NOTHING,
+    }
+}

@@ -1,0 +1,255 @@
+//! The header and the rows, apart from the badges.
+
+use glassraft_core::base::{NodeId, Role};
+use glassraft_core::etcd_api::Key;
+use glassraft_core::trace::NodeFrame;
+use glassraft_core::world::SystemKind;
+use yew::prelude::*;
+
+use crate::model::DisplayState;
+use crate::texts;
+use crate::ui::entries::EntryId;
+use crate::ui::widgets::px;
+use crate::words::{ending, readable};
+
+use super::super::appearance::{NodeAppearance, is_outdated};
+use super::super::column::state_class;
+use super::super::content::{Freshness, ShownValue};
+use super::super::node::role;
+use super::super::text_width::{letters, text_em};
+use super::fields::Field;
+use super::labels::BOLD;
+use super::sheet::{Placed, Sheet};
+use super::{cells, spoken};
+
+/// The size of the index above a column, as a part of the letters in it.
+const INDEX_EM: f64 = 0.78;
+
+/// The maximum length of a key in its tooltip.
+const MAX_TITLE_CHARS: usize = 400;
+
+pub(super) fn draw(
+    sheet: &Sheet,
+    on_entry: &Callback<EntryId>,
+    on_key: Option<&Callback<Key>>,
+    on_select: &Callback<NodeId>,
+) -> Html {
+    let nodes = || sheet.frame.nodes.iter();
+    let at = |node: &NodeFrame| {
+        format!(
+            "translate(0 {:.1})",
+            sheet.heights.middle(node.node.index())
+        )
+    };
+    let rows = nodes().map(|node| {
+        let fields = sheet.fields.iter().map(|placed| field(sheet, placed, node, on_key));
+        html! {
+            <g key={node.node.number()} transform={at(node)}>
+                <g class={classes!("row", state_class(node.state))} data-row={node.node.number().to_string()}
+                    role="img" aria-label={spoken::row(sheet, node)}>
+                    <g>{ for fields }</g>
+                    { cells::draw(sheet, node, on_entry) }
+                    <>{ note(sheet, node) }</>
+                </g>
+                <>{ selector(sheet, node, on_select) }</>
+            </g>
+        }
+    });
+    html! {
+        <>
+            <g>{ for nodes().filter_map(|node| band(sheet, node)) }</g>
+            { header(sheet) }
+            <>{ modified(sheet) }</>
+            <g>{ for rows }</g>
+        </>
+    }
+}
+
+/// The colour behind the row of a leader or a candidate.
+fn band(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
+    node.role().filter(|role| *role != Role::Follower)?;
+    let heights = &sheet.heights;
+    let outdated = is_outdated(&sheet.frame, node).then_some("outdated");
+    let (x, height) = (sheet.badges, heights.band());
+    Some(html! {
+        <rect class={classes!("band", state_class(node.state), outdated)} x={px(x)}
+            y={px(heights.middle(node.node.index()) - height / 2.0)}
+            width={px(heights.size.width - heights.margin - x)} height={px(height)} rx={px(height * 0.19)} />
+    })
+}
+
+fn header(sheet: &Sheet) -> Html {
+    let heights = &sheet.heights;
+    let (upper, lower) = (
+        px(heights.header_line(true)),
+        px(heights.header_line(false)),
+    );
+    let font = (heights.small * 1.07)
+        .min(sheet.log_font * INDEX_EM)
+        .max(heights.least);
+    let indexes = sheet.columns.iter().map(|column| {
+        let (left, width) = sheet.span(column);
+        let compared = &sheet.focus.compared;
+        let is_lit = !column.is_fold() && compared.iter().any(|(_, index)| column.has(*index));
+        let top = heights.top - heights.small * 1.55;
+        html! {
+            <g key={column.first} class={classes!("index", is_lit.then_some("lit"))} data-first={column.first.to_string()}
+                data-last={column.last.to_string()} data-left={px(left)} data-right={px(left + width)}>
+                if is_lit { <rect x={px(left)} y={px(top)} width={px(width)} height={px(heights.bottom - top)} rx="8" /> }
+                <text x={px(left + width / 2.0)} y={lower.clone()} dy="0.36em" font-size={px(font)}>
+                    if column.is_fold() { { "…" } } else { { column.first } }
+                </text>
+            </g>
+        }
+    });
+    let headings = sheet.fields.iter().map(|placed| {
+        let x = px(placed.left + placed.width / 2.0);
+        if let Field::Catalog(key, of_key) = &placed.field {
+            let name = ending(&of_key.name, letters(placed.width, heights.small).saturating_sub(1));
+            return html! {
+                <text class="key" {x} y={lower.clone()} dy="0.36em"><title>{ readable(key, MAX_TITLE_CHARS) }</title>{ name }</text>
+            };
+        }
+        let (first, second) = placed.field.heading(heights);
+        html! {
+            <g data-heading={placed.field.name()}>
+                <text x={x.clone()} y={upper.clone()} dy="0.36em">{ first }</text>
+                <text {x} y={lower.clone()} dy="0.36em">{ second }</text>
+            </g>
+        }
+    });
+    let keys = sheet
+        .fields
+        .iter()
+        .filter(|placed| matches!(placed.field, Field::Catalog(..)));
+    let catalog = keys.clone().next().zip(keys.clone().next_back()).map(|(first, last)| {
+        let name = match sheet.system {
+            // Its catalog is a list of services.
+            SystemKind::Consul => texts::logs_view::keys(),
+            _ => texts::logs_view::catalog(),
+        };
+        html! { <text x={px(f64::midpoint(first.left, last.left + last.width))} y={upper.clone()} dy="0.36em">{ name }</text> }
+    });
+    html! {
+        <g class="header" aria-hidden="true" font-size={px(heights.small)}>
+            <g>{ for indexes }</g>
+            <g>{ for headings }</g>
+            if heights.has_tall_header {
+                <>{ catalog }</>
+                if sheet.broken_rules.is_empty() {
+                    <text class="start" x={px(sheet.log_left + sheet.log_font * 0.2)} y={upper.clone()} dy="0.36em">{ texts::logs_view::log_index() }</text>
+                }
+            }
+        </g>
+    }
+}
+
+/// Says that nodes break rules. It is a part of every exported picture.
+fn modified(sheet: &Sheet) -> Option<Html> {
+    if sheet.broken_rules.is_empty() {
+        return None;
+    }
+    let (heights, short) = (&sheet.heights, texts::views::modified());
+    let whole = format!(
+        "{} {}",
+        texts::views::modified_by(short).text(),
+        sheet.broken_rules.join(", ")
+    );
+    let room = sheet.log_right - sheet.log_left;
+    let fits = text_em(&whole) * BOLD * heights.small <= room;
+    Some(html! {
+        <text class="modified" x={px(sheet.log_left)} y={px(heights.header_line(true))} dy="0.36em"
+            font-size={px(heights.small)} data-testid="modified">
+            <title>{ sheet.about_broken_rules.clone() }</title>{ if fits { &whole } else { short } }
+        </text>
+    })
+}
+
+fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, on_key: Option<&Callback<Key>>) -> Html {
+    let Placed { field, left, width } = placed;
+    let text = html! {
+        <text data-field={field.name()} x={px(left + width / 2.0)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>{ field.text(node) }</text>
+    };
+    let (key, of_key) = match field {
+        Field::Selector => return html! { <g /> },
+        Field::Role(..) => {
+            return html! { <text class="state start" x={px(*left)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>{ field.text(node) }</text> };
+        }
+        Field::Catalog(key, of_key) => (Key(key.to_vec().into()), of_key),
+        _ => return text,
+    };
+    let ShownValue {
+        is_absent,
+        freshness,
+        ..
+    } = &of_key.values[node.node.index()];
+    let class = classes!(
+        "stored",
+        is_absent.then_some("absent"),
+        (*freshness == Freshness::Old).then_some("old"),
+        (*freshness == Freshness::New).then_some("new"),
+        on_key.map(|_| "card-row"),
+    );
+    let (height, inset) = (sheet.heights.cell() * 0.94, sheet.heights.font * 0.14);
+    let onclick = on_key.map(|on_key| on_key.reform(move |_: MouseEvent| key.clone()));
+    html! {
+        <g {class} {onclick}>
+            <rect x={px(left + inset)} y={px(-height / 2.0)} width={px(width - 2.0 * inset)} height={px(height)} rx={px(height * 0.16)} />
+            { text }
+        </g>
+    }
+}
+
+/// The state of a node in a word after its log, unless it is a usual one, has a field, or has no room.
+fn note(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
+    let look = NodeAppearance::of(&sheet.frame, node);
+    let is_usual =
+        matches!(look.state, DisplayState::Up(Role::Follower | Role::Leader)) && !look.outdated;
+    let mut fields = sheet.fields.iter();
+    if is_usual || fields.any(|placed| matches!(placed.field, Field::Role(..))) {
+        return None;
+    }
+    let word = role(&look, sheet.voice, sheet.system);
+    let compared = sheet
+        .focus
+        .compared
+        .iter()
+        .filter(|(at, _)| *at == node.node);
+    let last = compared.fold(node.last_index(), |last, (_, index)| last.max(*index));
+    let (left, width) = sheet
+        .column_of(last)
+        .map_or((sheet.log_left, 0.0), |column| sheet.span(column));
+    let font = sheet.heights.small.min(sheet.log_font);
+    let x = left + width + font * 0.45;
+    (x + text_em(&word) * font <= sheet.log_right).then(|| {
+        html! { <text class="state start" x={px(x)} dy="0.36em" font-size={px(font)}>{ word }</text> }
+    })
+}
+
+/// The button with which one of several leaders is chosen.
+fn selector(sheet: &Sheet, node: &NodeFrame, on_select: &Callback<NodeId>) -> Option<Html> {
+    let mut fields = sheet.fields.iter();
+    let placed = fields.find(|placed| matches!(placed.field, Field::Selector))?;
+    let leader = node.node;
+    node.role().filter(|role| *role == Role::Leader)?;
+    let is_selected = sheet.focus.leader == Some(leader);
+    let select = on_select.reform(move |()| leader);
+    let onclick = select.reform(|_: MouseEvent| ());
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            event.stop_propagation();
+            select.emit(());
+        }
+    });
+    let (x, radius) = (placed.left + placed.width / 2.0, placed.width * 0.42);
+    let label = texts::logs_view::select(leader).text();
+    Some(html! {
+        <g class="selector" role="button" tabindex="0" aria-pressed={is_selected.to_string()} aria-label={label.clone()}
+            data-testid={format!("select-{}", leader.number())} {onclick} {onkeydown}>
+            <title>{ label }</title>
+            <circle cx={px(x)} r={px(radius)} />
+            { cells::triangle(x, -radius * 0.5, radius * 0.8) }
+        </g>
+    })
+}

@@ -1,0 +1,335 @@
+//! The messages in flight, and those that were just lost.
+//!
+//! A leader says most things several times. Only messages that still change something are drawn; heartbeats
+//! when nothing else is under way.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use glassraft_core::narration::Subject;
+use glassraft_core::raft_log::LogEntry;
+use glassraft_core::trace::{Frame, InFlightMessage, LostMessage, News};
+use glassraft_core::world::{EventId, LossReason, MessageKind, Packet};
+use yew::prelude::*;
+
+use crate::model::{MenuTarget, MessageFlag, Voice, as_shown};
+use crate::session::{View, use_store};
+use crate::texts::{self, phrase};
+use crate::ui::entries::value;
+use crate::ui::widgets::px;
+use crate::words;
+
+use super::geometry::Point;
+use super::losses;
+use super::queues::waits;
+use super::shapes::{cross, flag_shape, message_shape, tick};
+use super::text_width::bold_em;
+
+/// The maximum number of drawn messages.
+const MAX_DRAWN: usize = 150;
+
+/// The longest value on a message.
+const MAX_CHARS: usize = 12;
+
+/// The number of steps of a message if the user prefers less motion.
+const FEW_STEPS: f64 = 4.0;
+
+/// The height of a message with a word on it, as a part of the letters.
+const WORD_HEIGHT: f64 = 1.75;
+
+/// A message that is lost at its receiver disappears at this part of its way.
+const LOST_AT: f64 = 0.93;
+
+/// A message with its position: the part of its way in 1/4096.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct MovingMessage {
+    pub(super) sent: EventId,
+    pub(super) packet: Packet,
+    part: u16,
+    pub(super) news: Option<News>,
+    pub(super) flag: Option<MessageFlag>,
+    pub(super) lost: Option<LossReason>,
+}
+
+impl MovingMessage {
+    /// How far it has come, from 0 to 1.
+    pub(super) fn fraction(&self) -> f64 {
+        f64::from(self.part) / 4_096.0
+    }
+}
+
+/// Whether a message is drawn, if not all are.
+fn is_notable(news: Option<News>, flag: Option<MessageFlag>) -> bool {
+    news.is_some()
+        || matches!(
+            flag,
+            Some(MessageFlag::Held | MessageFlag::Delayed | MessageFlag::Copy)
+        )
+}
+
+/// Whether heartbeats are drawn: they change nothing, so they are hidden behind messages that do.
+fn shows_heartbeats(view: &View) -> bool {
+    let mut flights = view.frame.in_flight.iter();
+    flights.all(|flight| view.frame.news(&flight.packet).is_none())
+}
+
+/// How many messages are under way that are not drawn.
+pub(crate) fn hidden_messages(view: &View) -> usize {
+    let heartbeats = shows_heartbeats(view);
+    let flights = view.frame.in_flight.iter();
+    let hidden = flights.filter(|flight| {
+        let is_shown = heartbeats && view.setup.system_kind().is_heartbeat(&flight.packet);
+        !is_shown
+            && !is_notable(
+                view.frame.news(&flight.packet),
+                MessageFlag::of(&view.frame, flight),
+            )
+    });
+    hidden.count()
+}
+
+/// The messages to draw. `is_counted` tells the losses that the picture shows as a number instead.
+pub(super) fn moving(
+    view: &View,
+    shows_all: bool,
+    is_counted: impl Fn(&LostMessage) -> bool,
+) -> Vec<MovingMessage> {
+    let heartbeats = shows_all || shows_heartbeats(view);
+    let flights = view
+        .frame
+        .in_flight
+        .by_age()
+        .into_iter()
+        .filter(|flight| !waits(view, flight))
+        .map(|flight| MovingMessage {
+            sent: flight.sent,
+            packet: flight.packet,
+            part: steps(part(flight, view)),
+            news: view.frame.news(&flight.packet),
+            flag: MessageFlag::of(&view.frame, flight),
+            lost: None,
+        })
+        .filter(|message| {
+            let is_heartbeat = view.setup.system_kind().is_heartbeat(&message.packet);
+            shows_all || is_notable(message.news, message.flag) || heartbeats && is_heartbeat
+        });
+    let shown = losses::current(view).filter(|loss| {
+        let is_routine = view.setup.system_kind().is_heartbeat(&loss.packet)
+            || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
+        (shows_all || !is_routine) && !is_counted(loss)
+    });
+    // One cross on a way says all there is to say.
+    let mut ways = BTreeSet::new();
+    let newest = shown
+        .rev()
+        .filter(|loss| ways.insert((loss.packet.from, loss.packet.to)));
+    let lost = newest.map(|loss| MovingMessage {
+        sent: loss.sent,
+        packet: loss.packet,
+        part: steps(loss.progress.min(LOST_AT)),
+        news: None,
+        flag: None,
+        lost: Some(loss.reason),
+    });
+    flights.chain(lost).take(MAX_DRAWN).collect()
+}
+
+fn part(flight: &InFlightMessage, view: &View) -> f64 {
+    let part = flight.progress(view.now);
+    if view.reduced_motion {
+        (part * FEW_STEPS).floor() / FEW_STEPS
+    } else {
+        part
+    }
+}
+
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "a part of 1 becomes at most 4096"
+)]
+fn steps(part: f64) -> u16 {
+    (part.clamp(0.0, 1.0) * 4_096.0) as u16
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct MarkProps {
+    pub(super) sent: EventId,
+    pub(super) packet: Packet,
+    pub(super) news: Option<News>,
+    pub(super) flag: Option<MessageFlag>,
+    pub(super) lost: Option<LossReason>,
+    pub(super) paused: bool,
+    pub(super) voice: Voice,
+    /// The type that a student's program has given it.
+    pub(super) own_type: Option<Rc<str>>,
+    /// The name that stands at it, and the middle of its lower edge, from the middle of the message.
+    pub(super) label: Option<(String, Point)>,
+    pub(super) scale: f64,
+    /// The size of the letters of a value.
+    pub(super) font: f64,
+    /// Whether the news of a commit has no room for its word.
+    pub(super) is_narrow: bool,
+    pub(super) on_point: Callback<Option<EventId>>,
+    pub(super) open_menu: Callback<MenuTarget>,
+}
+
+/// The shape of a message. It is rendered once, and then only moved.
+#[component]
+pub(super) fn Mark(props: &MarkProps) -> Html {
+    let MarkProps {
+        sent,
+        packet,
+        news,
+        flag,
+        lost,
+        scale,
+        font,
+        on_point,
+        ..
+    } = props;
+    let store = use_store();
+    let sent = *sent;
+    let look = move |at: Option<EventId>| on_point.reform(move |()| at);
+    let (show, hide) = (look(Some(sent)), look(None));
+    let (content, written) = match (lost, news) {
+        (Some(_), _) => (cross(*scale), None),
+        (None, Some(News::Entries)) if packet.kind != MessageKind::Snapshot => {
+            entries(&store.view().frame, packet, *font)
+        }
+        (None, Some(News::Commit)) => {
+            let word = texts::flights::committed();
+            let shape = if props.is_narrow {
+                tick(*scale)
+            } else {
+                pill(word, *font)
+            };
+            (shape, Some(word.to_owned()))
+        }
+        (None, _) => {
+            let shape = html! {
+                <>
+                    { message_shape(&as_shown(store.view().setup.system_kind(), packet), *scale) }
+                    { for props.label.as_ref().map(|(label, edge)| html! {
+                        <text class="label" x={px(edge.x)} y={px(edge.y)} font-size={px(*font)}>{ label }</text>
+                    }) }
+                </>
+            };
+            (shape, props.label.as_ref().map(|(label, _)| label.clone()))
+        }
+    };
+    let state = match (lost, flag) {
+        (Some(reason), _) => Some(words::views::lost(*reason)),
+        (None, flag) => flag.map(words::views::flag),
+    };
+    let name = match &props.own_type {
+        Some(own_type) => words::views::from_to(own_type, packet),
+        None => words::views::message_name(props.voice, packet),
+    };
+    let name = match state {
+        Some(state) => phrase!(texts::flights::WithState, message = name, state),
+        None => name,
+    };
+    // Who controls the page by voice says what is written.
+    let name = match written {
+        Some(written) => phrase!(texts::flights::WithLabel, label = written, message = name),
+        None => name,
+    };
+    let is_under_way = lost.is_none();
+    let open = props.open_menu.reform(move |()| MenuTarget::Message(sent));
+    let onclick = {
+        let open = open.clone();
+        Callback::from(move |_: MouseEvent| {
+            if is_under_way {
+                open.emit(());
+            }
+        })
+    };
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if is_under_way && matches!(event.key().as_str(), "Enter" | " " | "ContextMenu") {
+            event.prevent_default();
+            event.stop_propagation();
+            open.emit(());
+        }
+    });
+    // Keyboard users can only reach messages that do not move.
+    let tabindex = if props.paused { "0" } else { "-1" };
+    html! {
+        <g class={classes!("message", lost.map(|_| "lost"))} {tabindex} role="button" {onclick} {onkeydown}
+            data-testid={format!("message-{}", sent.0)}
+            data-flag={flag.map(MessageFlag::name)} aria-label={name.text()}
+            onpointermove={show.reform(|_: PointerEvent| ())}
+            onpointerleave={hide.reform(|_: PointerEvent| ())}
+            onfocus={show.reform(|_: FocusEvent| ())} onblur={hide.reform(|_: FocusEvent| ())}>
+            <circle class="reach" r={px((15.0 * scale).max(14.0))} />
+            { content }
+            { for flag.filter(|flag| lost.is_none() && *flag != MessageFlag::Doomed).map(|flag| flag_shape(flag, *scale)) }
+        </g>
+    }
+}
+
+/// The width and height of a message that is drawn as its entries or as a word, and not as a mere shape.
+pub(super) fn spelled_size(
+    frame: &Frame,
+    message: &MovingMessage,
+    font: f64,
+) -> Option<(f64, f64)> {
+    match message.news? {
+        News::Entries if message.packet.kind != MessageKind::Snapshot => {
+            Some(word_size(&carried(frame, &message.packet).0, font))
+        }
+        News::Commit => Some(word_size(texts::flights::committed(), font)),
+        _ => None,
+    }
+}
+
+fn word_size(text: &str, font: f64) -> (f64, f64) {
+    ((bold_em(text) + 0.8) * font, WORD_HEIGHT * font)
+}
+
+/// The name and the term of the last entry in a message.
+fn carried(frame: &Frame, packet: &Packet) -> (String, u64) {
+    let last = u64::from(packet.index) + u64::from(packet.entries);
+    let is_named = |entry: &&LogEntry| {
+        let subject = Subject::of_entry(entry);
+        !matches!(subject, Subject::Empty(_)) && !frame.is_background(&subject)
+    };
+    let entry = frame
+        .node(packet.from)
+        .and_then(|sender| sender.entry(last));
+    let name = entry.filter(is_named).map(|entry| value(entry, MAX_CHARS));
+    let text = match (name, packet.entries) {
+        (Some(name), 1) => name,
+        (Some(name), count) => words::views::and_more(&name, count - 1),
+        (None, _) => String::new(),
+    };
+    (text, entry.map_or(0, LogEntry::term))
+}
+
+/// New entries look as they will in the log of the receiver. Their text is returned, too.
+fn entries(frame: &Frame, packet: &Packet, font: f64) -> (Html, Option<String>) {
+    let (text, term) = carried(frame, packet);
+    let (width, height) = word_size(&text, font);
+    let rect = |class: &'static str| {
+        html! { <rect {class} x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx="5" /> }
+    };
+    let chip = html! {
+        <g class={classes!("chip", "uncommitted", (term > 0).then(|| format!("term-{}", term % 8)))}>
+            { rect("paper") }
+            { rect("box") }
+            <text dy="0.36em" font-size={px(font)}>{ &text }</text>
+        </g>
+    };
+    (chip, Some(text).filter(|text| !text.is_empty()))
+}
+
+/// A message that only says something.
+fn pill(text: &str, font: f64) -> Html {
+    let (width, height) = word_size(text, font);
+    html! {
+        <g class="pill">
+            <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(height / 2.0)} />
+            <text dy="0.36em" font-size={px(font)}>{ text }</text>
+        </g>
+    }
+}

@@ -1,0 +1,243 @@
+//! A node. A click crashes or restarts it.
+
+use std::rc::Rc;
+
+use glassraft_core::base::NodeId;
+use glassraft_core::world::SystemKind;
+use yew::prelude::*;
+
+use crate::model::{DisplayState, MenuTarget, PageView, Voice};
+use crate::session::{SceneView, SessionCommand, Store, View, use_store, use_view};
+use crate::texts;
+use crate::ui::menu::OpenMenu;
+use crate::ui::rules;
+use crate::words::{self, Piece};
+
+use super::appearance::NodeAppearance;
+use super::layout::Layout;
+use super::named::use_named;
+use super::node_label::NodeLabel;
+use super::shapes::node_shape;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct NodeProps {
+    pub(super) node: NodeId,
+    pub(super) layout: Rc<Layout>,
+    /// How high it stands: 0 for a follower, 1 for a leader.
+    pub(super) lift: f64,
+    /// Whether it leaves out its role and its term.
+    pub(super) names_only: bool,
+    /// What its catalog says, for screen readers.
+    pub(super) catalog: String,
+    pub(super) open_menu: Callback<OpenMenu>,
+}
+
+#[component]
+pub(super) fn Node(props: &NodeProps) -> Html {
+    let NodeProps {
+        node: id,
+        layout,
+        lift,
+        names_only,
+        catalog,
+        open_menu,
+    } = props;
+    let id = *id;
+    let (look, voice, system) = use_view(move |view| {
+        let node = view.frame.node(id);
+        let mut look = node.map(|node| NodeAppearance::of(&view.frame, node));
+        // The terms of different clusters say nothing about each other.
+        if let Some(own) = &mut look
+            && view.report().is_some_and(|report| report.is_mixed())
+        {
+            (own.outdated, own.marks_term) = (false, false);
+        }
+        (look, view.voice, view.setup.system_kind())
+    });
+    let unknown_role = use_view(move |view| {
+        let member = view
+            .report()
+            .and_then(|report| report.members.get(id.index()));
+        let silent = member.filter(|known| known.status.is_none())?;
+        let is_leader = view.frame.node(id)?.role().is_some();
+        (!is_leader).then(|| words::real_cluster::unknown_role(silent))
+    });
+    let is_named = use_view(move |view| is_named(view, id));
+    let (store, named) = (use_store(), use_named());
+    let (Some(look), Some(center)) = (look, layout.center(id.index(), *lift)) else {
+        return html! { <g /> };
+    };
+    let radius = layout.measures.radius;
+    let (role, term) = match (unknown_role, details(&look, voice, system)) {
+        (Some(reason), _) => (Some(reason.to_owned()), None),
+        (None, (_, term)) if *names_only => (
+            None,
+            term.filter(|_| named.terms.contains(&look.term) && !look.state.is_down()),
+        ),
+        (None, both) => both,
+    };
+    let label = NodeLabel::new(&look, role, term, layout);
+    let at = (center.x + radius * 0.9, center.y - radius * 0.6);
+    let NodeControls {
+        onclick,
+        onkeydown,
+        oncontextmenu,
+        onmore,
+    } = NodeControls::new(&store, id, at, open_menu);
+    html! {
+        <g class={classes!("node", "at-node", look.state_name(), is_named.then_some("named"), look.outdated.then_some("outdated"))} tabindex="0" role="button"
+            transform={format!("translate({:.1} {:.1})", center.x, center.y)}
+            aria-label={spoken(&look, voice, system, &label.texts(), (cut_off_with(layout, id), catalog))}
+            data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
+            data-term={look.term.to_string()} data-commit={look.commit.to_string()}
+            data-applied={look.applied.to_string()} data-last={look.last.to_string()}
+            {onclick} {onkeydown} {oncontextmenu}>
+            { node_shape(look.state, radius) }
+            { label.draw(&look, &layout.measures) }
+            { dots(id, radius, onmore) }
+        </g>
+    }
+}
+
+/// What the pointer and the keys do at a node, in every view.
+pub(super) struct NodeControls {
+    pub(super) onclick: Callback<MouseEvent>,
+    pub(super) onkeydown: Callback<KeyboardEvent>,
+    pub(super) oncontextmenu: Callback<MouseEvent>,
+    /// For the button that opens the menu.
+    pub(super) onmore: Callback<MouseEvent>,
+}
+
+impl NodeControls {
+    /// `at` is where the menu opens.
+    pub(super) fn new(
+        store: &Store,
+        id: NodeId,
+        at: (f64, f64),
+        open_menu: &Callback<OpenMenu>,
+    ) -> Self {
+        let store = store.clone();
+        let toggle = Callback::from(move |()| store.send(SessionCommand::ToggleNode(id)));
+        let onclick = toggle.reform(|_: MouseEvent| ());
+        let menu = OpenMenu::new(MenuTarget::Node(id), at);
+        let more = open_menu.reform(move |()| menu);
+        let oncontextmenu = more.reform(|event: MouseEvent| event.prevent_default());
+        let onmore = more.reform(|event: MouseEvent| event.stop_propagation());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            // Letters have the same meaning everywhere.
+            let opens_menu = match event.key().as_str() {
+                "Enter" | " " => event.shift_key(),
+                "ContextMenu" => true,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            if opens_menu {
+                more.emit(());
+            } else if !event.repeat() {
+                toggle.emit(());
+            }
+        });
+        Self {
+            onclick,
+            onkeydown,
+            oncontextmenu,
+            onmore,
+        }
+    }
+}
+
+/// Whether the presented sentence names the node. While a question is open, that sentence is not shown.
+pub(super) fn is_named(view: &View, node: NodeId) -> bool {
+    let is_asking = view
+        .throttled
+        .scene
+        .as_ref()
+        .is_some_and(SceneView::waits_for_answer);
+    let narrated = || {
+        let caption = view.throttled.caption.as_ref()?;
+        Some(words::sentence(
+            view.voice,
+            view.setup.system_kind(),
+            &caption.sentence,
+        ))
+    };
+    view.page == PageView::Presenting && !is_asking && {
+        let sentence = rules::headline(view).or_else(narrated);
+        sentence.is_some_and(|told| told.0.contains(&Piece::Node(node)))
+    }
+}
+
+/// The button that opens the menu. Keyboard users open it from the node itself.
+pub(super) fn dots(id: NodeId, radius: f64, onclick: Callback<MouseEvent>) -> Html {
+    // It must not cover the name of a small node.
+    let at = (radius * 0.86).max(radius * 0.5 + 9.5);
+    html! {
+        <g class="dots" transform={format!("translate({:.1} {:.1})", at, -at)} data-testid={format!("more-{}", id.number())}
+            aria-hidden="true" {onclick}>
+            <circle class="reach" r="13" />
+            <circle class="dots-body" r="8.5" />
+            <path class="dots-mark" d="M-4 0h.01M0 0h.01M4 0h.01" />
+        </g>
+    }
+}
+
+/// The role and the term of a node. Nothing is guessed of a student's program.
+fn details(
+    look: &NodeAppearance,
+    voice: Voice,
+    system: SystemKind,
+) -> (Option<String>, Option<String>) {
+    let is_program = system == SystemKind::Maelstrom;
+    let is_unknown = is_program && !look.reports_role;
+    let has_role = !(is_unknown && matches!(look.state, DisplayState::Up(_)));
+    let has_term = !(is_unknown || is_program && look.term == 0);
+    (
+        has_role.then(|| role(look, voice, system)),
+        has_term.then(|| words::views::term(voice, system, look.term)),
+    )
+}
+
+/// What a node is. Leading an old term takes precedence over being paused, which has a sign of its own.
+pub(super) fn role(look: &NodeAppearance, voice: Voice, system: SystemKind) -> String {
+    if look.outdated {
+        return words::views::outdated(voice, system);
+    }
+    words::views::role(voice, system, look.state).to_owned()
+}
+
+/// Who is on the same side of a partition.
+fn cut_off_with(layout: &Layout, node: NodeId) -> Option<String> {
+    let side = |of: NodeId| layout.columns.get(of.index())?.side;
+    let own = side(node)?;
+    let all = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0));
+    let others: Vec<NodeId> = all
+        .filter(|other| *other != node && side(*other) == Some(own))
+        .collect();
+    Some(words::views::cut_off_with(&others))
+}
+
+/// The label for screen readers. It starts with the visible text.
+fn spoken(
+    look: &NodeAppearance,
+    voice: Voice,
+    system: SystemKind,
+    lines: &[&str],
+    (side, catalog): (Option<String>, &str),
+) -> String {
+    let has_role = system != SystemKind::Maelstrom || look.reports_role;
+    let mut said = vec![lines.join(" ")];
+    let state = words::views::role(voice, system, look.state);
+    for role in [&*role(look, voice, system), state] {
+        if has_role && !said.iter().any(|part| part.contains(role)) {
+            said.push(role.to_owned());
+        }
+    }
+    said.extend(side);
+    if has_role {
+        said.extend((!catalog.is_empty()).then(|| catalog.to_owned()));
+        said.push(words::views::spoken_log(system, look.facts()));
+    }
+    said.extend(words::views::click_hint(look.state).map(str::to_owned));
+    texts::series(said).text()
+}

@@ -1,0 +1,253 @@
+//! The words of the diagram, and the looks of its arrows.
+
+use glassraft_core::base::Role;
+use glassraft_core::narration::Subject;
+use glassraft_core::world::{MessageKind, Packet, SystemKind};
+
+use crate::model::{DisplayState, Voice};
+use crate::session::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
+use crate::texts::{self, list, phrase, sequence};
+use crate::words::{self, beginning};
+
+/// The longest value in a label, and the longest command.
+const MAX_VALUE_CHARS: usize = 12;
+const MAX_COMMAND_CHARS: usize = 22;
+
+/// The label of a partition names a side with at most this many nodes.
+const MAX_NAMED: usize = 3;
+
+/// The look of an arrow, in the order of the legend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Tone {
+    Vote,
+    Entries,
+    Yes,
+    No,
+    Other,
+    Heartbeat,
+    Client,
+}
+
+impl Tone {
+    pub(super) fn of(arrow: &Arrow) -> Self {
+        let packet = match arrow.content {
+            Content::Packet(packet) => packet,
+            Content::Call { .. } if matches!(arrow.from, Party::Service(_)) => return Self::Yes,
+            Content::Call { .. } => return Self::Other,
+            Content::Client => return Self::Client,
+        };
+        match packet.kind {
+            _ if packet.reject => Self::No,
+            MessageKind::VoteRequest | MessageKind::PreVoteRequest => Self::Vote,
+            MessageKind::Append | MessageKind::Snapshot => Self::Entries,
+            kind if kind.is_heartbeat() => Self::Heartbeat,
+            kind if kind.is_response() => Self::Yes,
+            _ => Self::Other,
+        }
+    }
+
+    pub(super) fn class(self) -> &'static str {
+        match self {
+            Self::Vote => "vote",
+            Self::Entries => "entries",
+            Self::Yes => "yes",
+            Self::No => "no",
+            Self::Other => "other",
+            Self::Heartbeat => "beat",
+            Self::Client => "of-client",
+        }
+    }
+}
+
+/// The name of a message in the legend; `None` for those of clients, whose lane explains them.
+pub(super) fn name(voice: Voice, arrow: &Arrow) -> Option<String> {
+    match (&arrow.name, arrow.content) {
+        (Some(own), _) => Some(words::views::same_messages(own, 1)),
+        (None, Content::Packet(packet)) => Some(raft_name(voice, &packet).to_owned()),
+        (None, _) => None,
+    }
+}
+
+/// The names of the Raft paper and of Ongaro's thesis are the same in every language.
+fn raft_name(voice: Voice, packet: &Packet) -> &'static str {
+    match packet.kind {
+        kind if kind.is_vote() && packet.reject => sequence::refused(),
+        _ if packet.reject => sequence::rejected(),
+        kind if voice == Voice::Library => words::views::message(voice, kind),
+        MessageKind::VoteRequest => "RequestVote",
+        MessageKind::PreVoteRequest => "PreVote",
+        MessageKind::Append => "AppendEntries",
+        MessageKind::Snapshot => "InstallSnapshot",
+        MessageKind::TimeoutNow => "TimeoutNow",
+        MessageKind::ReadIndex => "ReadIndex",
+        MessageKind::VoteResponse | MessageKind::PreVoteResponse => sequence::granted(),
+        MessageKind::AppendResponse => sequence::acknowledged(),
+        MessageKind::HeartbeatResponse
+        | MessageKind::ReadIndexResponse
+        | MessageKind::LeaseResponse => sequence::response(),
+        kind => words::views::message(voice, kind),
+    }
+}
+
+/// The name at the beginning of a lane.
+pub(super) fn party(voice: Voice, party: Party, is_shared: bool) -> String {
+    match party {
+        Party::User => texts::nodes::client(voice).to_owned(),
+        Party::Node(node) => node.to_string(),
+        Party::Service(service) => service.name().to_owned(),
+        Party::Worker(_) if is_shared => sequence::clients().to_owned(),
+        Party::Worker(number) => sequence::numbered_client(number).text(),
+    }
+}
+
+/// Labels with a lower rank get their room first.
+pub(super) fn rank(party: Party, remark: &Remark) -> u8 {
+    match remark {
+        _ if matches!(party, Party::Worker(_)) => 4,
+        Remark::Asks(_) | Remark::Types(_) | Remark::Watches | Remark::Hears(_) => 0,
+        Remark::Network(_) | Remark::Crashes | Remark::Stops | Remark::Leads(_) => 1,
+        Remark::Commits(_) | Remark::Sends(_, None, _) => 3,
+        Remark::VotesFor(_) => 5,
+        _ => 2,
+    }
+}
+
+pub(super) fn class(remark: &Remark) -> &'static str {
+    match remark {
+        Remark::Leads(_) => "leads",
+        Remark::Votes { .. } => "tally",
+        Remark::Sends(_, Some(_), _) | Remark::ArrivesLate(_) => "carried",
+        Remark::Asks(_) | Remark::Types(_) | Remark::Watches => "asks",
+        Remark::Hears(Answer::TimedOut | Answer::Unknown | Answer::Failed)
+        | Remark::Hears(Answer::Printed(_, true))
+        | Remark::Network(Fault::Partition(_) | Fault::Cut) => "fails",
+        Remark::Hears(_) => "hears",
+        _ => "quiet",
+    }
+}
+
+/// The texts that a label can have, the longest first.
+pub(super) fn label(voice: Voice, system: SystemKind, remark: &Remark) -> Vec<String> {
+    let word = match remark {
+        Remark::TimesOut => sequence::times_out(),
+        Remark::LosesQuorum => sequence::loses_quorum(),
+        Remark::Crashes => sequence::crashes(),
+        Remark::Stops => sequence::stops(),
+        Remark::Restarts => sequence::restarts(),
+        Remark::Pauses => sequence::pauses(),
+        Remark::Resumes => sequence::resumes(),
+        Remark::Watches => "watch",
+        Remark::VotesFor(node) => return vec![sequence::votes_for(*node).text()],
+        Remark::Votes { count, of } => {
+            return vec![phrase!(sequence::Votes, votes = *count, of = *of).text()];
+        }
+        Remark::Leads(term) => return leads(voice, system, *term),
+        Remark::Commits(payload) => return vec![sequence::commits(value(payload)).text()],
+        Remark::ArrivesLate(payload) => {
+            return vec![sequence::arrives(value(payload)).text(), value(payload)];
+        }
+        Remark::Sends(own, payload, more) => {
+            let name = own.as_ref().map(|own| words::views::same_messages(own, 1));
+            let carried = payload.as_ref().map(|payload| match more {
+                0 => value(payload),
+                _ => words::views::and_more(&value(payload), *more),
+            });
+            let both = name.as_ref().zip(carried.as_ref());
+            let long = both.map(|(name, carried)| format!("{name} {carried}"));
+            return long.into_iter().chain(carried.or(name)).collect();
+        }
+        Remark::Asks(payload) => return request(payload),
+        Remark::Types(typed) => {
+            let line = beginning(typed.join(" ").as_bytes(), MAX_COMMAND_CHARS);
+            let verb = typed
+                .first()
+                .map(|verb| beginning(verb.as_bytes(), MAX_VALUE_CHARS));
+            return [line].into_iter().chain(verb).collect();
+        }
+        Remark::Hears(heard) => return vec![answer(heard)],
+        Remark::Network(Fault::Partition(side)) if (1..=MAX_NAMED).contains(&side.len()) => {
+            let named = sequence::cut_off(list(side.iter().copied())).text();
+            return vec![named, sequence::partition().to_owned()];
+        }
+        Remark::Network(Fault::Partition(_)) => sequence::partition(),
+        Remark::Network(Fault::Cut) => sequence::cut(),
+        Remark::Network(Fault::Repaired) => sequence::repaired(),
+        Remark::Network(Fault::Healed) => sequence::healed(),
+    };
+    vec![word.to_owned()]
+}
+
+/// The texts of a label that include a value of its note, down to the value alone.
+pub(super) fn naming(
+    voice: Voice,
+    system: SystemKind,
+    remark: &Remark,
+    value: &str,
+) -> Vec<String> {
+    let alone = shown(value.as_bytes());
+    let mut texts = label(voice, system, remark);
+    texts.retain(|text| text.contains(&alone) && *text != alone);
+    texts.push(alone);
+    texts
+}
+
+fn leads(voice: Voice, system: SystemKind, of: u64) -> Vec<String> {
+    let leader = DisplayState::Up(Role::Leader);
+    let role = words::views::role(voice, system, leader);
+    let term = words::views::term(voice, system, of);
+    let long = (of > 0).then(|| phrase!(sequence::Leads, role, term).text());
+    long.into_iter().chain([role.to_owned()]).collect()
+}
+
+fn value(payload: &Payload) -> String {
+    match (&payload.subject, payload.value.as_deref()) {
+        (Subject::Object(object), _) => beginning(object.head.name.as_bytes(), MAX_VALUE_CHARS),
+        (_, value) => shown(value.unwrap_or_default()),
+    }
+}
+
+fn shown(value: &[u8]) -> String {
+    match value {
+        [] => texts::common::empty_value().to_owned(),
+        _ => beginning(value, MAX_VALUE_CHARS),
+    }
+}
+
+/// A request in the words of `etcdctl`.
+fn request(payload: &Payload) -> Vec<String> {
+    match (&payload.subject, payload.revision) {
+        (Subject::Range(_), _) if payload.is_serializable => {
+            vec![sequence::serializable_get().to_owned(), "get".to_owned()]
+        }
+        (Subject::Range(_), _) => vec!["get".to_owned()],
+        (Subject::Put { .. }, _) => vec![format!("put {}", value(payload)), value(payload)],
+        (Subject::Txn(_), revision) if payload.value.is_some() => {
+            let value = value(payload);
+            let condition =
+                |revision: i64| phrase!(sequence::Swap, value = &value, revision).text();
+            let short = [format!("txn {value}"), value.clone()];
+            revision.map(condition).into_iter().chain(short).collect()
+        }
+        (subject, _) => {
+            let whole = words::panel::subject(subject);
+            let verb = whole.split(' ').next().unwrap_or_default().to_owned();
+            vec![beginning(whole.as_bytes(), MAX_COMMAND_CHARS), verb]
+        }
+    }
+}
+
+/// A response as `etcdctl` or the client program prints it.
+fn answer(answer: &Answer) -> String {
+    let word = match answer {
+        Answer::Value(Some(value)) => return shown(value),
+        Answer::Printed(text, _) => return beginning(text.as_bytes(), MAX_VALUE_CHARS + 4),
+        Answer::Value(None) => texts::views::no_such_key(),
+        Answer::Ok => "OK",
+        Answer::Compared(true) => "SUCCESS",
+        Answer::Compared(false) => "FAILURE",
+        Answer::TimedOut => sequence::timeout(),
+        Answer::Unknown => sequence::unknown(),
+        Answer::Failed => sequence::error(),
+    };
+    word.to_owned()
+}

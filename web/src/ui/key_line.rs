@@ -11,7 +11,7 @@ use crate::model::Prompt;
 use crate::session::{SessionCommand, Store, Turn, View, use_store, use_view};
 use crate::texts::{self, keys, lecture, quick_actions};
 use crate::ui::actions::paused_node;
-use crate::ui::widgets::{key_button, key_hint, use_fit};
+use crate::ui::widgets::{key_button, key_hint, shrink_until, use_fit};
 use crate::words;
 
 /// How long the keys stay after the pointer has moved while the run plays, in ms.
@@ -46,8 +46,7 @@ fn use_is_asked() -> bool {
 
 /// Some languages need smaller letters than English for all keys to fit on the line.
 fn fit(line: &HtmlElement) {
-    let _stays_set = ["1", "0.93", "0.86", "0.8"].iter().any(|factor| {
-        let _never_fails = line.style().set_property("--fit", factor);
+    shrink_until(line, &["1", "0.93", "0.86", "0.8"], |line| {
         line.scroll_width() <= line.client_width()
     });
 }

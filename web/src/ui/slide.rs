@@ -9,7 +9,7 @@ use crate::model::Item;
 use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Phrase};
 use crate::ui::scenes::text_html;
-use crate::ui::widgets::{phrase_html, use_fit};
+use crate::ui::widgets::{fits_height, phrase_html, shrink_until, use_fit};
 use crate::words;
 
 /// What a slide says, in the current language.
@@ -44,14 +44,14 @@ impl SlideTexts {
         Self {
             title: words::video::phrase(&slide.title),
             lines: lines
-                .map(|it| (it.marker.clone(), it.text.clone()))
+                .map(|line| (line.marker.clone(), line.text.clone()))
                 .collect(),
         }
     }
 
     pub(crate) fn lines_html(&self) -> Html {
         let line = |(marker, text): &(Option<String>, Text)| {
-            html! { <p class="slide-line">{ for marker.iter().map(|it| html! { <b>{ it.clone() }</b> }) }<span>{ text_html(text) }</span></p> }
+            html! { <p class="slide-line">{ for marker.iter().map(|marker| html! { <b>{ marker.clone() }</b> }) }<span>{ text_html(text) }</span></p> }
         };
         self.lines.iter().map(line).collect()
     }
@@ -77,8 +77,5 @@ pub(crate) fn Slide() -> Html {
 
 /// A full slide gets smaller letters.
 fn fit(slide: &HtmlElement) {
-    let _stays_set = ["1", "0.85", "0.72", "0.6", "0.5"].iter().any(|factor| {
-        let _never_fails = slide.style().set_property("--fit", factor);
-        slide.scroll_height() <= slide.client_height()
-    });
+    shrink_until(slide, &["1", "0.85", "0.72", "0.6", "0.5"], fits_height);
 }

@@ -3,19 +3,13 @@
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::ui::widgets::use_fit;
+use crate::ui::widgets::{fits_height, shrink_until, use_fit};
 
-/// The ways to lay the text out, best first: the value of `--fit`, by which the style sheet multiplies the sizes of the
-/// letters, and whether the panel may take more of a phone's screen from the picture.
-const LAYOUTS: [(&str, bool); 7] = [
-    ("1", false),
-    ("0.96", false),
-    ("0.92", false),
-    ("0.88", false),
-    ("0.92", true),
-    ("0.88", true),
-    ("0.84", true),
-];
+/// The factors for the letters in a panel of the usual height, best first.
+const USUAL: [&str; 4] = ["1", "0.96", "0.92", "0.88"];
+
+/// The factors that are tried next, in a panel that takes more of a phone's screen from the picture.
+const TALL: [&str; 3] = ["0.92", "0.88", "0.84"];
 
 /// The reference is for the body of a lesson's panel.
 #[hook]
@@ -26,22 +20,24 @@ pub(crate) fn use_fitted_text() -> NodeRef {
 /// Chooses the largest letters with which everything is in sight. If there are none, the explanation scrolls, and only
 /// the question and the sentence to remember have to fit.
 fn fit(body: &HtmlElement) {
-    let has_room = |(factor, is_tall): &(&str, bool)| {
-        let _never_fails = body.style().set_property("--fit", factor);
-        let _nor_this = body.toggle_attribute_with_force("data-tall", *is_tall);
-        body.scroll_height() <= body.client_height()
+    let attempt = |is_tall: bool, factors: &[&str], fits: fn(&HtmlElement) -> bool| {
+        let _never_fails = body.toggle_attribute_with_force("data-tall", is_tall);
+        shrink_until(body, factors, fits)
     };
-    let shows_all = |layout: &(&str, bool)| has_room(layout) && shows_explanation(body);
     // Each attempt makes the browser lay the panel out, so the two most common outcomes are settled first.
-    let [best, others @ ..] = &LAYOUTS;
-    if shows_all(best) {
+    let ([best, smaller @ ..], [.., smallest]) = (USUAL, TALL);
+    if attempt(false, &[best], shows_all) {
         return;
     }
-    let _stays_set = if others.last().is_some_and(shows_all) {
-        others.iter().any(shows_all)
+    let _stays_set = if attempt(true, &[smallest], shows_all) {
+        attempt(false, &smaller, shows_all) || attempt(true, &TALL, shows_all)
     } else {
-        LAYOUTS.iter().any(has_room)
+        attempt(false, &USUAL, fits_height) || attempt(true, &TALL, fits_height)
     };
+}
+
+fn shows_all(body: &HtmlElement) -> bool {
+    fits_height(body) && shows_explanation(body)
 }
 
 /// Whether the explanation can be read to its end without scrolling.

@@ -23,7 +23,9 @@ use crate::session::{
 use crate::texts;
 use crate::ui::class::{SystemsVote, systems_question, votes_on_systems};
 use crate::ui::scenes::text_html;
-use crate::ui::widgets::{Button, PtrEq, use_fit, use_lost_focus};
+use crate::ui::widgets::{
+    Button, PtrEq, fits_height, set_fit, shrink_until, use_fit, use_lost_focus,
+};
 use crate::words;
 
 use cells::cell;
@@ -130,12 +132,8 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
 
 /// Scales the table down a little if that brings all systems into sight. Otherwise it scrolls at its full size.
 fn fit_table(card: &HtmlElement) {
-    let fits = |factor: &str| {
-        let _never_fails = card.style().set_property("--fit", factor);
-        card.scroll_height() <= card.client_height()
-    };
-    if !["1", "0.95", "0.9", "0.85", "0.8"].into_iter().any(fits) {
-        fits("1");
+    if !shrink_until(card, &["1", "0.95", "0.9", "0.85", "0.8"], fits_height) {
+        set_fit(card, "1");
     }
 }
 

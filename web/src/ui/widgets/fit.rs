@@ -17,3 +17,25 @@ pub(crate) fn use_fit(fit: fn(&HtmlElement)) -> NodeRef {
     });
     node
 }
+
+/// Sets `--fit`, by which the style sheet multiplies the sizes of an element's letters.
+pub(crate) fn set_fit(element: &HtmlElement, factor: &str) {
+    let _never_fails = element.style().set_property("--fit", factor);
+}
+
+/// Tries the factors in their order, and returns whether the element `fits` with one of them. The last one tried stays set.
+pub(crate) fn shrink_until(
+    element: &HtmlElement,
+    factors: &[&str],
+    fits: fn(&HtmlElement) -> bool,
+) -> bool {
+    factors.iter().any(|factor| {
+        set_fit(element, factor);
+        fits(element)
+    })
+}
+
+/// Whether an element shows its content without scrolling down.
+pub(crate) fn fits_height(element: &HtmlElement) -> bool {
+    element.scroll_height() <= element.client_height()
+}

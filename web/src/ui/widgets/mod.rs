@@ -29,7 +29,7 @@ pub(crate) use dialog::{Dialog, DialogContentProps};
 pub(crate) use dropdown::Dropdown;
 pub(crate) use event_link::event_link;
 pub(crate) use file_button::{FileButton, OnFile};
-pub(crate) use fit::use_fit;
+pub(crate) use fit::{fits_height, set_fit, shrink_until, use_fit};
 pub(crate) use inspection_head::inspection_head;
 pub(crate) use key::{key_button, key_hint};
 pub(crate) use lost_focus::use_lost_focus;

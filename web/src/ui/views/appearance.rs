@@ -1,10 +1,11 @@
-//! The parts of a node that the view draws.
+//! The parts of a node that the views draw.
 
 use glassraft_core::base::{NodeId, Role};
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_core::trace::{Frame, NodeFrame, NodeState};
+use glassraft_core::world::SystemKind;
 
-use crate::model::DisplayState;
-use crate::words::NodeFacts;
+use crate::model::{DisplayState, Voice};
+use crate::words::{self, NodeFacts};
 
 /// A node without its timer, its log and its catalog.
 #[derive(Clone, Debug, PartialEq)]
@@ -80,4 +81,22 @@ fn is_promoted(frame: &Frame, node: &NodeFrame) -> bool {
 pub(super) fn is_outdated(frame: &Frame, node: &NodeFrame) -> bool {
     node.role() == Some(Role::Leader)
         && frame.leader().is_some_and(|leader| leader.term > node.term)
+}
+
+/// What a node is. Leading an old term takes precedence over being paused, which has a sign of its own.
+pub(super) fn role(look: &NodeAppearance, voice: Voice, system: SystemKind) -> String {
+    if look.outdated {
+        return words::views::outdated(voice, system);
+    }
+    words::views::role(voice, system, look.state).to_owned()
+}
+
+/// The name of a node's state for styles.
+pub(super) fn state_class(state: NodeState) -> &'static str {
+    match state {
+        NodeState::Up(Role::Leader) | NodeState::Paused(Role::Leader) => "leader",
+        NodeState::Up(Role::Candidate | Role::PreCandidate) => "candidate",
+        NodeState::Up(Role::Follower) | NodeState::Paused(_) => "follower",
+        NodeState::Down | NodeState::Removed => "down",
+    }
 }

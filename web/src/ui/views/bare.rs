@@ -8,11 +8,9 @@ use yew::prelude::*;
 use crate::browser::Size;
 use crate::session::use_view;
 
-use super::ClusterPicture;
-use super::layout::Layout;
+use super::cluster::{ClusterPicture, Layout, use_needs};
+use super::display::DisplayKind;
 use super::logs::LogsPicture;
-use super::measures::DisplayKind;
-use super::needs::use_needs;
 use super::sequence::SequencePicture;
 use super::voted::Voted;
 

@@ -10,7 +10,7 @@ use crate::ui::headline::{headline, question_context, step_heading};
 use crate::ui::widgets::phrase_html;
 use crate::words::{self, Phrase};
 
-use super::mesh::is_mesh;
+use super::cluster::is_mesh;
 use super::readable::use_readable;
 use super::text_width::text_em;
 

@@ -20,10 +20,9 @@ use crate::ui::widgets::px;
 use crate::words;
 
 use super::geometry::Point;
-use super::losses;
-use super::queues::waits;
 use super::shapes::{cross, flag_shape, message_shape, tick};
 use super::text_width::bold_em;
+use super::undelivered::{current_losses, waits};
 
 /// The maximum number of drawn messages.
 const MAX_DRAWN: usize = 150;
@@ -113,7 +112,7 @@ pub(super) fn moving(
             let is_heartbeat = view.setup.system_kind().is_heartbeat(&message.packet);
             shows_all || is_notable(message.news, message.flag) || heartbeats && is_heartbeat
         });
-    let shown = losses::current(view).filter(|loss| {
+    let shown = current_losses(view).filter(|loss| {
         let is_routine = view.setup.system_kind().is_heartbeat(&loss.packet)
             || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
         (shows_all || !is_routine) && !is_counted(loss)

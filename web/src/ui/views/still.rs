@@ -7,7 +7,7 @@ use crate::session::Store;
 
 use super::bare::BarePicture;
 use super::caption::CaptionBar;
-use super::measures::DisplayKind;
+use super::display::DisplayKind;
 
 /// How and where a view is looked at.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -9,9 +9,9 @@ use crate::ui::menu::OpenMenu;
 use crate::ui::widgets::px;
 use crate::words;
 
-use super::super::appearance::NodeAppearance;
+use super::super::appearance::{NodeAppearance, role};
 use super::super::geometry::Point;
-use super::super::node::{NodeControls, dots, is_named, role};
+use super::super::node_controls::{NodeControls, dots, is_named};
 use super::super::shapes::node_shape;
 use super::super::text_width::text_em;
 use super::super::timer::{arc, passed};

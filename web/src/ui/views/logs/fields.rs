@@ -9,9 +9,8 @@ use glassraft_core::world::SystemKind;
 use crate::model::{DisplayState, Voice};
 use crate::{texts, words};
 
-use super::super::appearance::NodeAppearance;
-use super::super::content::KeyValues;
-use super::super::node::role;
+use super::super::appearance::{NodeAppearance, role};
+use super::super::data::KeyValues;
 use super::super::text_width::text_em;
 use super::heights::Heights;
 

@@ -9,7 +9,7 @@ use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, RaftStep};
 use glassraft_core::world::{MessageKind, PeerProgress};
 
-use super::super::content::{first_conflict, first_difference};
+use super::super::data::{first_conflict, first_difference};
 use super::super::named::{Named, NamedEntries};
 use super::columns::Wishes;
 

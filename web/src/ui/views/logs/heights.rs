@@ -3,8 +3,8 @@
 
 use crate::browser::Size;
 
+use super::super::display::{DisplayKind, NARROW_PX, least_font};
 use super::super::geometry::Area;
-use super::super::measures::{DisplayKind, NARROW_PX, least_font};
 
 /// The part of the width that the logs can have beside badges of the usual size.
 const CRAMPED_SHARE: f64 = 0.65;

@@ -35,8 +35,8 @@ use crate::ui::menu::OpenMenu;
 use crate::ui::widgets::{PtrEq, px};
 
 use super::client::ClientMarks;
-use super::content::Fingerprint;
-use super::measures::DisplayKind;
+use super::data::Fingerprint;
+use super::display::DisplayKind;
 use super::named::use_named;
 use super::shapes::hatch;
 

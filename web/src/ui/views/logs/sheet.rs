@@ -12,9 +12,9 @@ use crate::model::Voice;
 use crate::session::View;
 use crate::words::changes::about;
 
-use super::super::content::{Fingerprint, KeyValues, MAX_KEYS, WantedKeys};
+use super::super::data::{Fingerprint, KeyValues, MAX_KEYS, WantedKeys};
+use super::super::display::{DisplayKind, NARROW_PX};
 use super::super::geometry::Point;
-use super::super::measures::{DisplayKind, NARROW_PX};
 use super::super::named::Named;
 use super::super::sides::Sides;
 use super::columns::{Column, Planner};

@@ -8,7 +8,7 @@ use crate::texts::{self, Phrase, list, logs_view, phrase};
 use crate::ui::entries::{EntryId, copies};
 use crate::words;
 
-use super::super::content::{first_conflict, first_where};
+use super::super::data::{first_conflict, first_where};
 use super::fields::Field;
 use super::focus::is_contradicted;
 use super::labels::label;

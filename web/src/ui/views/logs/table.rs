@@ -12,10 +12,8 @@ use crate::ui::entries::EntryId;
 use crate::ui::widgets::px;
 use crate::words::{ending, readable};
 
-use super::super::appearance::{NodeAppearance, is_outdated};
-use super::super::column::state_class;
-use super::super::content::{Freshness, ShownValue};
-use super::super::node::role;
+use super::super::appearance::{NodeAppearance, is_outdated, role, state_class};
+use super::super::data::{Freshness, ShownValue};
 use super::super::text_width::{letters, text_em};
 use super::fields::Field;
 use super::labels::BOLD;

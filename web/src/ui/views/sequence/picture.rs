@@ -10,7 +10,7 @@ use crate::browser::Size;
 use crate::model::Voice;
 use crate::session::{Chart, SceneView, View, use_store, use_view};
 use crate::texts;
-use crate::ui::views::measures::DisplayKind;
+use crate::ui::views::display::DisplayKind;
 use crate::ui::views::named::use_named;
 use crate::ui::views::shapes::hatch;
 use crate::ui::views::text_width::text_em;

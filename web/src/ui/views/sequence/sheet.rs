@@ -2,7 +2,7 @@
 
 use crate::browser::Size;
 use crate::session::Party;
-use crate::ui::views::measures::{DisplayKind, NARROW_PX, least_font};
+use crate::ui::views::display::{DisplayKind, NARROW_PX, least_font};
 
 /// More clients of the workload than this share one lane.
 const MAX_WORKER_LANES: usize = 3;

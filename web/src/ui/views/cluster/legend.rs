@@ -1,0 +1,85 @@
+//! Samples of the Cluster view's marks for the legend, each within 18 units of the origin.
+
+use glassraft_core::base::Role;
+use glassraft_core::narration::Tally;
+use yew::prelude::*;
+
+use crate::model::DisplayState;
+use crate::texts::help;
+use crate::ui::views::client::bubble;
+use crate::ui::views::geometry::Point;
+use crate::ui::views::shapes::{cross, cut_mark, node_shape, tick};
+use crate::ui::views::timer::arc;
+use crate::ui::widgets::pips;
+use crate::words::{self, ClientStatus};
+
+use super::column::unequal;
+use super::counter::boxes;
+use super::queues::stack;
+
+/// The marks between the nodes, each with its meaning.
+pub(crate) fn marks_of_network() -> Vec<(&'static str, Html)> {
+    let link = |class: &'static str| html! { <path {class} d="M-17 0H17" /> };
+    vec![
+        (help::commit_notice(), tick(1.0)),
+        (help::lost(), cross(1.0)),
+        (
+            help::cut_link(),
+            html! { <>{ link("link cut") }{ cut_mark() }</> },
+        ),
+        (help::changed_link(), link("link changed")),
+        (
+            help::queue(),
+            html! { <g class="queue" transform="scale(0.6)">{ stack(2) }</g> },
+        ),
+        (
+            help::waiting_client(),
+            bubble(0, &ClientStatus::Waiting(1), Point::default(), 1.0),
+        ),
+    ]
+}
+
+/// The marks in the column of a node, each with its meaning.
+pub(crate) fn marks_of_columns() -> Vec<(&'static str, Html)> {
+    let count = |class: &'static str| {
+        boxes(
+            &pips(Tally { count: 2, of: 3 }),
+            7.5,
+            (0.0, 0.0),
+            classes!(class),
+        )
+    };
+    let rect = |class: &'static str| html! { <rect {class} x="-14" y="-11" width="28" height="22" rx="5" /> };
+    let chip = |class: &'static str, text: String| html! { <g {class}>{ rect("box") }<text dy="0.36em" font-size="13">{ text }</text></g> };
+    let value =
+        |class: &'static str| html! { <g {class}>{ rect("value-paper") }{ rect("card-edge") }</g> };
+    vec![
+        (help::timer(), arc(12.0, 0.6)),
+        (
+            help::outdated(),
+            html! { <g class="outdated">{ node_shape(DisplayState::Up(Role::Leader), 11.0) }</g> },
+        ),
+        (help::votes(), count("votes")),
+        (help::replicas(), count("copies yes")),
+        (
+            help::term(),
+            chip("chip term-4", words::views::short_term(4)),
+        ),
+        (
+            help::missing(),
+            html! { <g class="gap"><path d="M-12 9H12" /></g> },
+        ),
+        (help::older(), chip("chip term-1", words::views::older(6))),
+        (help::unequal(), unequal(0.0, 30.0)),
+        (help::compacted(), chip("chip", String::new())),
+        (
+            help::applied(),
+            html! { <g class="applied"><path class="applied-line" d="M0-11V4" /><path d="M-6 3H6L0 11Z" /></g> },
+        ),
+        (help::newest_value(), value("value new")),
+        (
+            help::stale_value(),
+            html! { <>{ value("value old") }<path class="tag" d="M13-10v9l-9-9z" /></> },
+        ),
+    ]
+}

@@ -1,0 +1,47 @@
+//! The line at the top of the Cluster view that says that nodes break rules. It is a part of every exported picture.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::session::use_view;
+use crate::texts;
+use crate::ui::views::text_width::{bold_em, fitting_font};
+use crate::ui::widgets::px;
+use crate::words;
+
+use super::layout::Layout;
+
+/// The space before the name of a rule.
+const GAP_EM: f64 = 0.6;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ModifiedLabelProps {
+    pub(super) layout: Rc<Layout>,
+}
+
+#[component]
+pub(super) fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
+    let (names, system) = use_view(|view| (view.modifications(), view.setup.system_kind()));
+    if names.is_empty() {
+        return html! {};
+    }
+    let Layout { size, measures, .. } = &*props.layout;
+    let (x, modified) = (props.layout.indent(), texts::views::modified());
+    let opening = texts::views::modified_by(modified).text();
+    let names_em: f64 = names.iter().map(|name| bold_em(name) + GAP_EM).sum();
+    let with_names = fitting_font(
+        bold_em(&opening) + names_em,
+        size.width - 2.0 * x,
+        (measures.least, measures.small),
+    );
+    let rules = names
+        .iter()
+        .map(|name| html! { <tspan dx={format!("{GAP_EM}em")}>{ *name }</tspan> });
+    html! {
+        <text class="modified" x={px(x)} y={px(measures.small)} font-size={px(with_names.unwrap_or(measures.small))} data-testid="modified">
+            <title>{ words::changes::about(&names, system) }</title>
+            if with_names.is_some() { { opening }<>{ for rules }</> } else { { modified } }
+        </text>
+    }
+}

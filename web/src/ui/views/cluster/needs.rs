@@ -1,0 +1,36 @@
+//! Which parts the Cluster view has at the shown moment.
+
+use glassraft_core::world::SystemKind;
+use yew::prelude::*;
+
+use crate::session::use_view;
+use crate::ui::views::named::use_named;
+use crate::ui::views::sides::Sides;
+use crate::ui::views::text_width::text_em;
+
+use super::content::has_data;
+use super::layout::{Base, Needs};
+
+/// A lesson has no catalogs until something is written or its text mentions them.
+#[hook]
+pub(in crate::ui::views) fn use_needs() -> Needs {
+    let named = use_named();
+    use_view(move |view| {
+        let is_lesson = view.throttled.scene.is_some() && view.draft().is_none();
+        Needs {
+            nodes: view.frame.nodes.len(),
+            sides: Sides::of(&view.frame),
+            base: match view.setup.system_kind() {
+                SystemKind::Maelstrom => Base::ProgramEnds,
+                _ if is_lesson && !named.has_catalogs && !has_data(&view.frame) => Base::Nothing,
+                _ => Base::Catalogs,
+            },
+            is_modified: !view.modifications().is_empty(),
+            key_em: named
+                .keys
+                .iter()
+                .map(|key| text_em(key))
+                .fold(0.0, f64::max),
+        }
+    })
+}

@@ -1,0 +1,90 @@
+//! The line below the catalogs: what they do not show.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::model::{PageView, Tab};
+use crate::session::{SessionCommand, use_store, use_view};
+use crate::texts;
+use crate::ui::views::display::DisplayKind;
+use crate::words::{self, readable};
+
+use super::content::{Content, background};
+use super::first_click::use_first_click;
+use super::layout::Layout;
+
+/// The longest key in the line.
+const MAX_KEY_CHARS: usize = 24;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct NoteProps {
+    pub(super) layout: Rc<Layout>,
+    pub(super) content: Rc<Content>,
+}
+
+#[component]
+pub(super) fn Note(props: &NoteProps) -> Html {
+    let store = use_store();
+    let is_first_click = use_first_click();
+    let system = use_view(|view| view.setup.system_kind());
+    let has_tabs = use_view(|view| {
+        let throttled = &view.throttled;
+        view.page == PageView::Full && throttled.scene.is_none() && throttled.task.is_none()
+    });
+    let NoteProps { layout, content } = props;
+    let counts = has_tabs && !layout.is_narrow() && layout.kind != DisplayKind::Projected;
+    let revision = use_view(|view| {
+        let revisions = view.throttled.frame.nodes.iter().map(|node| node.revision);
+        (view.runs, revisions.max())
+    });
+    let background = *use_memo((revision, counts), |_| {
+        if counts {
+            background(&store.view().throttled.frame)
+        } else {
+            0
+        }
+    });
+    let keys = &content.keys;
+    if !layout.has_note {
+        return html! {};
+    }
+    if layout.is_narrow() {
+        let names = keys.rows.iter().map(|row| {
+            let name = readable(&row.name, MAX_KEY_CHARS);
+            let kind = row.kind.as_ref();
+            kind.map_or(name.clone(), |kind| format!("{kind} {name}"))
+        });
+        let text = if is_first_click {
+            texts::systems::first_click(system).text()
+        } else if !layout.has_catalogs || keys.rows.is_empty() && keys.others > 0 {
+            // The newest catalog can be empty, and an older one not.
+            return html! {};
+        } else {
+            words::views::shown_keys(&names.collect::<Vec<_>>())
+        };
+        return html! { <p class="keys-note">{ text }</p> };
+    }
+    if keys.others == 0 {
+        return html! {};
+    }
+    let onclick = store.on_click(SessionCommand::ShowTab(Tab::Tables));
+    if background > 0 {
+        return html! {
+            <p class="keys-note" data-background={background.to_string()}>
+                { texts::kubernetes::background(background).text() }{ " " }
+                <button type="button" class="plain" data-testid="more-keys" {onclick}>{ texts::kubernetes::see_catalog() }</button>
+            </p>
+        };
+    }
+    let text = words::views::more_keys(keys.others, keys.are_same);
+    html! {
+        <p class="keys-note">
+            if has_tabs {
+                <button type="button" class="plain" data-testid="more-keys" {onclick}>{ text }</button>
+            } else {
+                { text }
+            }
+        </p>
+    }
+}

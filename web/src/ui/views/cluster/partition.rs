@@ -1,0 +1,100 @@
+//! The sides of a partition.
+
+use std::rc::Rc;
+
+use glassraft_core::trace::Frame;
+use yew::prelude::*;
+
+use crate::session::use_view;
+use crate::texts::{self, phrase};
+use crate::ui::views::geometry::Area;
+use crate::ui::views::sides::{SideVoters, Sides};
+use crate::ui::views::text_width::{bold_em, fitting_font, text_em};
+use crate::ui::widgets::px;
+use crate::words;
+
+use super::layout::Layout;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct PartitionProps {
+    pub(super) layout: Rc<Layout>,
+}
+
+/// An area for each side: solid with a majority of the voters, dashed without. Between them is a
+/// dotted line.
+#[component]
+pub(super) fn Partition(props: &PartitionProps) -> Html {
+    let layout = &props.layout;
+    let voters = use_view(|view| voters(&view.frame));
+    let sides = layout
+        .sides
+        .iter()
+        .zip(voters)
+        .enumerate()
+        .map(|(index, (area, voters))| side(layout, index, *area, voters));
+    let cuts = (1..layout.sides.len()).map(|next| {
+        let at = px(layout.cut_place(next - 1));
+        let path = if layout.is_stacked() {
+            format!("M14 {at}H{}", px(layout.size.width - 14.0))
+        } else {
+            format!(
+                "M{at} {}V{}",
+                px(layout.sides[next].y + 12.0),
+                px(layout.size.height - 14.0)
+            )
+        };
+        html! { <path key={next} class="cut-line" d={path} /> }
+    });
+    html! { <g class="partition"><g>{ for sides }</g><g>{ for cuts }</g></g> }
+}
+
+fn voters(frame: &Frame) -> Vec<SideVoters> {
+    let Sides { groups, bridge } = Sides::of(frame);
+    let voters = groups
+        .iter()
+        .map(|group| SideVoters::of(frame, group, bridge));
+    voters.collect()
+}
+
+fn side(layout: &Layout, index: usize, area: Area, voters: SideVoters) -> Html {
+    let class = if voters.is_majority { "yes" } else { "no" };
+    let corner = if layout.is_narrow() { "12" } else { "16" };
+    html! {
+        <g key={index} class={classes!("side", class)} data-testid="side" data-majority={voters.is_majority.to_string()}>
+            <rect class="side-area" x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={corner} />
+            { title(layout, index, voters) }
+        </g>
+    }
+}
+
+/// “3 of 5 voters” and “a majority”, or as much of that as has room.
+fn title(layout: &Layout, index: usize, voters: SideVoters) -> Option<Html> {
+    let (place, up) = (layout.side_title(index)?, voters.up);
+    let short = words::views::side(up, voters.is_old);
+    let long = if voters.is_old {
+        short.clone()
+    } else {
+        phrase!(texts::views::SideVoters, voters = up.count, of = up.of).text()
+    };
+    let majority = Some(words::views::side_majority(voters.is_majority));
+    let forms = [
+        (&long, majority),
+        (&short, majority),
+        (&long, None),
+        (&short, None),
+    ];
+    forms.into_iter().find_map(|(count, verdict)| {
+        let indent_em = bold_em(count) + 0.6;
+        let width_em = verdict.map_or(text_em(count), |said| indent_em + text_em(said));
+        let font = fitting_font(width_em, place.width, (layout.measures.least, layout.title_font()))?;
+        let y = place.y + place.height * 0.55;
+        Some(html! {
+            <>
+                <text class="name" x={px(place.x)} y={px(y)} dy="0.35em" font-size={px(font)}>{ count }</text>
+                if let Some(verdict) = verdict {
+                    <text x={px(place.x + indent_em * font)} y={px(y)} dy="0.35em" font-size={px(font)}>{ verdict }</text>
+                }
+            </>
+        })
+    })
+}

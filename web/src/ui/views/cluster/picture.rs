@@ -1,0 +1,115 @@
+//! The Cluster view as a whole.
+
+use std::rc::Rc;
+
+use glassraft_core::base::NodeId;
+use glassraft_core::etcd_api::Key;
+use glassraft_core::world::EventId;
+use yew::prelude::*;
+
+use crate::session::{use_store, use_view};
+use crate::texts;
+use crate::ui::entries::EntryId;
+use crate::ui::menu::OpenMenu;
+use crate::ui::views::data::Fingerprint;
+use crate::ui::views::named::use_named;
+use crate::ui::views::shapes::hatch;
+use crate::ui::widgets::px;
+
+use super::column::Columns;
+use super::content::{Content, lift};
+use super::ends::Ends;
+use super::front::Fronts;
+use super::labels::Labels;
+use super::layout::Layout;
+use super::leases::Leases;
+use super::links::Links;
+use super::modified::ModifiedLabel;
+use super::node::Node;
+use super::node_timer::Timer;
+use super::note::Note;
+use super::partition::Partition;
+use super::strays::Strays;
+use super::traffic::Traffic;
+use super::vitals::Vitals;
+
+#[derive(PartialEq, Properties)]
+pub(in crate::ui::views) struct ClusterPictureProps {
+    pub(in crate::ui::views) layout: Rc<Layout>,
+    /// Whether nodes move to their new places slowly.
+    pub(in crate::ui::views) glides: bool,
+    /// Whether nodes leave out their roles and terms.
+    #[prop_or_default]
+    pub(in crate::ui::views) names_only: bool,
+    pub(in crate::ui::views) shows_all: bool,
+    /// Called with the log entry that the user clicks.
+    pub(in crate::ui::views) on_entry: Callback<EntryId>,
+    /// Called with the key whose value the user clicks.
+    pub(in crate::ui::views) on_key: Option<Callback<Key>>,
+    /// Called with the message under the pointer.
+    pub(in crate::ui::views) on_point: Callback<Option<EventId>>,
+    pub(in crate::ui::views) open_menu: Callback<OpenMenu>,
+}
+
+#[component]
+pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html {
+    let ClusterPictureProps {
+        layout,
+        glides,
+        shows_all,
+        on_entry,
+        on_key,
+        open_menu,
+        ..
+    } = props;
+    let store = use_store();
+    let fingerprint = use_view(Fingerprint::of);
+    let named = use_named();
+    let content = use_memo(
+        (fingerprint, Rc::clone(layout), named),
+        |(_, layout, named)| {
+            let view = store.view();
+            let (frame, typed) = (Fingerprint::frame(&view), Fingerprint::typed_key(&view));
+            Content::of(frame, view.setup.system_kind(), layout, typed, named)
+        },
+    );
+    let lifts: Rc<[f64]> =
+        use_view(|view| view.frame.nodes.iter().map(|node| lift(node)).collect());
+    let real = use_view(|view| view.report().cloned());
+    let (width, height) = (layout.size.width, layout.size.height);
+    let ids: Vec<NodeId> = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0)).collect();
+    let each = |draw: &dyn Fn(NodeId, f64) -> Html| {
+        let lift = |id: NodeId| lifts.get(id.index()).copied().unwrap_or(0.0);
+        ids.iter().map(|id| draw(*id, lift(*id))).collect::<Html>()
+    };
+    html! {
+        <>
+        <svg class={classes!(glides.then_some("glides"))} width={px(width)} height={px(height)}
+            viewBox={format!("0 0 {} {}", px(width), px(height))} role="group"
+            aria-label={texts::views::cluster_view()}>
+            { hatch() }
+            <Partition layout={Rc::clone(layout)} />
+            if real.is_none() { <Labels layout={Rc::clone(layout)} content={Rc::clone(&content)} /> }
+            <Links layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} open_menu={open_menu.clone()} />
+            if let Some(report) = real.clone() {
+                <Vitals layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} {report} />
+            } else {
+                <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)} on_entry={on_entry.clone()} on_key={on_key.clone()} />
+                <Ends layout={Rc::clone(layout)} />
+                <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
+                <Fronts layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)} />
+            }
+            <g>{ each(&|node, lift| html! { <Timer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g>
+            <g>{ each(&|node, lift| html! {
+                <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only} catalog={content.spoken(node)} open_menu={open_menu.clone()} />
+            }) }</g>
+            // Messages follow after the nodes in the order of the Tab key.
+            <Traffic layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}
+                on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
+            <Strays layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} />
+            <ModifiedLabel layout={Rc::clone(layout)} />
+        </svg>
+        if real.is_none() { <Note layout={Rc::clone(layout)} content={Rc::clone(&content)} /> }
+        </>
+    }
+}

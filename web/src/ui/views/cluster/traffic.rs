@@ -1,0 +1,65 @@
+//! What comes and goes around the nodes. Whatever stays longest chooses its place first, and messages fly around it.
+
+use std::rc::Rc;
+
+use glassraft_core::world::EventId;
+use yew::prelude::*;
+
+use crate::session::use_view;
+use crate::ui::menu::OpenMenu;
+use crate::ui::views::client;
+
+use super::flights::Flights;
+use super::layout::Layout;
+use super::space::Space;
+use super::{client_box, losses, queues};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct TrafficProps {
+    pub(super) layout: Rc<Layout>,
+    /// By [`glassraft_core::base::NodeId::index`].
+    pub(super) lifts: Rc<[f64]>,
+    /// Whether messages are drawn that tell their receivers nothing new.
+    pub(super) shows_all: bool,
+    /// Called with the message under the pointer.
+    pub(super) on_point: Callback<Option<EventId>>,
+    pub(super) open_menu: Callback<OpenMenu>,
+}
+
+#[component]
+pub(super) fn Traffic(props: &TrafficProps) -> Html {
+    let TrafficProps { layout, lifts, .. } = props;
+    let own_layout = Rc::clone(layout);
+    let (clients, waiting, lost, voice) = use_view(move |view| {
+        (
+            client::all(view),
+            queues::queues(view),
+            losses::at_cuts(view, &own_layout),
+            view.voice,
+        )
+    });
+    let mut space = Space::of(layout, lifts);
+    let boxes: Html = clients
+        .iter()
+        .filter_map(|at| client_box::draw(at, voice, layout, lifts, &mut space))
+        .collect();
+    let stacks: Html = waiting
+        .into_iter()
+        .filter_map(|queue| queues::draw(queue, layout, lifts, &mut space))
+        .collect();
+    let crosses: Html = lost
+        .into_iter()
+        .filter_map(|loss| losses::draw(loss, layout, &mut space))
+        .collect();
+    html! {
+        <>
+            <g class="clients">{ boxes }</g>
+            <g>{ crosses }</g>
+            <g class="messages">
+                <g>{ stacks }</g>
+                <Flights layout={Rc::clone(layout)} lifts={Rc::clone(lifts)} {space} shows_all={props.shows_all}
+                    on_point={props.on_point.clone()} open_menu={props.open_menu.clone()} />
+            </g>
+        </>
+    }
+}

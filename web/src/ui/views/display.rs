@@ -1,0 +1,34 @@
+//! What a view is displayed on, and how small its letters may be there.
+
+use crate::browser::Size;
+
+/// How the view is looked at.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum DisplayKind {
+    /// On a screen.
+    #[default]
+    Page,
+    /// On a projector, from the last row: all sizes are parts of the picture.
+    Projected,
+}
+
+/// A view below this width is that of a phone.
+pub(super) const NARROW_PX: f64 = 500.0;
+
+/// A narrower projected view is a preview, whose letters may be as small as those of a page.
+const PROJECTOR_PX: f64 = 800.0;
+
+/// The smallest letters on a page.
+pub(super) const LEAST_PX: f64 = 11.0;
+
+/// The smallest letters on a projector.
+pub(super) const LEAST_PROJECTED_PX: f64 = 16.0;
+
+/// The smallest letters that can be read, in any view. A picture that would need smaller ones has to draw less.
+pub(super) fn least_font(kind: DisplayKind, size: Size) -> f64 {
+    if kind == DisplayKind::Projected && size.width >= PROJECTOR_PX {
+        LEAST_PROJECTED_PX
+    } else {
+        LEAST_PX
+    }
+}

@@ -1,0 +1,37 @@
+//! The messages that no node has taken: those that were lost, and those that wait at a paused node.
+
+use glassraft_core::trace::{InFlightMessage, LOSS_SHOWN_US, LostMessage, NodeState};
+use glassraft_core::world::{LossReason, Packet};
+
+use crate::session::View;
+
+/// The recent losses whose cause persists, oldest first. A lesson shows only those since its previous pause.
+pub(super) fn current_losses(view: &View) -> impl DoubleEndedIterator<Item = &LostMessage> {
+    let frame = &view.frame;
+    let lesson = view.throttled.scene.as_ref().filter(|scene| !scene.left);
+    let previous_pause = lesson.and_then(|scene| {
+        let previous = scene.pauses.get(scene.current.checked_sub(1)?)?;
+        (previous.run == scene.pauses.get(scene.current)?.run).then_some(previous.position.at)
+    });
+    // The frame removes old losses only with its next event.
+    let since = view
+        .now
+        .saturating_sub(LOSS_SHOWN_US)
+        .max(previous_pause.unwrap_or(0));
+    frame.lost_messages.iter().filter(move |loss| {
+        let Packet { from, to, .. } = loss.packet;
+        let persists = match loss.reason {
+            LossReason::Cut => frame.links.get(from, to).cut,
+            LossReason::ReceiverDown => frame.node(to).is_none_or(|node| node.role().is_none()),
+            _ => true,
+        };
+        persists && loss.at >= since
+    })
+}
+
+/// Whether a message has reached a paused node.
+pub(super) fn waits(view: &View, flight: &InFlightMessage) -> bool {
+    let receiver = view.frame.node(flight.packet.to);
+    flight.arrives_at.is_some_and(|at| at <= view.now)
+        && receiver.is_some_and(|node| matches!(node.state, NodeState::Paused(_)))
+}

@@ -1,6 +1,7 @@
 //! A question as a lesson, in which real nodes show the answer.
 
 use glassraft_base::{Wording, wording};
+use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, manual_start};
 
 use crate::answer::joined;
 use crate::content::said;
@@ -29,35 +30,34 @@ impl Question {
 
     fn lesson_in(&self, form: LessonForm, say: Say<'_>) -> String {
         let demonstration = self.demonstration();
-        let heading = |text: &Wording| format!("## {}", say(text));
-        let console = |lines: &str| format!("```console\n{}\n```", lines.trim_end());
         let (title, start) = (say(&self.kind().name()), &demonstration.start);
         let logs = start.split(';').next().unwrap_or_default();
-        let mut blocks = vec![
-            format!("---\ntitle: {title}\nlogs: {start}\nsettings: manual on\n---"),
-            heading(&wording!("The question")),
-        ];
-        blocks.extend(self.situation(demonstration.has_logs, say));
-        blocks.push(console(&format!("expect logs = {logs}")));
+        let mut lesson = LessonWriter::new(&title, &manual_start(start));
+        lesson.heading(&say(&wording!("The question")));
+        for paragraph in self.situation(demonstration.has_logs, say) {
+            lesson.text(&paragraph);
+        }
+        lesson.console(&format!("expect logs = {logs}"));
         let poll = self.poll();
-        blocks.push(say(poll.question()));
+        lesson.text(&say(poll.question()));
         if form == LessonForm::AskFirst {
-            blocks.push(self.options(say));
+            lesson.answers(self.options(say));
         }
         for (position, act) in demonstration.acts.iter().enumerate() {
             // What follows the options in their step is played once the class has voted.
             if position > 0 || form == LessonForm::Watch {
-                blocks.push(heading(&wording!("What the real nodes do")));
+                lesson.heading(&say(&wording!("What the real nodes do")));
             }
-            blocks.extend([say(&act.text), console(&act.lines)]);
+            lesson.text(&say(&act.text));
+            lesson.console(&act.lines);
         }
         let last = demonstration.acts.last();
         let check = last.and_then(|act| act.lines.lines().last());
         for text in self.explanation(say) {
-            let why = heading(&wording!("The answer"));
-            blocks.extend([why, text, console(check.unwrap_or_default())]);
+            let heading = say(&wording!("The answer"));
+            lesson.step(&heading, &text, check.unwrap_or_default());
         }
-        blocks.join("\n\n") + "\n"
+        lesson.finish()
     }
 
     /// The paragraphs that tell what the picture of the lesson does not show.
@@ -75,16 +75,15 @@ impl Question {
         [prompt].into_iter().chain(rows).chain(message).collect()
     }
 
-    fn options(&self, say: Say<'_>) -> String {
+    fn options(&self, say: Say<'_>) -> Vec<OfferedAnswer> {
         let (poll, mistakes) = (self.poll(), self.mistakes());
         let offered = poll.options().iter().zip(poll.answers());
-        let items = offered.map(|(text, answer)| {
-            let mark = if answer == self.right() { 'x' } else { ' ' };
-            let mistake = self.diagnosis(&mistakes, answer);
-            let note = mistake.map(|it| format!("\n  > {}", say(it)));
-            format!("- [{mark}] {}{}", say(text), note.unwrap_or_default())
+        let options = offered.map(|(text, answer)| OfferedAnswer {
+            text: say(text),
+            is_right: answer == self.right(),
+            reason: self.diagnosis(&mistakes, answer).map(say),
         });
-        joined(items, "\n")
+        options.collect()
     }
 
     /// The answer and its reasons, in as few steps as have room for them.
@@ -93,9 +92,9 @@ impl Question {
         let answer = say(&poll.options()[poll.right()]);
         let mut steps = vec![format!("{} **{answer}**", say(poll.question()))];
         for reason in self.reasons() {
-            let check = reason.check().map(|it| format!(" `{it}`"));
+            let check = reason.check().map(|check| format!(" `{check}`"));
             let text = say(reason.rule()) + &check.unwrap_or_default();
-            let size = |it: &str| it.chars().count();
+            let size = |part: &str| part.chars().count();
             match steps.last_mut() {
                 Some(last) if size(last) + size(&text) <= MAX_STEP_CHARACTERS => {
                     *last += &format!("\n\n{text}");

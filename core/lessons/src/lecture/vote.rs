@@ -2,7 +2,8 @@
 
 use glassraft_logs::Table;
 
-use crate::scene::{SpanStyle, Text};
+use crate::scene::Text;
+use crate::scene::writer::{LessonWriter, OfferedAnswer, escaped, manual_start};
 
 /// A multiple-choice question, which may be about a table of logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,34 +27,22 @@ impl Vote {
         let table = self.table.as_ref();
         let logs = table.map_or("- - -".to_owned(), Table::to_string);
         let paragraphs = Vec::from_iter(self.explanation.iter().map(Text::to_string));
-        let (takeaway, question) = (paragraphs.join(" "), markdown(&self.question));
-        let mut lesson = format!(
-            "---\ntitle: {heading}\nlogs: {logs}\nsettings: manual on\nremember: {takeaway}\n---\n\n## {heading}\n\n\
-             ```console\nexpect no property is violated\n```\n\n{question}\n\n"
-        );
-        for (index, (answer, reason)) in self.answers.iter().zip(&self.reasons).enumerate() {
-            let mark = if index == self.right { 'x' } else { ' ' };
-            lesson += &format!("- [{mark}] {}\n", markdown(answer));
-            lesson.extend(reason.iter().map(|it| format!("  > {}\n", markdown(it))));
+        let takeaway = paragraphs.join(" ");
+        let mut settings = manual_start(&logs).to_vec();
+        settings.push(("remember", &takeaway));
+        let mut lesson = LessonWriter::new(heading, &settings);
+        lesson.heading(heading);
+        lesson.console("expect no property is violated");
+        lesson.text(&escaped(&self.question));
+        let offered = self.answers.iter().zip(&self.reasons).enumerate();
+        lesson.answers(offered.map(|(index, (answer, reason))| OfferedAnswer {
+            text: escaped(answer),
+            is_right: index == self.right,
+            reason: reason.as_ref().map(escaped),
+        }));
+        for paragraph in &self.explanation {
+            lesson.text(&escaped(paragraph));
         }
-        let explanation = self.explanation.iter();
-        lesson.extend(explanation.map(|it| format!("\n{}\n", markdown(it))));
-        // A lesson would take `{n1}` for the name of a fact, which an invisible word joiner prevents.
-        lesson.replace('{', "{\u{2060}")
+        lesson.finish_without_facts()
     }
-}
-
-/// The Markdown that is read as this text.
-fn markdown(text: &Text) -> String {
-    let escaped = |plain: &str| -> String {
-        let with_escape = |sign: char| [sign.is_ascii_punctuation().then_some('\\'), Some(sign)];
-        plain.chars().flat_map(with_escape).flatten().collect()
-    };
-    let spans = text.spans.iter().map(|span| match span.style {
-        SpanStyle::Code => format!("`` {} ``", span.text),
-        // Emphasis cannot begin or end with a blank, as it would where code interrupts it.
-        SpanStyle::Strong if span.text.trim() == span.text => format!("*{}*", escaped(&span.text)),
-        SpanStyle::Strong | SpanStyle::Plain => escaped(&span.text),
-    });
-    spans.collect()
 }

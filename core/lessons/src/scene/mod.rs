@@ -31,6 +31,7 @@ mod settings;
 mod story;
 mod text;
 mod translation;
+pub mod writer;
 
 pub use built_in::{BuiltInScene, CHECKED_SEEDS, built_in_scenes, exercises};
 pub use error::SceneError;

@@ -10,6 +10,7 @@ use glassraft_console::notation;
 use glassraft_logs::{Example, Round, Row, Table};
 
 use super::parse::MAX_STEPS;
+use super::writer::{LessonWriter, manual_start, setting_lines};
 
 /// The most entries that one `propose` appends.
 const MAX_PROPOSED: u64 = 64;
@@ -115,7 +116,7 @@ impl Story {
     /// The lines with which a lesson sets up the story.
     #[must_use]
     pub fn settings(&self) -> String {
-        format!("logs: {}\nsettings: manual on\n", self.start)
+        setting_lines(&manual_start(&self.start.to_string()))
     }
 
     /// The text of a lesson with one step for each beat. `caption` returns the heading and the text of a step, which are
@@ -127,21 +128,13 @@ impl Story {
         intro: &str,
         mut caption: impl FnMut(&Beat) -> (String, String),
     ) -> String {
-        let one_line = |text: &str| text.replace(['\n', '\r'], " ");
-        let mut lesson = format!(
-            "---\ntitle: {}\n{}---\n\n{intro}\n",
-            one_line(title),
-            self.settings()
-        );
+        let mut lesson = LessonWriter::new(title, &manual_start(&self.start.to_string()));
+        lesson.text(intro);
         for beat in &self.beats {
             let (heading, text) = caption(beat);
-            lesson += &format!(
-                "\n## {}\n\n{text}\n\n```console\n{}```\n",
-                one_line(&heading),
-                beat.lines()
-            );
+            lesson.step(&heading, &text, &beat.lines());
         }
-        lesson
+        lesson.finish()
     }
 }
 

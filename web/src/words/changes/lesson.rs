@@ -1,12 +1,11 @@
 //! A change as Markdown in the user's language: its run as a lesson, a question for a class, and a task.
 
-use std::fmt::Write as _;
-
 use glassraft_core::harm::{Harm, Script};
 use glassraft_core::logs::Table;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer};
 
 use crate::texts::{Argument, Phrase, Piece, changes, series};
 
@@ -24,8 +23,10 @@ const HINDRANCES: [&str; 7] = [
 /// The lesson in which real nodes play the script, and then its decisive step with the correct rule.
 pub(crate) fn harm_lesson(change: RuleChange) -> Option<String> {
     let story = HarmStory::of(change)?;
-    let (head, intro) = (head(change, "manual on", ""), description(change.into()));
-    Some(format!("{head}\n{intro}\n{}", steps(change, &story)))
+    let mut lesson = begin(change, "manual on", &[]);
+    lesson.text(&description(change.into()));
+    add_steps(&mut lesson, change, &story);
+    Some(lesson.finish())
 }
 
 /// The same, after a question about the verdict.
@@ -33,27 +34,23 @@ pub(crate) fn vote_lesson(change: RuleChange) -> String {
     let (harm, mistake) = (Harm::of(change), change.into());
     let result = why_harmless(mistake).map_or_else(|| verdict(harm), Phrase::from);
     let takeaway = Phrase::from(description(mistake)).then(result).text();
-    let mut lesson = head(change, "manual on", &format!("remember: {takeaway}\n"));
-    lesson += &step(
+    let mut lesson = begin(change, "manual on", &[("remember", &takeaway)]);
+    lesson.step(
         &label(mistake),
         &description(mistake),
-        ["expect no property is violated"],
+        "expect no property is violated",
     );
-    lesson.extend(["\n", changes::question(), "\n\n"]);
-    for each in KINDS {
-        let mark = if each == kind(harm) { 'x' } else { ' ' };
-        let _infallible = writeln!(
-            lesson,
-            "- [{mark}] {}",
-            changes::choice(Argument::Choice(each)).text()
-        );
+    lesson.text(changes::question());
+    lesson.answers(KINDS.map(|offered| OfferedAnswer {
+        text: changes::choice(Argument::Choice(offered)).text(),
+        is_right: offered == kind(harm),
+        reason: None,
+    }));
+    lesson.text(&verdict(harm).text());
+    if let Some(story) = HarmStory::of(change) {
+        add_steps(&mut lesson, change, &story);
     }
-    let proof = HarmStory::of(change).map(|story| steps(change, &story));
-    format!(
-        "{lesson}\n{}\n{}",
-        verdict(harm).text(),
-        proof.unwrap_or_default()
-    )
+    lesson.finish()
 }
 
 /// `None` unless the change can violate a property or stop progress, which is all that a judge can see in one run.
@@ -62,19 +59,19 @@ pub(crate) fn harm_task(change: RuleChange) -> Option<String> {
     let all = script.steps().iter().flat_map(|step| Script::lines(step));
     let lines: Vec<&str> = all.filter(|line| !line.starts_with("set manual")).collect();
     let uses = |command: &str| lines.iter().any(|line| line.starts_with(command));
-    let (head, text, goal, condition) = match Harm::of(change) {
+    let (mut task, text, goal, condition) = match Harm::of(change) {
         Harm::Safety(_) => (
-            head(change, "manual on", "allow: story\n"),
+            begin(change, "manual on", &[("allow", "story")]),
             changes::task_safety(),
             changes::goal_safety(),
             "a property is violated",
         ),
         Harm::Progress => {
-            let unused: Vec<&str> = HINDRANCES.into_iter().filter(|it| !uses(it)).collect();
+            let unused = HINDRANCES.into_iter().filter(|fault| !uses(fault));
+            let forbidden = Vec::from_iter(unused).join(" ");
             let story = if uses("stand") { "story" } else { "" };
-            let means = format!("allow: {story}\nforbid: {}\n", unused.join(" "));
             (
-                head(change, "", &means),
+                begin(change, "", &[("allow", story), ("forbid", &forbidden)]),
                 changes::task_progress(),
                 changes::goal_progress(),
                 "failed writes > 0 while majority",
@@ -92,29 +89,33 @@ pub(crate) fn harm_task(change: RuleChange) -> Option<String> {
     let mut hints = vec![size(&script).text(), hint(1), hint(lines.len())];
     hints.dedup();
     let (does, why) = (description(change.into()), verdict(Harm::of(change)).text());
-    Some(format!(
-        "{head}\n{does} {}\n\n## Decisive goal: {goal}\n\n```console\n{condition}\n```\n\n## Hints\n\n{}\n\n\
-         ## Why it worked\n\n{does} {why}\n\n## Solution\n\n```console\n{}\n```\n",
-        markdown(&text),
-        hints.join("\n\n"),
-        lines.join("\n")
-    ))
+    task.text(&format!("{does} {}", markdown(&text)));
+    task.heading(&format!("Decisive goal: {goal}"));
+    task.console(condition);
+    task.heading("Hints");
+    for paragraph in &hints {
+        task.text(paragraph);
+    }
+    task.heading("Why it worked");
+    task.text(&format!("{does} {why}"));
+    task.heading("Solution");
+    task.console(&lines.join("\n"));
+    Some(task.finish())
 }
 
-/// The settings of a lesson or a task. `more` has whole lines.
-fn head(change: RuleChange, settings: &str, more: &str) -> String {
-    let start = Script::of(change).map_or("- - -".to_owned(), |it| it.start().to_string());
-    let (title, seed) = (label(change.into()), Script::SEED);
-    format!(
-        "---\ntitle: {title}\nlogs: {start}\nseed: {seed}\nsettings: {settings} break {change}\n{more}---\n"
-    )
+/// Begins a lesson or a task. `mode` is what the nodes are set to besides the change, and `more` has further settings.
+fn begin(change: RuleChange, mode: &str, more: &[(&str, &str)]) -> LessonWriter {
+    let start = Script::of(change).map_or("- - -".to_owned(), |script| script.start().to_string());
+    let (seed, rules) = (Script::SEED.to_string(), format!("{mode} break {change}"));
+    let mut settings = vec![("logs", &*start), ("seed", &seed), ("settings", &rules)];
+    settings.extend_from_slice(more);
+    LessonWriter::new(&label(change.into()), &settings)
 }
 
-fn steps(change: RuleChange, story: &HarmStory) -> String {
+fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
     let (runs, [changed, correct]) = (&story.runs, &story.outcomes);
     let (script, heading) = (runs.script.steps(), label(change.into()));
     let is_unsafe = matches!(Harm::of(change), Harm::Safety(_));
-    let mut lesson = String::new();
     for (index, played) in runs.changed.steps().iter().enumerate() {
         let (logs, caption) = (expect_logs(&played.frame), &story.panels[index + 1].caption);
         let violates = is_unsafe && index + 1 == script.len();
@@ -125,7 +126,11 @@ fn steps(change: RuleChange, story: &HarmStory) -> String {
             violates.then_some("expect a property is violated"),
         ];
         let lines = Script::lines(&script[index]).chain(checks.into_iter().flatten());
-        lesson += &step(&heading, &markdown(&text), lines);
+        lesson.step(
+            &heading,
+            &markdown(&text),
+            &Vec::from_iter(lines).join("\n"),
+        );
     }
     // After the decisive step, the script may address a leader that correct nodes have not elected.
     let shared = if is_unsafe {
@@ -141,20 +146,8 @@ fn steps(change: RuleChange, story: &HarmStory) -> String {
     let text = rule
         .then(correct.decision.clone())
         .then(correct.ending.clone());
-    lesson
-        + &step(
-            changes::with_rule(),
-            markdown(&text).trim(),
-            lines.chain(["expect no property is violated"]),
-        )
-}
-
-fn step<'a>(heading: &str, text: &str, lines: impl IntoIterator<Item = &'a str>) -> String {
-    let all: Vec<&str> = lines.into_iter().collect();
-    format!(
-        "\n## {heading}\n\n{text}\n\n```console\n{}\n```\n",
-        all.join("\n")
-    )
+    let checked = Vec::from_iter(lines.chain(["expect no property is violated"])).join("\n");
+    lesson.step(changes::with_rule(), markdown(&text).trim(), &checked);
 }
 
 fn expect_logs(frame: &Frame) -> String {

@@ -1,9 +1,8 @@
 //! Lessons about a table, as Markdown in the user's language: an example on real nodes, and the questions for a class.
 
-use std::fmt::Write as _;
-
 use glassraft_core::logs::Example;
 use glassraft_core::scene::{self, Beat, BeatKind};
+use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, manual_start};
 
 use crate::model::{Answered, Asked, TableTopic};
 use crate::texts::{Phrase, list, what_if};
@@ -35,30 +34,36 @@ pub(crate) fn vote_lesson(answered: &Answered, topics: &[TableTopic]) -> String 
             let story = scene::Story::of(&example);
             (story.beats().len() <= MAX_PROOF_STEPS).then_some((story, asked, example))
         });
-    let settings = match &proof {
-        Some((story, ..)) => story.settings(),
-        None => format!(
-            "system: Raft\nnodes: {}\nsettings: manual on\n",
-            answered.table.rows().len()
-        ),
-    };
     // The class tells lessons apart by their titles, so each table has its own.
-    let mut lesson = format!("---\ntitle: {}\n{settings}---\n", answered.table);
-    lesson.extend(topics.iter().map(|topic| question(answered, *topic)));
+    let table = answered.table.to_string();
+    let mut lesson = match &proof {
+        Some((.., example)) => {
+            LessonWriter::new(&table, &manual_start(&example.start().to_string()))
+        }
+        None => {
+            let nodes = answered.table.rows().len().to_string();
+            let settings = [
+                ("system", "Raft"),
+                ("nodes", &nodes),
+                ("settings", "manual on"),
+            ];
+            LessonWriter::new(&table, &settings)
+        }
+    };
+    for topic in topics {
+        ask(&mut lesson, answered, *topic);
+    }
     if let Some((story, asked, example)) = &proof {
         let heading = title(answered, *asked).text();
         for beat in story.beats() {
             let (_, text) = caption(answered, story, beat, *asked, example);
-            lesson += &format!(
-                "\n## {heading}\n\n{text}\n\n```console\n{}\n```\n",
-                beat.lines().trim_end()
-            );
+            lesson.step(&heading, &text, &beat.lines());
         }
     }
-    lesson
+    lesson.finish()
 }
 
-fn question(answered: &Answered, topic: TableTopic) -> String {
+fn ask(lesson: &mut LessonWriter, answered: &Answered, topic: TableTopic) {
     let card = Card::of(answered, topic);
     let (heading, table) = (what_if::heading(), &answered.table);
     let assumption = if topic == TableTopic::Survival {
@@ -66,21 +71,21 @@ fn question(answered: &Answered, topic: TableTopic) -> String {
     } else {
         ""
     };
-    let mut step = format!(
-        "\n## {heading}\n\n`{table}` {assumption}\n\n```console\nexpect no leader\n```\n\n{}\n\n",
-        card.question.text()
-    );
-    for choice in choices(answered, topic) {
-        let mark = if choice.is_right { 'x' } else { ' ' };
-        let _infallible = writeln!(step, "- [{mark}] {}", choice.text.text());
-        step.extend(choice.reason.map(|reason| format!("  > {reason}\n")));
-    }
+    let situation = format!("`{table}` {assumption}");
+    lesson.step(heading, &situation, "expect no leader");
+    lesson.text(&card.question.text());
+    let offered = choices(answered, topic).into_iter();
+    lesson.answers(offered.map(|choice| OfferedAnswer {
+        text: choice.text.text(),
+        is_right: choice.is_right,
+        reason: choice.reason.map(str::to_owned),
+    }));
     let explanation = match topic {
         TableTopic::Reach => card.notes.into_iter().fold(card.answer, Phrase::then),
         TableTopic::Leaders => what_if::not_best().into(),
         TableTopic::Survival => what_if::why_safe().into(),
     };
-    format!("{step}\n{}\n", explanation.text())
+    lesson.text(&explanation.text());
 }
 
 /// The heading and the text of a step.

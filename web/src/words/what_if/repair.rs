@@ -1,6 +1,7 @@
 //! How the leader of a table repairs its followers, in words and as a lesson.
 
 use glassraft_core::scene::Repair;
+use glassraft_lessons::scene::writer::LessonWriter;
 
 use crate::model::Answered;
 use crate::texts::{Phrase, list, phrase, what_if};
@@ -39,23 +40,17 @@ pub(super) fn paragraphs(answered: &Answered) -> Vec<Phrase> {
 
 /// The lesson with a step for each follower; `None` if there is nothing to repair.
 pub(crate) fn repair_lesson(answered: &Answered, has_fast_back_up: bool) -> Option<String> {
-    let (repairs, variant) = if has_fast_back_up {
-        (&answered.fast_repairs, " fast-back-up on")
+    let (repairs, settings) = if has_fast_back_up {
+        (&answered.fast_repairs, "manual on fast-back-up on")
     } else {
-        (&answered.repairs, "")
+        (&answered.repairs, "manual on")
     };
     let title = what_if::repair(repairs.first()?.leader()).text();
-    let steps = repairs.iter().map(|repair| {
+    let table = answered.table.to_string();
+    let mut lesson = LessonWriter::new(&title, &[("logs", &table), ("settings", settings)]);
+    for repair in repairs {
         let text = outcome(repair).then(what_if::probes()).text();
-        format!(
-            "\n## {}\n\n{text}\n\n```console\n{}```\n",
-            repair.follower(),
-            repair.lines()
-        )
-    });
-    Some(format!(
-        "---\ntitle: {title}\nlogs: {}\nsettings: manual on{variant}\n---\n{}",
-        answered.table,
-        steps.collect::<String>()
-    ))
+        lesson.step(&repair.follower().to_string(), &text, repair.lines());
+    }
+    Some(lesson.finish())
 }

@@ -15,6 +15,7 @@ mod entropy;
 pub mod etcd_api;
 pub mod json;
 pub mod kubernetes;
+pub mod markers;
 mod node;
 mod options;
 mod request;

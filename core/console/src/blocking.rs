@@ -88,6 +88,12 @@ impl BlockingConsole {
     /// Runs a line and returns `$ LINE`, the output of its command and of all jobs, and
     /// `[exit N]`. Returns `None` if the command continues on the next line.
     pub fn run_line(&mut self, line: &str) -> Option<String> {
+        self.run_line_with_status(line).map(|(text, _)| text)
+    }
+
+    /// Like [`Self::run_line`], but also returns the exit status.
+    #[doc(hidden)]
+    pub fn run_line_with_status(&mut self, line: &str) -> Option<(String, i32)> {
         let command = self.reader.read_line(line)?;
         Some(self.execute(&command))
     }
@@ -97,12 +103,12 @@ impl BlockingConsole {
         let commands = self.reader.finish();
         let output: String = commands
             .iter()
-            .map(|command| self.execute(command))
+            .map(|command| self.execute(command).0)
             .collect();
         (!output.is_empty()).then_some(output)
     }
 
-    fn execute(&mut self, command: &TextCommand) -> String {
+    fn execute(&mut self, command: &TextCommand) -> (String, i32) {
         let mut text = format!("$ {}\n", &command.text[..command.command_len]);
         let node = command.node_or(prompt_node(self.run.frame()));
         let id = self.console.submit(&mut self.run, node, &command.text);
@@ -116,7 +122,7 @@ impl BlockingConsole {
         };
         self.append_job_output(&mut text);
         text.push_str(&format!("[exit {exit}]\n"));
-        text
+        (text, exit)
     }
 
     /// Advances the run until a command has ended. Returns its exit status.

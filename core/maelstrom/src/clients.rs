@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use serde::Deserialize;
 
+use glassraft_base::markers::WORKER;
 use glassraft_base::{Change, Micros, NodeId, RequestId};
 use glassraft_world::{
     Environment, EventId, Exercise, Operation, Outcome, ProgramEvent, ProgramHandler,
@@ -227,7 +228,7 @@ fn worker(environment: &mut Environment<Maelstrom>, number: u32) -> RequestId {
     let id = environment.programs.next_id();
     let place = u8::try_from(number % u32::from(environment.clients.nodes)).unwrap_or(0);
     let node = NodeId::new(place + 1).expect("numbers start at 1");
-    let words = ["client".to_owned(), number.to_string()];
+    let words = [WORKER.to_owned(), number.to_string()];
     environment.emit_program(id, node, ProgramEvent::Started(words.as_slice().into()));
     environment
         .programs

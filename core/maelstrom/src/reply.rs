@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
+use glassraft_base::markers::PROGRAM_SUCCESS;
 use glassraft_base::text::shorten;
 use glassraft_world::{Exercise, Outcome};
 
@@ -87,7 +88,7 @@ pub(super) fn disambiguate(
 /// What a reply says, and what that means for the request.
 pub(super) fn understand(body: &Body, client: &Client) -> (String, Outcome) {
     if CONFIRMATIONS.contains(&&*body.kind) {
-        return ("OK".to_owned(), Outcome::Done);
+        return (PROGRAM_SUCCESS.to_owned(), Outcome::Done);
     }
     let reads = client.asked == "read";
     if body.kind != "error" && reads && !client.is_keyless {
@@ -122,7 +123,7 @@ pub(super) fn understand(body: &Body, client: &Client) -> (String, Outcome) {
             })
             .collect();
         return match &said[..] {
-            [] => ("OK".to_owned(), Outcome::Done),
+            [] => (PROGRAM_SUCCESS.to_owned(), Outcome::Done),
             said => (said.join(" "), Outcome::Done),
         };
     }
@@ -253,7 +254,7 @@ pub(super) fn examine(body: &Body, client: &Client) -> (String, Outcome) {
                 shorten(other, MAX_CHARS)
             )
         }
-        (None, ..) => return ("OK".to_owned(), Outcome::Done),
+        (None, ..) => return (PROGRAM_SUCCESS.to_owned(), Outcome::Done),
         (Some(_), None, _) => format!("{kind} has no field {name}"),
         (Some(field), Some(value), _) if !(field.fits)(value) => {
             let found = shorten(&value.to_string(), MAX_CHARS);

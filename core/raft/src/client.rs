@@ -6,6 +6,7 @@
 
 use std::collections::VecDeque;
 
+use glassraft_base::markers::RETRY;
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{
     Environment, EventKind, Node as _, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World,
@@ -296,7 +297,7 @@ fn go_on(world: &mut World<PaperRaft>, id: RequestId) {
         command: call.command.clone(),
     };
     if is_retry {
-        let text = format!("-> no response; sending request {serial} again, to {server}");
+        let text = format!("{RETRY}; sending request {serial} again, to {server}");
         remark(env, id, text);
     }
     set_timer(env, id, cluster.patience_us);

@@ -1,5 +1,6 @@
 //! The controls of time, and the charts of requests.
 
+use glassraft_base::markers::PROGRAM_SUCCESS;
 use glassraft_core::base::{Micros, RequestId};
 use glassraft_core::check::ClientOperation;
 use glassraft_core::etcd_api::Request;
@@ -58,7 +59,7 @@ pub(crate) fn client_request(words: &[String], answer: Option<&Output>) -> Strin
     };
     let text = match answer.outcome {
         Some(Outcome::Refused) => texts::playback::refused_request(request),
-        Some(Outcome::Done) if answer.text == "OK" => return request,
+        Some(Outcome::Done) if answer.text == PROGRAM_SUCCESS => return request,
         Some(Outcome::Done) => {
             let answer = readable(answer.text.as_bytes(), MAX_KEY_CHARS);
             phrase!(texts::playback::AnsweredRequest, request, answer)

@@ -1,5 +1,6 @@
 //! What sentences name: values, keys and entries.
 
+use glassraft_base::markers::{CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE};
 use glassraft_core::etcd_api::lock_name;
 use glassraft_core::kubernetes::name_of;
 use glassraft_core::narration::Subject;
@@ -94,9 +95,9 @@ pub(super) fn entry(voice: Voice, subject: &Subject) -> Phrase {
 /// A command of ZooKeeper or Consul that writes no value.
 fn without_value(voice: Voice, command: &str) -> Phrase {
     match command.split(' ').next() {
-        Some("createSession") => entries::new_session(voice).into(),
-        Some("closeSession") => entries::end_of_session(voice).into(),
-        Some("refused:") => entries::refusal(voice).into(),
+        Some(CREATE_SESSION) => entries::new_session(voice).into(),
+        Some(CLOSE_SESSION) => entries::end_of_session(voice).into(),
+        Some(REFUSED_WRITE) => entries::refusal(voice).into(),
         _ => Piece::Code(beginning(command.as_bytes(), MAX_ENTRY_CHARS)).into(),
     }
 }

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use crate::http::{KeyPair, Method, Request, indented, to_json};
 use crate::state::base64_text;
+use glassraft_base::markers::CONSUL_SUCCESS;
 use glassraft_base::{Behaviour, Change, NodeId};
 
 use super::command::{Command, Printed};
@@ -203,11 +204,11 @@ fn put(words: &[String], beside: NodeId, input: Option<&str>) -> Result<Command,
         if response.body != "true" {
             Err(not_written(&key, cas.then_some(index), acquires))
         } else if acquires && !cas {
-            Ok(format!("Success! Lock acquired on: {key}"))
+            Ok(format!("{CONSUL_SUCCESS} Lock acquired on: {key}"))
         } else if releases && !cas {
-            Ok(format!("Success! Lock released on: {key}"))
+            Ok(format!("{CONSUL_SUCCESS} Lock released on: {key}"))
         } else {
-            Ok(format!("Success! Data written to: {key}"))
+            Ok(format!("{CONSUL_SUCCESS} Data written to: {key}"))
         }
     };
     Ok(Command::new(node, request, print))
@@ -259,9 +260,9 @@ fn delete(words: &[String], beside: NodeId) -> Result<Command, String> {
         if response.body != "true" {
             Err(format!("Error! Did not delete key {key}: CAS failed"))
         } else if tree {
-            Ok(format!("Success! Deleted keys with prefix: {key}"))
+            Ok(format!("{CONSUL_SUCCESS} Deleted keys with prefix: {key}"))
         } else {
-            Ok(format!("Success! Deleted key: {key}"))
+            Ok(format!("{CONSUL_SUCCESS} Deleted key: {key}"))
         }
     };
     Ok(Command::new(node, request, print))

@@ -98,15 +98,15 @@ impl PlayedScript {
     /// Plays a further step.
     pub fn play(&mut self, step: &str) {
         let (first, began_at) = (self.run().trace().len(), self.run().now());
-        let printed: Vec<String> = Script::lines(step)
-            .filter_map(|line| self.console.run_line(line))
-            .collect();
+        let (output, statuses): (String, Vec<i32>) = Script::lines(step)
+            .filter_map(|line| self.console.run_line_with_status(line))
+            .unzip();
         let run = self.console.run();
         self.steps.push(ScriptStep {
             events: first..run.trace().len(),
             duration_us: run.now() - began_at,
-            is_successful: printed.iter().all(|text| text.ends_with("[exit 0]\n")),
-            output: printed.concat(),
+            is_successful: statuses.iter().all(|status| *status == 0),
+            output,
             frame: run.frame().clone(),
         });
     }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::etcd_api::{Error, Request, Response, StreamRequest};
+use glassraft_base::markers::CONSUL_SUCCESS;
 use glassraft_base::{MAX_NODES, NodeId, RequestId, shorten};
 use glassraft_console::notation;
 use glassraft_raft::Order;
@@ -308,7 +309,7 @@ pub(super) fn outcome_of_command(output: &Output) -> Option<(bool, String)> {
     Some(match output.outcome? {
         Outcome::Done => {
             let line = output.text.lines().next().unwrap_or_default();
-            let is_confirmation = line.is_empty() || line.starts_with("Success!");
+            let is_confirmation = line.is_empty() || line.starts_with(CONSUL_SUCCESS);
             let text = if is_confirmation { "OK" } else { line };
             (true, quoted(text.trim_matches('"').as_bytes()))
         }

@@ -5,6 +5,7 @@ use bytes::Bytes;
 use crate::Redis;
 use crate::address::Process;
 use crate::reply::Reply;
+use glassraft_base::markers::WORKER;
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{Environment, Operation, Outcome, ProgramEvent, ScheduledEvent, World};
 
@@ -39,7 +40,7 @@ pub(crate) fn start_operation(world: &mut World<Redis>, client: u32) {
     let beside = NodeId::new(1).expect("numbers start at 1");
     let id = known.unwrap_or_else(|| {
         let id = environment.programs.next_id();
-        let started = ProgramEvent::Started(["client".to_owned(), client.to_string()].into());
+        let started = ProgramEvent::Started([WORKER.to_owned(), client.to_string()].into());
         environment.emit_program(id, beside, started);
         let worker = Worker {
             number: client,

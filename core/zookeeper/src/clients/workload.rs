@@ -5,6 +5,7 @@
 use crate::ZooKeeper;
 use crate::request::{ErrorCode, Response, Socket};
 use crate::tree::parent;
+use glassraft_base::markers::WORKER;
 use glassraft_base::{NodeId, RequestId};
 use glassraft_world::{Environment, EventId, Operation, ProgramEvent, ScheduledEvent, World};
 
@@ -61,7 +62,7 @@ fn start_worker(world: &mut World<ZooKeeper>, number: u32) -> RequestId {
         .collect();
     let environment = &mut world.environment;
     let (id, node) = (environment.programs.next_id(), servers[0]);
-    let words = ["client".to_owned(), number.to_string()];
+    let words = [WORKER.to_owned(), number.to_string()];
     environment.emit_program(id, node, ProgramEvent::Started(words.as_slice().into()));
     let worker = Worker {
         number,

@@ -4,6 +4,8 @@ use std::fmt;
 
 use bytes::Bytes;
 
+use glassraft_base::markers::{CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE};
+
 use crate::ids::{SessionId, Zxid};
 use crate::request::ErrorCode;
 
@@ -109,11 +111,11 @@ impl fmt::Display for Operation {
                 let texts: Vec<String> = operations.iter().map(Self::to_string).collect();
                 write!(f, "multi {}", texts.join(", "))
             }
-            Self::CreateSession(timeout_ms) => write!(f, "createSession {timeout_ms} ms"),
-            Self::CloseSession => write!(f, "closeSession"),
+            Self::CreateSession(timeout_ms) => write!(f, "{CREATE_SESSION} {timeout_ms} ms"),
+            Self::CloseSession => f.write_str(CLOSE_SESSION),
             Self::Refuse(codes) => {
                 let codes: Vec<String> = codes.iter().map(|code| format!("{code:?}")).collect();
-                write!(f, "refused: {}", codes.join(", "))
+                write!(f, "{REFUSED_WRITE} {}", codes.join(", "))
             }
         }
     }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use glassraft_base::markers::WORKER;
 use glassraft_core::base::{NodeId, RequestId};
 use glassraft_core::etcd_api::{Error, Response, StreamRequest, StreamResponse};
 use glassraft_core::trace::{Frame, NodeState};
@@ -64,7 +65,7 @@ impl Clients {
             EventKind::Program { id, event: of, .. } => {
                 let (remark, peer) = self.of_program(*id, of, (node, responder))?;
                 let party = match &*frame.programs.get(id)?.words {
-                    [name, number] if name == "client" => Party::Worker(number.parse().ok()?),
+                    [name, number] if name == WORKER => Party::Worker(number.parse().ok()?),
                     _ => Party::User,
                 };
                 // The workload of a system with its own clients chooses servers without reporting them.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_base::markers::RETRY;
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::harm::{Comparison, Harm, PlayedScript, Script, ScriptStep};
 use glassraft_core::narration::Sentence;
@@ -189,7 +190,7 @@ impl Told<'_> {
             EventKind::Program {
                 event: ProgramEvent::Printed(output),
                 ..
-            } if output.text.starts_with("-> no response") => {
+            } if output.text.starts_with(RETRY) => {
                 return Some(changes::retries().into());
             }
             EventKind::Node {

@@ -1,0 +1,26 @@
+//! Words that one crate prints and another one recognises.
+//!
+//! Events are a released format, so some facts reach the narrator and the app only as text. The writer and the reader
+//! both take that text from here, which keeps them from drifting apart. Because it enters the hashes of saved runs,
+//! rewording it needs a [`Change`](crate::Change).
+
+/// How a client of the paper's Raft begins the remark that it is sending a command again.
+pub const RETRY: &str = "-> no response";
+
+/// The first of the two words with which a client of the workload starts. The second is its number.
+pub const WORKER: &str = "client";
+
+/// What the client of a student's program prints for a successful reply that has no value.
+pub const PROGRAM_SUCCESS: &str = "OK";
+
+/// How `consul kv` begins the confirmation of a write.
+pub const CONSUL_SUCCESS: &str = "Success!";
+
+/// The first word of the entry with which ZooKeeper opens a session.
+pub const CREATE_SESSION: &str = "createSession";
+
+/// The first word of the entry with which ZooKeeper closes a session.
+pub const CLOSE_SESSION: &str = "closeSession";
+
+/// The first word of the entry that ZooKeeper logs for a refused write.
+pub const REFUSED_WRITE: &str = "refused:";

@@ -25,8 +25,8 @@ pub struct Language {
     pub tag: String,
     /// The Fluent files without stale messages, by their paths without ending: `library/log`.
     pub messages: BTreeMap<String, String>,
-    /// English texts with their translations, by the path of their file: `scenes/an-election`, or `core`. The page looks
-    /// up its present texts, and so never finds a stale one.
+    /// What the PO files contain: English texts with their translations, by the path of their document in `docs/`, such as
+    /// `scenes/an-election`, or under `core`. The app looks up its current texts, and so never finds a stale one.
     pub po_files: BTreeMap<String, BTreeMap<String, String>>,
 }
 
@@ -36,10 +36,19 @@ pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../texts")
 }
 
-/// The English lesson or task that a PO file translates, as it is on disk.
+/// The English lesson, task or lecture with this path in `docs/`, as it is on disk.
 #[must_use]
 pub fn lesson_on_disk(path: &str) -> Option<String> {
     read(&folder().join(format!("../../docs/{path}.md"))).ok()
+}
+
+/// Where a translator finds the texts of a key of [`Language::po_files`]: `de/scenes.po: an-election`, or `de/core.po`.
+#[must_use]
+pub fn po_section(tag: &str, path: &str) -> String {
+    match path.split_once('/') {
+        Some((kind, name)) => format!("{tag}/{kind}.po: {name}"),
+        None => format!("{tag}/{path}.po"),
+    }
 }
 
 /// All languages, in the order of their tags.
@@ -71,9 +80,9 @@ impl Language {
             };
             language.messages.insert(name, fresh);
         }
-        for (name, path) in files(own, "po")? {
-            let texts = po::translations(&read(&path)?).with_context(|| shown(&path))?;
-            language.po_files.insert(name, texts);
+        for (kind, path) in files(own, "po")? {
+            let documents = po::translations(&kind, &read(&path)?).with_context(|| shown(&path))?;
+            language.po_files.extend(documents);
         }
         Ok(language)
     }

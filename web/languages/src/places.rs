@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::Language;
 
 impl Language {
-    /// Replaces English texts by their places. `source` returns the English file that a PO file translates, if any.
+    /// Replaces English texts by their places. `source` returns the English document with a given path, if any.
     #[must_use]
     pub fn with_places(self, source: impl Fn(&str) -> Option<String>) -> Self {
         self.with_keys(source, |text, file| {

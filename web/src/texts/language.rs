@@ -64,8 +64,8 @@ fn loaded(tag: &str) -> Option<&'static Language> {
     LOADED.with_borrow(|all| all.iter().copied().find(|language| language.tag == tag))
 }
 
-/// English texts with their translations, by the path of their PO file: `scenes/an-election`.
-pub(super) fn po_file(path: &str) -> Option<&'static BTreeMap<String, String>> {
+/// English texts with their translations, by the path of their document: `scenes/an-election`, or `core`.
+pub(super) fn po_texts(path: &str) -> Option<&'static BTreeMap<String, String>> {
     loaded(language())?.po_files.get(path)
 }
 

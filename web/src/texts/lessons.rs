@@ -7,7 +7,7 @@ use glassraft_core::scene::Translation;
 
 use crate::model::{Item, Topic};
 
-use super::language::po_file;
+use super::language::po_texts;
 use super::list::list;
 
 /// The translation of a lesson or task. `None` stands for one that a user has written, which stays as it is.
@@ -17,12 +17,12 @@ pub(crate) fn translation(item: Option<Item>) -> Translation {
 
 /// The same for a lecture.
 pub(crate) fn lecture_translation(lecture: Option<&BuiltInLecture>) -> Translation {
-    translation_from(lecture.and_then(|it| po_file(&lecture_path(it))))
+    translation_from(lecture.and_then(|it| po_texts(&lecture_path(it))))
 }
 
 pub(crate) fn lecture_title(lecture: &BuiltInLecture) -> String {
     let parsed = Lecture::parse(lecture.source).expect("what comes with the page is valid");
-    let translated = po_file(&lecture_path(lecture)).and_then(|texts| texts.get(parsed.title()));
+    let translated = po_texts(&lecture_path(lecture)).and_then(|texts| texts.get(parsed.title()));
     translated.map_or(parsed.title(), String::as_str).to_owned()
 }
 
@@ -58,5 +58,5 @@ pub(crate) fn source(path: &str) -> Option<String> {
 }
 
 fn texts_of(item: Item) -> Option<&'static BTreeMap<String, String>> {
-    po_file(&item.path_in_docs())
+    po_texts(&item.path_in_docs())
 }

@@ -11,7 +11,7 @@ use glassraft_core::base::{MAX_NODES, Wording};
 use glassraft_core::lecture::{Lecture, Part, built_in_lectures};
 use glassraft_core::scene::{Scene, Text, Translation};
 use glassraft_core::task::Task;
-use glassraft_languages::{ENGLISH, Language};
+use glassraft_languages::{ENGLISH, Language, po_section};
 use regex::Regex;
 
 use crate::model::{Item, Topic, Voice};
@@ -40,7 +40,7 @@ fn languages() -> Vec<Language> {
 }
 
 fn language(tag: &str) -> Language {
-    let found = LANGUAGES.iter().find(|it| it.tag == tag);
+    let found = LANGUAGES.iter().find(|language| language.tag == tag);
     found.expect("the page has it").clone()
 }
 
@@ -86,7 +86,9 @@ fn found(pattern: &Regex, text: &str) -> BTreeSet<String> {
 
 /// The templates of all wordings in a folder of sources.
 fn templates(folder: &Path, pattern: &Regex) -> BTreeSet<String> {
-    let paths = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
+    let paths = fs::read_dir(folder)
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
     let in_path = |path: std::path::PathBuf| {
         if path.is_dir() {
             templates(&path, pattern)
@@ -97,17 +99,15 @@ fn templates(folder: &Path, pattern: &Regex) -> BTreeSet<String> {
     paths.flat_map(in_path).collect()
 }
 
-/// The English texts for which a language has no present translation, each after the file that should have it. A
-/// file that it lacks stands for all its texts.
+/// The English texts for which a language has no current translation, each after the file and the lesson that should
+/// have it. A file or a lesson that the language lacks altogether stands for all its texts.
 fn stale(language: &Language, of_core: &BTreeSet<String>) -> BTreeSet<String> {
-    let mut all = BTreeSet::new();
-    let mut add = |file: String, text: &str| {
-        let path = format!("{}/{file}", language.tag);
-        let exists = glassraft_languages::folder().join(&path).exists();
+    let (tag, mut all) = (&language.tag, BTreeSet::new());
+    let mut add = |place: String, exists: bool, text: &str| {
         all.insert(if exists {
-            format!("{path}: {text}")
+            format!("{place}: {text}")
         } else {
-            path
+            place
         });
     };
     set_language(add_language(language.clone()));
@@ -117,19 +117,53 @@ fn stale(language: &Language, of_core: &BTreeSet<String>) -> BTreeSet<String> {
             .entry(file)
             .or_insert_with(|| language.plain_messages(file));
         if !own.contains_key(*id) {
-            add(format!("{file}.ftl"), id);
+            let exists = language.messages.contains_key(*file);
+            add(format!("{tag}/{file}.ftl"), exists, id);
         }
     }
-    for (file, texts, translation) in translated_files() {
-        let lacking = texts.iter().filter(|it| !translation.has(it));
-        lacking.for_each(|text| add(format!("{file}.po"), &text.to_string()));
+    for (path, texts, translation) in translated_files() {
+        let exists = language.po_files.contains_key(&path);
+        for text in texts.iter().filter(|text| !translation.has(text)) {
+            add(po_section(tag, &path), exists, &text.to_string());
+        }
     }
     let core = language.po_files.get("core");
-    let lacking = of_core
-        .iter()
-        .filter(|it| core.is_none_or(|own| !own.contains_key(*it)));
-    lacking.for_each(|template| add("core.po".to_owned(), template));
+    for template in of_core {
+        if core.is_none_or(|own| !own.contains_key(template)) {
+            add(po_section(tag, "core"), core.is_some(), template);
+        }
+    }
     all
+}
+
+#[test]
+fn a_stale_text_is_named_with_its_file_and_its_lesson() {
+    let mut german = language("de");
+    german.po_files.remove("scenes/an-election");
+    let crown = german.po_files.get_mut("tasks/a-crown-for-n5").unwrap();
+    crown.remove("n5 leads");
+    let listed = stale(&german, &["a new wording".to_owned()].into());
+    for line in [
+        "de/core.po: a new wording",
+        "de/scenes.po: an-election",
+        "de/tasks.po: a-crown-for-n5: n5 leads",
+    ] {
+        assert!(listed.contains(line), "{line}: {listed:#?}");
+    }
+}
+
+/// A misspelt `msgctxt`, or that of a deleted lesson, would leave translations that are downloaded but never shown.
+#[test]
+fn each_context_names_a_document() {
+    for language in &*LANGUAGES {
+        for path in language.po_files.keys().filter(|path| *path != "core") {
+            assert!(
+                glassraft_languages::lesson_on_disk(path).is_some(),
+                "{}: there is no docs/{path}.md",
+                po_section(&language.tag, path)
+            );
+        }
+    }
 }
 
 /// Who changes an English text renews its translations, or lists them for others: `GLASSRAFT_ACCEPT=1`.
@@ -138,14 +172,16 @@ fn each_stale_text_is_listed() {
     let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core");
     let of_core = templates(&sources, &Regex::new(r#"wording!\(\s*"([^"]*)""#).unwrap());
     assert!(of_core.contains("there is no leader"), "{of_core:?}");
-    let translated = languages().into_iter().filter(|it| it.tag != ENGLISH);
-    let all = BTreeSet::from_iter(translated.flat_map(|it| stale(&it, &of_core)));
+    let translated = languages()
+        .into_iter()
+        .filter(|language| language.tag != ENGLISH);
+    let all = BTreeSet::from_iter(translated.flat_map(|language| stale(&language, &of_core)));
     let list = glassraft_languages::folder().join("stale.txt");
     let text = fs::read_to_string(&list).unwrap();
     let (head, listed): (Vec<_>, Vec<_>) = text.lines().partition(|line| line.starts_with('#'));
     if env::var_os("GLASSRAFT_ACCEPT").is_some() {
         let lines = head.into_iter().chain(all.iter().map(String::as_str));
-        return fs::write(list, String::from_iter(lines.flat_map(|it| [it, "\n"]))).unwrap();
+        return fs::write(list, String::from_iter(lines.flat_map(|line| [line, "\n"]))).unwrap();
     }
     let known = BTreeSet::from_iter(listed.into_iter().map(str::to_owned));
     let (new, renewed) = (&all - &known, &known - &all);
@@ -161,7 +197,10 @@ fn each_stale_text_is_listed() {
 
 #[test]
 fn the_page_restores_the_english_texts_that_a_download_leaves_out() {
-    for whole in languages().into_iter().filter(|it| it.tag != ENGLISH) {
+    for whole in languages()
+        .into_iter()
+        .filter(|language| language.tag != ENGLISH)
+    {
         let short = whole
             .clone()
             .with_places(glassraft_languages::lesson_on_disk);
@@ -197,8 +236,9 @@ fn no_message_has_a_mistake() {
             for value in names.chain(numbers).filter(|_| own.contains_key(*id)) {
                 let given = arguments.iter().map(|name| (*name, value.clone()));
                 let mistake = bundle.format(id, &given.collect()).err();
-                mistakes
-                    .extend(mistake.map(|it| format!("{}/{file}.ftl: {id}: {it}", language.tag)));
+                mistakes.extend(
+                    mistake.map(|error| format!("{}/{file}.ftl: {id}: {error}", language.tag)),
+                );
             }
         }
     }
@@ -211,21 +251,22 @@ fn a_translation_has_the_facts_and_the_code_of_its_text() {
     let kept = Regex::new(r"(\{[a-z0-9-]+\}|`[^`]*`|[✓✕]|\]\([a-z-]+\))").unwrap();
     let (english, mut mistakes) = (language(ENGLISH), Vec::new());
     for language in languages() {
-        let mut compare = |file: &str, original: &str, own: &str, may_add: bool| {
+        let mut compare = |place: &str, original: &str, own: &str, may_add: bool| {
             let (wanted, given) = (found(&kept, original), found(&kept, own));
             if !wanted.is_subset(&given) || (!may_add && wanted != given) {
-                mistakes.push(format!("{}/{file}: {own}", language.tag));
+                mistakes.push(format!("{place}: {own}"));
             }
         };
-        for (file, texts) in &language.po_files {
+        for (path, texts) in &language.po_files {
             for (original, own) in texts {
-                compare(file, original, own, false);
+                compare(&po_section(&language.tag, path), original, own, false);
             }
         }
         for file in language.messages.keys() {
             let originals = english.plain_messages(file);
             for (id, own) in language.plain_messages(file) {
-                compare(file, &originals[&id], &own, file != "phone");
+                let place = format!("{}/{file}.ftl: {id}", language.tag);
+                compare(&place, &originals[&id], &own, file != "phone");
             }
         }
     }
@@ -238,10 +279,11 @@ fn no_text_of_a_lesson_shows_its_marks() {
     for language in languages() {
         let tag = add_language(language);
         set_language(tag);
-        for (_, texts, translation) in translated_files() {
+        for (path, texts, translation) in translated_files() {
+            let place = po_section(tag, &path);
             for mut text in texts {
                 translation.apply(&mut text);
-                assert!(!text.to_string().contains(['*', '`']), "{tag}: {text}");
+                assert!(!text.to_string().contains(['*', '`']), "{place}: {text}");
             }
         }
     }

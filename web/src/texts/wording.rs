@@ -3,14 +3,14 @@
 use glassraft_core::base::Wording;
 
 use super::common;
-use super::language::po_file;
+use super::language::po_texts;
 use super::list::list;
 
 /// Translates what the core has said. A template without a translation stays English.
 pub(crate) fn told(wording: &Wording) -> String {
     match wording {
         Wording::Template(english, arguments) => {
-            let translated = po_file("core").and_then(|all| all.get(*english));
+            let translated = po_texts("core").and_then(|all| all.get(*english));
             Wording::fill(translated.map_or(english, String::as_str), arguments, told)
         }
         Wording::Literal(text) => text.clone(),

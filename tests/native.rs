@@ -14,6 +14,7 @@ mod governance;
 mod kubernetes;
 mod leases;
 mod lectures;
+mod lesson_focus;
 mod lesson_writer;
 mod logs;
 mod maelstrom;

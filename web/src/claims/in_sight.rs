@@ -287,6 +287,22 @@ fn each_task_opens_with_what_its_text_names() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
+/// Empty catalogs are drawn only on request, which a lesson without `focus` lines makes by mentioning them.
+#[test]
+fn wording_changes_the_picture_only_in_a_lesson_that_declares_nothing() {
+    let drawn = |text: &str, line: &str| {
+        let source = format!(
+            "---\ntitle: Empty\n---\n\n## Empty\n\n{text}\n\n```console\n{line}\nuntil leader and quiet\nexpect leader\n```\n"
+        );
+        still::html(&Store::still_lesson(SceneSource::Text(source)), SCREENS[0])
+    };
+    let (mention, silence) = ("Each catalog is empty.", "Nothing is stored.");
+    let (with, without) = (drawn(mention, ""), drawn(silence, ""));
+    assert_ne!(with, without);
+    assert_eq!(drawn(silence, "focus catalogs"), with);
+    assert_eq!(drawn(mention, "focus nothing"), without);
+}
+
 /// The 40 entries that a node has missed have room on a page, but not on a phone.
 #[test]
 fn a_difference_is_folded_only_if_it_has_no_room_and_then_it_is_marked() {

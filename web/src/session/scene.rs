@@ -83,6 +83,7 @@ impl Session {
             pictures,
             opening,
         } = *work;
+        let focus = player.focus().map(Rc::from);
         let (mut runs, mut played) = player.into_runs();
         played.translate(&lessons::translation(Item::of_scene(&source)));
         if let Err(error) = progress {
@@ -118,6 +119,7 @@ impl Session {
             counted: BTreeSet::new(),
             played: Rc::new(played),
             pauses,
+            focus,
             pictures,
             run: 0,
             other_runs: branches,
@@ -326,6 +328,7 @@ impl Session {
             lesson: scene.lesson(),
             played: Rc::clone(&scene.played),
             pauses: Rc::clone(&scene.pauses),
+            focus: scene.focus.clone(),
             current: scene.current,
             arrived: scene.arrived,
             left: self.has_left_script(),

@@ -17,6 +17,7 @@ use glassraft_core::trace::{
     StepBy, StepKind,
 };
 use glassraft_core::world::{EventId, Setup};
+use glassraft_lessons::scene::Named;
 
 use crate::browser;
 use crate::model::{
@@ -465,6 +466,8 @@ pub(crate) struct SceneView {
     pub(crate) lesson: Option<&'static BuiltInScene>,
     pub(crate) played: Rc<PlayedScene>,
     pub(crate) pauses: Rc<[Pause]>,
+    /// What the views keep in sight at each pause, if the scene declares it.
+    pub(crate) focus: Option<Rc<[Named]>>,
     /// The pause that is shown, or that the run plays to.
     pub(crate) current: usize,
     /// Whether the run has come to this pause.

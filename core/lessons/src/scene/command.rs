@@ -29,6 +29,11 @@ impl Command {
         self.after("picture")
     }
 
+    /// What follows `focus`, which names what the views keep in sight; `None` for other lines.
+    pub(super) fn focus(&self) -> Option<&str> {
+        self.after("focus")
+    }
+
     /// The rest of a line that has no prompt and begins with this word.
     fn after(&self, word: &str) -> Option<&str> {
         let rest = self.text.strip_prefix(word)?;

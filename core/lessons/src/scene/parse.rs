@@ -44,6 +44,8 @@ pub struct Scene {
     pub counts_from_zero: bool,
     /// The view at the start.
     pub(super) picture: Option<Picture>,
+    /// Whether any step has a `focus` line.
+    pub(super) has_focus: bool,
     /// The text before the first step.
     pub(super) intro: Vec<LocatedText>,
     /// What is played before the scene begins.
@@ -68,6 +70,8 @@ pub(super) struct Step {
 pub(super) struct Part {
     pub(super) text: Vec<LocatedText>,
     pub(super) commands: Vec<Command>,
+    /// The `focus` lines, which are read at the pause instead of being run.
+    pub(super) focus: Vec<Command>,
     /// The view from this part on.
     pub(super) picture: Option<Picture>,
 }
@@ -159,6 +163,7 @@ impl Scene {
             latency: None,
             counts_from_zero: false,
             picture: None,
+            has_focus: false,
             intro: Vec::new(),
             preparation,
             steps: Vec::new(),
@@ -245,7 +250,11 @@ impl Scene {
         self.title = header.title;
         self.minutes = header.minutes;
         self.paper = header.paper;
-        self.system_ids = header.systems.iter().map(|it| it.to_system_id()).collect();
+        self.system_ids = header
+            .systems
+            .iter()
+            .map(|system| system.to_system_id())
+            .collect();
         self.systems = header.systems;
         self.setup = header.setup;
         self.opening = header.opening;
@@ -297,12 +306,19 @@ impl Scene {
             (BlockKind::Paragraph(text), Some(step)) => step.last_part().text.push(text),
             (BlockKind::Console(lines), Some(step)) => {
                 let part = step.last_part();
-                let all = commands(system, line + 1, &lines);
+                let (focus, others): (Vec<_>, Vec<_>) = commands(system, line + 1, &lines)
+                    .into_iter()
+                    .partition(|command| command.focus().is_some());
+                self.has_focus |= !focus.is_empty();
+                part.focus.extend(focus);
                 part.commands
-                    .extend(take_picture(all, system, &mut part.picture)?);
+                    .extend(take_picture(others, system, &mut part.picture)?);
             }
             (BlockKind::Console(lines), None) => {
                 let all = commands(system, line + 1, &lines);
+                if let Some(early) = all.iter().find(|command| command.focus().is_some()) {
+                    return Err(SceneError::new(early.line, FOCUS_NEEDS_STEP));
+                }
                 self.preparation
                     .extend(take_picture(all, system, &mut self.picture)?);
             }
@@ -386,6 +402,8 @@ const AGAIN_COMES_FIRST: &str =
 
 const AGAIN_NEEDS_ONE_SYSTEM: &str =
     "`again' works only in lessons with a single system, and not with your own program";
+
+const FOCUS_NEEDS_STEP: &str = "`focus' applies to one pause, so it must be inside a step";
 
 const NO_TITLE: &str =
     "the title is missing: add `title: …' between the two `---' lines at the start";

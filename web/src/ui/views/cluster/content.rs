@@ -11,7 +11,7 @@ use glassraft_core::world::SystemKind;
 
 use crate::ui::views::appearance::is_outdated;
 use crate::ui::views::data::{ShownValue, WantedKeys, instances, newest_keys};
-use crate::ui::views::named::Named;
+use crate::ui::views::named::{Named, NamedEntries};
 use crate::words;
 
 use super::layout::Layout;
@@ -98,7 +98,7 @@ impl Content {
             font: layout.measures.log,
             least: layout.measures.least,
         };
-        let places = log::Places::of(frame, &named.entries(frame), for_log);
+        let places = log::Places::of(frame, &NamedEntries::of(named, frame), for_log);
         let wanted = WantedKeys::of(frame, typed, named, &places.spelled(frame, &named.values));
         let (keys, mut values) = catalog::keys(frame, system, layout, room, &wanted, named);
         let folds_difference = places.folds_difference(frame);

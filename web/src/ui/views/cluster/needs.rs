@@ -11,7 +11,7 @@ use crate::ui::views::text_width::text_em;
 use super::content::has_data;
 use super::layout::{Base, Needs};
 
-/// A lesson has no catalogs until something is written or its text mentions them.
+/// A lesson has no catalogs until something is written or its step names them.
 #[hook]
 pub(in crate::ui::views) fn use_needs() -> Needs {
     let named = use_named();

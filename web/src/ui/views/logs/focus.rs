@@ -40,7 +40,7 @@ impl Focus {
             compared: step
                 .and_then(|step| compared(frame, step))
                 .unwrap_or_default(),
-            named: named.entries(frame),
+            named: NamedEntries::of(named, frame),
         }
     }
 

@@ -1,0 +1,113 @@
+//! The `focus` lines of a lesson, which name what the views keep in sight at a pause:
+//! `focus values dune, emma; entries 3 to 6; catalogs`.
+
+use glassraft_run::Frame;
+
+use super::command::Command;
+use super::error::SceneError;
+use super::names::Names;
+
+/// The maximum number of values, of keys, of entries and of terms that a pause can declare.
+const MAX_ITEMS: usize = 12;
+
+/// The variables that the Logs view leaves out when it lacks room.
+const VARIABLES: [&str; 3] = ["votedFor", "commitIndex", "lastApplied"];
+
+const USAGE: &str = "`focus' takes `values', `topic', `keys', `entries', `terms' or `variables' with a list, \
+    or `catalogs' or `nothing' alone, as in `focus values dune, emma; entries 3 to 6'";
+
+/// What the views keep in sight. Each list begins with its most important item.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Named {
+    /// Written values, and the names of services and of objects of Kubernetes.
+    pub values: Vec<String>,
+    /// The values that are highlighted, if not all are.
+    pub topic: Vec<String>,
+    pub keys: Vec<String>,
+    /// The indexes of log entries.
+    pub indexes: Vec<u64>,
+    pub terms: Vec<u64>,
+    /// The variables of a node, by their names in the paper.
+    pub variables: Vec<&'static str>,
+    /// Whether the catalogs are drawn even while they are empty.
+    pub has_catalogs: bool,
+}
+
+impl Named {
+    /// Reads the `focus` lines of a part, with the facts of its pause.
+    pub(super) fn declared(
+        lines: &[Command],
+        names: &Names,
+        frame: &Frame,
+    ) -> Result<Self, SceneError> {
+        let mut named = Self::default();
+        for command in lines {
+            let error = |reason: String| SceneError::new(command.line, reason);
+            let filled = names
+                .fill(command.focus().unwrap_or_default(), frame)
+                .map_err(error)?;
+            for clause in filled.split(';') {
+                named.read_clause(clause.trim()).map_err(error)?;
+            }
+        }
+        Ok(named)
+    }
+
+    fn read_clause(&mut self, clause: &str) -> Result<(), String> {
+        match clause {
+            "nothing" => {}
+            "catalogs" => self.has_catalogs = true,
+            _ => {
+                let (kind, list) = clause.split_once(char::is_whitespace).ok_or(USAGE)?;
+                for item in list.split(',') {
+                    self.read_item(kind, item.trim())?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn read_item(&mut self, kind: &str, item: &str) -> Result<(), String> {
+        match kind {
+            _ if item.is_empty() => Err(format!("the list after `{kind}' has an empty item")),
+            "values" => add(&mut self.values, item.to_owned()),
+            "topic" => {
+                add(&mut self.topic, item.to_owned())?;
+                add(&mut self.values, item.to_owned())
+            }
+            "keys" => add(&mut self.keys, item.to_owned()),
+            "entries" => {
+                let (first, last) = item.split_once(" to ").unwrap_or((item, item));
+                let mut range = number(first)?..=number(last)?;
+                if range.is_empty() {
+                    return Err(format!("`{item}' must begin with the lower index"));
+                }
+                range.try_for_each(|index| add(&mut self.indexes, index))
+            }
+            "terms" => add(&mut self.terms, number(item)?),
+            "variables" => match VARIABLES.into_iter().find(|known| *known == item) {
+                Some(variable) => add(&mut self.variables, variable),
+                None => Err(format!("`{item}' is not one of {}", VARIABLES.join(", "))),
+            },
+            _ => Err(USAGE.to_owned()),
+        }
+    }
+}
+
+fn number(word: &str) -> Result<u64, String> {
+    word.trim()
+        .parse()
+        .map_err(|_| format!("`{word}' is not a number"))
+}
+
+fn add<T: PartialEq>(list: &mut Vec<T>, item: T) -> Result<(), String> {
+    if !list.contains(&item) {
+        list.push(item);
+    }
+    if list.len() > MAX_ITEMS {
+        return Err(format!(
+            "a pause can focus on at most {MAX_ITEMS} things of one kind"
+        ));
+    }
+    Ok(())
+}

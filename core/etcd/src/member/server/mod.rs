@@ -1,8 +1,8 @@
 //! A running node: the raft crate, the catalog and the service for clients (etcd's `EtcdServer`).
 //!
 //! Begin with `node_loop.rs`, which drives Raft, and which every input passes. `raft_node.rs` is the only
-//! file that touches the fields of the raft crate. Each folder covers one subject of the server: its
-//! `mod.rs` has the methods of [`Server`], and the other files hold the state.
+//! file that touches the fields of the raft crate. Most other files have the methods of [`Server`] for one
+//! subject, and `state/` has what the server remembers about it.
 
 mod apply;
 mod auth;
@@ -14,6 +14,7 @@ mod raft_node;
 mod requests;
 mod snapshots;
 mod stall;
+mod state;
 mod storage;
 mod watches;
 
@@ -31,17 +32,17 @@ use glassraft_world::{NodeEvent, PeerProgress};
 use super::MemberView;
 use super::identity::Identity;
 
-use auth::Tokens;
-use conf_change::Cluster;
-use leases::Lessor;
 use raft_node::RaftNode;
-use requests::OpenRequests;
-use snapshots::Snapshots;
 use stall::Stall;
-use watches::WatchStreams;
+use state::cluster::Cluster;
+use state::lessor::Lessor;
+use state::open_requests::OpenRequests;
+use state::snapshots::Snapshots;
+use state::tokens::Tokens;
+use state::watch_streams::WatchStreams;
 
 pub use conf_change::HEALTH_INTERVAL_US;
-pub(crate) use requests::IncomingRequest;
+pub(crate) use state::open_requests::IncomingRequest;
 
 /// A running node. A crash loses all of it but the log.
 pub(crate) struct Server {

@@ -2,6 +2,9 @@
 //!
 //! No other file of this crate touches the fields of the raft crate, so this is the one to check when that
 //! crate is updated, along with the helper [`campaign_as_only_voter`] that etcd and Consul share.
+//!
+//! The node's loop goes through `RawNode::ready`, because bypassing it would gain only a few per cent in
+//! `cargo xtask bench world`.
 
 use std::collections::VecDeque;
 use std::rc::Rc;

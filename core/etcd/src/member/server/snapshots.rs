@@ -13,8 +13,6 @@
 //! reported (etcd's `ReportUnreachable`): the simulated network does not report them, and the raft
 //! crate detects them by the response to the next heartbeat.
 
-mod state;
-
 use std::rc::Rc;
 
 use raft::eraftpb::{Message, MessageType};
@@ -24,8 +22,6 @@ use crate::member::snapshot::SnapshotState;
 use glassraft_base::Micros;
 use glassraft_world::NodeEvent;
 use glassraft_world::raft_log::OwnSnapshot;
-
-pub(crate) use state::Snapshots;
 
 use super::Server;
 

@@ -5,8 +5,6 @@
 //! changes are sent by a loop that runs every 100 ms (`mvcc/watchable_store.go`,
 //! `syncWatchersLoop`). A crash loses all streams.
 
-mod streams;
-
 use std::rc::Rc;
 
 use crate::Host;
@@ -18,10 +16,8 @@ use glassraft_base::etcd_api::{
 use glassraft_base::{Micros, RequestId};
 use glassraft_catalog::WatchStream;
 
-pub(crate) use streams::WatchStreams;
-
 use super::Server;
-use super::requests::IncomingRequest;
+use super::state::open_requests::IncomingRequest;
 
 impl Server {
     /// Handles a request on a stream. Learners serve no streams

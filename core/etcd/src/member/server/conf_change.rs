@@ -6,8 +6,6 @@
 //! client gets etcd's error. While another change is pending, the raft crate replaces the proposal
 //! by an empty entry, as etcd's does; the client's request then times out, as in etcd.
 
-mod cluster;
-
 use std::rc::Rc;
 
 use bytes::Bytes;
@@ -28,10 +26,8 @@ use glassraft_base::{BrokenRule, HaltReason, Micros, NodeId, RequestId};
 use glassraft_world::NodeEvent;
 use glassraft_world::raft_log::LogEntry;
 
-pub(crate) use cluster::Cluster;
-
 use super::Server;
-use super::requests::{Proposal, READ_INDEX_RETRY_US, Waiter};
+use super::state::open_requests::{Proposal, READ_INDEX_RETRY_US, Waiter};
 
 /// How long a member has to be connected to count as healthy, in µs (`etcdserver/server.go`,
 /// `HealthInterval`).

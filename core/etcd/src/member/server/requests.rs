@@ -4,8 +4,6 @@
 //! read waits until the catalog has reached a read index that the leader has confirmed. Everything
 //! else is served at once.
 
-mod open;
-
 use prost::Message as _;
 use raft::ReadState;
 
@@ -19,9 +17,8 @@ use glassraft_base::{BrokenRule, Change, Micros, RequestId};
 use glassraft_catalog::{hash_password, request_cost_bytes};
 use glassraft_world::NodeEvent;
 
-pub(crate) use open::{IncomingRequest, OpenRequests, Proposal, READ_INDEX_RETRY_US, Waiter};
-
 use super::Server;
+use super::state::open_requests::{IncomingRequest, Proposal, Waiter};
 
 impl Server {
     pub(crate) fn request(&mut self, request: IncomingRequest, host: &mut Host<'_>) {

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use raft::eraftpb::ConfChange;
 
+use super::lease_calls::LeaseCalls;
 use crate::Host;
 use crate::clients::respond;
-use crate::member::server::leases::LeaseCalls;
 use glassraft_base::etcd_api::{AuthenticateRequest, Error, Request, Response};
 use glassraft_base::{Micros, NodeId, RequestId};
 

@@ -1,9 +1,6 @@
 //! Leases: keep-alives, time to live, and the revocation of expired leases
 //! (`etcdserver/v3_server.go`, `etcdserver/api/v3rpc/lease.go`).
 
-mod calls;
-mod lessor;
-
 use std::rc::Rc;
 
 use prost::Message as _;
@@ -20,12 +17,8 @@ use glassraft_base::{BrokenRule, Micros, NodeOptions, RequestId};
 use glassraft_catalog::Lease;
 use glassraft_world::{LEASE_REQUEST, LEASE_RESPONSE, LeaseDeadline, NodeEvent};
 
-pub(crate) use calls::LeaseCalls;
-
-pub(crate) use lessor::Lessor;
-
 use super::Server;
-use calls::{
+use super::state::lease_calls::{
     DueLeaseCall, LeaseCaller, LeaseClient, LeaseOutcome, LeaseRequest, LeaseResponse,
     REFUSED_RETRY_US, RETRY_US, lease_message,
 };

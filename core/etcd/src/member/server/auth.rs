@@ -5,8 +5,6 @@
 //! with the user and the auth revision as of its proposal. If users or roles have changed since,
 //! the write is refused.
 
-mod tokens;
-
 use std::rc::Rc;
 
 use prost::Message as _;
@@ -21,11 +19,9 @@ use glassraft_base::etcd_api::{
 use glassraft_base::{Micros, RequestId};
 use glassraft_catalog::AuthInfo;
 
-pub(crate) use tokens::Tokens;
-
 use super::Server;
-use super::requests::{Proposal, Waiter};
-use tokens::{index_of, random_letters};
+use super::state::open_requests::{Proposal, Waiter};
+use super::state::tokens::{index_of, random_letters};
 
 /// The user that sends a request. The default is a client without a token.
 #[derive(Clone, Debug, Default)]

@@ -1,5 +1,7 @@
 //! The calls of etcd's API: one table gives the types of all requests and responses.
 
+use std::rc::Rc;
+
 use prost::Message;
 
 use super::schema::{Described as _, MessageSchema};
@@ -19,6 +21,9 @@ use super::{
     MoveLeaderRequest, PutRequest, PutResponse, RangeRequest, RangeResponse, ResponseHeader,
     SnapshotRequest, SnapshotResponse, StatusRequest, StatusResponse, TxnRequest, TxnResponse,
 };
+
+/// The response to a request, or the error that the client got.
+pub type RequestResult = Rc<Result<Response, Error>>;
 
 /// Defines [`Request`] and [`Response`] from a table of calls.
 macro_rules! calls {

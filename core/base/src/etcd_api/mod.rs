@@ -5,8 +5,6 @@
 //! fill the Raft log and count against size limits, are the same as etcd's. [`gateway`]
 //! converts them to and from JSON.
 
-use std::rc::Rc;
-
 mod calls;
 mod errors;
 pub mod gateway;
@@ -22,7 +20,7 @@ mod urls;
 mod validate;
 mod version;
 
-pub use calls::{Request, Response};
+pub use calls::{Request, RequestResult, Response};
 pub use errors::{Code, Error};
 pub use gateway::go_json;
 pub use identity::{
@@ -38,9 +36,6 @@ pub use streams::{ALL_WATCHERS, StreamRequest, StreamResponse, StreamUpdate};
 pub use urls::parse_urls;
 pub use validate::{MAX_TXN_DEPTH, MAX_TXN_OPS};
 pub use version::{Changes, Revision, Version};
-
-/// The response to a request, or the error that the client got.
-pub type RequestResult = Rc<Result<Response, Error>>;
 
 /// The version of etcd that members report.
 pub const VERSION: &str = "3.7.4";

@@ -3,10 +3,11 @@
 use std::rc::Rc;
 
 use crate::run::STEPS_PER_CHECK;
-use crate::{Frame, Recording, Replay, ReplayError, ReplayTarget, Run};
+use crate::{Frame, Recording, Replay, ReplayError, ReplayTarget, Run, TraceLimits};
 use glassraft_world::{Event, EventId};
 
-use super::REPLAY_LIMITS;
+/// The limits of a run that is replayed only for its hash or to be compared.
+pub(super) const REPLAY_LIMITS: TraceLimits = TraceLimits { max_events: 2_048 };
 
 /// One of two runs at the first event in which they differ.
 #[derive(Clone, Debug, PartialEq)]

@@ -23,18 +23,14 @@ use std::rc::Rc;
 use glassraft_base::Micros;
 use glassraft_world::{Action, ActionError, Setup};
 
-use super::{
-    RecordedAction, Recording, Replay, ReplayError, ReplayProgress, ReplayTarget, Run, TraceLimits,
-};
+use super::{RecordedAction, Recording, Replay, ReplayError, ReplayProgress, ReplayTarget, Run};
+use compare::REPLAY_LIMITS;
 
 /// The maximum number of branches.
 pub const MAX_BRANCHES: usize = 16;
 
 /// The maximum length of a branch's name.
 pub const MAX_NAME_CHARS: usize = 40;
-
-/// The limits of a run that is replayed only for its hash or to be compared.
-const REPLAY_LIMITS: TraceLimits = TraceLimits { max_events: 2_048 };
 
 /// The number of a branch, from 1 in the order of creation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

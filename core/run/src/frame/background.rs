@@ -1,20 +1,10 @@
 //! What Kubernetes does for itself in a cluster that also holds the objects of users.
 
-use glassraft_base::NodeId;
 use glassraft_base::etcd_api::Request;
 use glassraft_base::kubernetes::{self, Head, Writer};
 use glassraft_world::raft_log::Subject;
 
 use super::Frame;
-
-/// A request without a response so far.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct OpenRequest {
-    /// The node that it was sent to.
-    pub node: NodeId,
-    /// Whether Kubernetes has sent it for itself.
-    pub is_background: bool,
-}
 
 impl Frame {
     /// Whether Kubernetes does this for itself, as it does all the time. Without Kubernetes, keys like its own belong to a

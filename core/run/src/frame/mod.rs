@@ -26,7 +26,6 @@ mod shared_log;
 mod stream_use;
 mod streams;
 
-pub use background::OpenRequest;
 pub use compare::{NodeComparison, compare_nodes};
 pub use in_flight::{InFlightMessage, InFlightMessages};
 pub(super) use key_frames::KeyFrames;
@@ -77,6 +76,15 @@ pub struct LostMessage {
     pub reason: LossReason,
     /// How far it had travelled, from 0 to 1.
     pub progress: f64,
+}
+
+/// A request without a response so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OpenRequest {
+    /// The node that it was sent to.
+    pub node: NodeId,
+    /// Whether Kubernetes has sent it for itself.
+    pub is_background: bool,
 }
 
 /// The state of the cluster after an event.

@@ -41,6 +41,7 @@ use std::sync::Arc;
 use anyhow::{Context as _, bail};
 use clap::ArgMatches;
 use glassraft_core::base::{MAX_NODES, NodeId};
+use glassraft_core::share::run_log;
 use tokio::net::TcpListener;
 use tokio::sync::Mutex;
 
@@ -74,7 +75,12 @@ pub(crate) fn live(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         .enable_all()
         .build()?;
     if options.access.is_attached {
-        runtime.block_on(attached::serve(options))?;
+        let page_address = SocketAddr::new(options.listen, options.port.saturating_sub(1));
+        runtime.block_on(attached::serve(
+            options.access,
+            page_address,
+            &options.token,
+        ))?;
     } else {
         runtime.block_on(serve(options))?;
     }
@@ -84,7 +90,11 @@ pub(crate) fn live(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
 async fn serve(options: Options) -> anyhow::Result<()> {
     let tls = Tls::new(&options.tls, options.listen)?;
     let (mut reserved, addresses) = reserve_ports(&options)?;
-    let Record { log, file } = Record::open(&options)?;
+    let beginning = match &options.start {
+        Some(start) => record::log_of(start),
+        None => run_log::first_line(&options.setup, options.seed) + "\n",
+    };
+    let Record { log, file } = Record::open(options.record.as_deref(), beginning)?;
     options.check_continued(&log)?;
     if options.program.is_some() && log.lines().nth(1).is_some() {
         bail!("--record: a run that uses --program cannot be continued; record to a new file");

@@ -14,7 +14,6 @@ use glassraft_core::share::run_log::{self, Checker, Line, Mark, Reader};
 use glassraft_core::trace::{Follower, Recording, Replay, ReplayTarget, Run};
 use glassraft_core::world::{Action, SystemKind};
 
-use super::options::Options;
 use crate::input;
 
 /// How long a saved run may take to elect a leader and to answer its requests, in µs. Without a majority, it never
@@ -32,21 +31,17 @@ pub(super) struct Record {
 }
 
 impl Record {
-    /// Opens the file of the options, if they name one.
+    /// Opens the file of `--record`, if there is one. The log of a new run starts with `beginning`.
     ///
     /// # Errors
     /// The file cannot be read or written, or another process writes it.
-    pub(super) fn open(options: &Options) -> anyhow::Result<Self> {
-        let first_line = match &options.start {
-            Some(recording) => log_of(recording),
-            None => run_log::first_line(&options.setup, options.seed) + "\n",
-        };
-        match &options.record {
+    pub(super) fn open(record: Option<&Path>, beginning: String) -> anyhow::Result<Self> {
+        match record {
             None => Ok(Self {
-                log: first_line,
+                log: beginning,
                 file: None,
             }),
-            Some(path) => open_file(path, first_line).with_context(|| path.display().to_string()),
+            Some(path) => open_file(path, beginning).with_context(|| path.display().to_string()),
         }
     }
 }

@@ -1,4 +1,7 @@
 //! The console of a real cluster: it runs the etcdctl that is installed on this machine.
+//!
+//! Glassraft's own etcdctl speaks only to the simulation, and a second client would be one more thing that can differ
+//! from the real one.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -16,8 +19,8 @@ use tokio::sync::{mpsc, oneshot};
 use super::access::{Access, FLAGS, variable};
 use super::poll::Watcher;
 use super::typed_flags::{Arguments, flag_in};
-use crate::live::cluster::LineResult;
 use crate::live::feed::Board;
+use crate::live::lines::LineResult;
 
 /// The node of a line that names none.
 const FIRST: NodeId = NodeId::new(1).expect("1 is a valid number");

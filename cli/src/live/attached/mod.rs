@@ -39,9 +39,8 @@ use glassraft_core::world::{Setup, SystemKind};
 use tokio::net::TcpListener;
 use tokio::task::{JoinHandle, JoinSet};
 
-use super::cluster::LineResult;
 use super::feed::Board;
-use super::options::Options;
+use super::lines::LineResult;
 use super::page::{self, Followed, Posted, Purpose};
 use crate::interrupt;
 use crate::server::accept;
@@ -58,9 +57,12 @@ pub(super) use access::AccessOptions;
 const REFUSED: i32 = 127;
 
 /// Serves the page of the cluster until the process is interrupted.
-pub(super) async fn serve(options: Options) -> anyhow::Result<()> {
-    let mut access = options.access.complete()?;
-    let address = SocketAddr::new(options.listen, options.port.saturating_sub(1));
+pub(super) async fn serve(
+    options: AccessOptions,
+    address: SocketAddr,
+    token: &str,
+) -> anyhow::Result<()> {
+    let mut access = options.complete()?;
     let listener = TcpListener::bind(address)
         .await
         .with_context(|| format!("cannot listen on {address} (choose another port with --port)"))?;
@@ -70,7 +72,7 @@ pub(super) async fn serve(options: Options) -> anyhow::Result<()> {
         access.addresses = listed_addresses(&clients).await?;
         clients = logged_in(&access, &mut routes).await?;
     }
-    if !options.listen.is_loopback() && !access.hides_values() {
+    if !address.ip().is_loopback() && !access.hides_values() {
         eprintln!(
             "glassraft: anyone who can reach the app can read the cluster's values; use --keys-only to hide them"
         );
@@ -83,13 +85,13 @@ pub(super) async fn serve(options: Options) -> anyhow::Result<()> {
     let board = Arc::new(board);
     let watcher = Watcher::start(clients, access.hides_values(), Arc::clone(&board)).await;
     let etcdctl = Arc::new(Etcdctl::new(access, watcher, board));
-    let token = options.token.clone();
+    let required = token.to_owned();
     let run = async move |headers: HeaderMap, uri: Uri, Posted(line): Posted| {
-        run_line(&etcdctl, &token, &headers, &uri, line).await
+        run_line(&etcdctl, &required, &headers, &uri, line).await
     };
     let lab = Router::new().route("/lab", post(run));
-    let service = page::files(feed, &options.token, Followed::Cluster).merge(lab);
-    page::print_addresses(String::new(), listener.local_addr()?, &options.token)?;
+    let service = page::files(feed, token, Followed::Cluster).merge(lab);
+    page::print_addresses(String::new(), listener.local_addr()?, token)?;
     tokio::select! {
         () = accept(&listener, |_| service.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,

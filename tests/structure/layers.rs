@@ -9,6 +9,9 @@
 //! parent that only declares and re-exports its children uses none of them, and a child that
 //! names a sibling through the parent uses the sibling. If the parent's own code uses a child,
 //! this child must not use items of the parent.
+//!
+//! From outside a folder, a name also uses each module that re-exports it. So if the code in a
+//! folder's `mod.rs` uses a file outside, this file must not import anything through that `mod.rs`.
 
 use super::sources::{Mention, Module, ModulePath, Sources};
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,7 +45,7 @@ pub(crate) fn upward_uses(sources: &Sources, layers: &[&str]) -> Vec<String> {
             continue;
         };
         for mention in module.mentions.iter().chain(&module.exports) {
-            let targets = [literal(path, mention), resolve(&modules, path, mention)];
+            let targets = [literal(path, mention), route(&modules, path, mention).pop()];
             for name in targets.iter().flatten().filter_map(|target| target.first()) {
                 if height(name).is_some_and(|height| height > own_height) {
                     complaints.insert(format!(
@@ -67,9 +70,13 @@ pub(crate) fn circles(sources: &Sources) -> Vec<String> {
     let mut edges = Edges::new();
     for (path, module) in &modules {
         let uses = edges.entry(path.clone()).or_default();
-        for mention in &module.mentions {
-            let used = resolve(&modules, path, mention);
-            if let Some(used) = used.filter(|used| used != path) {
+        let is_from_outside = |export: &&Mention| {
+            let home = route(&modules, path, export).pop();
+            home.is_some_and(|defining| !defining.starts_with(path))
+        };
+        let passed_on = module.exports.iter().filter(is_from_outside);
+        for mention in module.mentions.iter().chain(passed_on) {
+            for used in used_modules(&modules, path, mention) {
                 let place = || format!("{}:{}", module.file, mention.line);
                 uses.entry(used).or_insert_with(place);
             }
@@ -116,52 +123,57 @@ fn shortest_path(edges: &Edges, start: &ModulePath, end: &ModulePath) -> Option<
     None
 }
 
-/// The module that defines the mentioned item.
-fn resolve(modules: &Modules, from: &ModulePath, mention: &Mention) -> Option<ModulePath> {
-    let mut place = literal(from, mention).or_else(|| {
-        // The path may start with a child module. Otherwise it starts with another crate, a
-        // local name, or an import, which is counted at the import. A single name can be a
-        // variable with the name of a child.
-        if mention.path.len() == 1 {
-            return None;
-        }
-        let mut inner = from.clone();
-        inner.extend(mention.inside.iter().cloned());
-        inner.push(mention.path.first()?.clone());
-        modules.contains_key(&inner).then(|| {
-            inner.extend(mention.path.iter().skip(1).cloned());
-            inner
-        })
-    })?;
-    for _ in 0..MAX_HOPS {
-        let (module, item) = split(modules, &place);
-        let Some(import) = item
-            .first()
-            .and_then(|name| modules[&module].imports.get(name))
-        else {
-            return Some(module);
-        };
-        let import = Mention {
-            path: import.clone(),
-            inside: Vec::new(),
-            line: 0,
-        };
-        let Some(mut next) = literal(&module, &import).or_else(|| child(modules, &module, &import))
-        else {
-            return Some(module);
-        };
-        next.extend(item.into_iter().skip(1));
-        place = next;
-    }
-    Some(split(modules, &place).0)
+/// The other modules that a mention uses: the one that defines the item, and those on the way that do not contain the user.
+fn used_modules(modules: &Modules, user: &ModulePath, mention: &Mention) -> Vec<ModulePath> {
+    let mut used = route(modules, user, mention);
+    let home = used.pop().filter(|module| module != user);
+    used.retain(|module| !user.starts_with(module));
+    used.extend(home);
+    used
 }
 
-fn child(modules: &Modules, module: &ModulePath, import: &Mention) -> Option<ModulePath> {
-    let mut path = module.clone();
-    path.push(import.path.first()?.clone());
-    modules
-        .contains_key(&path)
-        .then(|| module.iter().chain(&import.path).cloned().collect())
+/// The modules through which a mention leads, ending with the one that defines the item.
+fn route(modules: &Modules, from: &ModulePath, mention: &Mention) -> Vec<ModulePath> {
+    let mut passed = Vec::new();
+    let mut next = literal(from, mention)
+        .or_else(|| in_child(modules, from, mention))
+        .or_else(|| imported(modules, from, mention));
+    while let Some(place) = next
+        && passed.len() < MAX_HOPS
+    {
+        let (module, item) = split(modules, &place);
+        next = origin(modules, &module, &item);
+        passed.push(module);
+    }
+    passed
+}
+
+/// The absolute path from which a module has imported an item, if that lies within the crate.
+fn origin(modules: &Modules, module: &ModulePath, item: &[String]) -> Option<ModulePath> {
+    let (name, rest) = item.split_first()?;
+    let import = Mention {
+        path: [modules[module].imports.get(name)?.as_slice(), rest].concat(),
+        inside: Vec::new(),
+        line: 0,
+    };
+    literal(module, &import).or_else(|| in_child(modules, module, &import))
+}
+
+/// The absolute path of a mention that starts with a child module. A single name can be a variable instead.
+fn in_child(modules: &Modules, from: &ModulePath, mention: &Mention) -> Option<ModulePath> {
+    let (first, rest) = mention.path.split_first()?;
+    let mut place: ModulePath = from.iter().chain(&mention.inside).cloned().collect();
+    place.push(first.clone());
+    let is_child = !rest.is_empty() && modules.contains_key(&place);
+    is_child.then(|| [place.as_slice(), rest].concat())
+}
+
+/// The absolute path of a mention that starts with an imported name. A single one in lower case can be a variable instead.
+fn imported(modules: &Modules, from: &ModulePath, mention: &Mention) -> Option<ModulePath> {
+    match mention.path.as_slice() {
+        [only] if only.starts_with(char::is_lowercase) => None,
+        names => origin(modules, from, names),
+    }
 }
 
 /// The absolute path of a mention that starts with `crate`, `super` or `self`.
@@ -327,12 +339,41 @@ mod tests {
         assert_eq!(circles(&sources).len(), 1);
     }
 
+    /// The circles between a file and a folder beside it, which re-exports an item of its only child.
+    fn with_folder(options: &str, folder: &str, child: &str) -> Vec<String> {
+        circles(&core(&[
+            ("main.rs", "mod options; mod attached;"),
+            ("options.rs", &format!("pub struct Options; {options}")),
+            (
+                "attached/mod.rs",
+                &format!("mod access; pub use access::Access; {folder}"),
+            ),
+            ("attached/access.rs", &format!("pub struct Access; {child}")),
+        ]))
+    }
+
+    #[test]
+    fn a_circle_through_a_folder_is_found_in_every_notation() {
+        let back = "use crate::options::Options;";
+        for options in [
+            "use crate::attached::Access;",
+            "pub use crate::attached::Access;",
+            "use crate::attached; fn f(_: attached::Access) {}",
+            "fn f(_: super::attached::Access) {}",
+        ] {
+            assert_eq!(with_folder(options, "", ""), [""; 0], "{options}");
+            assert_eq!(with_folder(options, back, "").len(), 1, "{options}");
+            assert_eq!(with_folder(options, "", back).len(), 1, "{options}");
+        }
+    }
+
     #[test]
     fn a_circle_of_parent_and_child_is_found() {
-        let child = "impl super::World { fn f() {} } pub fn g() {}";
+        let child = "impl super::World { fn f() {} } pub fn g() {} pub struct A;";
         for parent in [
             "mod first; pub struct World; fn f() { first::g() }",
             "mod first; use self::first::g; pub struct World;",
+            "mod first; pub use first::A; pub struct World(A);",
         ] {
             assert_eq!(in_world(parent, child, "").len(), 1, "{parent}");
         }

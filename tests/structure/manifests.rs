@@ -1,7 +1,7 @@
 //! The order of the crates in `core/`.
 //!
 //! The compiler holds the code of a crate to its manifest, and cargo forbids circles. Neither objects to a system that
-//! depends on another one, or to a page that reaches behind the facade.
+//! depends on another one, or to an example that reaches behind the facade.
 
 use super::sources::Sources;
 
@@ -17,14 +17,20 @@ const LAYERS: &[&[&str]] = &[
     &["assignments"],
 ];
 
+/// The folders whose crates may use all of these directly, so that the facade need not export what only they want.
+const INSIDERS: [&str; 3] = ["web/", "cli/", "tests/"];
+
 /// Complaints about manifests that name a crate of the core which is not below them.
 pub(crate) fn upward_dependencies(sources: &Sources) -> Vec<String> {
     let height = |name: &str| LAYERS.iter().position(|layer| layer.contains(&name));
     let mut complaints = Vec::new();
     for (file, text) in sources.iter() {
-        let Some(folder) = file.strip_suffix("/Cargo.toml").filter(|it| *it != "core") else {
+        let Some(folder) = file.strip_suffix("/Cargo.toml") else {
             continue;
         };
+        if folder == "core" || INSIDERS.iter().any(|top| file.starts_with(top)) {
+            continue;
+        }
         let own = folder.strip_prefix("core/").and_then(height);
         let named = text
             .lines()
@@ -68,6 +74,17 @@ mod tests {
             ),
             (
                 "web/Cargo.toml",
+                "glassraft-base = { path = \"../core/base\" }",
+                true,
+            ),
+            ("cli/Cargo.toml", "glassraft-run.workspace = true", true),
+            (
+                "tests/fuzz/Cargo.toml",
+                "glassraft-share.workspace = true",
+                true,
+            ),
+            (
+                "examples/Cargo.toml",
                 "glassraft-base = { path = \"../core/base\" }",
                 false,
             ),

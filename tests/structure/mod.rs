@@ -53,7 +53,15 @@ fn a_layer_of_the_page_uses_only_lower_ones() {
 
 #[test]
 fn the_page_has_no_circle() {
-    expect_none(&layers::circles(&Sources::of("web")));
+    for folder in [
+        "web",
+        "web/bundler",
+        "web/class-protocol",
+        "web/documents",
+        "web/languages",
+    ] {
+        expect_none(&layers::circles(&Sources::of(folder)));
+    }
 }
 
 #[test]

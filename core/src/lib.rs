@@ -8,8 +8,8 @@
 //! explains how to depend on this crate, and `examples/` has two small programs.
 //!
 //! This crate is the API of the simulation. Apart from a few forwarders for older programs, it only re-exports items of the
-//! crates below `core/`, and it does so by name, because whatever else is public in those crates is meant for their
-//! siblings and may change at any time.
+//! crates below `core/`, and it does so by name, because whatever else is public in those crates is meant for the rest
+//! of Glassraft and may change at any time. A new item is exported only if `docs/library.md` teaches it.
 //!
 //! The modules, from the lowest layer to the highest:
 //!

@@ -1,12 +1,7 @@
 //! Decides which differences from the released API break programs.
 
-use crate::list::{Fact, GROWTH, Released};
+use crate::list::{Fact, Released};
 use crate::surface::{Member, MemberKind, Surface};
-use std::collections::BTreeSet;
-
-/// The kind of fact that marks a variant or field which broke programs when it was released. It keeps the reason in
-/// [`GROWTH`] from becoming stale once the member is recorded.
-const GROWN: &str = "grown";
 
 /// How the API differs from the released one.
 pub(crate) struct Comparison {
@@ -16,23 +11,12 @@ pub(crate) struct Comparison {
     pub(crate) failures: Vec<String>,
 }
 
-/// Compares the API with the released one. `reasons` has the paths that [`GROWTH`] lists.
-pub(crate) fn compare(
-    surface: &Surface,
-    released: &Released,
-    reasons: &BTreeSet<String>,
-) -> Comparison {
-    let members = surface.members.iter();
-    let grown: Vec<&Member> = members
-        .filter(|member| is_growth(member, released))
-        .collect();
-    let mut facts = surface.facts.clone();
-    let public = grown.iter().filter(|member| member.is_public);
-    facts.extend(public.map(|member| Fact::new(&member.path, GROWN, "")));
-
+/// Compares the API with the released one.
+pub(crate) fn compare(surface: &Surface, released: &Released) -> Comparison {
+    let facts = &surface.facts;
     let mut additions: Vec<Fact> = facts.difference(&released.facts).cloned().collect();
     let mut failures = Vec::new();
-    for lost in released.facts.difference(&facts) {
+    for lost in released.facts.difference(facts) {
         // A type has many implementations, so a new one says nothing about a lost one.
         let replaces =
             |new: &Fact| new.path == lost.path && new.kind == lost.kind && new.kind != "impl";
@@ -41,16 +25,9 @@ pub(crate) fn compare(
             None => format!("removed: {lost}"),
         });
     }
-    for member in &grown {
-        failures.extend(objection(member, reasons.contains(&member.path)));
-    }
-    for path in reasons {
-        if !grown.iter().any(|member| member.path == *path) {
-            failures.push(format!(
-                "stale: {GROWTH} lists {path}, which is no variant or field that breaks programs"
-            ));
-        }
-    }
+    let members = surface.members.iter();
+    let grown = members.filter(|member| is_growth(member, released));
+    failures.extend(grown.map(objection));
     Comparison {
         additions,
         failures,
@@ -65,27 +42,16 @@ fn is_growth(member: &Member, released: &Released) -> bool {
         MemberKind::RequiredItem => ("trait", &["fn", "const", "type"]),
     };
     let is_released = kinds.iter().any(|kind| released.has(&member.path, kind));
-    released.has(&member.path, GROWN) || released.has(&member.owner, closed) && !is_released
+    released.has(&member.owner, closed) && !is_released
 }
 
-/// What speaks against a new member, if anything does.
-fn objection(member: &Member, has_reason: bool) -> Option<String> {
+/// What speaks against a new member.
+fn objection(member: &Member) -> String {
     let (what, broken) = match member.kind {
         MemberKind::Variant => ("variant", "an exhaustive match"),
         MemberKind::Field => ("field", "a literal"),
-        MemberKind::RequiredItem => ("required item", "an implementation"),
-    };
-    let remedy = if member.kind == MemberKind::RequiredItem {
-        "Give it a default.".to_owned()
-    } else if !member.can_grow {
-        "If it cannot be avoided, it must hold a single type that is #[non_exhaustive].".to_owned()
-    } else if !has_reason {
-        format!("If it cannot be avoided, list it with its reason in {GROWTH}.")
-    } else {
-        return None;
+        MemberKind::RequiredItem => ("item without a default", "an implementation"),
     };
     let Member { path, owner, .. } = member;
-    Some(format!(
-        "grown: {path} is a new {what}, which breaks {broken} of {owner}. {remedy}"
-    ))
+    format!("grown: {path} is a new {what}, which breaks {broken} of {owner}.")
 }

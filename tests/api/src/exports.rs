@@ -6,7 +6,7 @@ use rustdoc_types::{ItemEnum, Use};
 use std::collections::BTreeMap;
 
 /// The mark before the name of a type that occurs in signatures, but has no path that a program can write.
-const UNNAMEABLE: char = '~';
+pub(crate) const UNNAMEABLE: char = '~';
 
 /// Everything that the facade exports. Paths leave out the facade's own name.
 pub(crate) struct Exports<'a> {

@@ -1,6 +1,6 @@
-//! The two committed files: the released facts, and the reasons for growth that breaks programs.
+//! The two committed files: the released facts, and the page that teaches the API.
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::fs;
@@ -8,8 +8,8 @@ use std::fs;
 /// The file with the facts that programs may rely on.
 pub(crate) const RELEASED: &str = "tests/api/released.txt";
 
-/// The file that lists the variants and fields which break programs, each with its reason.
-pub(crate) const GROWTH: &str = "tests/api/growth.txt";
+/// The page that has to name each new item.
+pub(crate) const MANUAL: &str = "docs/library.md";
 
 /// Something that a program can rely on.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,23 +70,14 @@ impl Released {
     }
 }
 
-/// Adds facts to the end of the released ones.
+/// Adds facts to the end of the released ones, which keep their lines because a hash pins them.
 pub(crate) fn append(additions: &[Fact]) -> Result<()> {
     let added: String = additions.iter().map(|fact| format!("{fact}\n")).collect();
     let text = format!("{}\n\n{added}", read(RELEASED)?.trim_end());
     fs::write(RELEASED, text).with_context(|| format!("writing {RELEASED}"))
 }
 
-/// The paths of the variants and fields for whose addition a reason is given.
-pub(crate) fn read_reasons() -> Result<BTreeSet<String>> {
-    let path_of = |line: &str| match line.split_once(": ") {
-        Some((path, _reason)) => Ok(path.to_owned()),
-        None => bail!("{GROWTH}: expected a path, a colon and a reason, but found `{line}`"),
-    };
-    lines(&read(GROWTH)?).map(path_of).collect()
-}
-
-fn read(file: &str) -> Result<String> {
+pub(crate) fn read(file: &str) -> Result<String> {
     fs::read_to_string(file).with_context(|| format!("reading {file}"))
 }
 

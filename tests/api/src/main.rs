@@ -8,11 +8,13 @@
 //! 3. [`exports`] finds the paths that a program can write, and chooses one name for each type.
 //! 4. [`surface`] states what a program can rely on as a list of facts, whose types [`signature`] writes.
 //! 5. [`compare`] holds these facts against the released ones, which [`list`] reads.
+//! 6. [`admission`] refuses additions that are closed, or that the manual does not teach.
 //!
 //! The facts mention neither private modules nor the crates behind the facade, so code can move freely among them.
 //! `cargo-semver-checks` cannot take this job, because it follows no re-export into another crate and compares no
 //! types of parameters or fields.
 
+mod admission;
 mod cargo;
 mod compare;
 mod crates;
@@ -49,13 +51,13 @@ fn run() -> Result<()> {
 
 fn check(build: &[String], may_record: bool) -> Result<()> {
     let released = Released::read()?;
-    let reasons = list::read_reasons()?;
+    let manual = list::read(list::MANUAL)?;
     let crates = Crates::new(rustdoc::describe_all(&cargo::libraries(build)?)?);
     let surface = surface::describe(&crates, &released)?;
     let Comparison {
         additions,
         failures,
-    } = compare::compare(&surface, &released, &reasons);
+    } = compare::compare(&surface, &released);
     for addition in &additions {
         println!("new: {addition}");
     }
@@ -66,6 +68,18 @@ fn check(build: &[String], may_record: bool) -> Result<()> {
             failures.join("\n")
         );
     }
+    let objections: Vec<String> = additions
+        .iter()
+        .filter_map(|fact| admission::objection(fact, &manual))
+        .collect();
+    // The first recording takes a library as it is.
+    if !objections.is_empty() && !released.facts.is_empty() {
+        bail!(
+            "{}\n\nThese additions cannot be recorded. If only Glassraft itself needs an item, import it from its \
+             inner crate instead of exporting it, or mark it as #[doc(hidden)].",
+            objections.join("\n")
+        );
+    }
     if additions.is_empty() {
         println!("The API is as released ({} facts).", surface.facts.len());
     } else if may_record {
@@ -73,8 +87,8 @@ fn check(build: &[String], may_record: bool) -> Result<()> {
         println!("Added {} facts to {}.", additions.len(), list::RELEASED);
     } else {
         bail!(
-            "The API has grown, and {} does not protect the additions yet. Mark those that only other crates of the \
-             core need as #[doc(hidden)], and record the rest with `cargo xtask api --record`.",
+            "The API has grown, and {} does not protect the additions yet. Mark those that only Glassraft itself \
+             needs as #[doc(hidden)], and record the rest with `cargo xtask api --record`.",
             list::RELEASED
         );
     }

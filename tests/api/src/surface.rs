@@ -22,8 +22,7 @@ use crate::list::{Fact, Released};
 use crate::signature::{Declared, Scope, enclose, foreign_name};
 use anyhow::{Result, bail, ensure};
 use rustdoc_types::{
-    Enum, GenericArg, GenericArgs, Id, Impl, Item, ItemEnum, Struct, StructKind, Trait, Type,
-    VariantKind, Visibility,
+    Enum, Id, Impl, Item, ItemEnum, Struct, StructKind, Trait, VariantKind, Visibility,
 };
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,12 +48,9 @@ pub(crate) struct Member {
     pub(crate) path: String,
     /// The path of the enum, struct, variant or trait.
     pub(crate) owner: String,
-    pub(crate) is_public: bool,
-    /// Whether it holds a single type that is `#[non_exhaustive]`.
-    pub(crate) can_grow: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 pub(crate) enum MemberKind {
     Variant,
     Field,
@@ -204,7 +200,7 @@ impl<'a> Describer<'a> {
             }
             let explicit = variant.discriminant.as_ref();
             number = explicit
-                .and_then(|it| it.value.parse().ok())
+                .and_then(|given| given.value.parse().ok())
                 .unwrap_or(number + 1);
             can_be_cast &= fields.is_empty();
             discriminants.push((own_path.clone(), number));
@@ -212,8 +208,6 @@ impl<'a> Describer<'a> {
                 kind: MemberKind::Variant,
                 path: own_path,
                 owner: path.to_owned(),
-                is_public: true,
-                can_grow: matches!(fields[..], [only] if self.can_grow(item.with(only))),
             });
         }
         for (variant, value) in discriminants {
@@ -241,8 +235,6 @@ impl<'a> Describer<'a> {
                 kind: MemberKind::Field,
                 path: own_path,
                 owner: path.to_owned(),
-                is_public,
-                can_grow: self.can_grow(key),
             });
         }
         // The first private field ends all literals. It is judged as growth, like a public one.
@@ -250,30 +242,6 @@ impl<'a> Describer<'a> {
         if is_literal && !is_non_exhaustive(&crates[owner]) {
             self.state(path, "literal", shape);
         }
-    }
-
-    /// Whether the type of a field is `#[non_exhaustive]`. It may be inside an `Option` or a `Box`.
-    fn can_grow(&self, field: Key) -> bool {
-        let ItemEnum::StructField(declared) = &self.crates[field].inner else {
-            return false;
-        };
-        let mut ty = declared;
-        while let Type::ResolvedPath(path) = ty {
-            let reference = field.with(path.id);
-            if let Some(own) = self.crates.definition(reference) {
-                return is_non_exhaustive(&self.crates[self.crates.behind_alias(own)]);
-            }
-            let wrapper = foreign_name(self.crates, reference);
-            if matches!(wrapper.as_deref(), Some("Option" | "Box"))
-                && let Some(GenericArgs::AngleBracketed { args, .. }) = path.args.as_deref()
-                && let [GenericArg::Type(inner)] = args.as_slice()
-            {
-                ty = inner;
-            } else {
-                break;
-            }
-        }
-        false
     }
 
     fn trait_definition(&mut self, item: Key, described: &Trait, path: &str) {
@@ -303,8 +271,6 @@ impl<'a> Describer<'a> {
                     kind: MemberKind::RequiredItem,
                     path: own_path,
                     owner: path.to_owned(),
-                    is_public,
-                    can_grow: false,
                 });
             } else if is_public {
                 self.state(&own_path, "provided", "");

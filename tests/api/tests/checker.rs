@@ -8,6 +8,7 @@ const FACADE: &str = "core/src/lib.rs";
 const INNER: &str = "inner/src/lib.rs";
 const RELEASED: &str = "tests/api/released.txt";
 const GROWTH: &str = "tests/api/growth.txt";
+const MANUAL: &str = "docs/library.md";
 
 /// The library as it was released, when all of it was a private module of the facade.
 const LIBRARY: &str = "
@@ -56,7 +57,7 @@ impl Workspace {
         workspace.write("core/Cargo.toml", &(manifest("core") + dependency));
         workspace.write("inner/Cargo.toml", &manifest("inner"));
         workspace.write(RELEASED, "");
-        workspace.write(GROWTH, "");
+        workspace.write(MANUAL, "");
         workspace.write(INNER, "");
         let whole = format!(
             "mod private {{ {LIBRARY} }} pub mod world {{ pub use crate::private::{{{EXPORTS}}}; }}"
@@ -172,6 +173,7 @@ fn changes_that_no_program_can_notice_pass() {
 fn a_type_can_be_renamed_behind_an_alias() {
     let workspace = Workspace::new();
     workspace.edit(INNER, &[("Shown", "Position"), ("Role", "Office")]);
+    workspace.write(MANUAL, "`Position` and `Office`");
     let shown = "Position}; #[deprecated] pub type Shown = Position;";
     workspace.edit(
         FACADE,
@@ -275,6 +277,7 @@ fn harmless_additions_must_be_recorded_and_are_then_protected() {
             ("fn see(&self);", "fn see(&self); fn begin(&self) {}"),
         ],
     );
+    workspace.write(MANUAL, "`Run::stop` and `Observer::begin`");
     let unrecorded = workspace.check();
     let added = [
         "world::Run::stop fn",
@@ -295,26 +298,30 @@ fn harmless_additions_must_be_recorded_and_are_then_protected() {
     workspace.check().expect("removed", &["world::Run::stop"]);
 }
 
-/// A reason does not excuse a member that could not grow further by itself.
 #[test]
 fn growth_that_breaks_programs_fails_even_with_a_reason() {
     let workspace = Workspace::new();
     workspace.edit(
         INNER,
         &[
-            ("Follower,", "Follower, Learner"),
+            ("Follower,", "Follower, Learner, Other(Error)"),
             ("Heal,", "Heal, Tune(Options, u8)"),
             ("node: u8,", "node: u8, role: Role"),
-            ("pub nodes: u8,", "pub nodes: u8, pub seed: u64"),
+            (
+                "pub nodes: u8,",
+                "pub nodes: u8, pub seed: u64, pub options: Options",
+            ),
             ("pub events: u32,", "pub events: u32, used: u32"),
             ("fn see(&self);", "fn see(&self); fn begin(&self);"),
         ],
     );
     let grown = [
         "world::Role::Learner",
+        "world::Role::Other",
         "world::Action::Tune",
         "world::Action::Crash::role",
         "world::Setup::seed",
+        "world::Setup::options",
         "world::Limits::used",
         "world::Observer::begin",
     ];
@@ -329,41 +336,73 @@ fn growth_that_breaks_programs_fails_even_with_a_reason() {
 }
 
 #[test]
-fn growth_by_a_non_exhaustive_type_needs_a_reason_for_good() {
+fn a_new_closed_type_fails_and_cannot_be_recorded() {
     let workspace = Workspace::new();
-    workspace.edit(
-        INNER,
-        &[
-            ("Follower,", "Follower, Other(Error)"),
-            (
-                "pub nodes: u8,",
-                "pub nodes: u8, pub options: Option<Box<Options>>",
-            ),
-            ("pub events: u32,", "pub events: u32, options: Options"),
-        ],
-    );
-    let grown = [
-        "world::Role::Other",
-        "world::Setup::options",
-        "world::Limits::options",
+    let released = workspace.read(RELEASED);
+    let closed = [
+        "pub enum Pace { Slow }",
+        "pub struct Span { pub from: u8 }",
+        "pub struct Term(pub u64);",
     ];
-    workspace.record().expect("grown", &grown);
+    let harmless = "pub struct Marker; pub struct Sealed { pub from: u8, to: u8 }";
+    let variant = "Late { by: u8 }";
+    workspace.write(INNER, &[LIBRARY, harmless, &closed.concat()].concat());
+    workspace.edit(INNER, &[("Full,", &format!("Full, {variant}"))]);
+    workspace.edit(
+        FACADE,
+        &[("Shown", "Shown, Pace, Span, Term, Marker, Sealed")],
+    );
+    workspace.write(MANUAL, "`Pace`, `Span`, `Term`, `Marker` and `Sealed`");
+    let refused = [
+        "world::Pace",
+        "world::Span",
+        "world::Term",
+        "world::Error::Late",
+    ];
+    workspace.check().expect("closed", &refused);
+    workspace.record().expect("closed", &refused);
+    assert_eq!(workspace.read(RELEASED), released);
+
+    for item in closed.into_iter().chain([variant]) {
+        workspace.edit(INNER, &[(item, &format!("#[non_exhaustive] {item}"))]);
+    }
+    workspace.record().expect_pass();
+}
+
+/// Neither prose, nor a longer name, nor another type's method counts as a mention.
+#[test]
+fn a_new_item_cannot_be_recorded_until_the_manual_names_it() {
+    let workspace = Workspace::new();
+    let added = "pub fn replay() {} pub fn internal() {} impl Run { pub fn stop(self) {}";
+    workspace.edit(INNER, &[("impl Run {", added)]);
+    workspace.edit(FACADE, &[("Shown", "Shown, replay")]);
     workspace.write(
-        GROWTH,
-        &grown
-            .map(|path| format!("{path}: It is needed.\n"))
-            .concat(),
+        MANUAL,
+        "To replay a `Run`, call `replay_all` or `Setup::stop`.",
+    );
+    workspace
+        .record()
+        .expect("untaught", &["world::replay", "world::Run::stop"]);
+
+    workspace.write(
+        MANUAL,
+        "```rust\nworld::replay();\n```\n\nThen call `Run::stop`.",
     );
     workspace.record().expect_pass();
-    workspace.check().expect_pass();
+}
 
-    workspace.write(GROWTH, "world::Setup::nodes: It was always there.");
-    let verdict = workspace.check();
-    verdict.expect("grown", &grown);
-    verdict.expect("stale", &["tests/api/growth.txt lists world::Setup::nodes"]);
-
-    workspace.write(GROWTH, "world::Role::Other:");
-    workspace
-        .check()
-        .expect(GROWTH, &["expected a path, a colon and a reason"]);
+#[test]
+fn recording_keeps_the_lines_of_a_windows_checkout_in_place() {
+    let workspace = Workspace::new();
+    let released = workspace.read(RELEASED);
+    workspace.edit(RELEASED, &[("\n", "\r\n")]);
+    workspace.edit(
+        INNER,
+        &[("pub enum Action", "#[derive(Clone)] pub enum Action")],
+    );
+    workspace.record().expect_pass();
+    assert_eq!(
+        workspace.read(RELEASED).replace('\r', ""),
+        released + "\nworld::Action impl Clone\n"
+    );
 }

@@ -1,7 +1,7 @@
 //! Assignments: their files, their links and their marks.
 
 use glassraft_core::assignment::{
-    Assignment, Gradebook, Points, Status, StudentMarks, Work, is_assignment,
+    Assignment, Gradebook, MAX_STUDENT_CHARS, Points, Status, StudentMarks, Work, is_assignment,
 };
 use glassraft_core::base::Behaviour;
 use glassraft_core::practice::{Answer, Value};
@@ -88,6 +88,23 @@ fn mark_one(text: &str, work: &Work) -> StudentMarks {
     )
     .rows()[0]
         .clone()
+}
+
+/// A student can type every name that the teacher's table keeps whole, and no longer one.
+#[test]
+fn a_typed_name_and_an_imported_one_have_the_same_limit() {
+    assert_eq!(MAX_STUDENT_CHARS, 200);
+    let handed_in = address(&solved(QUESTION, "student 1"));
+    for (length, fits) in [(100, true), (200, true), (201, false)] {
+        let name = "ä".repeat(length);
+        let roster = Roster::from_text(&format!("Name,Link\n{name},{handed_in}\n")).unwrap();
+        assert_eq!(roster.students[0].name == name, fits, "{length}");
+        assert_eq!(
+            Work::new(&parsed(QUESTION), &name, 0).is_some(),
+            fits,
+            "{length}"
+        );
+    }
 }
 
 #[test]

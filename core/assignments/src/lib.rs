@@ -7,7 +7,8 @@
 //! # Stability
 //! The number of a variant is a hash of the assignment's title, the student's name and what the part asks. It chooses the
 //! run or the question, and is the key under which the work is kept. Hints, points and the order of the parts can therefore
-//! change after the link was handed out, but the hash must stay the same in every release.
+//! change after the link was handed out, but the hash must stay the same in every release. The number is also all that the
+//! address of a task needs to lead back to its assignment, so sessions and links know nothing of assignments.
 
 mod assignment;
 mod gradebook;
@@ -19,8 +20,9 @@ mod sections;
 mod work;
 
 pub use assignment::{Assignment, Identifier};
+pub use glassraft_lessons::task::review::MAX_STUDENT_CHARS;
 pub use gradebook::Gradebook;
 pub use marks::{Mark, Status, StudentMarks};
 pub use parse::is_assignment;
 pub use part::{Part, Points};
-pub use work::{MAX_EXPLANATION_CHARS, MAX_STUDENT_CHARS, Work};
+pub use work::{MAX_EXPLANATION_CHARS, Work};

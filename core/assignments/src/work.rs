@@ -2,7 +2,7 @@
 
 use glassraft_lessons::scene::SceneError;
 use glassraft_lessons::task::Judge;
-use glassraft_lessons::task::review::Name;
+use glassraft_lessons::task::review::{MAX_STUDENT_CHARS, Name};
 use glassraft_practice::Answer;
 use glassraft_run::{Run, RunPosition};
 use glassraft_share::{Position, link};
@@ -11,9 +11,6 @@ use serde::{Deserialize, Serialize};
 use crate::assignment::{Assignment, title_key, unpack};
 
 const PARAMETER: &str = "hand-in=";
-
-/// The longest name or number that a student can type.
-pub const MAX_STUDENT_CHARS: usize = 100;
 
 /// The longest explanation.
 pub const MAX_EXPLANATION_CHARS: usize = 1_000;
@@ -135,7 +132,7 @@ impl Work {
     /// The link of the best attempt at a task, and the most goals that held at once while the student watched.
     #[must_use]
     pub fn attempt(&self, variant: u64) -> Option<(&str, usize)> {
-        let entry = self.entry(variant).filter(|it| !it.run.is_empty())?;
+        let entry = self.entry(variant).filter(|entry| !entry.run.is_empty())?;
         Some((&entry.run, entry.held))
     }
 
@@ -217,7 +214,7 @@ impl Work {
         let filled = self
             .entries
             .iter()
-            .filter(|it| !it.run.is_empty() || !it.answer.text.is_empty());
+            .filter(|entry| !entry.run.is_empty() || !entry.answer.text.is_empty());
         filled.map(|entry| entry.variant)
     }
 

@@ -1,4 +1,4 @@
-//! What the marking of single tasks shares with that of assignments. The facade exports none of it.
+//! What the marking of single tasks shares with that of assignments. The facade exports only [`MAX_STUDENT_CHARS`].
 
 mod likeness;
 mod person;
@@ -6,6 +6,6 @@ mod replay;
 mod spreadsheet;
 
 pub use likeness::{Likeness, SeenRuns};
-pub use person::{Fit, Name, Person, Sameness};
+pub use person::{Fit, MAX_STUDENT_CHARS, Name, Person, Sameness};
 pub use replay::Review;
 pub use spreadsheet::Dialect;

@@ -1,7 +1,8 @@
 //! Compares the names and numbers by which students are known.
 
-/// The characters of a name that are compared.
-const MAX_COMPARED_CHARS: usize = 200;
+/// The longest name or number of a student. A student cannot type more, and a longer one in a teacher's table is
+/// shortened. Variants derive from this many characters of a name, so the number must not change.
+pub const MAX_STUDENT_CHARS: usize = 200;
 
 /// A word of this length may have a typing error and still be recognised.
 const LONG_WORD_CHARS: usize = 5;
@@ -21,7 +22,7 @@ impl Name {
     pub fn new(typed: &str) -> Self {
         let signs = typed
             .chars()
-            .take(MAX_COMPARED_CHARS)
+            .take(MAX_STUDENT_CHARS)
             .filter_map(|sign| match sign {
                 // Combining accents would split a word.
                 '\u{300}'..='\u{36f}' => None,
@@ -67,7 +68,7 @@ impl Name {
     }
 
     fn is_part_of(&self, other: &Self) -> bool {
-        let is_found = |word: &String| other.words.iter().any(|it| are_alike(word, it));
+        let is_found = |word: &String| other.words.iter().any(|theirs| are_alike(word, theirs));
         !self.words.is_empty() && self.words.iter().all(is_found)
     }
 }

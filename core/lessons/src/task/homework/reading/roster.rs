@@ -2,14 +2,13 @@
 
 use glassraft_base::{Wording, shorten, wording};
 
+use crate::task::review::MAX_STUDENT_CHARS;
+
 /// The maximum number of students.
 const MAX_STUDENTS: usize = 2_000;
 
 /// The maximum number of identifying columns. Later ones are left out.
 pub(super) const MAX_HEADINGS: usize = 64;
-
-/// The longest name. Anything longer is prose, and is shortened.
-const MAX_NAME_CHARS: usize = 200;
 
 /// The longest quotation in a note.
 const MAX_QUOTED_CHARS: usize = 60;
@@ -47,7 +46,7 @@ impl Student {
     pub(super) fn new(line: usize, name: &str, links: Vec<String>) -> Self {
         Self {
             line,
-            name: shorten(&printable(name), MAX_NAME_CHARS),
+            name: shorten(&printable(name), MAX_STUDENT_CHARS),
             identity: Vec::new(),
             links,
             problem: None,

@@ -33,7 +33,8 @@ impl Parts for Etcd {
     type Timer = ClientTimer;
 }
 
-/// What all members share, so that the cluster holds one copy of equal data.
+/// What all members share, so that the cluster holds one copy of equal data. They share only what is equal byte for
+/// byte, so the safety checks still see each member's own data.
 #[derive(Debug, Default)]
 pub(crate) struct Pool {
     pub(super) entries: EntryPool,

@@ -1,7 +1,8 @@
 //! A random run that leads to logs of a certain shape.
 //!
 //! Playing runs until one happens to fit would take too long. So stories are first sketched on bare logs, which is much
-//! faster, and real nodes play only the one that is chosen.
+//! faster, and real nodes play only the one that is chosen. The choice consults no changed rule, so the feedback can
+//! improve without changing the questions that a seed gives.
 
 use glassraft_base::NodeId;
 

@@ -17,6 +17,8 @@
 //! | 11 | refuses its vote if it knows a leader of the term | looks only at votedFor and the log |
 //! | 12 | keeps commitIndex on its disk | starts from 0 |
 //!
+//! It calls `Raft` without `RawNode`, because it changes fields of which `RawNode` keeps copies.
+//!
 //! Apart from `changes/levers.rs`, no other file touches the fields of the raft crate, so check these two when it is
 //! updated.
 

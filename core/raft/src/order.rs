@@ -3,7 +3,7 @@
 //!
 //! An order is recorded as the words of an [`Action::StartProgram`], so links and scenario files need no format of
 //! their own for it. These words never change, and they leave nothing to a default or a search, so that a recorded run
-//! always replays in the same way.
+//! always replays in the same way. An order starts no program, but takes effect like a fault.
 
 use std::fmt;
 

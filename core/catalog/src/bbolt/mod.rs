@@ -4,7 +4,8 @@
 //! root bucket names all others. A snapshot of etcd is such a file, followed by its SHA-256.
 //!
 //! The crate `bbolt-rs` maps files and starts threads, so it cannot be a part of the core. Nothing here changes a file:
-//! [`Database`] reads a whole one, and [`snapshot`] writes one.
+//! [`Database`] reads a whole one, and [`snapshot`] writes one. The simulation keeps its own form of a snapshot, which
+//! old runs have recorded.
 
 mod layout;
 mod read;

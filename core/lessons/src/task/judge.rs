@@ -1,4 +1,6 @@
 //! Follows a run, and says which goals of a task hold.
+//!
+//! It looks at each event and at each end of a `for`, so the app and a teacher's replay reach the same verdict.
 
 use std::rc::Rc;
 

@@ -1,4 +1,6 @@
 //! Sends a screen to the phones, in each language that they have asked for.
+//!
+//! The projector renders these screens, so a phone needs neither the program nor the answers.
 
 use std::cell::Cell;
 use std::rc::Rc;

@@ -4,6 +4,10 @@
 //! [`LinearizabilityChecker`] follows a run, or any other history. It knows nothing of Raft. The
 //! verdict is *no* only if no order of the operations explains all responses.
 //!
+//! The crates `todc-utils` and `stateright` cannot take this job, because they judge a finished history of certain
+//! operations, without a time limit, whereas the app needs a verdict during the run. `todc-utils` is the second judge in
+//! the tests.
+//!
 //! # Outcomes
 //! An operation without a response may take effect at any moment after its start, or never. If it was
 //! refused, it never does. See [`Outcome`].

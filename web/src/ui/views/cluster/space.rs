@@ -1,4 +1,7 @@
 //! The free space around the nodes. Whatever comes and goes there asks for a place, so that nothing covers anything else.
+//!
+//! The layout fixes the nodes, logs and titles. Clients, messages and their labels then each take the nearest free place, or
+//! a shorter form if there is none, and no text is smaller than `Measures::least`.
 
 use crate::ui::views::geometry::{Area, Point};
 

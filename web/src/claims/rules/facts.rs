@@ -155,19 +155,35 @@ impl<'a> Facts<'a> {
     pub(super) fn when_made(&self, message: &RaftMessage) -> Option<Self> {
         let mut released = self.history.messages.released.iter();
         let held = released.find(|it| it.message == *message && self.has_synced())?;
-        let frames = held.frames.each_ref();
+        Some(self.at(held.frames.each_ref(), held.got))
+    }
+
+    /// The moments at which the node may have made a heartbeat that this sync releases and that no step has noted. When a
+    /// stalled leader repeats the heartbeats for a read, it sends and changes nothing, so the trace has no event for that.
+    pub(super) fn when_made_unseen(&self, message: &RaftMessage) -> impl Iterator<Item = Self> {
+        let is_unseen = message.packet.kind == MessageKind::Heartbeat
+            && self.has_synced()
+            && self.when_made(message).is_none();
+        let frames = self.history.messages.during_sync.iter();
+        frames
+            .filter(move |_| is_unseen)
+            .map(|frame| self.at([frame; 2], None))
+    }
+
+    /// What the node got and had in an earlier step.
+    fn at(&self, frames: [&'a Frame; 2], got: Option<RaftMessage>) -> Self {
         let [was, is] = frames.map(|frame| &**frame.node(self.node).expect("the node exists"));
-        Some(Self {
+        Self {
             frames,
             was,
             is,
-            got: held.got,
+            got,
             events: Vec::new(),
             sent: Vec::new(),
             waiting: &[],
             answers: BTreeMap::new(),
             ..*self
-        })
+        }
     }
 
     pub(super) fn is_paper(&self) -> bool {

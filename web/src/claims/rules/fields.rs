@@ -27,7 +27,15 @@ pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
             errors.push(format!("{} has the fields {names:?}", shown.name));
         }
         // A message that was held back carries the values of the step that made it.
-        let earlier = facts.when_made(message);
+        let fits = |then: &Facts<'_>| {
+            shown
+                .fields
+                .iter()
+                .all(|field| holds(field, message, then) == Some(true))
+        };
+        let earlier = facts
+            .when_made(message)
+            .or_else(|| facts.when_made_unseen(message).find(fits));
         let then = earlier.as_ref().unwrap_or(facts);
         let untrue = shown
             .fields

@@ -1,5 +1,8 @@
 //! The messages that a leader holds back while its disk stalls, each with the moment at which it was made.
 
+use std::collections::BTreeMap;
+
+use glassraft_core::base::NodeId;
 use glassraft_core::trace::Frame;
 use glassraft_core::world::{Event, EventKind, NodeEvent, RaftMessage};
 
@@ -20,12 +23,22 @@ pub(super) struct HeldMessages {
     held: Vec<HeldMessage>,
     /// Those that the latest sync has released.
     pub(super) released: Vec<HeldMessage>,
+    /// For each node, the frames before those of its steps since its last sync in which it was waiting for the next.
+    writing: BTreeMap<NodeId, Vec<Frame>>,
+    /// Those frames for the node of the latest sync.
+    pub(super) during_sync: Vec<Frame>,
 }
 
 impl HeldMessages {
     pub(super) fn observe(&mut self, event: &Event, before: &Frame, after: &Frame) {
-        if event.begins_raft_step().is_some() {
+        if let Some(node) = event.begins_raft_step() {
             self.start = Some(before.clone());
+            if before
+                .node(node)
+                .is_some_and(|own| own.synced < own.last_index())
+            {
+                self.writing.entry(node).or_default().push(before.clone());
+            }
         }
         match &event.kind {
             EventKind::Delivered { .. } => self.got = event.message(),
@@ -33,16 +46,17 @@ impl HeldMessages {
                 node,
                 event: NodeEvent::Synced { .. },
             } => {
+                self.during_sync = self.writing.remove(node).unwrap_or_default();
                 self.released = self
                     .held
-                    .extract_if(.., |it| it.message.packet.from == *node)
+                    .extract_if(.., |held| held.message.packet.from == *node)
                     .collect();
             }
             _ => {}
         }
         let waiting = event.waiting_messages();
         self.made
-            .extend(waiting.filter(|it| it.packet.kind.is_from_leader()));
+            .extend(waiting.filter(|message| message.packet.kind.is_from_leader()));
         if self.start.is_none() || event.ends_raft_step() {
             let (start, got) = (self.start.take(), self.got.take());
             self.held

@@ -1,7 +1,7 @@
 //! Puts the page into the program, and the words for the phones of a class.
 //!
-//! A release has the page inside: that of the folder `GLASSRAFT_PAGE`, or one that is built now, so that `cargo
-//! install` needs nothing but Rust. A debug build reads `dist/` when it runs, and so compiles quickly.
+//! A release has the page inside: the prebuilt one in the folder `GLASSRAFT_PAGE`, or one that is built now, so that
+//! `cargo install` needs nothing but Rust. A debug build reads `dist/` when it runs, and so compiles quickly.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -15,7 +15,9 @@ use std::process::{Command, Stdio};
 const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The cargo profile of the page. It is served on this machine, so a short build matters more than a small download.
-const PROFILE: &str = "serve";
+const PROFILE: &str = "embedded";
+
+const BUNDLER: [&str; 4] = ["--package", "glassraft-bundler", "--profile", "bundler"];
 
 /// What cargo and the user set for the program, and not for the page.
 const OUTER_SETTINGS: [&str; 6] = [
@@ -34,11 +36,13 @@ fn main() -> Result<()> {
     let output = PathBuf::from(env::var("OUT_DIR")?);
     println!("cargo::rerun-if-env-changed=GLASSRAFT_PAGE");
     let code = if env::var("PROFILE")? == "release" {
-        let page = match env::var_os("GLASSRAFT_PAGE") {
-            Some(page) => PathBuf::from(page),
+        for source in glassraft_sources::SOURCES {
+            println!("cargo::rerun-if-changed={}", root.join(source).display());
+        }
+        let page = match env::var_os("GLASSRAFT_PAGE").filter(|given| !given.is_empty()) {
+            Some(given) => prebuilt_page(&root, Path::new(&given)),
             None => build_page(&root, &output)?,
         };
-        println!("cargo::rerun-if-changed={}", page.display());
         format!("Files::Inside({})", contents(&page)?)
     } else {
         println!("cargo::rerun-if-changed=build.rs");
@@ -76,40 +80,52 @@ fn contents(page: &Path) -> Result<String> {
     Ok(files)
 }
 
+/// Returns the folder of a prebuilt page, or ends the build if that page does not belong to these sources.
+fn prebuilt_page(root: &Path, given: &Path) -> PathBuf {
+    // This script runs in `cli/`, whereas people type a relative path in the root of the clone.
+    let page = if given.join("index.html").is_file() {
+        given.to_owned()
+    } else {
+        root.join(given)
+    };
+    if let Err(error) = glassraft_sources::verify(root, &page) {
+        println!(
+            "cargo::error=cannot use GLASSRAFT_PAGE={}: {error}. Name a folder that `cargo xtask build` has made from \
+             the same sources, or unset the variable to build the app now.",
+            given.display()
+        );
+        std::process::exit(1)
+    }
+    println!("cargo::rerun-if-changed={}", page.display());
+    page
+}
+
 /// Builds the page, and returns its folder.
 fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
     ensure_target()?;
-    for source in [
-        "core",
-        "web",
-        "docs/assignments",
-        "docs/lectures",
-        "docs/scenes",
-        "docs/tasks",
-        "index.html",
-        "Trunk.toml",
-    ] {
-        println!("cargo::rerun-if-changed={}", root.join(source).display());
-    }
     tell("building the web app, which takes a few minutes");
     // Not that of the program, which is locked now.
     let target = output.join("target");
     let page = output.join("page");
     // Cargo cannot use all processors for the last part of the page. What fails here is reported by `run` below.
     let mut bundler = cargo(root, &target)
-        .args(["build", "--package", "glassraft-bundler"])
+        .arg("build")
+        .args(BUNDLER)
         .stdout(Stdio::null())
         .stderr(Stdio::null())
         .spawn()?;
     let built = cargo(root, &target)
         .args(["build", "--package", "glassraft-web", "--target", TARGET])
+        .args(["--package", "glassraft-documents-module"])
         .args(["--profile", PROFILE])
         .run();
     bundler.wait()?;
     built?;
     let module = target.join(TARGET).join(PROFILE).join("glassraft-web.wasm");
     cargo(root, &target)
-        .args(["run", "--package", "glassraft-bundler", "--"])
+        .arg("run")
+        .args(BUNDLER)
+        .arg("--")
         .args([&module, &page])
         .run()?;
     Ok(page)

@@ -4,6 +4,9 @@
 //! After an intended change of behaviour, `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test
 //! golden` writes the new traces. The commit must explain every changed line.
 
+// In wasm, each further program would be linked and optimised with the whole core.
+mod hashes;
+
 use glassraft_core::base::NodeId;
 use glassraft_core::etcd_api::{CompactionRequest, Request, WatchCreateRequest};
 use glassraft_core::world::Action;

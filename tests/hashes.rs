@@ -2,7 +2,7 @@
 //! this test runs in a browser.
 //!
 //! After an intended change of behaviour, `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test
-//! hashes` writes the new hashes.
+//! golden hashes::` writes the new hashes.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -15,9 +15,6 @@ use glassraft_core::world::{Action, EventId, EventKind, Setup, StreamEvent, Syst
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
 use glassraft_tests::random_clients::RandomClients;
 use glassraft_tests::{n, trace_hash};
-
-#[cfg(target_arch = "wasm32")]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
 /// Runs with random clients, which also send transactions and use leases, watchers and auth.
 const RANDOM_CLIENTS: [(&str, &str); 1] = [(

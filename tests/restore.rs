@@ -11,6 +11,7 @@ use glassraft_core::share::scenario::{self, Scenario};
 use glassraft_core::share::{Start, limits, link};
 use glassraft_core::trace::{RecordedAction, Recording, Run};
 use glassraft_core::world::{Action, ActionError, Setup};
+use glassraft_sample::sample;
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
 use glassraft_tests::{Lab, get, n, printed, put, trace_hash};
 use prost::bytes::Bytes;
@@ -405,7 +406,7 @@ fn a_restore_must_match_the_simulated_nodes() {
 /// Random faults, and random restores of some of the nodes with different tokens.
 #[test]
 fn runs_with_random_restores_are_reproducible() {
-    for seed in 0..24 {
+    for seed in sample(4, 0..24) {
         let run = Run::new(chaos::setup(), seed).expect("the setup is valid");
         let mut dice = Dice::new(seed);
         let mut lab = Lab::with_run(run, seed);

@@ -29,9 +29,9 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: cargo xtask package
-      # Each system makes the page in one file. The release needs it once.
+      # Each system packs the app, which is the same everywhere. The release needs it once.
       - if: runner.os != 'Linux'
-        run: rm target/package/glassraft.html
+        run: rm target/package/glassraft.html target/package/glassraft-*-app.*
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.os }}

@@ -9,29 +9,16 @@ use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse as _, Redirect, Response};
 use axum::routing::get;
 
+use crate::embedded::{Embedded, Files};
+
 const NO_PAGE: &str = "\
 This debug build loads the app from dist/, where it has not been built yet. Run `cargo xtask build' to build it.\n";
-
-/// Where the files are.
-#[allow(
-    dead_code,
-    reason = "a release uses the first, a debug build the second"
-)]
-enum Files {
-    /// In this program, with their names.
-    Inside(&'static [(&'static str, &'static [u8])]),
-    /// In a folder of the repository.
-    Folder(&'static str),
-}
-
-/// The build script writes this file.
-const FILES: Files = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
 /// The page itself.
 pub(crate) const INDEX: &str = "index.html";
 
 fn read(name: &str) -> Option<Cow<'static, [u8]>> {
-    match FILES {
+    match Embedded::get().files {
         Files::Inside(files) => {
             let (_, bytes) = files.iter().find(|(known, _)| *known == name)?;
             Some(Cow::Borrowed(*bytes))

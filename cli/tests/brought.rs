@@ -188,13 +188,3 @@ fn a_finding_is_printed_although_its_file_cannot_be_written() {
 fn help_takes_a_subcommand() {
     assert_eq!(run(&["help", "exec"], ""), run(&["exec", "--help"], ""));
 }
-
-#[test]
-fn a_line_that_is_too_long_names_its_limit() {
-    let program = "python3 -c \"print('x' * 1100000, flush=True)\"";
-    let printed = run(&["scene", "--program", program, "exercise-1"], "");
-    assert!(
-        printed.contains("a line is longer than the limit of 1 MiB: xxx"),
-        "{printed}"
-    );
-}

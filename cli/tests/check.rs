@@ -18,6 +18,10 @@ fn histories_get_their_known_verdicts() {
     let more = Path::new(MORE_HISTORIES);
     if more.exists() {
         judge_all(more);
+    } else {
+        glassraft_sample::report(&format!(
+            "leaves out porcupine's histories, because {MORE_HISTORIES} does not exist"
+        ));
     }
 }
 

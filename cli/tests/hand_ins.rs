@@ -1,26 +1,11 @@
 //! The files in which a class hands in its work: archives, workbooks, folders and legacy encodings.
 
-use std::fs;
-use std::io::{Cursor, Write as _};
-
 use glassraft_documents::{Content, Opener};
-use zip::ZipWriter;
-use zip::write::SimpleFileOptions;
 
-use crate::process::{glassraft, output, text};
+use crate::archive::zip;
+use crate::process::{output, text};
 
 const LINK: &[u8] = b"https://example.org/#task=two-crashes";
-
-fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
-    let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
-    for (name, content) in files {
-        writer
-            .start_file(*name, SimpleFileOptions::default())
-            .expect("the name is new");
-        writer.write_all(content).expect("it is in memory");
-    }
-    writer.finish().expect("it is in memory").into_inner()
-}
 
 /// Overwrites the bytes at an offset from each occurrence of a mark.
 fn patched(mut bytes: Vec<u8>, mark: &[u8], offset: usize, new: &[u8]) -> Vec<u8> {
@@ -159,64 +144,5 @@ fn an_oversized_or_damaged_archive_is_refused_with_the_reason() {
     ] {
         let printed = check(&bytes, &[]);
         assert!(printed.contains(reason), "{printed}");
-    }
-}
-
-#[test]
-fn grade_finds_each_students_program_in_an_archive() {
-    let echo = concat!(
-        "exec python3 '",
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/programs/challenges.py' 1\n"
-    )
-    .as_bytes();
-    let class = zip(&[
-        ("all/ada/hw1/node.sh", echo),
-        ("all/ada/hw1/helper.py", b""),
-        ("all/bo/echo.sh", echo),
-        ("all/bo/README", b"Hello"),
-        (
-            "all/cy/work.zip",
-            &zip(&[("1/main.sh", echo), ("2/main.sh", b"")]),
-        ),
-        ("all/di/one.py", b""),
-        ("all/di/two.py", b""),
-        ("all/eli.zip", b"PK"),
-        (
-            "all/canvas_LATE_2_2003_main-1.sh",
-            br#". "${0%/*}/my_util.sh""#,
-        ),
-        ("all/canvas_LATE_2_2004_my_util-1.sh", echo),
-        ("all/canvas_LATE_2_2005_report.pdf", b"%PDF"),
-        ("all/HW_blackboard_attempt_2026-01-05-09-00-00.txt", b""),
-        ("all/HW_blackboard_attempt_2026-01-05-09-00-00_a.sh", b""),
-        ("all/HW_blackboard_attempt_2026-01-06-09-00-00_a.sh", echo),
-        ("all/fay_1_2002_report.pdf", b"%PDF"),
-    ]);
-    let folder = tempfile::tempdir().expect("there is a place for it");
-    fs::write(folder.path().join("class.zip"), class).expect("the folder can be written to");
-    fs::write(folder.path().join("1.md"), crate::process::patient_echo())
-        .expect("the folder can be written to");
-    let ended = glassraft(&["grade", "class.zip", "--exercises", "1.md"])
-        .current_dir(folder.path())
-        .output()
-        .expect("it starts");
-    let printed = text(&ended.stdout) + &text(&ended.stderr);
-    for (name, result) in [
-        ("ada", "✓"),
-        ("bo", "✓"),
-        ("cy", "✓"),
-        ("canvas_2 ", "✓"),
-        ("blackboard ", "✓"),
-        ("di", "named 1 or run or main or node"),
-        ("eli", "damaged"),
-        ("fay", "cannot be run"),
-    ] {
-        assert!(
-            printed
-                .lines()
-                .any(|line| line.starts_with(name) && line.contains(result)),
-            "{name}: {printed}"
-        );
     }
 }

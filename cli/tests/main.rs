@@ -1,5 +1,8 @@
 //! The tests that run `glassraft` as a child process. They are one program, so that they are linked only once.
+//!
+//! They need nothing but Rust. The others are in `interop/`, which shares the public modules.
 
+pub mod archive;
 mod arguments;
 mod backup_files;
 mod brought;
@@ -7,15 +10,13 @@ mod check;
 mod check_generated;
 mod class;
 mod exec;
-mod grade;
 mod hand_ins;
 mod lecture;
-mod live;
+pub mod live;
 mod logs;
-mod own_program;
 mod pasted;
 mod practice;
-mod process;
+pub mod process;
 mod run;
 mod soak;
 mod task;

@@ -47,7 +47,12 @@ pub(crate) fn message(tag: &str, file: &str, id: &str) -> Result<String> {
 pub(crate) fn translated(tag: &str, file: &str, start: &str) -> Result<String> {
     let mut texts = language(tag)?.po_files.remove(file).into_iter().flatten();
     let found = texts.find(|(english, _)| english.starts_with(start));
-    let (_, own) = found.with_context(|| format!("{tag}/{file}.po lacks {start}"))?;
+    let (_, own) = found.with_context(|| {
+        format!(
+            "{} lacks {start}",
+            glassraft_languages::po_section(tag, file)
+        )
+    })?;
     Ok(own.replace(['*', '`'], ""))
 }
 

@@ -2,6 +2,7 @@
 
 use anyhow::{Result, ensure};
 use glassraft_core::scene::{Scene, built_in_scenes};
+use glassraft_sample::sample;
 use glassraft_webdriver::View;
 use serde_json::json;
 
@@ -152,16 +153,23 @@ fn open_at_first_pause(page: &Page, name: &str, title: &str) -> Result<()> {
 }
 
 /// A class reads the question, all answers, the explanation and what comes next without scrolling. Who has answered
-/// wrongly sees why, and the sentence to remember. It checks every second scene, so that two tests share the work.
+/// wrongly sees why, and the sentence to remember. It samples every second scene, so that two tests share the work.
 fn check_scenes(first: usize) -> Result<()> {
     with_page(&format!("room-{first}"), "#scene=an-election", |page| {
         let mut found = Vec::new();
-        for built_in in built_in_scenes().skip(first).step_by(2) {
-            let parsed = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
-            if parsed.system_kinds().len() == 1 {
-                open_at_first_pause(page, built_in.name, parsed.title())?;
-                found.extend(faults_of_scene(page, built_in.name)?);
-            }
+        let own = built_in_scenes().skip(first).step_by(2);
+        let parsed = own.map(|built_in| {
+            (
+                built_in.name,
+                Scene::parse(built_in.source).expect("the lesson is valid"),
+            )
+        });
+        for (name, lesson) in sample(
+            1,
+            parsed.filter(|(_, lesson)| lesson.system_kinds().len() == 1),
+        ) {
+            open_at_first_pause(page, name, lesson.title())?;
+            found.extend(faults_of_scene(page, name)?);
         }
         ensure!(found.is_empty(), "{found:#?}");
         Ok(())
@@ -229,7 +237,7 @@ fn systems_side_by_side_fit_a_low_window_and_a_phone() -> Result<()> {
                 names.push(built_in.name);
             }
         }
-        for language in languages(page)? {
+        for language in sample(1, languages(page)?) {
             for name in &names {
                 let address = format!("#scene={name}&lang={language}");
                 open_side_by_side(page, &address, &language)?;

@@ -59,6 +59,7 @@ fn the_page_has_no_circle() {
         "web/class-protocol",
         "web/documents",
         "web/languages",
+        "web/sources",
     ] {
         expect_none(&layers::circles(&Sources::of(folder)));
     }
@@ -106,6 +107,28 @@ fn no_file_contains_a_path_of_one_machine() {
 #[test]
 fn the_tests_need_nothing_beside_the_repository() {
     expect_none(&tidy::neighbours(&Sources::tracked()));
+}
+
+/// Cargo would skip such a test without a word.
+#[test]
+fn a_library_that_is_not_tested_has_no_unit_test() {
+    let sources = Sources::tracked();
+    let untested = sources.iter().filter_map(|(file, text)| {
+        let folder = file.strip_suffix("/Cargo.toml")?;
+        let manifest: toml::Table = text.parse().expect("cargo has read it");
+        let is_tested = manifest.get("lib")?.get("test")?.as_bool()?;
+        (!is_tested).then(|| format!("{folder}/src/"))
+    });
+    let folders = Vec::from_iter(untested);
+    assert!(!folders.is_empty());
+    for (file, text) in sources.iter() {
+        let is_skipped =
+            text.contains("#[test]") && folders.iter().any(|folder| file.starts_with(folder));
+        assert!(
+            !is_skipped,
+            "{file} has a test, so remove `test = false` from its crate's manifest"
+        );
+    }
 }
 
 #[test]

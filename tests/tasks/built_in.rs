@@ -7,8 +7,9 @@ use std::path::Path;
 use glassraft_core::scene::{SpanStyle, Text, built_in_scenes};
 use glassraft_core::task::homework::{Marking, Verdict};
 use glassraft_core::task::{built_in_tasks, deeds_of, is_task};
+use glassraft_sample::sample;
 
-use super::{address, attempt, source, task, variant_numbers};
+use super::{address, attempt, source, task};
 
 /// The check also shows that doing nothing does not solve it.
 #[test]
@@ -219,6 +220,7 @@ const VARIANT_CLICKS: &[(&str, &str)] = &[
 #[test]
 fn clicks_solve_the_variants_of_the_easy_tasks() {
     let mut unsolved = Vec::new();
+    let numbers = sample(2, 0..20);
     for (name, usual) in CLICKS {
         let special = VARIANT_CLICKS.iter().find(|(known, _)| known == name);
         let lines = special
@@ -226,7 +228,7 @@ fn clicks_solve_the_variants_of_the_easy_tasks() {
             .replace("; ", "; run 800ms; ")
             .replace(" + ", "; ")
             .replace("PUT", "{leader}$ etcdctl put /shelf/4 emma");
-        for number in variant_numbers(2, 20) {
+        for &number in &numbers {
             let variant = task(name).variant(number);
             assert!("dune emma solaris walden dune".contains(&variant.renamed("dune emma")));
             let judge = attempt(&variant, &variant.renamed(&lines)).judge;

@@ -22,11 +22,6 @@ fn task(name: &str) -> Task {
     Task::parse(source(name).text()).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
-/// The numbers of the variants that a test tries: a sample, or more under `--full`.
-fn variant_numbers(sample: u64, full: u64) -> std::ops::Range<u64> {
-    0..std::env::var_os("GLASSRAFT_FULL").map_or(sample, |_| full)
-}
-
 /// Types lines, with `; ` between them, in a task.
 fn attempt(task: &Task, lines: &str) -> Attempt {
     let played = task.attempt(&lines.replace("; ", "\n"));

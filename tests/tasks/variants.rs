@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use glassraft_core::scene::Translation;
 use glassraft_core::task::{Task, built_in_tasks};
 use glassraft_core::trace::Recording;
+use glassraft_sample::sample;
 
-use super::{source, task, text_with_goal, variant_numbers};
+use super::{source, task, text_with_goal};
 
 fn read(text: &str) -> Task {
     Task::parse(text).expect("the task is valid")
@@ -24,10 +25,11 @@ fn start(task: &Task) -> Recording {
 #[test]
 fn each_variant_is_solved_by_its_solution_and_has_its_own_seed() {
     let mut failures = Vec::new();
+    let numbers = sample(3, 0..60);
     for name in built_in_tasks().map(|known| known.name) {
         let original = task(name);
         let mut seeds = BTreeSet::from([start(&original).seed]);
-        for number in variant_numbers(3, 60) {
+        for &number in &numbers {
             let variant = original.variant(number);
             match variant.check() {
                 Ok(played) => {
@@ -49,10 +51,16 @@ fn each_variant_is_solved_by_its_solution_and_has_its_own_seed() {
 #[test]
 fn the_lines_of_a_friend_rarely_solve_a_variant() {
     let (mut pairs, mut copied) = (0, 0);
+    // A share that holds for all pairs need not hold for each sample of them, so the short run always takes the first.
+    let last = if glassraft_sample::is_full() {
+        60
+    } else {
+        glassraft_sample::report("checks the first of 60 pairs of variants");
+        1
+    };
     for name in built_in_tasks().map(|known| known.name) {
         let original = task(name);
-        let variants =
-            Vec::from_iter(variant_numbers(2, 61).map(|number| original.variant(number)));
+        let variants = Vec::from_iter((0..=last).map(|number| original.variant(number)));
         let fits = |pair: &&[Task]| {
             let lines = pair[0]
                 .solution_lines()

@@ -6,33 +6,16 @@ use glassraft_core::trace::{
     TraceHash, TraceLimits, compare_nodes,
 };
 use glassraft_core::world::{Action, ActionError, EventId, EventKind};
+use glassraft_sample::sample;
 use glassraft_tests::{n, put, trace_hash};
 
 use super::{Dice, disturb, random_run, replay};
 
 /// A run has the same hash after a replay, a jump, single steps and branch switches. These are the
-/// 200 runs of `tests/hashes.rs`, in four tests that can run in parallel.
+/// 200 runs of `tests/hashes.rs`.
 #[test]
 fn every_way_through_a_run_gives_the_same_hash() {
-    (0..50).for_each(check_all_ways);
-}
-
-/// The second quarter.
-#[test]
-fn every_way_through_a_run_gives_the_same_hash_2() {
-    (50..100).for_each(check_all_ways);
-}
-
-/// The third quarter.
-#[test]
-fn every_way_through_a_run_gives_the_same_hash_3() {
-    (100..150).for_each(check_all_ways);
-}
-
-/// The fourth quarter.
-#[test]
-fn every_way_through_a_run_gives_the_same_hash_4() {
-    (150..200).for_each(check_all_ways);
+    sample(20, 0..200).into_iter().for_each(check_all_ways);
 }
 
 fn check_all_ways(seed: u64) {

@@ -5,8 +5,9 @@ mod loading;
 mod views;
 
 use crate::page;
-use crate::run::{cargo, check};
-use crate::setup::{Need, set_up};
+use crate::programs;
+use crate::run::check;
+use crate::setup::{Tool, set_up};
 use crate::sizes;
 use crate::ui::say;
 use crate::wasm;
@@ -87,9 +88,12 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         }
     }
     let is_wanted = |part: &str| wanted.is_empty() || wanted.iter().any(|each| each == part);
-    let tools = set_up(Need::Tests {
-        etcd: is_wanted("live"),
-    })?;
+    let mut needed = vec![Tool::WasmTarget];
+    let has_browser = ["wasm", "loading", "frames"].into_iter().any(is_wanted);
+    needed.extend(has_browser.then_some(Tool::Chromium));
+    needed.extend(is_wanted("wasm").then_some(Tool::WasmRunner));
+    needed.extend(is_wanted("live").then_some(Tool::Etcd));
+    let tools = set_up(&needed)?;
     for &(part, package, bench, what) in NATIVE {
         if is_wanted(part) {
             say(what);
@@ -97,7 +101,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
                 // The program has the page inside.
                 page::build_if_stale()?;
             }
-            let mut command = cargo();
+            let mut command = programs::cargo_for_tests()?;
             command.args(["bench", "--locked", "--package", package, "--bench", bench]);
             check(
                 tools

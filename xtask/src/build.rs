@@ -3,7 +3,7 @@
 use crate::page::{self, Purpose};
 use crate::progress;
 use crate::run::cargo;
-use crate::setup::{Need, set_up};
+use crate::setup::{Tool, set_up};
 use crate::sizes;
 use crate::ui::{Stopwatch, say};
 use anyhow::Result;
@@ -12,7 +12,7 @@ use std::path::PathBuf;
 
 pub(crate) fn chore(args: Parser) -> Result<()> {
     crate::no_more(args)?;
-    set_up(Need::Page)?;
+    set_up(&[Tool::WasmTarget])?;
     build_page()?;
     build_program("release").map(drop)
 }

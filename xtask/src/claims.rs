@@ -1,4 +1,4 @@
-//! `cargo xtask claims`: random runs, in which everything that the stage says is checked.
+//! `cargo xtask claims`: random runs, in which everything that the views say is checked.
 
 use crate::run::{cargo, check};
 use anyhow::{Result, bail};

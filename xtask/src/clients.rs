@@ -67,7 +67,7 @@ fn shorter_suites(tools: &Tools, python: &Path) -> Result<()> {
 
 /// Cargo may replace the file of the program, so this must not run while a suite starts clusters.
 fn example_in_rust(path: &OsStr) -> Result<()> {
-    let mut suite = programs::test();
+    let mut suite = programs::test()?;
     suite.args(programs::ANY_TEST);
     suite.args(["--test", "example", "--", "a_write_survives_the_leader"]);
     run("example in Rust", suite.env("PATH", path))
@@ -229,7 +229,7 @@ fn etcd_client() -> Result<()> {
     let manifest = folder.join("Cargo.toml");
     let package = fs::read_to_string(&manifest)?;
     fs::write(&manifest, format!("{package}\n[workspace]\n"))?;
-    let mut suite = cargo();
+    let mut suite = programs::cargo_for_tests()?;
     suite.args(["test", "--test", "client", "--test", "namespace"]);
     suite.args(["--", "--test-threads=1"]);
     suite.args(SKIPPED_BY_RUST.map(|test| format!("--skip={test}")));

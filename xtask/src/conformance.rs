@@ -3,7 +3,7 @@
 
 use crate::programs;
 use crate::run::{check, command};
-use crate::setup::{Need, set_up};
+use crate::setup::{Tool, set_up};
 use anyhow::Result;
 use lexopt::Parser;
 
@@ -12,7 +12,7 @@ pub(crate) const PROGRAM: &str = "glassraft-conformance";
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
     let words: Vec<_> = args.raw_args()?.collect();
-    let tools = set_up(Need::Etcd)?;
+    let tools = set_up(&[Tool::Etcd])?;
     programs::build(&["glassraft", PROGRAM])?;
     let mut compare = command(programs::file(PROGRAM));
     check(tools.on_path(&mut compare).args(words))

@@ -4,7 +4,6 @@
 //! that need the results build them as usual, and find little or nothing left to do.
 
 use crate::run::{cargo_program, patient_command};
-use crate::setup::WASM;
 use anyhow::{Context, Result};
 use std::process::{Child, Stdio};
 
@@ -13,20 +12,13 @@ use std::process::{Child, Stdio};
 pub(crate) struct HeadStart(Child);
 
 impl HeadStart {
-    /// Starts a subcommand of cargo for wasm. Its errors are dropped, because a later step reports them.
-    pub(crate) fn start(
-        subcommand: &str,
-        arguments: impl IntoIterator<Item = &'static str>,
-    ) -> Result<Self> {
+    /// Starts `cargo build`. Its errors are dropped, because a later step reports them.
+    pub(crate) fn start(arguments: &[&str]) -> Result<Self> {
         let mut build = patient_command(cargo_program());
-        build
-            .args([subcommand, "--locked", "--target", WASM])
-            .args(arguments);
+        build.args(["build", "--locked"]).args(arguments);
         build.stdin(Stdio::null());
         build.stdout(Stdio::null()).stderr(Stdio::null());
-        let process = build
-            .spawn()
-            .context("cannot start the WebAssembly build")?;
+        let process = build.spawn().context("cannot start cargo")?;
         Ok(Self(process))
     }
 }

@@ -17,13 +17,18 @@ Builds, tests and measures Glassraft. The commands are:
                          Build the manual into dist/manual/, beside the app. Its links to
                          source files lead to URL, or by default into this clone.
   package                Build the downloads into target/package/: an archive with the
-                         program, a wheel for pip, and glassraft.html.
-  test [STEP…] [--full] [-- NAME…]
-                         Run all checks and tests, or only the given steps:
-                         fmt eslint clippy doc native api soak conformance clients
-                         build book wasm browser
+                         program, a wheel for pip, an archive with the static app, and
+                         glassraft.html.
+  test [STEP… | --all | --rest] [--full] [--seed N] [-- NAME…]
+                         Run the given steps, or else those that need nothing but Rust:
+                         fmt clippy native api
+                         --all   Run the remaining steps as well:
+                                 eslint interop conformance clients clippy-wasm doc
+                                 library build book wasm browser soak
+                         --rest  Run only those remaining steps.
+                         --full  Check every case where a test usually takes a sample.
+                         --seed  Seed the samples with N instead of the commit.
                          With NAME, run only the tests whose names contain it.
-                         --full checks every case where a test usually takes a sample.
   api [--record]         Compare the Rust API of glassraft-core with the released one.
                          --record adds new items to tests/api/released.txt, after which
                          they must not be removed.

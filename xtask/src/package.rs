@@ -1,10 +1,10 @@
 //! `cargo xtask package`: what people download. An archive with the program, which npm installs, too, and a wheel. Both
-//! have the fixtures for test suites.
+//! have the fixtures for test suites. The app comes as an archive for web hosts and installations, and as a single file.
 
 use crate::build;
 use crate::page::dist;
-use crate::run::{check, command, output};
-use crate::setup::{Need, python, set_up};
+use crate::run::{check, command, copy_folder, output};
+use crate::setup::{Tool, python, set_up};
 use crate::ui::say;
 use anyhow::{Context, Result};
 use lexopt::Parser;
@@ -26,7 +26,7 @@ const PROFILE: &str = "archive";
 
 pub(crate) fn chore(args: Parser) -> Result<()> {
     crate::no_more(args)?;
-    set_up(Need::Package)?;
+    set_up(&[Tool::WasmTarget, Tool::Python])?;
     build::build_page()?;
     let program = build::build_program(PROFILE)?;
     let folder = crate::target().join("package");
@@ -36,6 +36,7 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
     fs::create_dir_all(&folder)?;
     archive(&program, &folder)?;
     wheel(&folder)?;
+    app(&folder)?;
     fs::copy(dist().join("glassraft.html"), folder.join("glassraft.html"))?;
     for entry in fs::read_dir(&folder)? {
         say(entry?.path().display());
@@ -53,13 +54,25 @@ fn archive(program: &Path, folder: &Path) -> Result<()> {
         let file_name = file.file_name().context("the path has no file name")?;
         fs::copy(&file, inside.join(file_name))?;
     }
+    pack(folder, &name)
+}
+
+/// Packs the static files of the app.
+fn app(folder: &Path) -> Result<()> {
+    let name = format!("glassraft-{}-app", env!("CARGO_PKG_VERSION"));
+    copy_folder(&dist(), &folder.join(&name))?;
+    pack(folder, &name)
+}
+
+/// Replaces the subfolder with this name by an archive of it.
+fn pack(folder: &Path, name: &str) -> Result<()> {
     // Windows comes with a tar that writes zip files.
     let ending = if cfg!(windows) { "zip" } else { "tar.gz" };
     let mut tar = command("tar");
     tar.args(["-a", "-c", "-f"])
         .arg(folder.join(format!("{name}.{ending}")));
-    check(tar.arg("-C").arg(folder).arg(&name))?;
-    fs::remove_dir_all(inside)?;
+    check(tar.arg("-C").arg(folder).arg(name))?;
+    fs::remove_dir_all(folder.join(name))?;
     Ok(())
 }
 

@@ -4,37 +4,17 @@ use crate::progress;
 use crate::run::{cargo, check};
 use crate::setup::WASM;
 use crate::ui::{Stopwatch, say};
-use anyhow::{Context, Result};
-use std::fs;
-use std::path::{Path, PathBuf};
+use anyhow::Result;
+use glassraft_sources::Fingerprint;
+use std::path::PathBuf;
 use std::process::Command;
 use std::thread;
-use std::time::SystemTime;
 
-/// The files and folders that the page is built from.
-const SOURCES: [&str; 11] = [
-    "core",
-    "web",
-    "docs/assignments",
-    "docs/lectures",
-    "docs/scenes",
-    "docs/tasks",
-    "index.html",
-    "Trunk.toml",
-    "Cargo.toml",
-    "Cargo.lock",
-    "rust-toolchain.toml",
-];
+const APP: &str = "--package=glassraft-web";
+const DOCUMENTS: &str = "--package=glassraft-documents-module";
 
-/// Makes the link-time optimiser value instructions and calls at a hundred times their default cost.
-///
-/// Otherwise it inlines even a large function into its only caller. That hides the likeness between the copies of a generic
-/// function, on which compression relies. Inlining within each crate happens earlier, and is not affected.
-const LESS_INLINING: [&str; 3] = [
-    "--",
-    "-Cllvm-args=-inline-instr-cost=500",
-    "-Cllvm-args=-inline-call-penalty=2500",
-];
+/// The arguments with which cargo builds or runs the bundler.
+pub(crate) const BUNDLER: [&str; 2] = ["--package=glassraft-bundler", "--profile=bundler"];
 
 /// What the page is built for.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -54,14 +34,16 @@ impl Purpose {
         }
     }
 
-    /// The arguments with which `cargo rustc` compiles the page.
-    pub(crate) fn arguments(self) -> Vec<&'static str> {
-        let mut arguments = vec!["--package", "glassraft-web", "--bin", "glassraft-web"];
-        arguments.extend(["--profile", self.profile()]);
-        if self == Self::Publish {
-            arguments.extend(LESS_INLINING);
+    /// The arguments for each run of `cargo build` that compiles the page's modules.
+    pub(crate) fn builds(self) -> Vec<Vec<&'static str>> {
+        let of = |packages: &[&'static str]| {
+            [&["--target", WASM, "--profile", self.profile()], packages].concat()
+        };
+        match self {
+            Self::Serve => vec![of(&[APP, DOCUMENTS])],
+            // In one run, they would share the features of `zip`, which would add a decompressor to the first download.
+            Self::Publish => vec![of(&[APP]), of(&[DOCUMENTS])],
         }
-        arguments
     }
 
     /// Where the page is, when it is built.
@@ -81,63 +63,37 @@ pub(crate) fn dist() -> PathBuf {
 /// Builds the page.
 pub(crate) fn build(purpose: Purpose) -> Result<()> {
     let time = Stopwatch::start();
-    let mut page = cargo();
-    page.args(["rustc", "--locked", "--target", WASM])
-        .args(purpose.arguments());
-    let mut build = package("build", "glassraft-bundler");
+    // This comes first, so that a change during the build leaves the page stale.
+    let sources = (purpose == Purpose::Publish)
+        .then(|| Fingerprint::of(&crate::root()))
+        .transpose()?;
     // Cargo cannot use all processors for the last part of the page.
     thread::scope(|scope| {
-        let bundler = scope.spawn(move || progress::run(&mut build, "the bundler"));
-        progress::run(&mut page, "the app")?;
+        let bundler = scope.spawn(|| progress::run(locked("build").args(BUNDLER), "the bundler"));
+        for arguments in purpose.builds() {
+            progress::run(locked("build").args(arguments), "the app")?;
+        }
         bundler.join().expect("a build does not panic")
     })?;
     let module = crate::target().join(WASM).join(purpose.profile());
-    let mut bundler = package("run", "glassraft-bundler");
-    bundler
-        .args(["--quiet", "--"])
-        .arg(module.join("glassraft-web.wasm"));
-    bundler.arg(purpose.folder());
-    bundler.arg(match purpose {
-        Purpose::Serve => "--served",
-        Purpose::Publish => "--small",
-    });
-    check(&mut bundler)?;
+    let mut bundler = locked("run");
+    bundler.args(BUNDLER).args(["--quiet", "--"]);
+    bundler.args([module.join("glassraft-web.wasm"), purpose.folder()]);
+    check(bundler.args((purpose == Purpose::Serve).then_some("--served")))?;
+    if let Some(fingerprint) = sources {
+        fingerprint.stamp(&purpose.folder())?;
+    }
     say(format_args!("built the app ({})", time.read()));
     Ok(())
 }
 
-fn package(command: &str, name: &str) -> Command {
+fn locked(subcommand: &str) -> Command {
     let mut cargo = cargo();
-    cargo.args([command, "--locked", "--package", name]);
+    cargo.args([subcommand, "--locked"]);
     cargo
 }
 
-/// Builds the page for a web host if a source is newer.
+/// Builds the page for a web host, unless it was already built from the present sources.
 pub(crate) fn build_if_stale() -> Result<()> {
-    let built = fs::metadata(dist().join("index.html")).and_then(|data| data.modified());
-    match built {
-        Ok(built) if last_change()? <= built => Ok(()),
-        _ => build(Purpose::Publish),
-    }
-}
-
-/// The time of the last change of a source.
-pub(crate) fn last_change() -> Result<SystemTime> {
-    let mut last = SystemTime::UNIX_EPOCH;
-    for source in SOURCES {
-        last = last.max(newest(&crate::root().join(source))?);
-    }
-    Ok(last)
-}
-
-/// The last change of a file, or of anything in a folder.
-fn newest(path: &Path) -> Result<SystemTime> {
-    let data = fs::metadata(path).with_context(|| format!("cannot read {}", path.display()))?;
-    let mut newest_yet = data.modified()?;
-    if data.is_dir() {
-        for entry in fs::read_dir(path)? {
-            newest_yet = newest_yet.max(newest(&entry?.path())?);
-        }
-    }
-    Ok(newest_yet)
+    glassraft_sources::verify(&crate::root(), &dist()).or_else(|_| build(Purpose::Publish))
 }

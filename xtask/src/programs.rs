@@ -4,6 +4,7 @@
 //! the core again. So every command here asks for the same: the whole workspace with its tests.
 
 use crate::run::{cargo, check};
+use crate::setup::protoc;
 use anyhow::Result;
 use std::path::PathBuf;
 use std::process::Command;
@@ -13,13 +14,13 @@ use std::process::Command;
 pub(crate) const ANY_TEST: [&str; 2] = ["--test", "golden"];
 
 /// `cargo test` for some tests of the workspace, or for all.
-pub(crate) fn test() -> Command {
+pub(crate) fn test() -> Result<Command> {
     workspace("test")
 }
 
 /// Builds programs of the workspace into one folder.
 pub(crate) fn build(names: &[&str]) -> Result<()> {
-    let mut build = workspace("build");
+    let mut build = workspace("build")?;
     build.args(names.iter().flat_map(|name| ["--bin", name]));
     check(build.args(ANY_TEST))
 }
@@ -30,8 +31,15 @@ pub(crate) fn file(name: &str) -> PathBuf {
     crate::target().join("debug").join(name)
 }
 
-fn workspace(subcommand: &str) -> Command {
+/// Cargo with the protobuf compiler that a dependency of the tests needs.
+pub(crate) fn cargo_for_tests() -> Result<Command> {
     let mut cargo = cargo();
+    cargo.env(protoc::VARIABLE, protoc::find_or_install()?);
+    Ok(cargo)
+}
+
+fn workspace(subcommand: &str) -> Result<Command> {
+    let mut cargo = cargo_for_tests()?;
     cargo.args([subcommand, "--workspace", "--locked"]);
-    cargo
+    Ok(cargo)
 }

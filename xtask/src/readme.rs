@@ -2,7 +2,7 @@
 
 use crate::page;
 use crate::run::check;
-use crate::setup::{Need, inter, set_up};
+use crate::setup::{Tool, inter, set_up};
 use crate::ui::say;
 use anyhow::{Context as _, Result, ensure};
 use glassraft_webdriver::{Browser, Session, VIEWS, View};
@@ -47,7 +47,7 @@ const LEADER: &str = "document.querySelector('[data-testid^=node-][data-role=lea
 
 pub(crate) fn chore(args: Parser) -> Result<()> {
     crate::no_more(args)?;
-    let tools = set_up(Need::Recording)?;
+    let tools = set_up(&[Tool::WasmTarget, Tool::Chromium, Tool::Readers])?;
     page::build_if_stale()?;
     let browser = Browser::open(tools.programs()?, &page::dist())?;
     use_inter(&browser.session)?;

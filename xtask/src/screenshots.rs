@@ -1,7 +1,7 @@
 //! `cargo xtask screenshots`: pictures of the page at each size and theme.
 
 use crate::page;
-use crate::setup::{Need, set_up};
+use crate::setup::{Tool, set_up};
 use crate::ui::{Stopwatch, say};
 use anyhow::{Context, Result, bail};
 use glassraft_webdriver::{Browser, Session, VIEWS, View};
@@ -54,7 +54,7 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
             VIEWS.map(|view| view.name).join(", ")
         );
     }
-    let tools = set_up(Need::Browser)?;
+    let tools = set_up(&[Tool::WasmTarget, Tool::Chromium])?;
     let browser = if options.url.is_some() {
         Browser::open_bare(tools.programs()?)?
     } else {

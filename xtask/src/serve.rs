@@ -1,9 +1,10 @@
 //! `cargo xtask serve`: serves the page on this machine, and builds it again when a source changes.
 
 use crate::page::{self, Purpose};
-use crate::setup::{Need, set_up};
+use crate::setup::{Tool, set_up};
 use crate::ui::{Stopwatch, fail, say};
 use anyhow::{Context, Result};
+use glassraft_sources::last_change;
 use glassraft_webdriver::Server;
 use lexopt::{Arg, Parser, ValueExt as _};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
@@ -29,9 +30,9 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     let listener = TcpListener::bind(address)
         .with_context(|| format!("cannot listen on port {port} (choose another with --port)"))?;
     drop(listener);
-    set_up(Need::Page)?;
+    set_up(&[Tool::WasmTarget])?;
     say("building the app (the first build takes a few minutes)");
-    let mut built = page::last_change()?;
+    let mut built = last_change(&crate::root())?;
     page::build(Purpose::Serve)?;
     let server = Server::start_at(address, &Purpose::Serve.folder(), "/")?;
     say(format_args!(
@@ -46,7 +47,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     loop {
         thread::sleep(LOOK_INTERVAL);
         // An editor can replace a file while it is looked at.
-        let Ok(changed) = page::last_change() else {
+        let Ok(changed) = last_change(&crate::root()) else {
             continue;
         };
         if changed > built {

@@ -1,7 +1,7 @@
 //! `cargo xtask setup`: installs the tools that are missing.
 //!
-//! Every other chore begins with a set-up. It takes no time when all tools are there. Tools
-//! that cannot be installed on this system are listed with the commands that install them.
+//! Every other chore, and every step of the tests, sets up the tools that it needs. That takes no time when they are there.
+//! Tools that cannot be installed on this system are listed with the commands that install them.
 
 mod axe;
 mod cache;
@@ -16,7 +16,7 @@ pub(crate) mod inter;
 pub(crate) mod kubernetes;
 pub(crate) mod mdbook;
 mod npm;
-mod protoc;
+pub(crate) mod protoc;
 pub(crate) mod python;
 mod readers;
 mod wasm_bindgen;
@@ -29,29 +29,43 @@ use lexopt::{Arg, Parser};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::thread;
 
 pub(crate) use etcd::GO_BUILD_FAST;
 
 /// The target of the page.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
-/// The tools that a chore needs.
+/// Something that a chore or a step of the tests needs beside Rust.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Need {
-    /// Those that build the page.
-    Page,
-    /// Those that build the page, and Python with pip.
-    Package,
-    /// Those that build the page, and a browser.
-    Browser,
-    /// Those that build the page, a browser and ffmpeg.
-    Recording,
-    /// A real etcd.
+pub(crate) enum Tool {
+    /// The standard library for the page.
+    WasmTarget,
+    /// The program that runs tests for wasm in a browser.
+    WasmRunner,
+    Chromium,
+    Firefox,
+    /// Fonts for Chinese and Japanese.
+    Fonts,
+    /// ffmpeg and Poppler.
+    Readers,
+    Axe,
+    Node,
+    Python,
     Etcd,
-    /// All of them. Not every step of the tests has to wait for etcd.
-    Tests { etcd: bool },
 }
+
+const ALL_TOOLS: [Tool; 10] = [
+    Tool::WasmTarget,
+    Tool::WasmRunner,
+    Tool::Chromium,
+    Tool::Firefox,
+    Tool::Fonts,
+    Tool::Readers,
+    Tool::Axe,
+    Tool::Node,
+    Tool::Python,
+    Tool::Etcd,
+];
 
 /// Where the tools are.
 #[derive(Debug, Default)]
@@ -72,7 +86,7 @@ impl Tools {
         command.env("PATH", self.path())
     }
 
-    /// The browser; `Need::Browser` and `Need::Tests` include one.
+    /// The browser, if [`Tool::Chromium`] was asked for.
     pub(crate) fn programs(&self) -> Result<&Programs> {
         self.programs
             .as_ref()
@@ -108,78 +122,53 @@ impl Missing {
 }
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
-    let mut need = Need::Page;
+    let mut is_for_tests = false;
     while let Some(arg) = args.next()? {
         match arg {
-            Arg::Long("tests") => need = Need::Tests { etcd: true },
+            Arg::Long("tests") => is_for_tests = true,
             other => return Err(other.unexpected().into()),
         }
     }
     let time = Stopwatch::start();
-    set_up(need)?;
-    if need != Need::Page {
-        // A test run installs these only when it comes to their steps.
+    if is_for_tests {
+        set_up(&ALL_TOOLS)?;
         eslint::find_or_install()?;
         mdbook::find_or_install()?;
+        protoc::find_or_install()?;
+    } else {
+        set_up(&[Tool::WasmTarget])?;
     }
     say(format_args!("set-up complete ({})", time.read()));
     Ok(())
 }
 
-/// Installs the tools that are missing.
-pub(crate) fn set_up(need: Need) -> Result<Tools> {
-    let mut missing = Missing::default();
-    let cache = cache::Cache::open()?;
-    let mut missing_for_etcd = Missing::default();
-    // Go compiles etcd while the package managers download and unpack the other tools.
-    let (etcd, packaged) = thread::scope(|scope| {
-        let etcd = scope.spawn(|| match need {
-            Need::Etcd | Need::Tests { etcd: true } => {
-                etcd::find_or_install(&cache, &mut missing_for_etcd)
-            }
-            _ => Ok(None),
-        });
-        let packaged = packaged_tools(need, &cache, &mut missing);
-        (etcd.join().expect("a set-up does not panic"), packaged)
-    });
-    let mut tools = Tools {
-        etcd: etcd?,
-        ..packaged?
-    };
-    missing.0.append(&mut missing_for_etcd.0);
-    // Reported now, before the minutes that compiling takes.
+/// Installs those of the tools that are missing.
+pub(crate) fn set_up(needed: &[Tool]) -> Result<Tools> {
+    let (mut tools, mut missing) = (Tools::default(), Missing::default());
+    for tool in needed {
+        find_or_install(*tool, &mut tools, &mut missing)?;
+    }
     if !missing.0.is_empty() {
         bail!(missing.text());
-    }
-    if matches!(need, Need::Tests { .. }) {
-        tools.wasm_bindgen = Some(wasm_bindgen::find_or_install(&cache)?);
     }
     Ok(tools)
 }
 
-/// Installs the missing tools that need no compiler.
-fn packaged_tools(need: Need, cache: &cache::Cache, missing: &mut Missing) -> Result<Tools> {
-    let mut tools = Tools::default();
-    if matches!(need, Need::Browser | Need::Recording | Need::Tests { .. }) {
-        tools.programs = chromium::find_or_install(cache, missing)?;
+fn find_or_install(tool: Tool, tools: &mut Tools, missing: &mut Missing) -> Result<()> {
+    let cache = &cache::Cache::open()?;
+    match tool {
+        Tool::WasmTarget => wasm_target(missing)?,
+        Tool::WasmRunner => tools.wasm_bindgen = Some(wasm_bindgen::find_or_install(cache)?),
+        Tool::Chromium => tools.programs = chromium::find_or_install(cache, missing)?,
+        Tool::Firefox => firefox::find_or_install(cache, missing)?,
+        Tool::Fonts => fonts::find_or_install(cache, missing)?,
+        Tool::Readers => readers::find_or_install(cache, missing)?,
+        Tool::Axe => tools.axe = axe::find_or_install(cache, missing)?,
+        Tool::Node => npm::find_or_install(cache, missing)?,
+        Tool::Python => python::find_or_install(cache, missing)?,
+        Tool::Etcd => tools.etcd = etcd::find_or_install(cache, missing)?,
     }
-    if need == Need::Recording {
-        readers::find_or_install(cache, missing)?;
-    }
-    if matches!(need, Need::Tests { .. }) {
-        firefox::find_or_install(cache, missing)?;
-        fonts::find_or_install(cache, missing)?;
-        readers::find_or_install(cache, missing)?;
-        protoc::find_or_install(cache, missing)?;
-        tools.axe = axe::find_or_install(cache, missing)?;
-    }
-    if matches!(need, Need::Package | Need::Tests { .. }) {
-        python::find_or_install(cache, missing)?;
-    }
-    if need != Need::Etcd {
-        wasm_target(missing)?;
-    }
-    Ok(tools)
+    Ok(())
 }
 
 fn wasm_target(missing: &mut Missing) -> Result<()> {

@@ -9,10 +9,10 @@ use std::fs::{self, File};
 use std::ops::Range;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
-use std::time::{SystemTime, UNIX_EPOCH};
 
-/// The random runs of each half.
+/// The random runs of each half, and how many of them a sample has.
 const SEEDS: u64 = 300;
+const SAMPLED_SEEDS: u64 = 50;
 
 /// Both halves. They stop when this is dropped.
 #[derive(Debug)]
@@ -27,11 +27,12 @@ struct Half {
 }
 
 impl Soak {
-    /// Starts the runs. Half of their seeds are always the same, and the others are new.
-    pub(crate) fn start() -> Result<Self> {
+    /// Starts the runs. Half of their seeds come from a fixed range, and the others are new with each `seed`.
+    pub(crate) fn start(seed: u32, is_full: bool) -> Result<Self> {
         programs::build(&["glassraft"])?;
-        let now = SystemTime::now().duration_since(UNIX_EPOCH)?;
-        let halves = [0, now.as_secs()].map(|first| Half::start(first..first + SEEDS));
+        let count = if is_full { SEEDS } else { SAMPLED_SEEDS };
+        let firsts = [u64::from(seed) * count % SEEDS, SEEDS + u64::from(seed)];
+        let halves = firsts.map(|first| Half::start(first..first + count));
         halves.into_iter().collect::<Result<_>>().map(Self)
     }
 

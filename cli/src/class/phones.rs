@@ -18,6 +18,7 @@ use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::time::sleep_until;
 
+use crate::embedded::Embedded;
 use crate::files;
 use crate::server::{accept, foreign, is_foreign};
 
@@ -30,16 +31,14 @@ static PAGE: LazyLock<Compressed> = LazyLock::new(|| {
     let page = include_str!("phone/index.html")
         .replace("/*style*/", include_str!("phone/style.css"))
         .replace("/*script*/", include_str!("phone/script.js"))
-        .replace("{/*words*/}", WORDS);
+        .replace("{/*words*/}", Embedded::get().phone_words);
     Compressed::new("text/html; charset=utf-8", page.as_bytes())
 });
 
-/// The words of that page by language, as JSON. The build script takes them from `web/texts/`.
-const WORDS: &str = include_str!(concat!(env!("OUT_DIR"), "/phone.json"));
-
-/// The tags of these languages.
+/// The tags of the languages of that page.
 static LANGUAGES: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let words: Map<String, Value> = serde_json::from_str(WORDS).expect("the build has made it");
+    let words: Map<String, Value> =
+        serde_json::from_str(Embedded::get().phone_words).expect("the build has made it");
     words.into_iter().map(|(tag, _)| tag).collect()
 });
 

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use glassraft_tests::live_process::LiveProcess;
 
-pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_glassraft");
+pub const PROGRAM: &str = env!("CARGO_BIN_EXE_glassraft");
 
 /// The longest wait for a condition.
 const LIMIT: Duration = Duration::from_secs(30);
@@ -16,43 +16,43 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const TOKEN: &str = "token-of-the-tests";
 
 /// A cluster. Its process is stopped when this is dropped.
-pub(crate) struct Live {
+pub struct Live {
     process: LiveProcess,
     /// The addresses of the nodes, without `http://`.
-    pub(crate) nodes: Vec<String>,
+    pub nodes: Vec<String>,
 }
 
 /// An answer of the process.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Answer {
-    pub(crate) status: u16,
-    pub(crate) text: String,
+pub struct Answer {
+    pub status: u16,
+    pub text: String,
 }
 
 impl Live {
     /// Starts a cluster with these options, and waits until it has printed its addresses.
-    pub(crate) fn start(options: &[&str]) -> Self {
+    pub fn start(options: &[&str]) -> Self {
         // A later option has priority.
         Self::start_process(&[&["--network", "fast"], options].concat())
     }
 
     /// Continues the run in the file of an earlier process.
-    pub(crate) fn start_again(record: &str) -> Self {
+    pub fn start_again(record: &str) -> Self {
         Self::start_process(&["--record", record])
     }
 
     /// Continues a saved run.
-    pub(crate) fn start_saved(file: &str) -> Self {
+    pub fn start_saved(file: &str) -> Self {
         Self::start_process(&[file])
     }
 
     /// Shows the page of a real cluster.
-    pub(crate) fn start_attached(urls: &[String]) -> Self {
+    pub fn start_attached(urls: &[String]) -> Self {
         Self::start_process(&["--attach", &urls.join(",")])
     }
 
     /// Returns why the program does not start with these options.
-    pub(crate) fn fail(options: &[&str]) -> String {
+    pub fn fail(options: &[&str]) -> String {
         // Some options are refused only after the ports were taken. A later `--port` has priority.
         let mut program = Command::new(PROGRAM);
         program.args(["live", "--port", "0"]).args(options);
@@ -62,7 +62,7 @@ impl Live {
     }
 
     /// Starts the program with exactly these options.
-    pub(crate) fn start_process(options: &[&str]) -> Self {
+    pub fn start_process(options: &[&str]) -> Self {
         let process = LiveProcess::start(PROGRAM, &[&["--token", TOKEN], options].concat())
             .expect("the program starts");
         let nodes = process
@@ -76,18 +76,18 @@ impl Live {
     }
 
     /// The URLs of all nodes.
-    pub(crate) fn urls(&self) -> Vec<String> {
+    pub fn urls(&self) -> Vec<String> {
         self.process.nodes.clone()
     }
 
     /// The flags with which `etcdctl` uses the certificates of `--tls`.
-    pub(crate) fn etcdctl_flags(&self) -> Vec<String> {
+    pub fn etcdctl_flags(&self) -> Vec<String> {
         let words = self.process.tls.split_whitespace();
         words.skip(1).map(str::to_owned).collect()
     }
 
     /// Runs a console line, and returns its output and its exit status.
-    pub(crate) fn lab(&self, line: &str) -> (String, i32) {
+    pub fn lab(&self, line: &str) -> (String, i32) {
         let mut response = agent()
             .post(self.address("/lab"))
             .header("Authorization", format!("Bearer {TOKEN}"))
@@ -101,23 +101,23 @@ impl Live {
     }
 
     /// Runs a console line that succeeds.
-    pub(crate) fn act(&self, line: &str) {
+    pub fn act(&self, line: &str) {
         let (output, exit) = self.lab(line);
         assert_eq!(exit, 0, "{line}: {output}");
     }
 
     /// Gets a file from the address of the page.
-    pub(crate) fn get(&self, path: &str) -> Answer {
+    pub fn get(&self, path: &str) -> Answer {
         get(&self.address(path), &[]).expect("the process answers")
     }
 
     /// Sends a request to the address of the page.
-    pub(crate) fn post(&self, path: &str, headers: &[(&str, &str)], body: &str) -> Answer {
+    pub fn post(&self, path: &str, headers: &[(&str, &str)], body: &str) -> Answer {
         post(&self.address(path), headers, body).expect("the process answers")
     }
 
     /// The address of a path beside the page.
-    pub(crate) fn address(&self, path: &str) -> String {
+    pub fn address(&self, path: &str) -> String {
         format!("{}{path}", self.process.watch.trim_end_matches('/'))
     }
 }
@@ -133,7 +133,7 @@ fn agent() -> ureq::Agent {
 }
 
 /// Gets an URL. `None` if the server refuses the connection.
-pub(crate) fn get(url: &str, headers: &[(&str, &str)]) -> Option<Answer> {
+pub fn get(url: &str, headers: &[(&str, &str)]) -> Option<Answer> {
     let mut request = agent().get(url);
     for (name, value) in headers {
         request = request.header(*name, *value);
@@ -142,7 +142,7 @@ pub(crate) fn get(url: &str, headers: &[(&str, &str)]) -> Option<Answer> {
 }
 
 /// Posts a text. `None` if the server refuses the connection.
-pub(crate) fn post(url: &str, headers: &[(&str, &str)], body: &str) -> Option<Answer> {
+pub fn post(url: &str, headers: &[(&str, &str)], body: &str) -> Option<Answer> {
     let mut request = agent().post(url);
     for (name, value) in headers {
         request = request.header(*name, *value);
@@ -159,7 +159,7 @@ fn read(response: Result<ureq::http::Response<ureq::Body>, ureq::Error>) -> Opti
 }
 
 /// Waits until a condition holds.
-pub(crate) fn wait_until(what: &str, mut condition: impl FnMut() -> bool) {
+pub fn wait_until(what: &str, mut condition: impl FnMut() -> bool) {
     let start = Instant::now();
     while !condition() {
         assert!(start.elapsed() < LIMIT, "timed out: {what}");

@@ -1,23 +1,17 @@
 //! Every text can be read at every pause of every lesson, in each view and window: no text lies on another or under a
 //! shape, and none is too small.
 
-use std::io::Write as _;
-
 use anyhow::{Context as _, Result, ensure};
 use glassraft_core::scene::{BuiltInScene, Scene, built_in_scenes};
-use glassraft_tests::chaos::Dice;
+use glassraft_sample::{is_full, report, seed, shuffled};
 use glassraft_webdriver::View;
 use serde_json::{Value, json};
 
 use crate::page::{Page, with_page};
 use crate::viewports::{PHONE, room};
 
-/// `cargo xtask test --full` sets this variable to have all lessons measured.
-const FULL: &str = "GLASSRAFT_FULL";
-
-/// Otherwise this seed chooses so many lessons for each window.
-const SEED: u64 = 1;
-const SAMPLED_LESSONS: usize = 7;
+/// A sample has this many lessons for each window.
+const SAMPLED_LESSONS: usize = 3;
 
 const PROJECTOR: View = room("1280x720", 1280, 720);
 const WINDOWS: [View; 4] = [
@@ -101,19 +95,19 @@ fn measure(
     Ok(findings)
 }
 
-/// All lessons, in the order that the seed gives them.
-fn shuffled_lessons() -> Vec<&'static BuiltInScene> {
-    let mut dice = Dice::new(SEED);
-    let mut lessons: Vec<_> = built_in_scenes().collect();
-    lessons.sort_by_cached_key(|_| dice.draw());
-    lessons
-}
-
-/// The sample deals the lessons out to the windows, so that hardly any lesson is left out altogether.
+/// The sample deals the lessons out to the windows, so that each window gets different ones.
 #[test]
 fn every_text_of_a_lesson_can_be_read() -> Result<()> {
-    let all = shuffled_lessons();
-    let count = std::env::var_os(FULL).map_or(SAMPLED_LESSONS, |_| all.len());
+    let (all, seed) = (shuffled(built_in_scenes()), seed());
+    let count = if is_full() {
+        all.len()
+    } else {
+        SAMPLED_LESSONS
+    };
+    report(&format!(
+        "checks {count} of {} lessons in each window (--seed {seed})",
+        all.len()
+    ));
     let mut deck = all.into_iter().cycle();
     with_walked_page("legibility", |page| {
         let mut faults = Vec::new();
@@ -122,9 +116,8 @@ fn every_text_of_a_lesson_can_be_read() -> Result<()> {
                 let lessons: Vec<_> = deck.by_ref().take(count).collect();
                 let name = window.name;
                 let findings = measure(page, &lessons, window, is_presenting)
-                    .with_context(|| format!("seed {SEED}, {name}{mode}"))?;
-                // Unlike `println!`, this is also shown if the test passes.
-                writeln!(std::io::stdout(), "{name}{mode}: {}", findings.summary())?;
+                    .with_context(|| format!("seed {seed}, {name}{mode}"))?;
+                report(&format!("at {name}{mode}: {}", findings.summary()));
                 faults.extend(
                     findings
                         .faults
@@ -133,7 +126,7 @@ fn every_text_of_a_lesson_can_be_read() -> Result<()> {
                 );
             }
         }
-        ensure!(faults.is_empty(), "seed {SEED}:\n{}", faults.join("\n"));
+        ensure!(faults.is_empty(), "seed {seed}:\n{}", faults.join("\n"));
         Ok(())
     })
 }
@@ -176,7 +169,9 @@ fn a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
         let mut faults = measure(page, lesson.as_slice(), WINDOWS[0], false)?.faults;
         for (pause, view, rule, says) in planted {
             let address = format!("&pause={pause}&picture={view}:");
-            let own: Vec<_> = faults.extract_if(.., |it| it.contains(&address)).collect();
+            let own: Vec<_> = faults
+                .extract_if(.., |fault| fault.contains(&address))
+                .collect();
             let is_found = own.iter().any(|fault| fault.contains(says));
             ensure!(is_found, "{rule} gives {own:#?}");
         }

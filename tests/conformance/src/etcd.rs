@@ -45,8 +45,9 @@ impl Etcd {
 
     /// Starts a server at these ports, with these flags.
     pub(crate) fn start_at(member: Member, options: &[&str]) -> Result<Self> {
-        let server = RealEtcd::start_with(vec![member.clone()], options)
-            .context("etcd cannot be started: `cargo xtask test` has it on the search path")?;
+        let server = RealEtcd::start_with(vec![member.clone()], options).context(
+            "etcd cannot be started: `cargo xtask conformance` has it on the search path",
+        )?;
         let mut etcd = Self {
             server,
             member,
@@ -153,7 +154,9 @@ impl Etcd {
             .args(["--endpoints", &self.member.client_url()])
             .args(words)
             .output()
-            .context("etcdctl cannot be started: `cargo xtask test` has it on the search path")?;
+            .context(
+                "etcdctl cannot be started: `cargo xtask conformance` has it on the search path",
+            )?;
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     }
 

@@ -1,7 +1,4 @@
 //! The module of `web/documents/`, which the app loads only when a teacher opens hand-ins.
-//!
-//! It is compiled here, so that every way of building the app includes it. It needs a run of cargo to itself, because in a
-//! shared one its features of `zip` would add a decompressor to the app's own module.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -13,12 +10,13 @@ use wasm_bindgen_cli_support::Bindgen;
 
 use crate::files::rename_by_content;
 
+/// The name of its crate, and of the compiled file.
+pub(crate) const CRATE: &str = "glassraft_documents_module";
+
 /// Writes the module and its script into the page's folder. Returns the page with an element that names both.
-pub(crate) fn add(html: &str, base: &str, folder: &Path, is_published: bool) -> Result<String> {
+pub(crate) fn add(html: &str, base: &str, folder: &Path, compiled: &Path) -> Result<String> {
     let mut bindgen = Bindgen::new();
-    bindgen
-        .input_path(compile(if is_published { "web" } else { "serve" })?)
-        .out_name("documents");
+    bindgen.input_path(compiled).out_name("documents");
     bindgen.web(true)?.typescript(false).generate(folder)?;
     let script = rename_by_content(folder, "documents.js")?;
     let module = rename_by_content(folder, "documents_bg.wasm")?;
@@ -28,11 +26,12 @@ pub(crate) fn add(html: &str, base: &str, folder: &Path, is_published: bool) -> 
     Ok(html.replacen("</head>", &element, 1))
 }
 
-fn compile(profile: &str) -> Result<PathBuf> {
+/// Compiles the module for trunk, which knows only of the app.
+pub(crate) fn compile(root: &Path, profile: &str) -> Result<PathBuf> {
     let output = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
-        .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."))
-        .args(["rustc", "--quiet", "--locked", "--lib"])
-        .args(["--package", "glassraft-documents", "--crate-type", "cdylib"])
+        .current_dir(root)
+        .args(["build", "--quiet", "--locked"])
+        .args(["--package", "glassraft-documents-module"])
         .args(["--target", "wasm32-unknown-unknown", "--profile", profile])
         .args(["--message-format", "json-render-diagnostics"])
         .stderr(Stdio::inherit())
@@ -45,7 +44,7 @@ fn compile(profile: &str) -> Result<PathBuf> {
     let messages = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>();
     let mut own = messages
         .flatten()
-        .filter(|message| message["target"]["name"] == "glassraft_documents");
+        .filter(|message| message["target"]["name"] == CRATE);
     own.find_map(|message| message["filenames"][0].as_str().map(PathBuf::from))
         .context("cargo did not name the module of glassraft-documents")
 }

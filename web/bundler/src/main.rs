@@ -8,29 +8,27 @@ mod documents;
 mod files;
 mod languages;
 mod one_file;
-mod reorder;
-mod similar;
 
 use std::env;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use glassraft_sources::Fingerprint;
 use wasm_bindgen_cli_support::Bindgen;
 
 use description::{Asset, Kind};
 use files::rename_by_content;
 
 const USAGE: &str = "\
-usage: glassraft-bundler MODULE FOLDER [--served | --small]
+usage: glassraft-bundler MODULE FOLDER [--served]
        glassraft-bundler --after-trunk
 
-MODULE is the page as cargo has compiled it. FOLDER is made anew, and works below any path of a host. It also
-gets glassraft.html, the whole page in one file.
+MODULE is the page as cargo has compiled it, and the module of web/documents lies beside it. FOLDER is made
+anew, and works below any path of a host. It also gets glassraft.html, the whole page in one file.
 
   --served  for a server on this machine: the page does not ask the browser to keep it, because other
             programs use the same address. There is no glassraft.html
-  --small   takes some seconds to reorder the functions of the module, so that it compresses better
   --after-trunk
             adds the languages and the module of web/documents to the page that trunk is making
 ";
@@ -40,7 +38,6 @@ gets glassraft.html, the whole page in one file.
 enum Mode {
     Plain,
     Served,
-    Small,
 }
 
 fn main() -> Result<()> {
@@ -49,7 +46,6 @@ fn main() -> Result<()> {
     match words.as_slice() {
         ["--after-trunk"] => after_trunk(),
         [module, folder] => bundle(Path::new(module), Path::new(folder), Mode::Plain),
-        [module, folder, "--small"] => bundle(Path::new(module), Path::new(folder), Mode::Small),
         [module, folder, "--served"] => bundle(Path::new(module), Path::new(folder), Mode::Served),
         _ => bail!("{USAGE}"),
     }
@@ -62,10 +58,14 @@ fn after_trunk() -> Result<()> {
     let page = folder.join("index.html");
     let html = languages::add(&fs::read_to_string(&page)?, &base, folder)?;
     let is_published = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
-    Ok(fs::write(
-        page,
-        documents::add(&html, &base, folder, is_published)?,
-    )?)
+    let module = documents::compile(&root(), if is_published { "web" } else { "serve" })?;
+    fs::write(page, documents::add(&html, &base, folder, &module)?)?;
+    Ok(Fingerprint::of(&root())?.stamp(folder)?)
+}
+
+/// The root of this clone.
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
 /// Makes the folder. It gets its name when it is complete, so that a server never finds half a page.
@@ -74,14 +74,14 @@ fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
     let partial = folder.with_extension("partial");
     remove(&partial)?;
     fs::create_dir_all(&partial).with_context(|| format!("creating {}", partial.display()))?;
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let root = root();
     let read = |name: &str| {
         let file = root.join(name);
         fs::read_to_string(&file).with_context(|| format!("reading {}", file.display()))
     };
     // A page whose addresses begin with a slash is not kept by browsers: see start.js.
     let base = if is_served { "/" } else { "./" };
-    let program = Program::make(module, &partial, mode)?;
+    let program = Program::make(module, &partial)?;
     let script = description::script(&read("Trunk.toml")?, base, &program.js, &program.wasm)?;
     // A host that compresses the module tells only the compressed size, which the progress bar cannot use.
     let bytes = fs::metadata(partial.join(&program.wasm))?.len();
@@ -96,7 +96,8 @@ fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
     })?;
     let english = add_styles(&filled, &styles, base, &partial)?;
     let translated = languages::add(&english, base, &partial)?;
-    let html = documents::add(&translated, base, &partial, mode == Mode::Small)?;
+    let second_module = module.with_file_name(format!("{}.wasm", documents::CRATE));
+    let html = documents::add(&translated, base, &partial, &second_module)?;
     fs::write(partial.join("index.html"), &html)?;
     if !is_served {
         let whole = one_file::make(&html, base, &partial)?;
@@ -121,7 +122,7 @@ struct Program {
 
 impl Program {
     /// Writes both files into the folder.
-    fn make(module: &Path, folder: &Path, mode: Mode) -> Result<Self> {
+    fn make(module: &Path, folder: &Path) -> Result<Self> {
         let mut bindgen = Bindgen::new();
         bindgen.input_path(module).out_name("glassraft");
         bindgen.web(true)?.typescript(false).generate(folder)?;
@@ -130,10 +131,6 @@ impl Program {
             !folder.join("snippets").exists(),
             "a dependency brings JavaScript files of its own: let offline.js keep them, too"
         );
-        if mode == Mode::Small {
-            let file = folder.join("glassraft_bg.wasm");
-            fs::write(&file, reorder::for_gzip(&fs::read(&file)?)?)?;
-        }
         Ok(Self {
             js: rename_by_content(folder, "glassraft.js")?,
             wasm: rename_by_content(folder, "glassraft_bg.wasm")?,

@@ -45,7 +45,7 @@ fn address(name: &str, content: Vec<u8>) -> Result<String> {
 }
 
 fn compress(content: &[u8]) -> Result<Vec<u8>> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
     encoder.write_all(content)?;
     Ok(encoder.finish()?)
 }

@@ -5,8 +5,6 @@
 //! `task::homework` finds those in the [`Document`]s.
 
 mod archive;
-#[cfg(target_family = "wasm")]
-pub mod browser;
 mod encoding;
 mod opener;
 mod word;

@@ -48,24 +48,36 @@ use std::ops::Range;
 
 use glassraft_core::task::{Task, built_in_tasks};
 use glassraft_core::world::SystemKind;
+use glassraft_sample::sample;
 
 use played::{Findings, Scope, check_run, check_runs, check_scenes};
 
-/// Checks the sentences of 40 random runs of a system, and the pictures of the first `drawn` of them.
+/// Checks the sentences of a sample of 40 random runs of a system, and the pictures of the first `drawn` of those runs.
 fn check(system: SystemKind, drawn: u64) {
-    let findings = check_runs(system, seeds(40), &seeds(drawn));
-    conclude(&format!("{system:?}"), findings);
+    let with_pictures = sampled_seeds(3, 0..drawn);
+    let all = with_pictures.iter().copied().chain(sample(3, drawn..40));
+    conclude(
+        &format!("{system:?}"),
+        check_runs(system, all, &with_pictures),
+    );
 }
 
-/// The seeds of the runs that belong to the tests. `GLASSRAFT_SEEDS` replaces them: `100..2000`.
-fn seeds(runs: u64) -> Range<u64> {
-    let given = std::env::var("GLASSRAFT_SEEDS").ok();
-    given
-        .and_then(|seeds| {
-            let (first, end) = seeds.split_once("..")?;
-            Some(first.parse().ok()?..end.parse().ok()?)
-        })
-        .unwrap_or(0..runs)
+/// The seeds of a test's own runs, which together reach all that it wants to see, followed by the [`given_seeds`].
+fn seeds(runs: u64) -> impl Iterator<Item = u64> {
+    let further = given_seeds().unwrap_or_default();
+    (0..runs).chain(further.filter(move |seed| *seed >= runs))
+}
+
+/// The [`given_seeds`], or else a sample of a test's own.
+fn sampled_seeds(count: usize, own: Range<u64>) -> Vec<u64> {
+    given_seeds().map_or_else(|| sample(count, own), Vec::from_iter)
+}
+
+/// The seeds that `GLASSRAFT_SEEDS` asks for, such as `100..2000`.
+fn given_seeds() -> Option<Range<u64>> {
+    let given = std::env::var("GLASSRAFT_SEEDS").ok()?;
+    let (first, end) = given.split_once("..")?;
+    Some(first.parse().ok()?..end.parse().ok()?)
 }
 
 /// Fails if a text was wrong.
@@ -110,7 +122,7 @@ fn sentences_and_pictures_of_consul_are_true() {
 
 #[test]
 fn sentences_and_pictures_of_the_papers_raft_are_true() {
-    let mut findings = check_runs(SystemKind::Raft, seeds(8), &seeds(3));
+    let mut findings = check_runs(SystemKind::Raft, seeds(8), &Vec::from_iter(seeds(3)));
     for seed in seeds(8) {
         let (run, name) = (tables::run(seed), format!("table {seed}"));
         let scope = [Scope::HeadlineAndPicture, Scope::Headline][usize::from(seed % 3 > 0)];

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
-use std::ops::Range;
 
 use glassraft_core::base::Micros;
 use glassraft_core::narration::Sentence;
@@ -53,7 +52,11 @@ pub(super) struct Findings {
 }
 
 /// Plays a random run for each seed, with all faults. Only the runs of the seeds in `drawn` have their pictures checked.
-pub(super) fn check_runs(system: SystemKind, seeds: Range<u64>, drawn: &Range<u64>) -> Findings {
+pub(super) fn check_runs(
+    system: SystemKind,
+    seeds: impl Iterator<Item = u64>,
+    drawn: &[u64],
+) -> Findings {
     let mut findings = Findings::default();
     for seed in seeds {
         let scope = if drawn.contains(&seed) {

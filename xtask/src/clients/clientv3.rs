@@ -78,9 +78,9 @@ const SKIPPED: [&str; 10] = [
     "TestV3WatchProgressWaitsForSync",
 ];
 
-/// If Go is missing, `steps` says so.
 pub(super) fn test() -> Result<()> {
     let Some(mut go) = clients::go()? else {
+        say(format_args!("skipping {NAME} because Go is not installed"));
         return Ok(());
     };
     let suite = fresh_copy(&crate::root().join("tests/clients/go/suite"), "clientv3")?;

@@ -4,13 +4,14 @@
 use super::{Cluster, fresh_copy, run};
 use crate::run::{command, copy_folder};
 use crate::setup::clients;
+use crate::ui::say;
 use anyhow::{Context, Result, bail};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// If Node.js is missing, `steps` says so.
 pub(super) fn test() -> Result<()> {
     let Some(modules) = clients::tests_of_etcd3()? else {
+        say("skipping the tests of etcd3 because Node.js or npm is not installed");
         return Ok(());
     };
     let client = fresh_copy(&modules.join("etcd3"), "etcd3-for-javascript")?;

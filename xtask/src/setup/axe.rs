@@ -1,6 +1,6 @@
 //! axe-core, which searches the page for barriers. It comes from npm.
 
-use super::{Missing, by_system, cache::Cache, debian, npm};
+use super::{Missing, cache::Cache, npm};
 use anyhow::Result;
 use std::path::PathBuf;
 
@@ -9,19 +9,7 @@ const TOOL: &str = "npm-axe-core-4.14.1";
 
 /// The script of axe-core. It is installed if it is missing, and so is npm where that is possible.
 pub(crate) fn find_or_install(cache: &Cache, missing: &mut Missing) -> Result<Option<PathBuf>> {
-    if !npm::is_there() {
-        debian::install(cache, &["nodejs", "npm"], "a minute")?;
-    }
+    npm::find_or_install(cache, missing)?;
     let modules = npm::install(cache, TOOL, "tests/browser/axe")?;
-    if modules.is_none() {
-        missing.add(
-            "Node.js with npm",
-            &by_system([
-                "apt-get install nodejs npm   (as root)",
-                "brew install node",
-                "winget install OpenJS.NodeJS.LTS",
-            ]),
-        );
-    }
     Ok(modules.map(|folder| folder.join("axe-core").join("axe.min.js")))
 }

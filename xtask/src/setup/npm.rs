@@ -1,12 +1,30 @@
 //! Packages from npm.
 
-use super::cache::Cache;
+use super::{Missing, by_system, cache::Cache, debian};
 use crate::run::which;
 use anyhow::Result;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-pub(super) fn is_there() -> bool {
+/// Finds Node.js with npm, or installs them where that is possible.
+pub(super) fn find_or_install(cache: &Cache, missing: &mut Missing) -> Result<()> {
+    if !is_there() {
+        debian::install(cache, &["nodejs", "npm"], "a minute")?;
+    }
+    if !is_there() {
+        missing.add(
+            "Node.js with npm",
+            &by_system([
+                "apt-get install nodejs npm   (as root)",
+                "brew install node",
+                "winget install OpenJS.NodeJS.LTS",
+            ]),
+        );
+    }
+    Ok(())
+}
+
+fn is_there() -> bool {
     which("node").is_some() && which("npm").is_some()
 }
 

@@ -1,36 +1,32 @@
-//! The protobuf compiler, which the build of one of etcd's clients needs. Only tests use that client.
+//! A protobuf compiler, which the build of the crate `etcd-client` needs. Only tests use that crate.
+//!
+//! protox takes the place of Google's `protoc`, because cargo can install it on any system and without root.
 
-use super::{Missing, by_system, cache::Cache, debian};
-use crate::run::which;
+use super::cache::Cache;
+use super::wasm_bindgen::BUILD_FAST;
+use crate::run::cargo;
 use anyhow::Result;
 use std::env;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-/// Finds the compiler on the search path, or installs Debian's.
-pub(crate) fn find_or_install(cache: &Cache, missing: &mut Missing) -> Result<()> {
-    if !is_there() {
-        let packages = ["protobuf-compiler", "libprotobuf-dev"];
-        debian::install(cache, &packages, "some seconds")?;
-    }
-    if !is_there() {
-        missing.add(
-            "protoc, the protobuf compiler",
-            &by_system([
-                "apt-get install protobuf-compiler libprotobuf-dev   (as root)",
-                "brew install protobuf",
-                "winget install Google.Protobuf",
-            ]),
-        );
-    }
-    Ok(())
-}
+/// The variable in which build scripts look for the compiler.
+pub(crate) const VARIABLE: &str = "PROTOC";
 
-/// Whether it is there, with the definitions that come with it.
-fn is_there() -> bool {
-    let definitions = |program: &Path| {
-        let folder = program.parent()?.parent()?;
-        Some(folder.join("include/google/protobuf/descriptor.proto"))
+const VERSION: &str = "0.10.0";
+
+/// The compiler that the user has named, or else protox.
+pub(crate) fn find_or_install() -> Result<PathBuf> {
+    if let Some(named) = env::var_os(VARIABLE) {
+        return Ok(named.into());
+    }
+    let installer = |folder: &Path| {
+        let mut command = cargo();
+        command.envs(BUILD_FAST).args(["install", "--locked"]);
+        command.args(["--features", "bin", "protox"]);
+        command.args(["--version", VERSION, "--root"]).arg(folder);
+        command
     };
-    let program = env::var_os("PROTOC").map_or_else(|| which("protoc"), |path| Some(path.into()));
-    program.is_some_and(|program| definitions(&program).is_some_and(|file| file.is_file()))
+    let folder =
+        Cache::open()?.install(&format!("protox-{VERSION}"), "half a minute", installer)?;
+    Ok(folder.join("bin").join("protox"))
 }

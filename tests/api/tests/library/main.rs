@@ -50,7 +50,7 @@ impl Package {
     /// Makes a program the package's `main.rs`, and runs it successfully.
     fn run(&self, program: &str, arguments: &[&str]) -> Printed {
         fs::write(self.0.path().join("src/main.rs"), program).unwrap();
-        // The target folder and the debugging level of the workspace let cargo reuse the dependencies that have the same
+        // The target folder and the settings of the workspace let cargo reuse the dependencies that have the same
         // features there, and keep the rest for the next time.
         let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().unwrap();
         let result = Command::new(env!("CARGO"))
@@ -58,7 +58,8 @@ impl Package {
             .args(arguments)
             .current_dir(self.0.path())
             .env("CARGO_TARGET_DIR", target)
-            .env("CARGO_PROFILE_DEV_DEBUG", "line-tables-only")
+            .env("CARGO_PROFILE_DEV_DEBUG", "false")
+            .env("CARGO_PROFILE_DEV_LTO", "off")
             .env("CARGO_INCREMENTAL", "0")
             .output()
             .unwrap();

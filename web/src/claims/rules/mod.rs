@@ -37,7 +37,7 @@ use crate::session::Store;
 use crate::ui::headline;
 use crate::words::raft::{Group, Note, Reasoning, Rule, explain, uncommitted};
 
-use super::{seeds, tables};
+use super::{sampled_seeds, seeds, tables};
 use facts::{Facts, History};
 
 /// A headline has two lines. Large indexes and long lists of voters may make a sentence a little longer than usual.
@@ -162,6 +162,28 @@ fn each_step_of_etcd_is_explained_and_each_rule_is_met() {
     verdicts.judge_run(&runs::with_late_messages(), "late messages");
     verdicts.conclude("etcd");
     verdicts.assert_met(Group::ALL.iter().flat_map(|group| group.rules()).copied());
+}
+
+#[test]
+fn each_step_of_further_random_runs_is_explained() {
+    let mut verdicts = Verdicts::default();
+    for seed in sampled_seeds(3, 12..100) {
+        for system in [SystemKind::Etcd, SystemKind::Consul, SystemKind::Raft] {
+            verdicts.judge_run(
+                &runs::soaked(system, seed, None),
+                &format!("{system:?}, seed {seed}"),
+            );
+        }
+    }
+    verdicts.conclude("Further runs");
+}
+
+/// In this run, a stalled leader repeats the heartbeats for a read, and commits a further entry before they leave.
+#[test]
+fn a_heartbeat_that_was_held_back_keeps_its_commit_index() {
+    let mut verdicts = Verdicts::default();
+    verdicts.judge_run(&runs::soaked(SystemKind::Etcd, 45, None), "seed 45");
+    verdicts.conclude("Held heartbeats");
 }
 
 #[test]

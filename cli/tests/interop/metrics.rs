@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use etcd_client::Client;
 use glassraft_tests::real_etcd::RealEtcd;
 
-use super::process::{Live, get, post, wait_until};
+use crate::live::{Live, get, post, wait_until};
 
 /// The key `a` and the value `1`, in base64.
 const PUT: &str = r#"{"key":"YQ==","value":"MQ=="}"#;

@@ -11,7 +11,7 @@ use rcgen::{
 };
 
 use super::attached::told;
-use super::process::{Live, wait_until};
+use crate::live::{Live, wait_until};
 
 type Issued = CertifiedIssuer<'static, KeyPair>;
 

@@ -1,6 +1,6 @@
 //! Programs of students as nodes: `glassraft live --program`.
 
-use super::process::{Live, wait_until};
+use crate::live::{Live, wait_until};
 
 /// It answers `echo', ends when it hears `die', tells the others everything, and counts
 /// on standard error.

@@ -1,8 +1,9 @@
 //! The interface that the app calls (`web/src/browser/documents.rs`).
 
-use wasm_bindgen::prelude::wasm_bindgen;
+#![cfg(target_family = "wasm")]
 
-use crate::opener::Opener;
+use glassraft_documents::Opener;
+use wasm_bindgen::prelude::wasm_bindgen;
 
 /// An [`Opener`] for JavaScript.
 #[wasm_bindgen]

@@ -12,7 +12,7 @@ use rcgen::{
 };
 use tempfile::TempDir;
 
-use super::process::{Live, PROGRAM, wait_until};
+use crate::live::{Live, PROGRAM, wait_until};
 
 #[test]
 fn the_console_of_a_real_cluster_is_etcdctl() {

@@ -11,7 +11,7 @@ use glassraft_core::trace::Run;
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 use glassraft_tests::{Lab, n, put};
 
-use super::process::{Live, PROGRAM, post, wait_until};
+use crate::live::{Live, PROGRAM, post, wait_until};
 
 /// Enough versions for branches, values that fill several pages, deletions, a compaction, a lease and users.
 const HISTORY: &str = r#"set -e

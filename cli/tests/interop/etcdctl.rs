@@ -5,7 +5,7 @@ use std::process::{Command, Stdio};
 
 use glassraft_tests::transcripts::{self, AUTH, MORE, TRANSCRIPT};
 
-use super::process::Live;
+use crate::live::Live;
 
 /// Runs a line in a shell, with etcdctl set to the first node.
 fn run(live: &Live, folder: &Path, command: &str) -> String {

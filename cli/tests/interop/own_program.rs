@@ -355,3 +355,13 @@ fn a_lesson_that_cannot_be_checked_is_not_passed() {
         "{printed}"
     );
 }
+
+#[test]
+fn a_line_that_is_too_long_names_its_limit() {
+    let command = "python3 -c \"print('x' * 1100000, flush=True)\"";
+    let (_, printed) = play(command, &["exercise-1"]);
+    assert!(
+        printed.contains("a line is longer than the limit of 1 MiB: xxx"),
+        "{printed}"
+    );
+}

@@ -6,7 +6,7 @@ use glassraft_core::trace::{ClusterReport, read_report};
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 
 use super::attached::told;
-use super::process::{Live, wait_until};
+use crate::live::{Live, wait_until};
 
 /// Runs shell lines with etcdctl, once the cluster has a leader.
 fn run(etcd: &RealEtcd, lines: &str) {

@@ -1,12 +1,13 @@
 //! `glassraft`: the page, and clusters without a browser.
 //!
-//! Each subcommand has a module and a line in [`COMMANDS`]. Without one, the program serves its page. The exit
+//! Each subcommand has a module and a line in `COMMANDS`. Without one, the program serves its page. The exit
 //! status is 0, 1 if a promise was broken or a scene or task failed, or 2 for invalid input.
 
 mod arguments;
 mod backup;
 mod check;
 mod class;
+mod embedded;
 mod exec;
 mod files;
 mod grade;
@@ -41,6 +42,7 @@ use anyhow::bail;
 use clap::{ArgAction, ArgMatches, Command};
 
 use arguments::{effective_words, explain, switch, with_help, with_help_subcommand};
+pub use embedded::{Embedded, Files};
 
 /// The exit status for invalid input.
 const INVALID_INPUT: u8 = 2;
@@ -74,7 +76,9 @@ const COMMANDS: [Subcommand; 16] = [
     }),
 ];
 
-fn main() -> ExitCode {
+/// Runs the command line of this process.
+pub fn main(embedded: Embedded) -> ExitCode {
+    embedded.install();
     open_files::raise_limit();
     run_command().unwrap_or_else(|error| {
         let _stderr_closed = writeln!(std::io::stderr(), "glassraft: {error:#}");

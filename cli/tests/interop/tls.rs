@@ -13,7 +13,7 @@ use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 
-use super::process::Live;
+use crate::live::Live;
 
 /// The folder with the new certificates. The process deletes it when it ends, but these tests kill it.
 struct Folder(PathBuf);

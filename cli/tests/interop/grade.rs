@@ -5,6 +5,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
+use crate::archive::zip;
 use crate::process::{glassraft, output, patient_echo, text};
 
 /// Runs the solution of an exercise. The name of the folder says its language, and a mistake after a dot.
@@ -126,7 +127,7 @@ fn each_typical_mistake_is_named() {
 #[test]
 fn a_broadcast_with_too_many_messages_fails() {
     let folder = tempfile::tempdir().expect("there is a place for it");
-    let scene = include_str!("../../docs/exercises/challenge-3e.md")
+    let scene = include_str!("../../../docs/exercises/challenge-3e.md")
         .replace("sleep 20", "sleep 3")
         .replace("1ms..500ms", "2s..3s");
     fs::write(folder.path().join("3e.md"), scene).expect("the folder can be written to");
@@ -190,6 +191,8 @@ fn programs_are_found_and_held_to_the_limits() {
             large.json["programs"][0]["failed"]["3a"],
             "a node takes more than 100 MB"
         );
+    } else {
+        glassraft_sample::report("leaves out the limit on memory, which only Linux enforces");
     }
 }
 
@@ -497,4 +500,62 @@ fn an_exercise_that_was_held_up_beside_another_is_repeated() {
         "failed",
         "it does not answer init: FileExistsError",
     );
+}
+
+#[test]
+fn grade_finds_each_students_program_in_an_archive() {
+    let echo = concat!(
+        "exec python3 '",
+        env!("CARGO_MANIFEST_DIR"),
+        "/tests/programs/challenges.py' 1\n"
+    )
+    .as_bytes();
+    let class = zip(&[
+        ("all/ada/hw1/node.sh", echo),
+        ("all/ada/hw1/helper.py", b""),
+        ("all/bo/echo.sh", echo),
+        ("all/bo/README", b"Hello"),
+        (
+            "all/cy/work.zip",
+            &zip(&[("1/main.sh", echo), ("2/main.sh", b"")]),
+        ),
+        ("all/di/one.py", b""),
+        ("all/di/two.py", b""),
+        ("all/eli.zip", b"PK"),
+        (
+            "all/canvas_LATE_2_2003_main-1.sh",
+            br#". "${0%/*}/my_util.sh""#,
+        ),
+        ("all/canvas_LATE_2_2004_my_util-1.sh", echo),
+        ("all/canvas_LATE_2_2005_report.pdf", b"%PDF"),
+        ("all/HW_blackboard_attempt_2026-01-05-09-00-00.txt", b""),
+        ("all/HW_blackboard_attempt_2026-01-05-09-00-00_a.sh", b""),
+        ("all/HW_blackboard_attempt_2026-01-06-09-00-00_a.sh", echo),
+        ("all/fay_1_2002_report.pdf", b"%PDF"),
+    ]);
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    fs::write(folder.path().join("class.zip"), class).expect("the folder can be written to");
+    fs::write(folder.path().join("1.md"), patient_echo()).expect("the folder can be written to");
+    let ended = glassraft(&["grade", "class.zip", "--exercises", "1.md"])
+        .current_dir(folder.path())
+        .output()
+        .expect("it starts");
+    let printed = text(&ended.stdout) + &text(&ended.stderr);
+    for (name, result) in [
+        ("ada", "✓"),
+        ("bo", "✓"),
+        ("cy", "✓"),
+        ("canvas_2 ", "✓"),
+        ("blackboard ", "✓"),
+        ("di", "named 1 or run or main or node"),
+        ("eli", "damaged"),
+        ("fay", "cannot be run"),
+    ] {
+        assert!(
+            printed
+                .lines()
+                .any(|line| line.starts_with(name) && line.contains(result)),
+            "{name}: {printed}"
+        );
+    }
 }

@@ -1,0 +1,31 @@
+//! What the build puts into the program. The library is compiled before that is ready, so it receives it at the start.
+
+use std::sync::OnceLock;
+
+static EMBEDDED: OnceLock<Embedded> = OnceLock::new();
+
+/// The results of the program's build script.
+pub struct Embedded {
+    /// The files of the app.
+    pub files: Files,
+    /// The words for the phones of a class by language, as JSON.
+    pub phone_words: &'static str,
+}
+
+/// Where the files of the app are.
+pub enum Files {
+    /// In this program, with their names.
+    Inside(&'static [(&'static str, &'static [u8])]),
+    /// In a folder of the repository.
+    Folder(&'static str),
+}
+
+impl Embedded {
+    pub(crate) fn install(self) {
+        EMBEDDED.get_or_init(|| self);
+    }
+
+    pub(crate) fn get() -> &'static Self {
+        EMBEDDED.get().expect("the program installs it first")
+    }
+}

@@ -1,0 +1,114 @@
+//! Chooses the cases that a long test checks.
+//!
+//! A sample is seeded by the commit, so one commit always checks the same cases, and successive commits cover them all.
+//! It is drawn from a fixed list that `cargo xtask test --full` checks completely, so no sample can find a fault that the
+//! full run would miss.
+
+use std::env;
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
+use std::io::Write as _;
+use std::process::Command;
+use std::sync::LazyLock;
+use std::thread;
+
+/// The variable that replaces the seed of the commit.
+pub const SEED: &str = "GLASSRAFT_SAMPLE";
+
+/// The variable that makes the tests check every case.
+pub const FULL: &str = "GLASSRAFT_FULL";
+
+/// Whether every case is to be checked.
+pub fn is_full() -> bool {
+    env::var_os(FULL).is_some()
+}
+
+/// The seed of all samples: the number in [`SEED`], or the beginning of the commit's hash, or 0 outside a clone.
+///
+/// # Panics
+/// [`SEED`] holds something other than a number.
+pub fn seed() -> u32 {
+    static CHOSEN: LazyLock<u32> = LazyLock::new(|| match env::var(SEED) {
+        Ok(given) => given
+            .parse()
+            .unwrap_or_else(|error| panic!("{SEED}={given}: {error}")),
+        Err(_) => seed_of_commit().unwrap_or_default(),
+    });
+    *CHOSEN
+}
+
+fn seed_of_commit() -> Option<u32> {
+    let output = Command::new("git")
+        .args(["rev-parse", "HEAD"])
+        .output()
+        .ok()?;
+    u32::from_str_radix(str::from_utf8(output.stdout.get(..8)?).ok()?, 16).ok()
+}
+
+/// `count` of the cases in their own order, or all of them in a full run.
+pub fn sample<T>(count: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    let all = Vec::from_iter(cases);
+    if is_full() || count >= all.len() {
+        return all;
+    }
+    report(&format!(
+        "checks {count} of {} cases (--seed {})",
+        all.len(),
+        seed()
+    ));
+    let mut chosen = shuffled(all.into_iter().enumerate());
+    chosen.truncate(count);
+    chosen.sort_by_key(|(place, _)| *place);
+    chosen.into_iter().map(|(_, case)| case).collect()
+}
+
+/// All cases, in an order that depends only on the seed and on the name of the running test.
+pub fn shuffled<T>(cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    shuffle(seed(), &test_name(), cases)
+}
+
+fn shuffle<T>(seed: u32, test: &str, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    let hasher = BuildHasherDefault::<DefaultHasher>::new();
+    let mut numbered = Vec::from_iter((0_u64..).zip(cases));
+    numbered.sort_by_cached_key(|(place, _)| hasher.hash_one((seed, test, place)));
+    numbered.into_iter().map(|(_, case)| case).collect()
+}
+
+/// Says what the running test leaves out, as a sentence that continues its name. Unlike the output of `println!`, this is
+/// also shown if the test passes.
+pub fn report(what: &str) {
+    let line = format!("note: {} {what}\n", test_name());
+    let _unread = std::io::stderr().write_all(line.as_bytes());
+}
+
+/// The harness gives each test a thread with its name.
+fn test_name() -> String {
+    thread::current().name().unwrap_or("a test").to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn a_seed_repeats_its_order_and_loses_no_case() {
+        let order = shuffle(7, "a", 0..50);
+        assert_eq!(order, shuffle(7, "a", 0..50));
+        assert_ne!(order, shuffle(7, "b", 0..50));
+        assert!(BTreeSet::from_iter(order).into_iter().eq(0..50));
+    }
+
+    #[test]
+    fn successive_seeds_reach_every_case() {
+        let first = (0..200).map(|seed| shuffle(seed, "a", 0..10)[0]);
+        assert_eq!(BTreeSet::from_iter(first).len(), 10);
+    }
+
+    #[test]
+    fn a_sample_has_its_size_unless_the_run_is_full() {
+        let chosen = sample(3, 0..10);
+        assert_eq!(chosen.len(), if is_full() { 10 } else { 3 });
+        assert!(chosen.is_sorted_by(|one, next| one < next), "{chosen:?}");
+    }
+}

@@ -1,0 +1,289 @@
+//! The steps of a test run, each with the tools that it needs.
+
+use crate::run::{cargo, check, command};
+use crate::setup::Tool::{
+    self, Axe, Chromium, Etcd, Firefox, Fonts, Node, Python, Readers, WasmRunner, WasmTarget,
+};
+use crate::setup::{self, Tools};
+use crate::soak::Soak;
+use crate::{api, book, build, clients, conformance, page, programs, wasm};
+use anyhow::Result;
+use std::cell::Cell;
+use std::process::Command;
+
+/// A step of the test run.
+pub(super) struct Step {
+    pub(super) name: &'static str,
+    pub(super) what: &'static str,
+    pub(super) tools: &'static [Tool],
+    pub(super) run: fn(&Input<'_>) -> Result<()>,
+}
+
+/// Which tests and which of their cases are to run.
+pub(super) struct Cases {
+    /// Only the tests whose name contains one of these run. If it is empty, all do.
+    pub(super) names: Vec<String>,
+    /// Whether the tests that usually take a sample of their cases check all of them.
+    pub(super) is_full: bool,
+    /// The seed of the samples.
+    pub(super) seed: u32,
+}
+
+/// What a step works with.
+pub(super) struct Input<'a> {
+    pub(super) tools: Tools,
+    pub(super) cases: &'a Cases,
+    /// The random runs, if they were started beside earlier steps.
+    pub(super) soak: &'a Cell<Option<Soak>>,
+}
+
+/// The steps that need nothing but Rust, in the order in which they fail soonest.
+pub(super) static BASIC: [Step; 4] = [
+    Step {
+        name: "fmt",
+        what: "formatting",
+        tools: &[],
+        run: fmt,
+    },
+    Step {
+        name: "clippy",
+        what: "clippy for native code",
+        tools: &[],
+        run: |_| clippy(&NATIVE_TARGETS),
+    },
+    Step {
+        name: "native",
+        what: "native tests",
+        tools: &[],
+        run: native,
+    },
+    Step {
+        name: "api",
+        what: "compatibility with the released Rust API",
+        tools: &[],
+        run: |_| api::check(),
+    },
+];
+
+/// The steps that `--all` adds. Those that mostly wait come early, so that the app is compiled meanwhile.
+pub(super) static FURTHER: [Step; 12] = [
+    Step {
+        name: "eslint",
+        what: "the linter for JavaScript",
+        tools: &[Node],
+        run: eslint,
+    },
+    Step {
+        name: "interop",
+        what: "the program with a real etcd, and with nodes in Python and JavaScript",
+        tools: &[Python, Node, Etcd],
+        run: interop,
+    },
+    Step {
+        name: "conformance",
+        what: "random programs, compared with a real etcd",
+        tools: &[Etcd],
+        run: conformance,
+    },
+    Step {
+        name: "clients",
+        what: "the test suites of etcd clients, against a simulated cluster",
+        tools: &[Python, Node, Etcd],
+        run: |input| clients::test(&input.tools),
+    },
+    Step {
+        name: "clippy-wasm",
+        what: "clippy for the code that runs in a browser",
+        tools: &[WasmTarget],
+        run: |_| clippy(&WASM_TARGETS),
+    },
+    Step {
+        name: "doc",
+        what: "the documentation of the code",
+        tools: &[],
+        run: doc,
+    },
+    Step {
+        name: "library",
+        what: "the library's manual, followed in a package outside the workspace",
+        tools: &[],
+        run: library,
+    },
+    Step {
+        name: "build",
+        what: "the app's release build and its size",
+        tools: &[WasmTarget],
+        run: |_| build::build_page(),
+    },
+    Step {
+        name: "book",
+        what: "the manual and its links",
+        tools: &[],
+        run: |_| book::build(None),
+    },
+    Step {
+        name: "wasm",
+        what: "wasm tests in the browser",
+        tools: &[WasmTarget, Chromium, WasmRunner],
+        run: wasm,
+    },
+    Step {
+        name: "browser",
+        what: "browser tests of the built app",
+        tools: &[
+            WasmTarget, Chromium, Firefox, Fonts, Readers, Axe, Python, Etcd,
+        ],
+        run: browser,
+    },
+    Step {
+        name: "soak",
+        what: "random runs with every kind of fault",
+        tools: &[],
+        run: soak,
+    },
+];
+
+/// The steps whose tests can be chosen by name.
+pub(super) const WITH_NAMED_TESTS: [&str; 5] = ["native", "interop", "library", "wasm", "browser"];
+
+/// What clippy reads. `--all-targets` leaves out those with `test = false`, which have steps of their own.
+const NATIVE_TARGETS: [&str; 2] = [
+    "--workspace --all-targets",
+    "--workspace --test browser --test example --test interop --test library",
+];
+const WASM_TARGETS: [&str; 1] = [
+    "--target wasm32-unknown-unknown -p glassraft-web -p glassraft-documents-module -p glassraft-tests \
+     --lib --bins --test golden --test wasm_benchmarks",
+];
+
+/// Chooses the tests for wasm. With the profile and the features of the page, they share its compiled core.
+pub(super) const WASM_TESTS: [&str; 4] = [
+    "--profile=web",
+    "--package=glassraft-web",
+    "--package=glassraft-tests",
+    "--test=golden",
+];
+
+fn fmt(_: &Input<'_>) -> Result<()> {
+    check(cargo().args(["fmt", "--all", "--check"]))
+}
+
+fn eslint(_: &Input<'_>) -> Result<()> {
+    let modules = setup::eslint::find_or_install()?;
+    let mut eslint = command("node");
+    eslint.arg(modules.join("eslint/bin/eslint.js"));
+    eslint.args(["--config", "tests/eslint/eslint.config.cjs"]);
+    check(eslint.arg("--max-warnings=0").env("NODE_PATH", modules))
+}
+
+fn clippy(runs: &[&str]) -> Result<()> {
+    for targets in runs {
+        let mut clippy = programs::cargo_for_tests()?;
+        clippy.args(["clippy", "--locked"]).args(targets.split(' '));
+        check(clippy.args(["--", "-D", "warnings"]))?;
+    }
+    Ok(())
+}
+
+fn doc(_: &Input<'_>) -> Result<()> {
+    let mut doc = programs::cargo_for_tests()?;
+    doc.args([
+        "doc",
+        "--workspace",
+        "--no-deps",
+        "--document-private-items",
+        "--locked",
+    ]);
+    // With the examples, dependencies get the features of the tests, so what clippy has compiled is used again.
+    doc.args(["--lib", "--bins", "--examples"]);
+    check(doc.env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+fn native(input: &Input<'_>) -> Result<()> {
+    check(&mut tests(input, &[])?)
+}
+
+fn interop(input: &Input<'_>) -> Result<()> {
+    check(&mut tests(input, &["--test", "interop"])?)
+}
+
+fn library(input: &Input<'_>) -> Result<()> {
+    check(&mut tests(input, &["--test", "library"])?)
+}
+
+/// Waits for the random runs, and starts them first if no earlier step has.
+fn soak(input: &Input<'_>) -> Result<()> {
+    match input.soak.take() {
+        Some(soak) => soak.finish(),
+        None => Soak::start(input.cases.seed, input.cases.is_full)?.finish(),
+    }
+}
+
+fn conformance(input: &Input<'_>) -> Result<()> {
+    programs::build(&["glassraft", conformance::PROGRAM])?;
+    let compare = || {
+        let mut compare = command(programs::file(conformance::PROGRAM));
+        input.tools.on_path(&mut compare);
+        compare
+    };
+    check(&mut compare())?;
+    check(compare().args(["--grpc", "--programs", "60", "--seed", "2"]))?;
+    check(compare().args(["--lines", "100"]))
+}
+
+fn wasm(input: &Input<'_>) -> Result<()> {
+    let mut tests = wasm::tests(&input.tools)?;
+    check(tests.args(WASM_TESTS).arg("--").args(&input.cases.names))
+}
+
+fn browser(input: &Input<'_>) -> Result<()> {
+    page::build_if_stale()?;
+    // Some tests open the page that this program serves.
+    programs::build(&["glassraft"])?;
+    check(&mut tests(input, &["--test", "browser"])?)
+}
+
+fn tests(input: &Input<'_>, which: &[&str]) -> Result<Command> {
+    let Cases {
+        names,
+        is_full,
+        seed,
+    } = input.cases;
+    let mut tests = programs::test()?;
+    input.tools.on_path(&mut tests);
+    tests.arg("--no-fail-fast").args(which);
+    // A test that returns an error names the condition it waited for; a backtrace adds nothing.
+    tests.env("RUST_LIB_BACKTRACE", "0");
+    tests.env(glassraft_sample::SEED, seed.to_string());
+    tests.envs(is_full.then_some((glassraft_sample::FULL, "1")));
+    tests.arg("--").args(names);
+    Ok(tests)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_basic_steps_need_nothing_but_rust() {
+        assert!(BASIC.iter().all(|step| step.tools.is_empty()));
+    }
+
+    #[test]
+    fn every_test_for_wasm_runs_there() {
+        let folder = crate::root().join("tests");
+        let program = std::fs::read_to_string(folder.join("golden.rs")).unwrap();
+        let paths = std::fs::read_dir(folder)
+            .unwrap()
+            .map(|file| file.unwrap().path());
+        let for_wasm = paths.filter(|path| {
+            std::fs::read_to_string(path).is_ok_and(|text| text.contains("wasm_bindgen_test"))
+        });
+        let mut programs: Vec<String> = for_wasm
+            .map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned())
+            .filter(|name| !program.contains(&format!("mod {name};")))
+            .collect();
+        programs.sort_unstable();
+        assert_eq!(programs, ["golden", "wasm_benchmarks"]);
+    }
+}

@@ -1,6 +1,6 @@
 //! Tests of the built page in a real browser, below a sub-path of a static host.
 //!
-//! The tests wait for conditions of the page, and never for a fixed time. Each has its own browser.
+//! The tests wait for conditions of the page, and never for a fixed time. Each has its own window and storage.
 //! They need `dist/` and a browser: `cargo xtask test browser`.
 
 #![cfg(not(target_arch = "wasm32"))]

@@ -47,7 +47,7 @@ pub(crate) struct Entry {
     pub(crate) text: String,
 }
 
-/// The built page in its own browser.
+/// The built page in its own window.
 pub(crate) struct Page {
     browser: Browser,
 }
@@ -73,12 +73,9 @@ pub(crate) fn with_page_at(
     test: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    let page = Page {
-        browser: Browser::open_bare(&Programs::find()?)?,
-    };
-    run(&page, test, || {
+    run(None, test, |page| {
         page.go(url)?;
-        body(&page)
+        body(page)
     })
 }
 
@@ -89,23 +86,25 @@ pub(crate) fn with_page_in(
     fragment: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    let page = Page {
-        browser: Browser::open(&Programs::find()?, folder)?,
-    };
-    run(&page, test, || {
+    run(Some(folder), test, |page| {
         page.open(fragment)?;
         page.show_details()?;
-        body(&page)
+        body(page)
     })
 }
 
-fn run(page: &Page, test: &str, body: impl FnOnce() -> Result<()>) -> Result<()> {
+fn run(folder: Option<&Path>, test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Result<()> {
+    let page = Page {
+        browser: Browser::open_shared(&Programs::find()?, folder)?,
+    };
     let result = page
         .before_each_page(FEWER_FRAMES)
         .and_then(|()| page.session().set_view(WINDOW))
-        .and_then(|()| body())
+        .and_then(|()| body(&page))
         .and_then(|()| page.check_browser_console());
-    if result.is_err() {
+    if result.is_ok() {
+        page.browser.release();
+    } else {
         let file = screenshots().join(format!("failed-{test}.png"));
         page.session().screenshot(&file)?;
         println!("the screenshot {} shows the page", file.display());

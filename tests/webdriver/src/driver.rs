@@ -1,5 +1,6 @@
 //! The ChromeDriver process.
 
+use crate::session::agent;
 use anyhow::{Context, Result, bail};
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -54,6 +55,12 @@ impl Driver {
                 Err(error)
             }
         }
+    }
+
+    /// Closes the browsers that are still open, which would otherwise outlive their driver.
+    pub fn shut_down(self) -> Result<()> {
+        let response = agent().get(format!("{}/shutdown", self.url())).call();
+        response.map(drop).context("cannot close the browsers")
     }
 
     /// The URL for commands.

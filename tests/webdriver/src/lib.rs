@@ -16,7 +16,9 @@ mod view;
 
 use anyhow::Result;
 use serde_json::Value;
+use std::env;
 use std::path::Path;
+use std::sync::Mutex;
 
 pub use chrome::{Programs, capabilities};
 pub use driver::Driver;
@@ -28,12 +30,20 @@ pub use view::{VIEWS, View};
 /// The sub-path of the page. It is not the root, to test that the page works anywhere.
 pub const MOUNT: &str = "/some/where/";
 
+/// The variable with the URL of a ChromeDriver whose browsers the tests may share. Whoever sets it calls
+/// [`Driver::shut_down`] afterwards, because no test knows that it is the last.
+pub const SHARED_DRIVER: &str = "GLASSRAFT_CHROMEDRIVER_URL";
+
+/// The shared browsers that no test is using. There are at most as many as tests run at once.
+static IDLE: Mutex<Vec<Session>> = Mutex::new(Vec::new());
+
 /// A browser window, and a server for its page. The fields are dropped in order: the window closes
 /// before its driver stops.
 pub struct Browser {
     /// The window.
     pub session: Session,
-    _driver: Driver,
+    /// `None` if the browser is shared.
+    driver: Option<Driver>,
     server: Option<Server>,
 }
 
@@ -54,15 +64,37 @@ impl Browser {
         Self::start(programs, &capabilities(&programs.chrome), None)
     }
 
+    /// Opens a window in a browser that an earlier test has [released](Self::release), because starting one costs more than
+    /// most tests do. It serves `folder`, if there is one. Without [`SHARED_DRIVER`], the browser is a new one.
+    pub fn open_shared(programs: &Programs, folder: Option<&Path>) -> Result<Self> {
+        let wanted = capabilities(&programs.chrome);
+        let Ok(driver) = env::var(SHARED_DRIVER) else {
+            return Self::start(programs, &wanted, folder);
+        };
+        let idle = IDLE.lock().expect("nothing panics with it").pop();
+        Ok(Self {
+            session: idle.map_or_else(|| Session::open(&driver, &wanted), Ok)?,
+            driver: None,
+            server: serve(folder)?,
+        })
+    }
+
+    /// Leaves a shared browser to the next test if it can be made as good as new, and closes it otherwise.
+    pub fn release(mut self) {
+        if self.driver.is_none() && self.session.reset().is_ok() {
+            IDLE.lock()
+                .expect("nothing panics with it")
+                .push(self.session);
+        }
+    }
+
     fn start(programs: &Programs, capabilities: &Value, folder: Option<&Path>) -> Result<Self> {
-        let server = folder
-            .map(|folder| Server::start(folder, MOUNT))
-            .transpose()?;
+        let server = serve(folder)?;
         let driver = Driver::start(&programs.chromedriver)?;
-        let session = Session::open(&driver, capabilities)?;
+        let session = Session::open(&driver.url(), capabilities)?;
         Ok(Self {
             session,
-            _driver: driver,
+            driver: Some(driver),
             server,
         })
     }
@@ -82,4 +114,10 @@ impl Browser {
             server.stop();
         }
     }
+}
+
+fn serve(folder: Option<&Path>) -> Result<Option<Server>> {
+    folder
+        .map(|served| Server::start(served, MOUNT))
+        .transpose()
 }

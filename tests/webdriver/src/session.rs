@@ -1,11 +1,12 @@
 //! A browser window, controlled by WebDriver commands.
 
-use crate::Driver;
 use anyhow::{Context, Result, bail};
 use base64::Engine as _;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
+use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 /// The timeout of a command. The slowest one starts the browser.
@@ -34,21 +35,17 @@ pub struct LogEntry {
 pub struct Session {
     agent: ureq::Agent,
     url: String,
+    /// The origins of the pages that were loaded, under which they may have stored something.
+    origins: Mutex<BTreeSet<String>>,
 }
 
 impl Session {
-    /// Opens a window with these capabilities.
-    pub fn open(driver: &Driver, capabilities: &Value) -> Result<Self> {
-        let agent: ureq::Agent = ureq::Agent::config_builder()
-            .timeout_global(Some(COMMAND_LIMIT))
-            .http_status_as_error(false)
-            // Proxies from the environment are not for the loopback interface.
-            .proxy(None)
-            .build()
-            .into();
+    /// Opens a window with these capabilities, through the ChromeDriver at this URL.
+    pub fn open(driver: &str, capabilities: &Value) -> Result<Self> {
         let mut session = Self {
-            agent,
-            url: format!("{}/session", driver.url()),
+            agent: agent(),
+            url: format!("{driver}/session"),
+            origins: Mutex::default(),
         };
         let response = session
             .post(
@@ -67,6 +64,11 @@ impl Session {
     ///
     /// An empty page is loaded first, because a new fragment alone would not load the page again.
     pub fn go(&self, url: &str) -> Result<()> {
+        let origin = Vec::from_iter(url.split(['/', '?', '#']).take(3)).join("/");
+        self.origins
+            .lock()
+            .expect("nothing panics with it")
+            .insert(origin);
         self.post("/url", &json!({ "url": "about:blank" }))?;
         self.post("/url", &json!({ "url": url }))?;
         Ok(())
@@ -160,6 +162,29 @@ impl Session {
         let opened = self.post("/window/new", &json!({ "type": "tab" }))?;
         self.switch(opened["handle"].as_str().context("a new window")?)?;
         Ok(before)
+    }
+
+    /// Replaces all windows by an empty one, and forgets what their pages have stored and logged. It fails if that is not
+    /// possible, as after a page from a file.
+    pub(crate) fn reset(&mut self) -> Result<()> {
+        let origins = std::mem::take(self.origins.get_mut().expect("nothing panics with it"));
+        if let Some(other) = origins.iter().find(|origin| !origin.starts_with("http:")) {
+            bail!("the storage of {other} cannot be cleared");
+        }
+        let used = self.windows()?;
+        self.open_window()?;
+        let empty = self.window()?;
+        for window in used {
+            self.switch(&window)?;
+            value_of(self.agent.delete(format!("{}/window", self.url)).call()?)?;
+        }
+        self.switch(&empty)?;
+        for origin in origins {
+            let stored = json!({ "origin": origin, "storageTypes": "all" });
+            self.developer_tools("Storage.clearDataForOrigin", &stored)?;
+        }
+        self.developer_tools("Network.clearBrowserCache", &json!({}))?;
+        self.take_log().map(drop)
     }
 
     /// The handles of all open windows.
@@ -263,6 +288,17 @@ impl Drop for Session {
         // has exited already.
         let _ = self.agent.delete(&self.url).call();
     }
+}
+
+/// An HTTP client for ChromeDriver.
+pub(crate) fn agent() -> ureq::Agent {
+    ureq::Agent::config_builder()
+        .timeout_global(Some(COMMAND_LIMIT))
+        .http_status_as_error(false)
+        // Proxies from the environment are not for the loopback interface.
+        .proxy(None)
+        .build()
+        .into()
 }
 
 /// The value of a response, or its error.

@@ -8,8 +8,10 @@ use crate::setup::{self, Tools};
 use crate::soak::Soak;
 use crate::{api, book, build, clients, conformance, page, programs, wasm};
 use anyhow::Result;
+use glassraft_webdriver::{Driver, SHARED_DRIVER};
 use std::cell::Cell;
 use std::process::Command;
+use std::{env, thread};
 
 /// A step of the test run.
 pub(super) struct Step {
@@ -164,6 +166,9 @@ pub(super) const WASM_TESTS: [&str; 4] = [
     "--test=golden",
 ];
 
+/// The variable that tells the harness how many tests to run at once.
+const THREADS: &str = "RUST_TEST_THREADS";
+
 fn fmt(_: &Input<'_>) -> Result<()> {
     check(cargo().args(["fmt", "--all", "--check"]))
 }
@@ -240,7 +245,17 @@ fn browser(input: &Input<'_>) -> Result<()> {
     page::build_if_stale()?;
     // Some tests open the page that this program serves.
     programs::build(&["glassraft"])?;
-    check(&mut tests(input, &["--test", "browser"])?)
+    let mut tests = tests(input, &["--test", "browser"])?;
+    if env::var_os(THREADS).is_none() {
+        // A test waits for about a third of its time.
+        tests.env(
+            THREADS,
+            (thread::available_parallelism()?.get() * 3 / 2).to_string(),
+        );
+    }
+    let driver = Driver::start(&input.tools.programs()?.chromedriver)?;
+    let result = check(tests.env(SHARED_DRIVER, driver.url()));
+    result.and(driver.shut_down())
 }
 
 fn tests(input: &Input<'_>, which: &[&str]) -> Result<Command> {

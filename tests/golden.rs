@@ -1,7 +1,7 @@
 //! The golden traces: runs printed with one line per event. They are the same on every machine,
 //! natively and in wasm, where this test runs in a browser.
 //!
-//! After an intended change of behaviour, `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test
+//! After an intended change of behaviour, `GLASSRAFT_ACCEPT=1 cargo test --workspace --test
 //! golden` writes the new traces. The commit must explain every changed line.
 
 // In wasm, each further program would be linked and optimised with the whole core.

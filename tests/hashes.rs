@@ -1,7 +1,7 @@
 //! Hashes of random runs. Each run has the same hash on every machine, natively and in wasm, where
 //! this test runs in a browser.
 //!
-//! After an intended change of behaviour, `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test
+//! After an intended change of behaviour, `GLASSRAFT_ACCEPT=1 cargo test --workspace --test
 //! golden hashes::` writes the new hashes.
 
 use std::collections::BTreeSet;

@@ -11,7 +11,7 @@
 //! file `NAME.trace` next to the script. Lines that start with `expect` or `until` must succeed, so
 //! a trace with a false claim cannot be accepted.
 //!
-//! `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test native scripts::` writes the traces.
+//! `GLASSRAFT_ACCEPT=1 cargo test --workspace --test native scripts::` writes the traces.
 //! Check every changed line before you commit them.
 
 use std::fmt::Write as _;

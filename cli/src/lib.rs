@@ -1,7 +1,7 @@
 //! `glassraft`: the page, and clusters without a browser.
 //!
 //! Each subcommand has a module and a line in `COMMANDS`. Without one, the program serves its page. The exit
-//! status is 0, 1 if a promise was broken or a scene or task failed, or 2 for invalid input.
+//! status is 0, 1 if a promise was broken or a scene or task failed, 2 for invalid input, or 3 without a verdict.
 
 mod arguments;
 mod backup;
@@ -104,7 +104,8 @@ fn program() -> Command {
         .arg(version.help("Print the version."))
         .override_usage("glassraft SUBCOMMAND\n       glassraft [OPTIONS]")
         .after_help(
-            "The exit status is 0 on success, 1 if a checked property was violated, and 2 if the input is invalid.",
+            "The exit status is 0 on success, 1 if a checked property was violated, 2 if the input is invalid, and 3 if \
+             Glassraft cannot tell whether a student's program is correct.",
         )
         .max_term_width(MAX_HELP_COLUMNS)
         .args_override_self(true)

@@ -4,7 +4,7 @@
 //! run has, and the hash of the run. A `.json` beside it is a scenario or a session of the same
 //! recording. With the first change of behaviour after a release, keep the released corpus in a folder of its
 //! own, as in `fourth/`, and raise `Behaviour::PRESENT`. Then, and for new files,
-//! `GLASSRAFT_ACCEPT=1 cargo test -p glassraft-tests --test native share::corpus` writes the
+//! `GLASSRAFT_ACCEPT=1 cargo test --workspace --test native share::corpus` writes the
 //! corpus. `refused.txt` holds invalid texts, each with its error.
 //!
 //! `first/` to `seventh/` are the corpora of behaviours 1 to 7. They never change.

@@ -105,7 +105,7 @@ fn print_summary(done: &[(&str, Elapsed)], failed: Option<&str>, cases: &Cases) 
 
 fn print_left_out(steps: &[&Step]) {
     if !steps.is_empty() {
-        say("these steps were left out, and `cargo xtask test --all` includes them:");
+        say("this command left out the following steps, which `cargo xtask test --all` includes:");
     }
     for Step { name, what, .. } in steps {
         println!("  {name:<12} {what}");

@@ -1,7 +1,7 @@
 //! Chooses the cases that a long test checks.
 //!
 //! A sample is seeded by the commit, so one commit always checks the same cases, and successive commits cover them all.
-//! It is drawn from a fixed list that `cargo xtask test --full` checks completely, so no sample can find a fault that the
+//! It is drawn from a fixed list that `--full` checks completely, so no sample can find a fault that the
 //! full run would miss.
 
 use std::env;

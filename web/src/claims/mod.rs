@@ -55,7 +55,8 @@ use played::{Findings, Scope, check_run, check_runs, check_scenes};
 /// Checks the sentences of a sample of 40 random runs of a system, and the pictures of the first `drawn` of those runs.
 fn check(system: SystemKind, drawn: u64) {
     let with_pictures = sampled_seeds(3, 0..drawn);
-    let all = with_pictures.iter().copied().chain(sample(3, drawn..40));
+    let others = sample(3, (drawn..40).filter(|seed| !with_pictures.contains(seed)));
+    let all = with_pictures.iter().copied().chain(others);
     conclude(
         &format!("{system:?}"),
         check_runs(system, all, &with_pictures),

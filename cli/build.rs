@@ -8,16 +8,16 @@ use std::env;
 use std::error::Error;
 use std::fmt::Write as _;
 use std::fs;
-use std::io::Write as _;
+use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+
+use serde_json::Value;
 
 const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The cargo profile of the page. It is served on this machine, so a short build matters more than a small download.
 const PROFILE: &str = "embedded";
-
-const BUNDLER: [&str; 4] = ["--package", "glassraft-bundler", "--profile", "bundler"];
 
 /// What cargo and the user set for the program, and not for the page.
 const OUTER_SETTINGS: [&str; 6] = [
@@ -107,28 +107,43 @@ fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
     // Not that of the program, which is locked now.
     let target = output.join("target");
     let page = output.join("page");
-    // Cargo cannot use all processors for the last part of the page. What fails here is reported by `run` below.
-    let mut bundler = cargo(root, &target)
-        .arg("build")
-        .args(BUNDLER)
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .spawn()?;
-    let built = cargo(root, &target)
-        .args(["build", "--package", "glassraft-web", "--target", TARGET])
-        .args(["--package", "glassraft-documents-module"])
-        .args(["--profile", PROFILE])
-        .run();
-    bundler.wait()?;
-    built?;
+    compile(root, &target)?;
     let module = target.join(TARGET).join(PROFILE).join("glassraft-web.wasm");
     cargo(root, &target)
-        .arg("run")
-        .args(BUNDLER)
-        .arg("--")
+        .args(["run", "--package", "glassraft-bundler", "--"])
         .args([&module, &page])
         .run()?;
     Ok(page)
+}
+
+/// Compiles both modules of the page, and the bundler.
+fn compile(root: &Path, target: &Path) -> Result<()> {
+    let mut modules = cargo(root, target)
+        .args(["build", "--target", TARGET, "--profile", PROFILE])
+        .args(["--package", "glassraft-web"])
+        .args(["--package", "glassraft-documents-module"])
+        .args(["--message-format", "json-render-diagnostics"])
+        .stdout(Stdio::piped())
+        .spawn()?;
+    let mut bundler = None;
+    for line in BufReader::new(modules.stdout.take().ok_or("cargo has no output")?).lines() {
+        let message: Value = serde_json::from_str(&line?).unwrap_or_default();
+        // After the core comes the app's own crate, which leaves all processors but one idle for a long time.
+        if message["target"]["name"] == "glassraft_core" && bundler.is_none() {
+            let mut build = cargo(root, target);
+            bundler = Some(
+                build
+                    .args(["build", "--package", "glassraft-bundler"])
+                    .spawn()?,
+            );
+        }
+    }
+    for mut build in bundler.into_iter().chain([modules]) {
+        if !build.wait()?.success() {
+            return Err("the web app could not be compiled".into());
+        }
+    }
+    Ok(())
 }
 
 /// Adds the standard library for the page if it is missing. Rustup does that by itself only in some cases: not for

@@ -13,9 +13,6 @@ use std::thread;
 const APP: &str = "--package=glassraft-web";
 const DOCUMENTS: &str = "--package=glassraft-documents-module";
 
-/// The arguments with which cargo builds or runs the bundler.
-pub(crate) const BUNDLER: [&str; 2] = ["--package=glassraft-bundler", "--profile=bundler"];
-
 /// What the page is built for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Purpose {
@@ -46,6 +43,15 @@ impl Purpose {
         }
     }
 
+    /// The arguments with which cargo builds or runs the bundler.
+    fn bundler(self) -> [&'static str; 2] {
+        let profile = match self {
+            Self::Serve => "--profile=bundler",
+            Self::Publish => "--profile=dev",
+        };
+        ["--package=glassraft-bundler", profile]
+    }
+
     /// Where the page is, when it is built.
     pub(crate) fn folder(self) -> PathBuf {
         match self {
@@ -69,7 +75,8 @@ pub(crate) fn build(purpose: Purpose) -> Result<()> {
         .transpose()?;
     // Cargo cannot use all processors for the last part of the page.
     thread::scope(|scope| {
-        let bundler = scope.spawn(|| progress::run(locked("build").args(BUNDLER), "the bundler"));
+        let bundler =
+            scope.spawn(|| progress::run(locked("build").args(purpose.bundler()), "the bundler"));
         for arguments in purpose.builds() {
             progress::run(locked("build").args(arguments), "the app")?;
         }
@@ -77,7 +84,7 @@ pub(crate) fn build(purpose: Purpose) -> Result<()> {
     })?;
     let module = crate::target().join(WASM).join(purpose.profile());
     let mut bundler = locked("run");
-    bundler.args(BUNDLER).args(["--quiet", "--"]);
+    bundler.args(purpose.bundler()).args(["--quiet", "--"]);
     bundler.args([module.join("glassraft-web.wasm"), purpose.folder()]);
     check(bundler.args((purpose == Purpose::Serve).then_some("--served")))?;
     if let Some(fingerprint) = sources {

@@ -4,7 +4,7 @@ mod choice;
 mod steps;
 
 use crate::head_start::HeadStart;
-use crate::page::{self, Purpose};
+use crate::page::Purpose;
 use crate::setup::{Tool, WASM, set_up};
 use crate::soak::Soak;
 use crate::ui::{Elapsed, Stopwatch, say};
@@ -66,7 +66,6 @@ fn start_builds(choice: &Choice) -> Result<Vec<HeadStart>> {
     let mut builds = Vec::new();
     if choice.has("build") {
         builds.extend(Purpose::Publish.builds());
-        builds.push(page::BUNDLER.to_vec());
     }
     if choice.has("wasm") {
         builds.push([&["--target", WASM][..], &WASM_TESTS].concat());

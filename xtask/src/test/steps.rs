@@ -158,6 +158,15 @@ const WASM_TARGETS: [&str; 1] = [
      --lib --bins --test golden --test wasm_benchmarks",
 ];
 
+/// The programs that rustdoc reads. Each of the others would overwrite the pages of the library with its name.
+const DOCUMENTED_PROGRAMS: [&str; 5] = [
+    "glassraft",
+    "glassraft-api",
+    "glassraft-bundler",
+    conformance::PROGRAM,
+    "xtask",
+];
+
 /// Chooses the tests for wasm. With the profile and the features of the page, they share its compiled core.
 pub(super) const WASM_TESTS: [&str; 4] = [
     "--profile=web",
@@ -200,7 +209,8 @@ fn doc(_: &Input<'_>) -> Result<()> {
         "--locked",
     ]);
     // With the examples, dependencies get the features of the tests, so what clippy has compiled is used again.
-    doc.args(["--lib", "--bins", "--examples"]);
+    doc.args(["--lib", "--examples"]);
+    doc.args(DOCUMENTED_PROGRAMS.map(|name| format!("--bin={name}")));
     check(doc.env("RUSTDOCFLAGS", "-D warnings"))
 }
 

@@ -219,7 +219,9 @@ fn native(input: &Input<'_>) -> Result<()> {
 }
 
 fn interop(input: &Input<'_>) -> Result<()> {
-    check(&mut tests(input, &["--test", "interop"])?)
+    // The second program only keeps cargo from compiling the core again. `native` runs its slow tests.
+    let which = [["--test", "interop"], programs::ANY_TEST].concat();
+    check(tests(input, &which)?.args(["--skip", "hashes::"]))
 }
 
 fn library(input: &Input<'_>) -> Result<()> {

@@ -38,6 +38,16 @@ pub(crate) fn patient_command(program: impl AsRef<OsStr>) -> Command {
     nice
 }
 
+/// The same program with its arguments and variables, as a [`patient_command`].
+pub(crate) fn patiently(eager: &Command) -> Command {
+    let mut patient = patient_command(eager.get_program());
+    let variables = eager
+        .get_envs()
+        .filter_map(|(name, value)| Some((name, value?)));
+    patient.args(eager.get_args()).envs(variables);
+    patient
+}
+
 /// The file of the cargo that runs this chore.
 pub(crate) fn cargo_program() -> OsString {
     std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into())

@@ -1,6 +1,6 @@
 //! The steps of a test run, each with the tools that it needs.
 
-use crate::run::{cargo, check, command};
+use crate::run::{cargo, check, command, patiently};
 use crate::setup::Tool::{
     self, Axe, Chromium, Etcd, Firefox, Fonts, Node, Python, Readers, WasmRunner, WasmTarget,
 };
@@ -51,7 +51,11 @@ pub(super) static BASIC: [Step; 4] = [
         name: "clippy",
         what: "clippy for native code",
         tools: &[],
-        run: |_| clippy(&NATIVE_TARGETS),
+        run: |_| {
+            NATIVE_TARGETS
+                .iter()
+                .try_for_each(|targets| check(&mut clippy(targets)?))
+        },
     },
     Step {
         name: "native",
@@ -97,7 +101,7 @@ pub(super) static FURTHER: [Step; 12] = [
         name: "clippy-wasm",
         what: "clippy for the code that runs in a browser",
         tools: &[WasmTarget],
-        run: |_| clippy(&WASM_TARGETS),
+        run: |_| check_beside_the_app(&clippy(WASM_TARGETS)?),
     },
     Step {
         name: "doc",
@@ -153,10 +157,8 @@ const NATIVE_TARGETS: [&str; 2] = [
     "--workspace --all-targets",
     "--workspace --test browser --test example --test interop --test library",
 ];
-const WASM_TARGETS: [&str; 1] = [
-    "--target wasm32-unknown-unknown -p glassraft-web -p glassraft-documents-module -p glassraft-tests \
-     --lib --bins --test golden --test wasm_benchmarks",
-];
+const WASM_TARGETS: &str = "--target wasm32-unknown-unknown -p glassraft-web -p glassraft-documents-module -p glassraft-tests \
+     --lib --bins --test golden --test wasm_benchmarks";
 
 /// The programs that rustdoc reads. Each of the others would overwrite the pages of the library with its name.
 const DOCUMENTED_PROGRAMS: [&str; 5] = [
@@ -190,13 +192,17 @@ fn eslint(_: &Input<'_>) -> Result<()> {
     check(eslint.arg("--max-warnings=0").env("NODE_PATH", modules))
 }
 
-fn clippy(runs: &[&str]) -> Result<()> {
-    for targets in runs {
-        let mut clippy = programs::cargo_for_tests()?;
-        clippy.args(["clippy", "--locked"]).args(targets.split(' '));
-        check(clippy.args(["--", "-D", "warnings"]))?;
-    }
-    Ok(())
+fn clippy(targets: &str) -> Result<Command> {
+    let mut clippy = programs::cargo_for_tests()?;
+    clippy.args(["clippy", "--locked"]).args(targets.split(' '));
+    clippy.args(["--", "-D", "warnings"]);
+    Ok(clippy)
+}
+
+/// Runs a compiler with the low priority of the app's build in the background. Most of that build can use only one
+/// processor, so holding it up now would leave the others idle later.
+fn check_beside_the_app(compiler: &Command) -> Result<()> {
+    check(&mut patiently(compiler))
 }
 
 fn doc(_: &Input<'_>) -> Result<()> {
@@ -211,7 +217,7 @@ fn doc(_: &Input<'_>) -> Result<()> {
     // With the examples, dependencies get the features of the tests, so what clippy has compiled is used again.
     doc.args(["--lib", "--examples"]);
     doc.args(DOCUMENTED_PROGRAMS.map(|name| format!("--bin={name}")));
-    check(doc.env("RUSTDOCFLAGS", "-D warnings"))
+    check_beside_the_app(doc.env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 fn native(input: &Input<'_>) -> Result<()> {
@@ -225,7 +231,7 @@ fn interop(input: &Input<'_>) -> Result<()> {
 }
 
 fn library(input: &Input<'_>) -> Result<()> {
-    check(&mut tests(input, &["--test", "library"])?)
+    check_beside_the_app(&tests(input, &["--test", "library"])?)
 }
 
 /// Waits for the random runs, and starts them first if no earlier step has.

@@ -179,6 +179,12 @@ impl Session {
             value_of(self.agent.delete(format!("{}/window", self.url)).call()?)?;
         }
         self.switch(&empty)?;
+        // A new tab leaves the focus in the address bar, whereas a new browser gives it to this page.
+        self.post("/url", &json!({ "url": "data:," }))?;
+        self.developer_tools("Page.bringToFront", &json!({}))?;
+        if self.eval("document.hasFocus()")? == false {
+            bail!("the new tab has not got the focus");
+        }
         for origin in origins {
             let stored = json!({ "origin": origin, "storageTypes": "all" });
             self.developer_tools("Storage.clearDataForOrigin", &stored)?;

@@ -30,7 +30,7 @@ pub use view::{VIEWS, View};
 /// The sub-path of the page. It is not the root, to test that the page works anywhere.
 pub const MOUNT: &str = "/some/where/";
 
-/// The variable with the URL of a ChromeDriver whose browsers the tests may share. Whoever sets it calls
+/// The variable with the URL of a ChromeDriver whose browsers the tests may share. The program that sets it calls
 /// [`Driver::shut_down`] afterwards, because no test knows that it is the last.
 pub const SHARED_DRIVER: &str = "GLASSRAFT_CHROMEDRIVER_URL";
 

@@ -34,6 +34,7 @@ mod scripts;
 mod share;
 mod snapshots;
 mod soak;
+mod story;
 mod streams;
 mod structure;
 mod system_ids;

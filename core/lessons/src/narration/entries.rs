@@ -17,7 +17,7 @@ pub(super) fn lost_entries(was: &NodeFrame, is: &NodeFrame) -> u64 {
 }
 
 /// The last entry of a range that writes a value, or else the last one.
-pub(super) fn last_written(node: &NodeFrame, first: u64, last: u64) -> Option<&LogEntry> {
+pub(crate) fn last_written(node: &NodeFrame, first: u64, last: u64) -> Option<&LogEntry> {
     let first = first.max(last.saturating_sub(MAX_NAMED_ENTRIES));
     let entries = || {
         let entries = (first..=last).rev().filter_map(|index| node.entry(index));

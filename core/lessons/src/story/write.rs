@@ -1,0 +1,289 @@
+//! Follows one write from its request until every node has applied it or none has it any more.
+
+use std::collections::BTreeSet;
+
+use glassraft_base::etcd_api::Response;
+use glassraft_base::{NodeId, RequestId, Role, kubernetes};
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::{LogEntry, Subject};
+use glassraft_world::{
+    Action, Event, EventKind, MessageKind, NodeEvent, Outcome, ProgramEvent, SystemKind,
+};
+
+use super::acknowledgements::Acknowledgement;
+use super::course::{Course, Deed, Topic};
+
+#[derive(Debug)]
+pub(super) struct Write {
+    pub(super) course: Course,
+    system: SystemKind,
+    /// The request or the client program that waits for the response.
+    pub(super) client: Option<RequestId>,
+    /// The entry, and the leader that has appended it.
+    appended: Option<(LogEntry, NodeId)>,
+    /// The nodes that have the entry in their logs.
+    holders: BTreeSet<NodeId>,
+    stored: BTreeSet<NodeId>,
+    applied: BTreeSet<NodeId>,
+    /// The latest acknowledgement that its own leader has counted.
+    counted: Option<Acknowledgement>,
+    has_successor: bool,
+    is_superseded: bool,
+}
+
+impl Write {
+    /// A write that reaches a node in the last event of a frame. `None` if it writes nothing, or if Kubernetes writes it
+    /// for itself or in response to a user's write, whose place it would take at once.
+    pub(super) fn new(
+        system: SystemKind,
+        subject: Subject,
+        node: NodeId,
+        frame: &Frame,
+    ) -> Option<Self> {
+        let key = subject.written_key()?;
+        if frame.is_background(&subject) || frame.is_about_owned_object(&subject) {
+            return None;
+        }
+        let mut command = None;
+        if let Subject::Object(object) = &subject {
+            let previous = frame.node(node)?.held(key).filter(|_| object.revision > 0);
+            if kubernetes::is_by_controller(&object.value, previous.as_deref()) {
+                return None;
+            }
+            if previous.is_some() || object.revision == 0 {
+                command = kubernetes::command(&object.value, previous.as_deref());
+            }
+        }
+        Some(Self {
+            course: Course::new(Topic::Write(subject, command), frame),
+            system,
+            client: None,
+            appended: None,
+            holders: BTreeSet::new(),
+            stored: BTreeSet::new(),
+            applied: BTreeSet::new(),
+            counted: None,
+            has_successor: false,
+            is_superseded: false,
+        })
+    }
+
+    /// Whether it is a request for this that no leader has appended yet.
+    pub(super) fn asks_for(&self, subject: &Subject) -> bool {
+        self.appended.is_none()
+            && matches!(&self.course.topic, Topic::Write(own, _) if own == subject)
+    }
+
+    pub(super) fn append(&mut self, entry: &LogEntry, leader: NodeId, frame: &Frame) {
+        self.appended = Some((entry.clone(), leader));
+        self.holders.insert(leader);
+        if self.system != SystemKind::Redis {
+            self.course
+                .add(frame, leader, Deed::Appended(entry.index()));
+        }
+    }
+
+    /// Whether the entry may still be either committed or lost.
+    pub(super) fn is_open(&self) -> bool {
+        self.appended.is_some() && !self.course.is_decided() && !self.is_superseded
+    }
+
+    /// Whether the next election is a part of this story.
+    pub(super) fn awaits_election(&self) -> bool {
+        self.is_open() && !self.has_successor
+    }
+
+    pub(super) fn has_ended(&self, frame: &Frame) -> bool {
+        let is_gone = self.is_superseded && self.holders.is_empty();
+        // A node can apply the entry before its disk has it, and before its acknowledgement arrives.
+        let is_stored = || self.system == SystemKind::Redis || self.stored == self.applied;
+        let is_known = || {
+            self.appended.as_ref().is_some_and(|(entry, leader)| {
+                frame
+                    .progress_of(*leader)
+                    .iter()
+                    .all(|peer| peer.match_index() >= entry.index())
+            })
+        };
+        self.client.is_none()
+            && (is_gone || self.applied.len() == frame.nodes.len() && is_stored() && is_known())
+    }
+
+    pub(super) fn count(&mut self, ack: &Acknowledgement, frame: &Frame) {
+        let Some((entry, _)) = &self.appended else {
+            return;
+        };
+        let is_own = frame
+            .node(ack.leader)
+            .is_some_and(|leader| leader.term == entry.term());
+        let is_news = is_own || self.is_open();
+        if is_news && ack.entries.contains(&entry.index()) && self.holders.contains(&ack.leader) {
+            self.counted = is_own.then(|| ack.clone());
+            if ack.from != ack.leader {
+                self.course.add(frame, ack.from, Deed::Acknowledged);
+            }
+        }
+    }
+
+    /// Looks at the last event of a frame. `was` is the role of its node before it.
+    pub(super) fn observe(&mut self, event: &Event, was: Option<Role>, frame: &Frame) {
+        let deed = match &event.kind {
+            EventKind::Node { node, event: inner } => frame
+                .node(*node)
+                .and_then(|is| self.at_node(inner, was, is, frame)),
+            EventKind::Sent { packet, .. } => {
+                let is_own = packet.kind == MessageKind::Proposal
+                    && event.cause() == Some(self.course.start);
+                is_own.then_some(Deed::Forwarded)
+            }
+            EventKind::Responded { id, result, .. } if self.client == Some(*id) => {
+                self.client = None;
+                let is_object = matches!(self.course.topic, Topic::Write(Subject::Object(_), _));
+                match &**result {
+                    Ok(Response::Txn(txn)) if is_object && !txn.succeeded => None,
+                    Ok(_) => Some(Deed::Responded),
+                    Err(error) => Some(Deed::Failed(error.to_string())),
+                }
+            }
+            EventKind::Program {
+                id,
+                event: ProgramEvent::Printed(output),
+                ..
+            } if self.client == Some(*id) => output.outcome.map(|outcome| {
+                self.client = None;
+                match outcome {
+                    Outcome::Done => Deed::Responded,
+                    Outcome::Refused | Outcome::Unknown => Deed::Failed(output.text.clone()),
+                }
+            }),
+            EventKind::Acted { action, .. } if !self.course.is_decided() => {
+                self.on_network(action, frame)
+            }
+            _ => None,
+        };
+        if let Some(deed) = deed {
+            self.course.add(frame, event.node(), deed);
+        }
+    }
+
+    fn on_network(&mut self, action: &Action, frame: &Frame) -> Option<Deed> {
+        let leader = self.appended.as_ref()?.1;
+        for node in frame.nodes.iter().map(|other| other.node) {
+            if self.awaits_election()
+                && node != leader
+                && (action.cuts(leader, node) || action.cuts(node, leader))
+            {
+                self.course.add(frame, node, Deed::CutOff(leader));
+            }
+        }
+        (*action == Action::Heal).then_some(Deed::Healed)
+    }
+
+    fn at_node(
+        &mut self,
+        event: &NodeEvent,
+        was: Option<Role>,
+        is: &NodeFrame,
+        frame: &Frame,
+    ) -> Option<Deed> {
+        let (entry, _) = self.appended.as_ref()?;
+        let (node, index) = (is.node, entry.index());
+        let had = self.holders.contains(&node);
+        let has = || {
+            is.entry(index)
+                .map_or(had && index < is.first_index, |own| own == entry)
+        };
+        match event {
+            NodeEvent::Appended { .. } if has() => {
+                self.holders.insert(node);
+                None
+            }
+            NodeEvent::Appended { .. } => self.forget(node).then_some(Deed::Overwritten),
+            NodeEvent::Crashed(_) if had && !has() => self.forget(node).then_some(Deed::Lost),
+            NodeEvent::Crashed(_) => self.is_open().then_some(Deed::Crashed),
+            NodeEvent::Restored(_) | NodeEvent::LogReset { .. }
+                if !self.course.is_decided() && is.entry(index).is_none() =>
+            {
+                self.forget(node).then_some(Deed::Replaced)
+            }
+            NodeEvent::Synced { through }
+                if had && *through >= index && self.system != SystemKind::Redis =>
+            {
+                self.stored.insert(node).then_some(Deed::Stored)
+            }
+            NodeEvent::Committed { .. } => self.on_commit(is, frame),
+            NodeEvent::Applied {
+                index: last,
+                changes,
+            } if had && *last >= index => {
+                let is_object = matches!(self.course.topic, Topic::Write(Subject::Object(_), _));
+                let deed = self.apply(is)?;
+                Some(if is_object && changes.is_empty() {
+                    Deed::Refused
+                } else {
+                    deed
+                })
+            }
+            NodeEvent::Became { role, .. } if self.is_open() && was != Some(*role) => match role {
+                Role::Leader => {
+                    self.has_successor = true;
+                    // The log does not tell what a snapshot contains.
+                    (had || index >= is.first_index).then_some(Deed::Succeeded { has_entry: had })
+                }
+                _ if was == Some(Role::Leader) => Some(Deed::SteppedDown),
+                Role::Candidate if !self.has_successor => Some(Deed::Stood(None)),
+                _ => None,
+            },
+            _ => None,
+        }
+    }
+
+    /// Returns whether the node had the entry.
+    fn forget(&mut self, node: NodeId) -> bool {
+        self.stored.remove(&node);
+        self.holders.remove(&node)
+    }
+
+    /// `None` if the node has applied the entry before, and does so again after a restart.
+    fn apply(&mut self, is: &NodeFrame) -> Option<Deed> {
+        self.applied.insert(is.node).then_some(match is.role() {
+            _ if self.system == SystemKind::Redis => Deed::Executed,
+            Some(Role::Leader) => Deed::Applied,
+            _ => Deed::Learned,
+        })
+    }
+
+    fn on_commit(&mut self, is: &NodeFrame, frame: &Frame) -> Option<Deed> {
+        let (entry, _) = self.appended.as_ref()?;
+        let decides = self.is_open() && self.system != SystemKind::Redis;
+        if is.commit < entry.index() || !self.holders.contains(&is.node) {
+            // Terms never decrease along a log, so a later term at a lower index rules the entry out as well.
+            let rival = is.entry(is.commit.min(entry.index())).filter(|_| decides)?;
+            self.is_superseded =
+                rival != entry && (rival.index() == entry.index() || rival.term() > entry.term());
+            return self.is_superseded.then_some(Deed::Superseded);
+        }
+        if decides {
+            let last_term = is.entry(is.commit).map_or(0, LogEntry::term);
+            let deciding = self
+                .counted
+                .as_ref()
+                .filter(|ack| frame.events <= ack.events.end && frame.changed_rules().is_empty());
+            let (node, deed) = match deciding {
+                Some(ack) if ack.from == is.node => (is.node, Deed::DecidedByDisk),
+                Some(ack) => (ack.from, Deed::Decided),
+                None if last_term > entry.term() && self.system.has_raft_log() => {
+                    (is.node, Deed::CommittedWith(last_term))
+                }
+                None => (is.node, Deed::Committed),
+            };
+            self.course.add(frame, node, deed);
+        }
+        // The other systems report no separate event when they apply an entry.
+        if self.system.has_raft_log() {
+            None
+        } else {
+            self.apply(is)
+        }
+    }
+}

@@ -1,0 +1,216 @@
+//! The stories of writes and elections, and the stops at which the app shows them.
+
+use std::iter::successors;
+
+use glassraft_core::base::NodeId;
+use glassraft_core::soak::{SoakOptions, soak};
+use glassraft_core::systems;
+use glassraft_core::trace::{Run, StepKind};
+use glassraft_core::world::{Setup, SystemKind};
+use glassraft_lessons::story::{
+    Ahead, Count, Deed, Highlight, Stories, Story, Topic, Verdict, next_stop, previous_stop,
+};
+use glassraft_tests::{Lab, n, put};
+
+fn settled(nodes: u8) -> (Lab, NodeId) {
+    let mut lab = Lab::with_leader(nodes, 7);
+    lab.run_for(2_000_000);
+    let leader = lab.leader();
+    (lab, leader)
+}
+
+/// The story after this many events, as told by someone who has seen the whole run.
+fn story_at(run: &Run, events: u64) -> Story {
+    let mut stories = Stories::new(run);
+    stories.read(run, u64::MAX);
+    stories.at(events).expect("something has happened")
+}
+
+fn doers(story: &Story, deed: &Deed) -> Vec<NodeId> {
+    let lines = story.lines.iter().filter(|line| line.deed == *deed);
+    lines.flat_map(|line| line.nodes.clone()).collect()
+}
+
+/// The moments at which steps stop after the first `start` events.
+fn stops(run: &Run, start: u64) -> Vec<u64> {
+    let next =
+        |events: &u64| Some(next_stop(run, StepKind::Change.into(), *events).unwrap()?.0 + 1);
+    successors(next(&start), next).collect()
+}
+
+fn highlights(run: &Run, start: u64) -> impl Iterator<Item = Highlight> {
+    stops(run, start)
+        .into_iter()
+        .filter_map(|events| Highlight::at(run, &run.frame_after(events).unwrap()))
+}
+
+/// What the leader counts while a console line runs.
+fn counts(lab: &mut Lab, line: &str) -> Vec<Count> {
+    let (leader, start) = (lab.leader(), lab.run.trace().len());
+    lab.type_line(leader, line);
+    lab.run_for(2_000_000);
+    let counted = highlights(&lab.run, start).filter_map(|highlight| match highlight {
+        Highlight::Counted(count) => Some(count),
+        _ => None,
+    });
+    counted.collect()
+}
+
+/// A finished write keeps its leader and its majority when that leader crashes, and the election has a story of its own.
+#[test]
+fn a_crash_does_not_rewrite_a_finished_write() {
+    let (mut lab, leader) = settled(5);
+    lab.succeed(leader, put("k", "dune"));
+    lab.run_for(1_000_000);
+    let finished = lab.run.trace().len();
+    let write = story_at(&lab.run, finished);
+    assert!(
+        matches!(write.lines[0].deed, Deed::Appended(_)) && write.ahead.is_empty(),
+        "{write:?}"
+    );
+    assert_eq!(doers(&write, &Deed::AppliedAndResponded), [leader]);
+    assert_eq!(
+        [Deed::Acknowledged, Deed::Decided, Deed::Learned].map(|deed| doers(&write, &deed).len()),
+        [3, 1, 4]
+    );
+    lab.crash(leader);
+    lab.run_for(8_000_000);
+    assert_eq!(story_at(&lab.run, finished), write);
+
+    let election = story_at(&lab.run, u64::MAX);
+    assert_eq!(election.topic, Topic::Election);
+    let deciding = highlights(&lab.run, finished).filter_map(|highlight| match highlight {
+        Highlight::Vote { from, votes, .. } => (votes?.count == 3).then_some(from),
+        _ => None,
+    });
+    let voters: Vec<NodeId> = deciding.collect();
+    assert_eq!(voters.len(), 1);
+    assert_eq!(doers(&election, &Deed::Elected(lab.leader())), voters);
+}
+
+/// The entry is already on its way when its leader crashes.
+#[test]
+fn a_later_leader_commits_an_interrupted_write() {
+    let (mut lab, leader) = settled(5);
+    lab.request(leader, put("k", "dune"));
+    lab.run_for(60_000);
+    lab.crash(leader);
+    assert_eq!(story_at(&lab.run, u64::MAX).ahead, [Ahead::Fate]);
+    lab.run_for(8_000_000);
+    let (story, next) = (
+        story_at(&lab.run, u64::MAX),
+        lab.run.frame().leader().unwrap(),
+    );
+    assert_eq!(story.lines[0].nodes, [leader]);
+    for deed in [
+        Deed::Succeeded { has_entry: true },
+        Deed::CommittedWith(next.term),
+    ] {
+        assert_eq!(doers(&story, &deed), [next.node], "{story:?}");
+    }
+}
+
+/// The story returns to the lost write when the network heals, although another write has come in between.
+#[test]
+fn the_write_of_an_isolated_leader_is_overwritten() {
+    let (mut lab, leader) = settled(5);
+    lab.request(leader, put("k", "emma"));
+    lab.type_line(leader, &format!("partition {leader} | rest"));
+    lab.run_for(8_000_000);
+    let next = lab.leader();
+    lab.succeed(next, put("k", "dune"));
+    lab.run_for(2_000_000);
+    lab.type_line(leader, "heal");
+    lab.run_for(8_000_000);
+    let story = story_at(&lab.run, u64::MAX);
+    assert_eq!(doers(&story, &Deed::CutOff(leader)).len(), 4, "{story:?}");
+    assert_eq!(doers(&story, &Deed::Superseded), [next]);
+    assert_eq!(doers(&story, &Deed::Overwritten), [leader]);
+    assert!(story.ahead.is_empty() && !story.lines.iter().any(|line| line.deed.is_decision()));
+}
+
+/// With one or two nodes, no majority is complete without the leader's slow disk.
+#[test]
+fn the_leaders_own_disk_can_decide() {
+    for nodes in [1, 2] {
+        let (mut lab, leader) = settled(nodes);
+        lab.type_line(leader, &format!("disk {leader} sync 400ms"));
+        let last = counts(&mut lab, "etcdctl put k dune").pop().unwrap();
+        assert_eq!((last.from, last.verdict), (leader, Verdict::Commits(None)));
+        assert_eq!(
+            doers(&story_at(&lab.run, u64::MAX), &Deed::DecidedByDisk),
+            [leader]
+        );
+    }
+}
+
+/// Two voters become learners, by way of joint consensus.
+#[test]
+fn joint_consensus_needs_both_majorities_and_learners_do_not_count() {
+    let (mut lab, leader) = settled(3);
+    let others: Vec<String> = (1..=3)
+        .map(n)
+        .filter(|node| *node != leader)
+        .map(|node| node.to_string())
+        .collect();
+    let change = counts(
+        &mut lab,
+        &format!("reconfigure {leader} learners {}", others.join(" ")),
+    );
+    let joint = change
+        .into_iter()
+        .filter(|count| count.is_joint && count.verdict != Verdict::Late);
+    assert_eq!(
+        joint.map(|count| count.verdict).collect::<Vec<_>>(),
+        [Verdict::TooFew, Verdict::Commits(None)]
+    );
+    lab.type_line(leader, &format!("disk {leader} sync 400ms"));
+    let write = counts(&mut lab, "etcdctl put k dune")
+        .into_iter()
+        .map(|count| count.verdict);
+    assert_eq!(
+        write.collect::<Vec<_>>(),
+        [Verdict::Learner, Verdict::Learner, Verdict::Commits(None)]
+    );
+}
+
+/// Redis commits nothing, whereas the leader of ZooKeeper does.
+#[test]
+fn other_systems_have_stories_of_their_own() {
+    for (system, line, expected) in [
+        (SystemKind::Redis, "SET k dune", [3, 0, 0, 0]),
+        (SystemKind::ZooKeeper, "create /k dune", [0, 3, 1, 2]),
+    ] {
+        let mut lab = Lab::with_setup(
+            Setup {
+                nodes: 3,
+                ..Setup::of_system(system)
+            },
+            7,
+        );
+        lab.run_for(10_000_000);
+        assert_eq!(counts(&mut lab, line), []);
+        let story = story_at(&lab.run, u64::MAX);
+        let found = [Deed::Executed, Deed::Stored, Deed::Committed, Deed::Learned]
+            .map(|deed| doers(&story, &deed).len());
+        assert_eq!(found, expected, "{story:?}");
+    }
+}
+
+/// In runs with every fault, stepping back meets the same stops, and hindsight changes no story.
+#[test]
+fn the_past_reads_as_it_did_at_the_time() {
+    for system in systems::all() {
+        let run = Run::replay(&soak(1, SoakOptions::of_system(system, 2_000)).recording).unwrap();
+        let (mut then, mut later) = (Stories::new(&run), Stories::new(&run));
+        later.read(&run, u64::MAX);
+        for pair in stops(&run, 0).windows(2).take(400) {
+            then.read(&run, pair[1]);
+            assert_eq!(then.at(pair[1]), later.at(pair[1]), "{system:?}");
+            if system.has_raft_log() {
+                let back = previous_stop(&run, StepKind::Change.into(), pair[1]).unwrap();
+                assert_eq!(back.map(|id| id.0 + 1), Some(pair[0]), "{system:?}");
+            }
+        }
+    }
+}

@@ -46,7 +46,6 @@ fn the_page_reads_what_kubernetes_writes() -> Result<()> {
         let note = count(".keys-note[data-background=\"2\"]");
         page.wait_for("the others in a number", &format!("{note} === 1"))?;
 
-        page.show_tab("tab-write")?;
         let command = showing(".story .kubectl", "kubectl create deployment web …");
         page.wait_for("what was typed", &format!("{command} === 1"))?;
 
@@ -100,10 +99,8 @@ fn the_page_tells_of_a_conflict() -> Result<()> {
             "the first change in all catalogs",
             &format!("{cards} === 3"),
         )?;
-        page.show_tab("tab-write")?;
-        let refused = count(".story [data-step=refused]");
-        // One step for the leader, and one for the others.
-        page.wait_for("the end of the second", &format!("{refused} === 2"))?;
+        let refused = count(".story [data-step=Refused]");
+        page.wait_for("the end of the second", &format!("{refused} === 1"))?;
         Ok(())
     })
 }
@@ -138,8 +135,8 @@ fn the_page_tells_what_kubectl_says() -> Result<()> {
     lab.crash(leader);
     let timed_out = "etcdserver: request timed out, possibly due to previous leader failure";
     for (after_us, end) in [
-        (3_000_000, count(".story [data-step=unanswered]")),
-        (6_000_000, showing(".story [data-step=printed]", timed_out)),
+        (3_000_000, count(".story [data-step=Response]")),
+        (6_000_000, showing(".story [data-step^=Failed]", timed_out)),
     ] {
         lab.run_for(after_us);
         let link = link::encode(lab.run.recording()).expect("the run fits a link");
@@ -149,8 +146,7 @@ fn the_page_tells_what_kubectl_says() -> Result<()> {
         };
         let link = link::with_moment(&link, shown);
         with_page("kubernetes-answer", &format!("#{link}"), |page| {
-            page.show_tab("tab-write")?;
-            let forwarded = count(".story [data-step=forwarded]");
+            let forwarded = count(".story [data-step=Forwarded]");
             page.wait_for("the way to the leader", &format!("{forwarded} === 1"))?;
             page.wait_for("what kubectl says", &format!("{end} === 1"))?;
             Ok(())

@@ -30,6 +30,9 @@ fn a_hand_made_message_is_refused_beside_the_form_or_explained_by_its_rule() -> 
             page.count("message-card")? == 2,
             "the request and its reply"
         );
+        page.open("#system=raft&nodes=3&seed=7&view=embed")?;
+        page.click("show-rules")?;
+        page.wait_for_attribute("show-rules", "aria-expanded", "true")?;
         ensure!(page.count("rule-group")? == 6, "only the rules of Figure 2");
         Ok(())
     })

@@ -13,6 +13,7 @@
 //! - `marks`: the claims of the picture, by what they are about;
 //! - `rules`: the claims about steps of Raft and their rules;
 //! - `sequence`: the claims of the Sequence view;
+//! - `stepping`: the stops of a write, and the meter at each;
 //! - `what_if`: the answers about a table of logs, its storyboards and its lessons;
 //! - `changes`: the stories, lessons and tasks of changed rules, and the view in their runs;
 //! - `logs_view`: the runs and the moments in which the Logs view is checked;
@@ -41,6 +42,7 @@ mod programs;
 mod rules;
 mod sentences;
 mod sequence;
+mod stepping;
 mod tables;
 mod what_if;
 

@@ -15,6 +15,7 @@ use crate::model::Voice;
 use crate::session::Store;
 use crate::ui::headline;
 use crate::ui::views::still::{self, SCREENS, Screen};
+use crate::words;
 
 use super::lectures::lecture;
 use super::marks;
@@ -157,7 +158,12 @@ fn voices(system: SystemKind) -> &'static [Voice] {
 }
 
 /// Checks the shown moment in each voice: its headline, and its picture on each of these screens.
-fn check_shown(store: &Store, screens: &[Screen], moment: &str, findings: &mut Findings) {
+pub(super) fn check_shown(
+    store: &Store,
+    screens: &[Screen],
+    moment: &str,
+    findings: &mut Findings,
+) {
     for voice in voices(store.view().setup.system_kind()) {
         store.show_in(*voice);
         let at = format!("{moment}, {}", voice.name());
@@ -168,25 +174,35 @@ fn check_shown(store: &Store, screens: &[Screen], moment: &str, findings: &mut F
     }
 }
 
+/// Checks the headline, and the narrator's sentence too if the caption of a stop has taken its place.
 fn check_headline(store: &Store, at: &str, findings: &mut Findings) {
     let view = store.view();
     let (Some(phrase), Some(caption)) = (headline(&view), view.throttled.caption.as_ref()) else {
         return;
     };
-    let text = phrase.text();
+    if view.throttled.insight.highlight.is_none() {
+        return check_text(store, &phrase.text(), caption.events, at, findings);
+    }
+    check_text(store, &phrase.text(), view.frame.events, at, findings);
+    let narrated = words::sentence(view.voice, view.setup.system_kind(), &caption.sentence);
+    check_text(store, &narrated.text(), caption.events, at, findings);
+}
+
+/// Checks a text about the last of the first `events` events.
+fn check_text(store: &Store, text: &str, events: u64, at: &str, findings: &mut Findings) {
     let result = store.query(|session| {
         let run = session.run();
-        let id = EventId(caption.events - 1);
-        let frame_after = |events| run.frame_after(events).expect("the run is recorded");
+        let id = EventId(events - 1);
+        let frame_after = |count| run.frame_after(count).expect("the run is recorded");
         let moment = Moment {
             run,
             event: run.trace().get(id).expect("the run is recorded"),
             id,
             before: frame_after(id.0),
             after: frame_after(id.0 + 1),
-            shown: view.frame.clone(),
+            shown: store.view().frame.clone(),
         };
-        check(&text, &moment)
+        check(text, &moment)
     });
     findings.texts += 1;
     match result {

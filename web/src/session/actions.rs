@@ -92,6 +92,7 @@ impl Session {
     }
 
     pub(super) fn submit_now(&mut self, node: NodeId, text: &str) {
+        self.playback.wait_mut().hold_commands(false);
         self.console
             .submit_text(self.branches.run_mut(), node, text);
         self.catch_up();

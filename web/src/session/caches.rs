@@ -1,17 +1,18 @@
 //! What views and queries remember between two calls, because finding it reads much of the trace.
 
 use std::cell::RefCell;
-use std::collections::VecDeque;
 use std::ops::Range;
 use std::rc::Rc;
 
 use glassraft_core::check::{Explanation, RunObserver, explain, to_explain};
 use glassraft_core::promises::Promise;
-use glassraft_core::trace::{BranchId, Branches, EventFilter, Frame};
+use glassraft_core::trace::{BranchId, Branches, EventFilter};
 use glassraft_core::world::EventId;
+use glassraft_lessons::story::Stories;
 
 use super::event_list::EventList;
-use super::object_requests::{ObjectRequest, ObjectRequests};
+use super::insight::Insight;
+use super::playback::Playback;
 use super::sequence::{Chart, Recorder};
 use super::view::EventListing;
 
@@ -27,7 +28,8 @@ type Explained = ((BranchId, Promise, EventId), Rc<Explanation>);
 pub(super) struct Caches {
     event_list: RefCell<Option<EventList>>,
     explained: RefCell<Option<Explained>>,
-    object_requests: RefCell<ObjectRequests>,
+    stories: RefCell<Option<(BranchId, Stories)>>,
+    insight: RefCell<Option<Rc<Insight>>>,
     /// Without the heartbeats that change nothing, and with them.
     charts: [RefCell<Option<Recorder>>; 2],
 }
@@ -90,13 +92,20 @@ impl Caches {
         recorder.update(run.trace())
     }
 
-    /// The newest requests of kube-apiserver up to a frame of the active branch, oldest first.
-    pub(super) fn object_requests(
+    /// What explains the shown moment. During the animation of a step, it is still about the moment before.
+    pub(super) fn insight(
         &self,
         branches: &Branches,
-        frame: &Frame,
-    ) -> Rc<VecDeque<ObjectRequest>> {
-        let mut requests = self.object_requests.borrow_mut();
-        requests.update(branches.active(), frame, branches.run().trace())
+        playback: &Playback,
+        is_lesson: bool,
+    ) -> Rc<Insight> {
+        let (branch, run) = (branches.active(), branches.run());
+        let (mut cached, mut last) = (self.stories.borrow_mut(), self.insight.borrow_mut());
+        cached.take_if(|(of, _)| *of != branch);
+        let (_, stories) = cached.get_or_insert_with(|| (branch, Stories::new(run)));
+        last.take_if(|_| !playback.is_gliding());
+        Rc::clone(
+            last.get_or_insert_with(|| Rc::new(Insight::new(run, playback, stories, is_lesson))),
+        )
     }
 }

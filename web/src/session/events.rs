@@ -105,7 +105,7 @@ impl Session {
     }
 
     /// Why the last event of the moment after `events` events happened.
-    pub(crate) fn causes(&self, events: u64) -> Option<CauseChain> {
+    fn causes(&self, events: u64) -> Option<CauseChain> {
         let causes = self.run().trace().causes(EventId(events.checked_sub(1)?))?;
         let rows = causes.events.iter().filter_map(|id| self.event_row(*id));
         let mut chain: Vec<EventRow> = rows.collect();
@@ -120,28 +120,16 @@ impl Session {
                 row.sentence = sentence;
             }
         });
-        Some(CauseChain {
-            chain,
-            end: causes.end,
-        })
-    }
-
-    /// The same without routine events, for users who ask why. Messages that arrived stay.
-    pub(crate) fn main_causes(&self, events: u64) -> Option<CauseChain> {
-        let mut causes = self.causes(events)?;
-        let first = causes.chain.first()?.id;
-        causes.chain.retain(|row| match &row.sentence {
-            Sentence::Routine(EventKind::Delivered { .. }) => true,
-            Sentence::MessageSent { .. } | Sentence::Routine(_) => row.id == first,
-            _ => true,
-        });
         // A majority is more than one acknowledgement.
-        for row in &mut causes.chain {
+        for row in &mut chain {
             if let Sentence::Committed { by, .. } = &mut row.sentence {
                 *by = self.run().trace().acknowledgements(row.id);
             }
         }
-        Some(causes)
+        Some(CauseChain {
+            chain,
+            end: causes.end,
+        })
     }
 
     /// The versions of a key up to the shown moment, at the node with the newest catalog.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use glassraft_core::base::Micros;
 use glassraft_core::etcd_api::{Error, Response};
 use glassraft_core::narration::Narrator;
-use glassraft_core::trace::{Frame, RaftStepTracker};
+use glassraft_core::trace::{Frame, RaftStep, RaftStepTracker};
 use glassraft_core::world::{Event, EventKind, SystemKind};
 
 use crate::browser;
@@ -82,6 +82,20 @@ impl Picture {
             self.captions
                 .push(caption, browser::now_ms(), force_caption);
         }
+    }
+
+    /// Whether a table has replaced the state of the nodes since the latest step of Raft.
+    pub(super) fn shows_table(&self) -> bool {
+        let both = self.steps.latest().zip(self.frame.loaded_at());
+        both.is_some_and(|(step, loaded)| step.events.end <= loaded.0)
+    }
+
+    /// The latest step of Raft, unless its node has since been given a table or another disk.
+    pub(super) fn latest_step(&self) -> Option<Rc<RaftStep>> {
+        let step = self.steps.latest().filter(|_| !self.shows_table())?;
+        let (was, is) = (&step.after, self.frame.node(step.node)?);
+        let has_same_disk = (was.term, was.last_index()) == (is.term, is.last_index());
+        (was.role().is_some() || has_same_disk).then(|| Rc::clone(step))
     }
 
     /// Sets the shown time. Called after all events up to it were applied.

@@ -8,13 +8,14 @@ use glassraft_core::promises::Promise;
 use glassraft_core::share::Position;
 use glassraft_core::trace::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
 use glassraft_core::world::{Event, EventId, SystemKind};
+use glassraft_lessons::story::arrival;
 
 use crate::browser;
 use crate::model::CommandError;
 
 use super::captions::Caption;
 use super::glide::{Glide, GlideTarget};
-use super::narration::caption_at;
+use super::narration::{caption_at, narrate};
 use super::picture::{Picture, REPLY_SHOWN_US};
 use super::wait::Wait;
 
@@ -29,6 +30,9 @@ pub(super) struct Playback {
     glide: Option<Glide>,
     /// A copy of the active branch, for events that are no longer recorded or have not happened yet.
     copy: Option<Box<Replay>>,
+    has_stepped: bool,
+    /// Whether the moments are the pictures of a video.
+    is_filmed: bool,
 }
 
 impl Playback {
@@ -40,6 +44,8 @@ impl Playback {
             wait: Wait::default(),
             glide: None,
             copy: None,
+            has_stepped: false,
+            is_filmed: false,
         }
     }
 
@@ -67,6 +73,23 @@ impl Playback {
     /// Whether the newest moment is shown. Events of the last step may still follow.
     pub(super) fn is_live(&self) -> bool {
         self.live
+    }
+
+    /// The last event, if no time has passed since. A video only passes through such moments.
+    pub(super) fn present_event(&self) -> Option<EventId> {
+        let last = self.frame().events.checked_sub(1).map(EventId);
+        last.filter(|_| self.now() == self.frame().at && !self.is_filmed)
+    }
+
+    pub(super) fn has_stepped(&self) -> bool {
+        self.has_stepped
+    }
+
+    /// Leaves the run to the user's steps, so that nothing else moves it.
+    pub(super) fn begin_step(&mut self) {
+        self.wait.cancel();
+        self.wait.hold_commands(true);
+        self.has_stepped = true;
     }
 
     pub(super) fn wait(&self) -> &Wait {
@@ -105,6 +128,7 @@ impl Playback {
 
     /// Shows a moment with what clients have heard shortly before, as a picture of a video.
     pub(super) fn show_with_replies(&mut self, run: &Run, Position { events, at }: Position) {
+        self.is_filmed = true;
         let earlier = run.event_count_at(at.saturating_sub(REPLY_SHOWN_US));
         let Ok(frame) = run.frame_after(earlier.unwrap_or(events).min(events)) else {
             return;
@@ -207,7 +231,7 @@ impl Playback {
         self.live |= self.picture.frame.events == run.trace().len();
     }
 
-    /// Names the last step in the headline, unless the narrator already did.
+    /// Names the last step in the headline, by the narrator's last sentence about it if there is one.
     pub(super) fn describe_step(&mut self, run: &Run, by: StepBy) {
         let events = self.picture.frame.events;
         let Some(last) = events.checked_sub(1).map(EventId) else {
@@ -219,19 +243,29 @@ impl Playback {
             _ => last,
         };
         let newest = self.picture.captions.newest();
-        if newest.is_some_and(|caption| caption.events > first.0) {
-            return;
-        }
-        let sentence = match kind {
+        let told = newest.map_or(0, |caption| caption.events);
+        // After a step back, an earlier sentence of the same instant may have outranked it.
+        let mut later = None;
+        narrate(run, first.0, events, |id, sentence| {
+            later = Some((sentence, id.0 + 1))
+        });
+        let described = match kind {
+            _ if told > first.0 => None,
             StepKind::Message => describe_message_step(trace, last),
+            StepKind::Change
+                if arrival(trace, last).is_some() && trace.system_kind().has_raft_log() =>
+            {
+                trace.get(first).map(describe)
+            }
             _ => trace.get(last).map(describe),
         };
-        if let Some(sentence) = sentence {
+        let untold = later.filter(|(_, end)| *end > told);
+        if let Some((sentence, end)) = untold.or(described.zip(Some(events))) {
             let at = self.picture.frame.at;
             let caption = Caption {
                 sentence,
                 at,
-                events,
+                events: end,
             };
             self.picture.captions.push(caption, browser::now_ms(), true);
         }

@@ -88,7 +88,9 @@ impl Session {
 
     /// Whether time passes though the run is paused.
     pub(super) fn needs_time(&self) -> bool {
-        let serves_console = self.console.advances_time() || self.playback.wait().is_for_commands();
+        let wait = self.playback.wait();
+        let serves_console =
+            self.console.advances_time() && !wait.holds_commands() || wait.is_for_commands();
         self.playback.is_gliding() || self.playback.is_live() && serves_console
     }
 

@@ -178,7 +178,7 @@ impl Session {
             frame: frame.clone(),
             now: *now,
             situation: Rc::new(Situation::of_system(frame, self.setup().system_kind())),
-            step: self.playback.picture().steps.latest().cloned(),
+            step: self.playback.picture().latest_step(),
             caption: captions.shown().cloned(),
             announcement: captions.announced().cloned(),
             timeline: Rc::new(TimelineWindow::around(
@@ -191,7 +191,9 @@ impl Session {
             promises: self.promises(),
             undecided: self.console.observer().undecided_so_far(),
             explanation: self.explanation(),
-            object_requests: self.caches.object_requests(&self.branches, frame),
+            insight: self
+                .caches
+                .insight(&self.branches, &self.playback, self.scripted().is_some()),
             judged: self.judged(),
             unchecked: self.findings.has_unchecked_events(),
             branches: Rc::new(self.branches.list().collect()),
@@ -282,7 +284,7 @@ impl Session {
             advances_time,
         };
         if let Some(entry) = self.console.time_advancing_entry() {
-            return command(entry, true);
+            return command(entry, !wait.holds_commands());
         }
         let waiting = self.console.waiting_entry();
         waiting.map_or(WaitStatus::Idle, |entry| {

@@ -1,22 +1,115 @@
 //! Steps, forwards and back, and their animation.
 
-use glassraft_core::trace::{SEARCH_LIMIT_US, Search, StepBy, StepKind};
-use glassraft_core::world::EventId;
+use glassraft_core::base::{NodeId, Role};
+use glassraft_core::narration::{Sentence, Subject};
+use glassraft_core::trace::{Frame, Replay, Run, SEARCH_LIMIT_US, Search, StepBy, StepKind};
+use glassraft_core::world::{EventId, EventKind, NodeEvent, RaftMessage, SystemKind};
+use glassraft_lessons::story::{acknowledged, next_stop, previous_stop};
 
 use crate::browser;
 use crate::model::CommandError;
 
 use super::glide::GlideTarget;
 use super::state::Session;
-use super::work::Work;
+use super::view::View;
+use super::work::{Deferred, Work};
+
+impl View {
+    /// The members that a leader knows to have an entry, in the order in which it has learned so.
+    pub(crate) fn acknowledged(&self, leader: NodeId, index: u64) -> Vec<NodeId> {
+        acknowledged(
+            &self.throttled.insight.acknowledgements,
+            &self.frame,
+            leader,
+            index,
+        )
+    }
+
+    /// The message that has arrived at the instant at which the run is paused.
+    pub(crate) fn arrived(&self) -> Option<RaftMessage> {
+        let (message, at, _) = self.throttled.insight.arrival?;
+        (!self.playing && at == self.now).then_some(message)
+    }
+
+    /// The index of the entry that the caption of a stop is about. A no-op entry gives way to a write that follows it.
+    pub(crate) fn followed_entry(&self) -> Option<u64> {
+        let insight = &self.throttled.insight;
+        let index = match (
+            &insight.highlight,
+            &self.throttled.caption.as_ref()?.sentence,
+        ) {
+            (Some(highlight), _) => highlight.index()?,
+            (None, Sentence::Applied { .. }) => insight.reached.as_ref()?.applied,
+            _ => return None,
+        };
+        let subject = |at| self.frame.leader()?.entry(at).map(Subject::of_entry);
+        let gives_way =
+            matches!(subject(index), Some(Subject::Empty(_))) && subject(index + 1).is_some();
+        Some(index + u64::from(gives_way))
+    }
+}
 
 impl Session {
+    /// Sends a write, and shows the moment at which the leader appends it. If there is no leader, it waits for one first.
+    pub(super) fn step_through(&mut self, node: NodeId, line: &str) -> Result<(), CommandError> {
+        self.playback.begin_step();
+        let has_programs = self.setup().system_kind() == SystemKind::Maelstrom;
+        if has_programs || self.remote_to_act_on().is_some() {
+            // Another process runs this cluster, and its events are yet to come.
+            return self.submit(node, line.to_owned());
+        }
+        if !self.playback.is_live() || self.scripted().is_some() || self.follows() {
+            self.fork(Deferred::Nothing)?;
+            self.finish_opening()?;
+            self.announce_branch(&[], line);
+        }
+        if self.run().frame().leader().is_none() {
+            self.run_on_until(|run, _| has_settled(run.frame()));
+        }
+        let leader = self.run().frame().leader().map(|leader| leader.node);
+        let first = self.event_count();
+        self.console
+            .submit_text(self.branches.run_mut(), leader.unwrap_or(node), line);
+        if leader.is_some() && !appends(self.run(), first, line) {
+            self.run_on_until(|run, since| appends(run, since, line));
+        }
+        let last = EventId(self.event_count().saturating_sub(1));
+        self.run_checks();
+        self.show_target(GlideTarget::Forward(StepKind::Change.into(), last))
+    }
+
+    /// Lets the run continue until a condition holds, for at most [`SEARCH_LIMIT_US`]. The condition also gets the number
+    /// of events before the world's last step.
+    fn run_on_until(&mut self, holds: impl Fn(&Run, u64) -> bool) {
+        let run = self.branches.run_mut();
+        let (limit, mut seen) = (run.now() + SEARCH_LIMIT_US, run.trace().len());
+        while !holds(run, seen) && run.now() < limit {
+            seen = run.trace().len();
+            self.console.poll(run);
+            if run.step().is_none() {
+                break;
+            }
+        }
+    }
+
+    /// The moment at which the default step shows an event, as a number of events.
+    pub(crate) fn stop_of(&self, id: EventId) -> u64 {
+        let trace = self.run().trace();
+        let stop = next_stop(self.run(), StepKind::Change.into(), id.0)
+            .ok()
+            .flatten();
+        stop.filter(|end| trace.trigger(*end) == trace.trigger(id))
+            .unwrap_or(id)
+            .0
+            + 1
+    }
+
     /// Shows the next event of a kind. If it has not happened yet, the run continues up to it,
     /// unless no such event follows soon.
     pub(super) fn step(&mut self, by: StepBy) -> Result<(), CommandError> {
-        self.playback.wait_mut().cancel();
+        self.playback.begin_step();
         let shown = self.playback.frame().events;
-        match self.run().next_step_end(by, shown) {
+        match next_stop(self.run(), by, shown) {
             Ok(Some(id)) => self.start_glide(GlideTarget::Forward(by, id)),
             // The next event has not happened yet.
             Ok(None) if self.follows() => Ok(()),
@@ -31,8 +124,36 @@ impl Session {
         }
     }
 
+    /// Takes the step that a copy of the run, which is ahead of it, has found.
+    pub(super) fn finish_look_ahead(
+        &mut self,
+        copy: Box<Replay>,
+        by: StepBy,
+    ) -> Result<(), CommandError> {
+        let next = next_stop(copy.run(), by, self.playback.frame().events);
+        // The next stop depends on all effects of this one's trigger, which may take the world several steps.
+        let trace = copy.run().trace();
+        let needed = next.ok().flatten().and_then(|id| {
+            (id.0..=trace.len()).find(|later| trace.trigger(EventId(*later)) != trace.trigger(id))
+        });
+        self.playback.keep_copy(copy);
+        match next {
+            Ok(Some(id)) if by == StepKind::Change.into() => {
+                let run = self.branches.run_mut();
+                while Some(run.trace().len()) < needed && run.step().is_some() {}
+                self.start_glide(GlideTarget::Forward(by, id))
+            }
+            Ok(None) => {
+                let kind = by.kind().unwrap_or(StepKind::Change);
+                self.playback.wait_mut().report_nothing_follows(kind);
+                Ok(())
+            }
+            _ => self.search(by),
+        }
+    }
+
     /// Lets the run continue up to the next event of a kind.
-    pub(super) fn search(&mut self, by: StepBy) -> Result<(), CommandError> {
+    fn search(&mut self, by: StepBy) -> Result<(), CommandError> {
         let shown = self.playback.frame().events;
         match Search::by(self.run(), by, shown) {
             Ok(search) => self.start_work(Work::Search(search, by)),
@@ -42,8 +163,9 @@ impl Session {
 
     /// Shows the previous event of a kind. Before the first one is the beginning of the run.
     pub(super) fn step_back(&mut self, by: StepBy) -> Result<(), CommandError> {
+        self.playback.begin_step();
         let shown = self.playback.frame().events;
-        let events = match self.run().previous_step_end(by, shown) {
+        let events = match previous_stop(self.run(), by, shown) {
             Ok(Some(id)) => id.0 + 1,
             Ok(None) => 0,
             Err(_) => shown.saturating_sub(1),
@@ -70,7 +192,8 @@ impl Session {
             .and_then(|last| self.run().trace().get(last))
             .map(|event| event.at);
         let now = self.playback.now();
-        match to.filter(|to| *to != now && !browser::prefers_reduced_motion()) {
+        let is_animated = cfg!(target_family = "wasm") && !browser::prefers_reduced_motion();
+        match to.filter(|to| *to != now && is_animated) {
             Some(to) => {
                 self.playback.start_glide(to, target);
                 Ok(())
@@ -111,4 +234,35 @@ impl Session {
             }
         }
     }
+}
+
+/// Whether there is a leader that has committed its log, and no message has anything new to tell.
+fn has_settled(frame: &Frame) -> bool {
+    frame
+        .leader()
+        .is_some_and(|leader| leader.commit == leader.last_index())
+        && frame
+            .in_flight
+            .iter()
+            .all(|flight| frame.news(&flight.packet).is_none())
+}
+
+/// Whether a leader has appended the value of a console line after the first `events` events.
+fn appends(run: &Run, events: u64, line: &str) -> bool {
+    run.trace().since(EventId(events)).any(|(_, event)| {
+        let EventKind::Node {
+            node,
+            event: NodeEvent::Appended { entries },
+        } = &event.kind
+        else {
+            return false;
+        };
+        let is_typed = |subject: Subject| {
+            subject
+                .value()
+                .is_some_and(|value| line.as_bytes().ends_with(value))
+        };
+        run.frame().nodes[node.index()].role() == Some(Role::Leader)
+            && entries.iter().map(Subject::of_entry).any(is_typed)
+    })
 }

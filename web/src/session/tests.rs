@@ -146,3 +146,21 @@ fn each_headline_stays_long_enough_to_be_read_and_no_commit_is_left_out() {
     let commits = seen.iter().map(|(caption, _)| caption).filter(is_commit);
     assert!(commits.clone().count() >= 2 && commits.eq(told.iter().filter(is_commit)));
 }
+
+/// In the past, before there is a leader, the write starts a branch and waits for the election.
+#[test]
+fn stepping_through_a_write_waits_for_a_leader_and_holds_a_pending_run() {
+    let (mut session, node) = (fresh(), NodeId::new(1).unwrap());
+    session.seek(0).unwrap();
+    session.step_through(node, "etcdctl put k emma").unwrap();
+    let caption = session.throttled_view().caption.unwrap();
+    assert!(
+        matches!(&caption.sentence, Sentence::Proposed { subject, .. } if subject.value() == Some(b"emma"))
+    );
+    assert_eq!(session.branches.list().count(), 2);
+    session.submit_now(node, "run 3s");
+    assert!(session.needs_time());
+    session.step(StepKind::Change.into()).unwrap();
+    session.finish_glide().unwrap();
+    assert!(session.console.advances_time() && !session.needs_time());
+}

@@ -19,6 +19,8 @@ pub(super) struct Wait {
     full_speed: bool,
     /// Whether time passes until all commands have ended, though the run is paused.
     for_commands: bool,
+    /// Whether a `run` or `until` of the console has to wait, because the user is stepping.
+    holds_commands: bool,
     /// The result of the last condition.
     result: Option<Rc<UntilResult>>,
     /// The kind of the last step, if no such event follows.
@@ -51,6 +53,14 @@ impl Wait {
         self.for_commands = true;
     }
 
+    pub(super) fn hold_commands(&mut self, holds: bool) {
+        self.holds_commands = holds;
+    }
+
+    pub(super) fn holds_commands(&self) -> bool {
+        self.holds_commands
+    }
+
     pub(super) fn is_for_commands(&self) -> bool {
         self.for_commands
     }
@@ -65,6 +75,7 @@ impl Wait {
         over_budget: impl FnMut() -> bool,
     ) -> Option<WaitResult> {
         self.dismiss();
+        self.holds_commands = false;
         if let Some(condition) = &self.condition {
             return console.advance_until(run, at, condition, over_budget);
         }
@@ -124,6 +135,7 @@ impl Wait {
     pub(super) fn cancel(&mut self) {
         *self = Self {
             pause_requested: self.pause_requested || self.condition.is_some(),
+            holds_commands: self.holds_commands,
             ..Self::default()
         };
     }

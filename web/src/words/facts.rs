@@ -4,49 +4,6 @@ use glassraft_core::base::NodeId;
 use glassraft_core::narration::Tally;
 use glassraft_core::trace::StreamUse;
 
-/// A step of the way of a value to all catalogs.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum WriteStep {
-    /// This node passes it on to the leader.
-    Forwarded(NodeId),
-    /// The only node has written it into its log.
-    Added(NodeId),
-    /// The leader has written it into its log, and sends copies.
-    Sent(NodeId),
-    /// These nodes have it on disk, beside the leader.
-    Stored(Vec<NodeId>),
-    /// A majority has it.
-    Committed(Tally),
-    /// These nodes have applied it.
-    Applied(Vec<NodeId>),
-    /// These nodes have applied it, and its condition did not hold.
-    Refused(Vec<NodeId>),
-    /// `kubectl` has printed this.
-    Printed(String),
-    /// `kubectl` has no answer yet.
-    Unanswered,
-    /// These have not.
-    Waiting(Vec<NodeId>),
-}
-
-impl WriteStep {
-    /// The name for tests.
-    pub(crate) fn name(&self) -> &'static str {
-        match self {
-            Self::Forwarded(_) => "forwarded",
-            Self::Added(_) => "added",
-            Self::Sent(_) => "sent",
-            Self::Stored(_) => "stored",
-            Self::Committed(_) => "committed",
-            Self::Applied(_) => "applied",
-            Self::Refused(_) => "refused",
-            Self::Printed(_) => "printed",
-            Self::Unanswered => "unanswered",
-            Self::Waiting(_) => "waiting",
-        }
-    }
-}
-
 /// Where an entry is stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct EntryCopies {

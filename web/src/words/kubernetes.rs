@@ -74,14 +74,12 @@ pub(super) fn conflict(node: NodeId, write: &ObjectWrite) -> Phrase {
     }
 }
 
-/// The first step on the way of an object. It is no longer known of an old one which node was asked.
-pub(crate) fn condition(write: &ObjectWrite, node: Option<NodeId>) -> Phrase {
+/// The first step on the way of an object.
+pub(super) fn condition(write: &ObjectWrite, node: NodeId) -> Phrase {
     let object = object(write);
-    match (write.revision, node) {
-        (0, Some(node)) => phrase!(texts::CreateAt, node, object),
-        (0, None) => texts::create(object),
-        (revision, Some(node)) => phrase!(texts::WriteAt, node, object, revision),
-        (revision, None) => phrase!(texts::Write, object, revision),
+    match write.revision {
+        0 => phrase!(texts::CreateAt, node, object),
+        revision => phrase!(texts::WriteAt, node, object, revision),
     }
 }
 

@@ -38,7 +38,7 @@ pub(crate) mod video;
 pub(crate) mod views;
 pub(crate) mod what_if;
 pub(crate) mod workloads;
-mod write_story;
+pub(crate) mod write_story;
 
 use glassraft_core::narration::Sentence;
 use glassraft_core::world::SystemKind;
@@ -46,12 +46,11 @@ use glassraft_core::world::SystemKind;
 use crate::model::Voice;
 
 pub(crate) use crate::texts::{Phrase, Piece};
-pub(crate) use facts::{ClientStatus, EntryCopies, NodeFacts, WriteStep};
+pub(crate) use facts::{ClientStatus, EntryCopies, NodeFacts};
 pub(crate) use notice::notice;
 pub(crate) use program::message_event;
 pub(crate) use situation::after;
 pub(crate) use text::{beginning, clipped, ending, readable, shortened, size};
-pub(crate) use write_story::write_step;
 
 pub(crate) fn sentence(voice: Voice, system: SystemKind, sentence: &Sentence) -> Phrase {
     let own = match system {

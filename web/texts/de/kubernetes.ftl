@@ -66,14 +66,8 @@ what-kubectl-did = Was kubectl getan hat
 # create-at = kube-apiserver to { $node }: create { $object } unless it exists
 create-at = kube-apiserver an { $node }: { $object } anlegen, falls es noch fehlt
 
-# create = Kubernetes: create { $object } unless it exists
-create = Kubernetes: { $object } anlegen, falls es noch fehlt
-
 # write-at = kube-apiserver to { $node }: update { $object } if it is still at revision { $revision }
 write-at = kube-apiserver an { $node }: { $object } ändern, falls noch bei Revision { $revision }
-
-# write = Kubernetes: update { $object } if it is still at revision { $revision }
-write = Kubernetes: { $object } ändern, falls noch bei Revision { $revision }
 
 # why-create = If two people create { $object } at once, only the first succeeds. The second is told that the object already exists.
 why-create = Legen zwei Personen { $object } gleichzeitig an, gelingt das nur der ersten. Die zweite erfährt, dass es das Objekt schon gibt.

@@ -329,8 +329,8 @@ majority = Suche den höchsten Index N, der laut matchIndex auf einer Mehrheit l
 # majority-short = A commit needs a majority
 majority-short = Ein Commit braucht eine Mehrheit
 
-# own-term = Raise commitIndex to N only if entry N is from the current term. Earlier entries are committed with it.
-own-term = Erhöhe commitIndex nur dann auf N, wenn Eintrag N aus dem aktuellen Term stammt. Frühere Einträge werden mit ihm committet.
+# own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
+own-term = Committe Eintrag N, sobald eine Mehrheit ihn bestätigt hat, aber nur, wenn er aus dem aktuellen Term stammt. Frühere Einträge werden mit ihm committet.
 
 # own-term-short = Count replicas only for the current term
 own-term-short = Replikate nur für den aktuellen Term zählen

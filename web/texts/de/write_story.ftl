@@ -1,23 +1,86 @@
+# servers = { $count ->
+#     [one] A single server
+#    *[other] A cluster of { SPELL($count) } servers
+# }
+servers = { $count ->
+    [one] Ein einzelner Server
+   *[other] Ein Cluster aus { SPELL($count) } Servern
+}
+
+# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+welcome = Der Leader repliziert jeden Write an die anderen. Fällt er aus, wählen sie einen neuen.
+
+# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+welcome-redis = Der Primary repliziert jeden Write an die anderen. Fällt er aus, befördern die Sentinels ein Replikat.
+
+# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
+welcome-one = Nur er hat die Daten, also kann niemand übernehmen, wenn er ausfällt.
+
+# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
+welcome-two = Einer repliziert jeden Write an den anderen. Allein kann keiner übernehmen, denn dazu braucht es eine Mehrheit.
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = Jeder Server führt das eigene Programm in einem simulierten Netz aus.
+
+# invitation = Whatever you do, this panel explains it.
+invitation = Was auch geschieht, hier wird es erklärt.
+
+# change = How this change is replicated
+change = Wie diese Änderung repliziert wird
+
+# election = How the election unfolds
+election = Wie die Wahl verläuft
+
+# no-story = The next write or election will be told here, step by step.
+no-story = Der nächste Write oder die nächste Wahl wird hier Schritt für Schritt erzählt.
+
+# no-message = When a step delivers a message, it appears here.
+no-message = Kommt in einem Schritt eine Nachricht an, steht sie hier.
+
+# rule = The rule that decided
+rule = Die entscheidende Regel
+
+# other-checks = Other checks, and what the paper says
+other-checks = Weitere Prüfungen und das Paper
+
+# asked = A client sends it to { $nodes }
+asked = Ein Client sendet es an { $nodes }
+
 # forwarded = { $node } forwards it to the leader
 forwarded = { $node } leitet es an den Leader weiter
 
-# added = { $leader } appends { $value }
-added = { $leader } hängt { $value } an
-
-# sent = { $leader } appends and replicates { $value }
-sent = { $leader } hängt { $value } an und repliziert es
+# appended = { $nodes } appends { $entry } as entry { $index }
+appended = { $nodes } hängt { $entry } als Eintrag { $index } an
 
 # stored = { $count ->
-#     [one] { $nodes } stores it on disk
-#    *[other] { $nodes } store it on disk
+#     [one] { $nodes } stores it
+#    *[other] { $nodes } store it
 # }
 stored = { $count ->
-    [one] { $nodes } hat es auf der Platte
-   *[other] { $nodes } haben es auf Platte
+    [one] { $nodes } speichert es
+   *[other] { $nodes } speichern es
 }
 
-# committed = { $copies } of { $voters } have it: *committed*
-committed = { $copies } von { $voters } haben es: *committet*
+# acknowledged = { $count ->
+#     [one] { $nodes } acknowledges it
+#    *[other] { $nodes } acknowledge it
+# }
+acknowledged = { $count ->
+    [one] { $nodes } bestätigt es
+   *[other] { $nodes } bestätigen es
+}
+
+# decided = { $nodes } acknowledges it: a majority, so it is committed
+decided = { $nodes } bestätigt es: eine Mehrheit, also ist es committet
+
+# decided-by-disk = { $nodes }'s own disk completes a majority: committed
+decided-by-disk = Mit der Platte von { $nodes } eine Mehrheit: committet
+
+# committed = { $nodes } commits it
+committed = { $nodes } committet es
+
+# committed-with = { $nodes } commits it with an entry of term { $term }
+committed-with = { $nodes } committet es mit einem Eintrag aus Term { $term }
 
 # applied = { $count ->
 #     [one] { $nodes } applies it
@@ -28,26 +91,182 @@ applied = { $count ->
    *[other] { $nodes } wenden es an
 }
 
-# waiting = { $count ->
-#     [one] { $nodes } has yet to apply it
-#    *[other] { $nodes } have yet to apply it
+# applied-and-responded = { $nodes } applies it and responds
+applied-and-responded = { $nodes } wendet es an und antwortet
+
+# learned = { $count ->
+#     [one] { $nodes } learns of the commit and applies it
+#    *[other] { $nodes } learn of the commit and apply it
 # }
-waiting = { $count ->
-    [one] { $nodes } muss es noch anwenden
-   *[other] { $nodes } müssen es noch anwenden
+learned = { $count ->
+    [one] { $nodes } erfährt vom Commit und wendet es an
+   *[other] { $nodes } erfahren vom Commit und wenden es an
 }
 
+# executed = { $count ->
+#     [one] { $nodes } executes the command
+#    *[other] { $nodes } execute the command
+# }
+executed = { $count ->
+    [one] { $nodes } führt den Befehl aus
+   *[other] { $nodes } führen den Befehl aus
+}
+
+# responded = The client receives its response
+responded = Der Client erhält seine Antwort
+
+# failed = The client's request ends in an error
+failed = Die Anfrage des Clients endet mit einem Fehler
+
 # refused = { $count ->
-#     [one] { $nodes } rejects it: *conflict*
-#    *[other] { $nodes } reject it: *conflict*
+#     [one] { $nodes } rejects it: conflict
+#    *[other] { $nodes } reject it: conflict
 # }
 refused = { $count ->
-    [one] { $nodes } lehnt ab: *Konflikt*
-   *[other] { $nodes } lehnen ab: *Konflikt*
+    [one] { $nodes } lehnt es ab: Konflikt
+   *[other] { $nodes } lehnen es ab: Konflikt
 }
 
 # printed = kubectl prints { $text }
 printed = kubectl meldet { $text }
 
-# unanswered = kubectl is waiting
-unanswered = kubectl wartet
+# crashed = { $nodes } crashes
+crashed = { $nodes } stürzt ab
+
+# lost = { $nodes } crashes and loses it
+lost = { $nodes } stürzt ab und verliert es
+
+# cut-off = { $leader } is cut off from { $nodes }
+cut-off = { $leader } wird von { $nodes } getrennt
+
+# healed = The network heals
+healed = Das Netz ist wieder verbunden
+
+# stepped-down = { $count ->
+#     [one] { $nodes } steps down
+#    *[other] { $nodes } step down
+# }
+stepped-down = { $count ->
+    [one] { $nodes } tritt zurück
+   *[other] { $nodes } treten zurück
+}
+
+# succeeded-with = { $nodes } takes over, and has the entry
+succeeded-with = { $nodes } übernimmt und hat den Eintrag
+
+# succeeded-without = { $nodes } takes over without the entry
+succeeded-without = { $nodes } übernimmt ohne den Eintrag
+
+# overwritten = { $count ->
+#     [one] { $nodes } overwrites it
+#    *[other] { $nodes } overwrite it
+# }
+overwritten = { $count ->
+    [one] { $nodes } überschreibt es
+   *[other] { $nodes } überschreiben es
+}
+
+# superseded = { $nodes } commits a conflicting entry, so this one is lost
+superseded = { $nodes } committet einen widersprechenden Eintrag, also ist dieser verloren
+
+# replaced = { $count ->
+#     [one] { $nodes } replaces its data with a snapshot
+#    *[other] { $nodes } replace their data with a snapshot
+# }
+replaced = { $count ->
+    [one] { $nodes } ersetzt seine Daten durch einen Snapshot
+   *[other] { $nodes } ersetzen ihre Daten durch einen Snapshot
+}
+
+# polled = { $count ->
+#     [one] { $nodes } starts a PreVote round
+#    *[other] { $nodes } start a PreVote round
+# }
+polled = { $count ->
+    [one] { $nodes } beginnt eine PreVote-Runde
+   *[other] { $nodes } beginnen eine PreVote-Runde
+}
+
+# stood = { $count ->
+#     [one] { $nodes } starts an election
+#    *[other] { $nodes } start an election
+# }
+stood = { $count ->
+    [one] { $nodes } beginnt eine Wahl
+   *[other] { $nodes } beginnen eine Wahl
+}
+
+# stood-for = { $nodes } starts an election for term { $term }
+stood-for = { $nodes } beginnt eine Wahl für Term { $term }
+
+# voted = { $count ->
+#     [one] { $nodes } votes for { $candidate }
+#    *[other] { $nodes } vote for { $candidate }
+# }
+voted = { $count ->
+    [one] { $nodes } stimmt für { $candidate }
+   *[other] { $nodes } stimmen für { $candidate }
+}
+
+# sentinels = Sentinel votes on { $nodes }
+sentinels = Sentinel stimmt auf { $nodes } ab
+
+# denied = { $count ->
+#     [one] { $nodes } refuses to vote for { $candidate }
+#    *[other] { $nodes } refuse to vote for { $candidate }
+# }
+denied = { $count ->
+    [one] { $nodes } verweigert { $candidate } die Stimme
+   *[other] { $nodes } verweigern { $candidate } die Stimme
+}
+
+# counted = { $count ->
+#     [one] { $candidate } receives the vote of { $nodes }
+#    *[other] { $candidate } receives the votes of { $nodes }
+# }
+counted = { $count ->
+    [one] { $candidate } erhält die Stimme von { $nodes }
+   *[other] { $candidate } erhält die Stimmen von { $nodes }
+}
+
+# elected = { $nodes }'s vote completes a majority: { $candidate } wins
+elected = Mit { $nodes } eine Mehrheit: { $candidate } gewinnt
+
+# won = { $nodes } takes the lead
+won = { $nodes } übernimmt die Führung
+
+# followed = { $count ->
+#     [one] { $nodes } follows { $leader }
+#    *[other] { $nodes } follow { $leader }
+# }
+followed = { $count ->
+    [one] { $nodes } folgt { $leader }
+   *[other] { $nodes } folgen { $leader }
+}
+
+# ahead = Still to come:
+ahead = Steht noch aus:
+
+# ahead-response = A leader appends it, or the request fails
+ahead-response = Ein Leader hängt es an, oder die Anfrage scheitert
+
+# ahead-storing = The followers store it
+ahead-storing = Die Follower speichern es
+
+# ahead-majority = A majority acknowledges it
+ahead-majority = Eine Mehrheit bestätigt es
+
+# ahead-fate = A later leader commits or replaces it
+ahead-fate = Ein späterer Leader committet oder ersetzt es
+
+# ahead-applying = The leader applies it
+ahead-applying = Der Leader wendet es an
+
+# ahead-learning = The followers learn of the commit
+ahead-learning = Die Follower erfahren vom Commit
+
+# ahead-timeout = A node starts an election
+ahead-timeout = Ein Knoten beginnt eine Wahl
+
+# ahead-votes = A candidate wins if a majority votes for it
+ahead-votes = Ein Kandidat gewinnt, wenn eine Mehrheit für ihn stimmt

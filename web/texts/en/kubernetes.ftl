@@ -37,11 +37,9 @@ has-changed = Conflict: { $object } has changed since revision { $revision }, so
 # The heading above the steps of a write that kubectl caused.
 what-kubectl-did = What kubectl did
 
-# The first of these steps. For an old write, the node that received it is unknown.
+# The first of these steps.
 create-at = kube-apiserver to { $node }: create { $object } unless it exists
-create = Kubernetes: create { $object } unless it exists
 write-at = kube-apiserver to { $node }: update { $object } if it is still at revision { $revision }
-write = Kubernetes: update { $object } if it is still at revision { $revision }
 
 # Why the write has a condition.
 why-create = If two people create { $object } at once, only the first succeeds. The second is told that the object already exists.

@@ -135,7 +135,7 @@ back-up = When a follower rejects a request because the logs differ, lower its n
 back-up-short = After a rejection, lower nextIndex
 majority = Find the highest index N that matchIndex shows on a majority. Continue only if N is above commitIndex.
 majority-short = A commit needs a majority
-own-term = Raise commitIndex to N only if entry N is from the current term. Earlier entries are committed with it.
+own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
 own-term-short = Count replicas only for the current term
 
 compact = From time to time, save a snapshot of the state machine, and discard log entries that it covers.

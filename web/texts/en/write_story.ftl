@@ -1,26 +1,121 @@
-# The steps that take a write to every catalog. Each is a short item in a list.
+# The panel that explains a run, with the story of a write or an election.
 
-forwarded = { $node } forwards it to the leader
-added = { $leader } appends { $value }
-sent = { $leader } appends and replicates { $value }
-stored = { $count ->
-    [one] { $nodes } stores it on disk
-   *[other] { $nodes } store it on disk
+servers = { $count ->
+    [one] A single server
+   *[other] A cluster of { SPELL($count) } servers
 }
-committed = { $copies } of { $voters } have it: *committed*
+welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
+welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
+welcome-program = Each server runs your program on a simulated network.
+invitation = Whatever you do, this panel explains it.
+
+# The parts of the panel.
+change = How this change is replicated
+election = How the election unfolds
+no-story = The next write or election will be told here, step by step.
+no-message = When a step delivers a message, it appears here.
+rule = The rule that decided
+other-checks = Other checks, and what the paper says
+
+# The lines of a write. Each is a short item in a list, in which “it” is the entry.
+asked = A client sends it to { $nodes }
+forwarded = { $node } forwards it to the leader
+appended = { $nodes } appends { $entry } as entry { $index }
+stored = { $count ->
+    [one] { $nodes } stores it
+   *[other] { $nodes } store it
+}
+acknowledged = { $count ->
+    [one] { $nodes } acknowledges it
+   *[other] { $nodes } acknowledge it
+}
+decided = { $nodes } acknowledges it: a majority, so it is committed
+decided-by-disk = { $nodes }'s own disk completes a majority: committed
+committed = { $nodes } commits it
+committed-with = { $nodes } commits it with an entry of term { $term }
 applied = { $count ->
     [one] { $nodes } applies it
    *[other] { $nodes } apply it
 }
-waiting = { $count ->
-    [one] { $nodes } has yet to apply it
-   *[other] { $nodes } have yet to apply it
+applied-and-responded = { $nodes } applies it and responds
+learned = { $count ->
+    [one] { $nodes } learns of the commit and applies it
+   *[other] { $nodes } learn of the commit and apply it
 }
+executed = { $count ->
+    [one] { $nodes } executes the command
+   *[other] { $nodes } execute the command
+}
+responded = The client receives its response
+failed = The client's request ends in an error
 
-# A Kubernetes write whose condition does not hold.
+# A write of Kubernetes, whose condition may not hold.
 refused = { $count ->
-    [one] { $nodes } rejects it: *conflict*
-   *[other] { $nodes } reject it: *conflict*
+    [one] { $nodes } rejects it: conflict
+   *[other] { $nodes } reject it: conflict
 }
 printed = kubectl prints { $text }
-unanswered = kubectl is waiting
+
+# A write is interrupted.
+crashed = { $nodes } crashes
+lost = { $nodes } crashes and loses it
+cut-off = { $leader } is cut off from { $nodes }
+healed = The network heals
+stepped-down = { $count ->
+    [one] { $nodes } steps down
+   *[other] { $nodes } step down
+}
+succeeded-with = { $nodes } takes over, and has the entry
+succeeded-without = { $nodes } takes over without the entry
+overwritten = { $count ->
+    [one] { $nodes } overwrites it
+   *[other] { $nodes } overwrite it
+}
+superseded = { $nodes } commits a conflicting entry, so this one is lost
+replaced = { $count ->
+    [one] { $nodes } replaces its data with a snapshot
+   *[other] { $nodes } replace their data with a snapshot
+}
+
+# The lines of an election.
+polled = { $count ->
+    [one] { $nodes } starts a PreVote round
+   *[other] { $nodes } start a PreVote round
+}
+stood = { $count ->
+    [one] { $nodes } starts an election
+   *[other] { $nodes } start an election
+}
+stood-for = { $nodes } starts an election for term { $term }
+voted = { $count ->
+    [one] { $nodes } votes for { $candidate }
+   *[other] { $nodes } vote for { $candidate }
+}
+sentinels = Sentinel votes on { $nodes }
+denied = { $count ->
+    [one] { $nodes } refuses to vote for { $candidate }
+   *[other] { $nodes } refuse to vote for { $candidate }
+}
+counted = { $count ->
+    [one] { $candidate } receives the vote of { $nodes }
+   *[other] { $candidate } receives the votes of { $nodes }
+}
+elected = { $nodes }'s vote completes a majority: { $candidate } wins
+won = { $nodes } takes the lead
+followed = { $count ->
+    [one] { $nodes } follows { $leader }
+   *[other] { $nodes } follow { $leader }
+}
+
+# What has yet to happen. Screen readers say the first message before each of the others.
+ahead = Still to come:
+ahead-response = A leader appends it, or the request fails
+ahead-storing = The followers store it
+ahead-majority = A majority acknowledges it
+ahead-fate = A later leader commits or replaces it
+ahead-applying = The leader applies it
+ahead-learning = The followers learn of the commit
+ahead-timeout = A node starts an election
+ahead-votes = A candidate wins if a majority votes for it

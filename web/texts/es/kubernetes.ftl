@@ -66,14 +66,8 @@ what-kubectl-did = Lo que hizo kubectl
 # create-at = kube-apiserver to { $node }: create { $object } unless it exists
 create-at = kube-apiserver a { $node }: crea { $object } si no existe
 
-# create = Kubernetes: create { $object } unless it exists
-create = Kubernetes: crea { $object } si no existe
-
 # write-at = kube-apiserver to { $node }: update { $object } if it is still at revision { $revision }
 write-at = kube-apiserver a { $node }: actualiza { $object } si sigue en la revisión { $revision }
-
-# write = Kubernetes: update { $object } if it is still at revision { $revision }
-write = Kubernetes: actualiza { $object } si sigue en la revisión { $revision }
 
 # why-create = If two people create { $object } at once, only the first succeeds. The second is told that the object already exists.
 why-create = Si dos personas crean { $object } a la vez, solo lo logra la primera. A la segunda se le responde que el objeto ya existe.

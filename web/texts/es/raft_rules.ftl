@@ -329,8 +329,8 @@ majority = Busca el mayor índice N que, según matchIndex, esté en una mayorí
 # majority-short = A commit needs a majority
 majority-short = Un commit necesita una mayoría
 
-# own-term = Raise commitIndex to N only if entry N is from the current term. Earlier entries are committed with it.
-own-term = Sube commitIndex a N solo si la entrada N es del mandato actual. Las entradas anteriores se confirman con ella.
+# own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
+own-term = Confirma la entrada N cuando una mayoría acuse recibo, pero solo si es del mandato actual. Las entradas anteriores se confirman con ella.
 
 # own-term-short = Count replicas only for the current term
 own-term-short = Cuenta réplicas solo del mandato actual

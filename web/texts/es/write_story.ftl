@@ -1,53 +1,272 @@
-# forwarded = { $node } forwards it to the leader
-forwarded = { $node } lo reenvía al líder
-
-# added = { $leader } appends { $value }
-added = { $leader } añade { $value }
-
-# sent = { $leader } appends and replicates { $value }
-sent = { $leader } añade y replica { $value }
-
-# stored = { $count ->
-#     [one] { $nodes } stores it on disk
-#    *[other] { $nodes } store it on disk
+# servers = { $count ->
+#     [one] A single server
+#    *[other] A cluster of { SPELL($count) } servers
 # }
-stored = { $count ->
-    [one] { $nodes } lo guarda en disco
-   *[other] { $nodes } lo guardan en disco
+servers = { $count ->
+    [one] Un solo servidor
+   *[other] Un clúster de { SPELL($count) } servidores
 }
 
-# committed = { $copies } of { $voters } have it: *committed*
-committed = En { $copies } de { $voters }: *confirmado*
+# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+welcome = El líder replica cada escritura en los demás. Si falla, eligen a otro.
+
+# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+welcome-redis = El primario replica cada escritura en los demás. Si falla, los centinelas promueven una réplica.
+
+# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
+welcome-one = Tiene la única réplica de los datos, así que nadie puede relevarlo si falla.
+
+# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
+welcome-two = Uno replica cada escritura en el otro. Ninguno puede tomar el relevo solo, porque hace falta una mayoría.
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = Cada servidor ejecuta tu programa en una red simulada.
+
+# invitation = Whatever you do, this panel explains it.
+invitation = Hagas lo que hagas, este panel lo explica.
+
+# change = How this change is replicated
+change = Cómo se replica este cambio
+
+# election = How the election unfolds
+election = Cómo transcurre la elección
+
+# no-story = The next write or election will be told here, step by step.
+no-story = La próxima escritura o elección se contará aquí paso a paso.
+
+# no-message = When a step delivers a message, it appears here.
+no-message = Si en un paso llega un mensaje, aparece aquí.
+
+# rule = The rule that decided
+rule = La regla que decidió
+
+# other-checks = Other checks, and what the paper says
+other-checks = Otras comprobaciones y el artículo
+
+# asked = A client sends it to { $nodes }
+asked = Un cliente la envía a { $nodes }
+
+# forwarded = { $node } forwards it to the leader
+forwarded = { $node } la reenvía al líder
+
+# appended = { $nodes } appends { $entry } as entry { $index }
+appended = { $nodes } añade { $entry } como entrada { $index }
+
+# stored = { $count ->
+#     [one] { $nodes } stores it
+#    *[other] { $nodes } store it
+# }
+stored = { $count ->
+    [one] { $nodes } la guarda
+   *[other] { $nodes } la guardan
+}
+
+# acknowledged = { $count ->
+#     [one] { $nodes } acknowledges it
+#    *[other] { $nodes } acknowledge it
+# }
+acknowledged = { $count ->
+    [one] { $nodes } acusa recibo
+   *[other] { $nodes } acusan recibo
+}
+
+# decided = { $nodes } acknowledges it: a majority, so it is committed
+decided = { $nodes } completa la mayoría: confirmada
+
+# decided-by-disk = { $nodes }'s own disk completes a majority: committed
+decided-by-disk = El disco de { $nodes } completa la mayoría: confirmada
+
+# committed = { $nodes } commits it
+committed = { $nodes } la confirma
+
+# committed-with = { $nodes } commits it with an entry of term { $term }
+committed-with = { $nodes } la confirma con una entrada del mandato { $term }
 
 # applied = { $count ->
 #     [one] { $nodes } applies it
 #    *[other] { $nodes } apply it
 # }
 applied = { $count ->
-    [one] { $nodes } lo aplica
-   *[other] { $nodes } lo aplican
+    [one] { $nodes } la aplica
+   *[other] { $nodes } la aplican
 }
 
-# waiting = { $count ->
-#     [one] { $nodes } has yet to apply it
-#    *[other] { $nodes } have yet to apply it
+# applied-and-responded = { $nodes } applies it and responds
+applied-and-responded = { $nodes } la aplica y responde
+
+# learned = { $count ->
+#     [one] { $nodes } learns of the commit and applies it
+#    *[other] { $nodes } learn of the commit and apply it
 # }
-waiting = { $count ->
-    [one] { $nodes } aún no lo aplica
-   *[other] { $nodes } aún no lo aplican
+learned = { $count ->
+    [one] { $nodes } se entera del commit y la aplica
+   *[other] { $nodes } se enteran del commit y la aplican
 }
+
+# executed = { $count ->
+#     [one] { $nodes } executes the command
+#    *[other] { $nodes } execute the command
+# }
+executed = { $count ->
+    [one] { $nodes } ejecuta el comando
+   *[other] { $nodes } ejecutan el comando
+}
+
+# responded = The client receives its response
+responded = El cliente recibe su respuesta
+
+# failed = The client's request ends in an error
+failed = La petición del cliente acaba en error
 
 # refused = { $count ->
-#     [one] { $nodes } rejects it: *conflict*
-#    *[other] { $nodes } reject it: *conflict*
+#     [one] { $nodes } rejects it: conflict
+#    *[other] { $nodes } reject it: conflict
 # }
 refused = { $count ->
-    [one] { $nodes } lo rechaza: *conflicto*
-   *[other] { $nodes } lo rechazan: *conflicto*
+    [one] { $nodes } la rechaza: conflicto
+   *[other] { $nodes } la rechazan: conflicto
 }
 
 # printed = kubectl prints { $text }
 printed = kubectl imprime { $text }
 
-# unanswered = kubectl is waiting
-unanswered = kubectl espera
+# crashed = { $nodes } crashes
+crashed = { $nodes } cae
+
+# lost = { $nodes } crashes and loses it
+lost = { $nodes } cae y la pierde
+
+# cut-off = { $leader } is cut off from { $nodes }
+cut-off = { $leader } queda aislado de { $nodes }
+
+# healed = The network heals
+healed = La red se restablece
+
+# stepped-down = { $count ->
+#     [one] { $nodes } steps down
+#    *[other] { $nodes } step down
+# }
+stepped-down = { $count ->
+    [one] { $nodes } deja el mando
+   *[other] { $nodes } dejan el mando
+}
+
+# succeeded-with = { $nodes } takes over, and has the entry
+succeeded-with = { $nodes } toma el relevo y tiene la entrada
+
+# succeeded-without = { $nodes } takes over without the entry
+succeeded-without = { $nodes } toma el relevo sin la entrada
+
+# overwritten = { $count ->
+#     [one] { $nodes } overwrites it
+#    *[other] { $nodes } overwrite it
+# }
+overwritten = { $count ->
+    [one] { $nodes } la sobrescribe
+   *[other] { $nodes } la sobrescriben
+}
+
+# superseded = { $nodes } commits a conflicting entry, so this one is lost
+superseded = { $nodes } confirma una entrada en conflicto, así que esta se pierde
+
+# replaced = { $count ->
+#     [one] { $nodes } replaces its data with a snapshot
+#    *[other] { $nodes } replace their data with a snapshot
+# }
+replaced = { $count ->
+    [one] { $nodes } sustituye sus datos por un snapshot
+   *[other] { $nodes } sustituyen sus datos por un snapshot
+}
+
+# polled = { $count ->
+#     [one] { $nodes } starts a PreVote round
+#    *[other] { $nodes } start a PreVote round
+# }
+polled = { $count ->
+    [one] { $nodes } inicia una ronda de PreVote
+   *[other] { $nodes } inician una ronda de PreVote
+}
+
+# stood = { $count ->
+#     [one] { $nodes } starts an election
+#    *[other] { $nodes } start an election
+# }
+stood = { $count ->
+    [one] { $nodes } inicia una elección
+   *[other] { $nodes } inician una elección
+}
+
+# stood-for = { $nodes } starts an election for term { $term }
+stood-for = { $nodes } inicia la elección del mandato { $term }
+
+# voted = { $count ->
+#     [one] { $nodes } votes for { $candidate }
+#    *[other] { $nodes } vote for { $candidate }
+# }
+voted = { $count ->
+    [one] { $nodes } vota por { $candidate }
+   *[other] { $nodes } votan por { $candidate }
+}
+
+# sentinels = Sentinel votes on { $nodes }
+sentinels = Sentinel vota en { $nodes }
+
+# denied = { $count ->
+#     [one] { $nodes } refuses to vote for { $candidate }
+#    *[other] { $nodes } refuse to vote for { $candidate }
+# }
+denied = { $count ->
+    [one] { $nodes } niega el voto a { $candidate }
+   *[other] { $nodes } niegan el voto a { $candidate }
+}
+
+# counted = { $count ->
+#     [one] { $candidate } receives the vote of { $nodes }
+#    *[other] { $candidate } receives the votes of { $nodes }
+# }
+counted = { $count ->
+    [one] { $candidate } recibe el voto de { $nodes }
+   *[other] { $candidate } recibe los votos de { $nodes }
+}
+
+# elected = { $nodes }'s vote completes a majority: { $candidate } wins
+elected = { $nodes } completa la mayoría: gana { $candidate }
+
+# won = { $nodes } takes the lead
+won = { $nodes } toma el mando
+
+# followed = { $count ->
+#     [one] { $nodes } follows { $leader }
+#    *[other] { $nodes } follow { $leader }
+# }
+followed = { $count ->
+    [one] { $nodes } sigue a { $leader }
+   *[other] { $nodes } siguen a { $leader }
+}
+
+# ahead = Still to come:
+ahead = Pendiente:
+
+# ahead-response = A leader appends it, or the request fails
+ahead-response = Un líder la añade, o la petición falla
+
+# ahead-storing = The followers store it
+ahead-storing = Los seguidores la guardan
+
+# ahead-majority = A majority acknowledges it
+ahead-majority = Una mayoría acusa recibo
+
+# ahead-fate = A later leader commits or replaces it
+ahead-fate = Un líder posterior la confirma o la sustituye
+
+# ahead-applying = The leader applies it
+ahead-applying = El líder la aplica
+
+# ahead-learning = The followers learn of the commit
+ahead-learning = Los seguidores se enteran del commit
+
+# ahead-timeout = A node starts an election
+ahead-timeout = Un nodo inicia una elección
+
+# ahead-votes = A candidate wins if a majority votes for it
+ahead-votes = Un candidato gana si lo vota una mayoría

@@ -66,14 +66,8 @@ what-kubectl-did = Ce qu’a fait kubectl
 # create-at = kube-apiserver to { $node }: create { $object } unless it exists
 create-at = kube-apiserver à { $node } : créer { $object } s’il n’existe pas
 
-# create = Kubernetes: create { $object } unless it exists
-create = Kubernetes : créer { $object } s’il n’existe pas
-
 # write-at = kube-apiserver to { $node }: update { $object } if it is still at revision { $revision }
 write-at = kube-apiserver à { $node } : modifier { $object } s’il est toujours à la révision { $revision }
-
-# write = Kubernetes: update { $object } if it is still at revision { $revision }
-write = Kubernetes : modifier { $object } s’il est toujours à la révision { $revision }
 
 # why-create = If two people create { $object } at once, only the first succeeds. The second is told that the object already exists.
 why-create = Si deux personnes créent { $object } en même temps, seule la première y parvient. La seconde apprend que l’objet existe déjà.

@@ -329,8 +329,8 @@ majority = Trouver le plus grand index N présent sur une majorité d’après m
 # majority-short = A commit needs a majority
 majority-short = Une validation exige une majorité
 
-# own-term = Raise commitIndex to N only if entry N is from the current term. Earlier entries are committed with it.
-own-term = Ne porter commitIndex à N que si l’entrée N date du mandat actuel. Les entrées précédentes sont validées avec elle.
+# own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
+own-term = Valider l’entrée N dès qu’une majorité l’a acquittée, mais seulement si elle date du mandat actuel. Les entrées précédentes sont validées avec elle.
 
 # own-term-short = Count replicas only for the current term
 own-term-short = Ne compter que les réplicas du mandat actuel

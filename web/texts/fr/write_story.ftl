@@ -1,26 +1,86 @@
+# servers = { $count ->
+#     [one] A single server
+#    *[other] A cluster of { SPELL($count) } servers
+# }
+servers = { $count ->
+    [one] Un seul serveur
+   *[other] Un cluster de { SPELL($count) } serveurs
+}
+
+# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+welcome = Le leader réplique chaque écriture vers les autres. S’il tombe, ils en élisent un nouveau.
+
+# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+welcome-redis = Le primaire réplique chaque écriture vers les autres. S’il tombe, les sentinelles promeuvent un réplica.
+
+# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
+welcome-one = Lui seul détient les données, donc rien ne peut prendre le relais s’il tombe.
+
+# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
+welcome-two = L’un réplique chaque écriture vers l’autre. Aucun ne peut prendre le relais seul, car il faut une majorité.
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = Chaque serveur exécute votre programme sur un réseau simulé.
+
+# invitation = Whatever you do, this panel explains it.
+invitation = Quoi que vous fassiez, ce panneau l’explique.
+
+# change = How this change is replicated
+change = Comment ce changement est répliqué
+
+# election = How the election unfolds
+election = Comment se déroule l’élection
+
+# no-story = The next write or election will be told here, step by step.
+no-story = La prochaine écriture ou élection sera racontée ici pas à pas.
+
+# no-message = When a step delivers a message, it appears here.
+no-message = Quand un pas livre un message, il apparaît ici.
+
+# rule = The rule that decided
+rule = La règle qui a décidé
+
+# other-checks = Other checks, and what the paper says
+other-checks = Les autres vérifications et l’article
+
+# asked = A client sends it to { $nodes }
+asked = Un client l’envoie à { $nodes }
+
 # forwarded = { $node } forwards it to the leader
 forwarded = { $node } la transmet au leader
 
-# added = { $leader } appends { $value }
-added = { $leader } ajoute { $value }
-
-# sent = { $leader } appends and replicates { $value }
-sent = { $leader } ajoute et réplique { $value }
+# appended = { $nodes } appends { $entry } as entry { $index }
+appended = { $nodes } ajoute { $entry } comme entrée { $index }
 
 # stored = { $count ->
-#     [one] { $nodes } stores it on disk
-#    *[other] { $nodes } store it on disk
+#     [one] { $nodes } stores it
+#    *[other] { $nodes } store it
 # }
 stored = { $count ->
-    [one] { $nodes } l’écrit sur disque
-   *[other] { $nodes } l’écrivent sur disque
+    [one] { $nodes } la stocke
+   *[other] { $nodes } la stockent
 }
 
-# committed = { $copies } of { $voters } have it: *committed*
-committed = { $copies ->
-    [one] { $copies } sur { $voters } l’a : *validée*
-   *[other] { $copies } sur { $voters } l’ont : *validée*
+# acknowledged = { $count ->
+#     [one] { $nodes } acknowledges it
+#    *[other] { $nodes } acknowledge it
+# }
+acknowledged = { $count ->
+    [one] { $nodes } l’acquitte
+   *[other] { $nodes } l’acquittent
 }
+
+# decided = { $nodes } acknowledges it: a majority, so it is committed
+decided = { $nodes } complète la majorité : validée
+
+# decided-by-disk = { $nodes }'s own disk completes a majority: committed
+decided-by-disk = Le disque de { $nodes } complète la majorité : validée
+
+# committed = { $nodes } commits it
+committed = { $nodes } la valide
+
+# committed-with = { $nodes } commits it with an entry of term { $term }
+committed-with = { $nodes } la valide avec une entrée du mandat { $term }
 
 # applied = { $count ->
 #     [one] { $nodes } applies it
@@ -31,26 +91,182 @@ applied = { $count ->
    *[other] { $nodes } l’appliquent
 }
 
-# waiting = { $count ->
-#     [one] { $nodes } has yet to apply it
-#    *[other] { $nodes } have yet to apply it
+# applied-and-responded = { $nodes } applies it and responds
+applied-and-responded = { $nodes } l’applique et répond
+
+# learned = { $count ->
+#     [one] { $nodes } learns of the commit and applies it
+#    *[other] { $nodes } learn of the commit and apply it
 # }
-waiting = { $count ->
-    [one] { $nodes } doit encore l’appliquer
-   *[other] { $nodes } doivent encore l’appliquer
+learned = { $count ->
+    [one] { $nodes } apprend la validation et l’applique
+   *[other] { $nodes } apprennent la validation et l’appliquent
 }
 
+# executed = { $count ->
+#     [one] { $nodes } executes the command
+#    *[other] { $nodes } execute the command
+# }
+executed = { $count ->
+    [one] { $nodes } exécute la commande
+   *[other] { $nodes } exécutent la commande
+}
+
+# responded = The client receives its response
+responded = Le client reçoit sa réponse
+
+# failed = The client's request ends in an error
+failed = La requête du client finit en erreur
+
 # refused = { $count ->
-#     [one] { $nodes } rejects it: *conflict*
-#    *[other] { $nodes } reject it: *conflict*
+#     [one] { $nodes } rejects it: conflict
+#    *[other] { $nodes } reject it: conflict
 # }
 refused = { $count ->
-    [one] { $nodes } la rejette : *conflit*
-   *[other] { $nodes } la rejettent : *conflit*
+    [one] { $nodes } la rejette : conflit
+   *[other] { $nodes } la rejettent : conflit
 }
 
 # printed = kubectl prints { $text }
 printed = kubectl affiche { $text }
 
-# unanswered = kubectl is waiting
-unanswered = kubectl attend
+# crashed = { $nodes } crashes
+crashed = { $nodes } tombe en panne
+
+# lost = { $nodes } crashes and loses it
+lost = { $nodes } tombe en panne et la perd
+
+# cut-off = { $leader } is cut off from { $nodes }
+cut-off = { $leader } est coupé de { $nodes }
+
+# healed = The network heals
+healed = Le réseau est rétabli
+
+# stepped-down = { $count ->
+#     [one] { $nodes } steps down
+#    *[other] { $nodes } step down
+# }
+stepped-down = { $count ->
+    [one] { $nodes } se retire
+   *[other] { $nodes } se retirent
+}
+
+# succeeded-with = { $nodes } takes over, and has the entry
+succeeded-with = { $nodes } prend le relais et détient l’entrée
+
+# succeeded-without = { $nodes } takes over without the entry
+succeeded-without = { $nodes } prend le relais sans l’entrée
+
+# overwritten = { $count ->
+#     [one] { $nodes } overwrites it
+#    *[other] { $nodes } overwrite it
+# }
+overwritten = { $count ->
+    [one] { $nodes } l’écrase
+   *[other] { $nodes } l’écrasent
+}
+
+# superseded = { $nodes } commits a conflicting entry, so this one is lost
+superseded = { $nodes } valide une entrée en conflit, donc celle-ci est perdue
+
+# replaced = { $count ->
+#     [one] { $nodes } replaces its data with a snapshot
+#    *[other] { $nodes } replace their data with a snapshot
+# }
+replaced = { $count ->
+    [one] { $nodes } remplace ses données par un snapshot
+   *[other] { $nodes } remplacent leurs données par un snapshot
+}
+
+# polled = { $count ->
+#     [one] { $nodes } starts a PreVote round
+#    *[other] { $nodes } start a PreVote round
+# }
+polled = { $count ->
+    [one] { $nodes } lance un tour de PreVote
+   *[other] { $nodes } lancent un tour de PreVote
+}
+
+# stood = { $count ->
+#     [one] { $nodes } starts an election
+#    *[other] { $nodes } start an election
+# }
+stood = { $count ->
+    [one] { $nodes } lance une élection
+   *[other] { $nodes } lancent une élection
+}
+
+# stood-for = { $nodes } starts an election for term { $term }
+stood-for = { $nodes } lance l’élection du mandat { $term }
+
+# voted = { $count ->
+#     [one] { $nodes } votes for { $candidate }
+#    *[other] { $nodes } vote for { $candidate }
+# }
+voted = { $count ->
+    [one] { $nodes } vote pour { $candidate }
+   *[other] { $nodes } votent pour { $candidate }
+}
+
+# sentinels = Sentinel votes on { $nodes }
+sentinels = Sentinel vote sur { $nodes }
+
+# denied = { $count ->
+#     [one] { $nodes } refuses to vote for { $candidate }
+#    *[other] { $nodes } refuse to vote for { $candidate }
+# }
+denied = { $count ->
+    [one] { $nodes } refuse de voter pour { $candidate }
+   *[other] { $nodes } refusent de voter pour { $candidate }
+}
+
+# counted = { $count ->
+#     [one] { $candidate } receives the vote of { $nodes }
+#    *[other] { $candidate } receives the votes of { $nodes }
+# }
+counted = { $count ->
+    [one] { $candidate } reçoit la voix de { $nodes }
+   *[other] { $candidate } reçoit les voix de { $nodes }
+}
+
+# elected = { $nodes }'s vote completes a majority: { $candidate } wins
+elected = { $nodes } complète la majorité : { $candidate } gagne
+
+# won = { $nodes } takes the lead
+won = { $nodes } prend la tête
+
+# followed = { $count ->
+#     [one] { $nodes } follows { $leader }
+#    *[other] { $nodes } follow { $leader }
+# }
+followed = { $count ->
+    [one] { $nodes } suit { $leader }
+   *[other] { $nodes } suivent { $leader }
+}
+
+# ahead = Still to come:
+ahead = À venir :
+
+# ahead-response = A leader appends it, or the request fails
+ahead-response = Un leader l’ajoute, ou la requête échoue
+
+# ahead-storing = The followers store it
+ahead-storing = Les suiveurs la stockent
+
+# ahead-majority = A majority acknowledges it
+ahead-majority = Une majorité l’acquitte
+
+# ahead-fate = A later leader commits or replaces it
+ahead-fate = Un leader ultérieur la valide ou la remplace
+
+# ahead-applying = The leader applies it
+ahead-applying = Le leader l’applique
+
+# ahead-learning = The followers learn of the commit
+ahead-learning = Les suiveurs apprennent la validation
+
+# ahead-timeout = A node starts an election
+ahead-timeout = Un nœud lance une élection
+
+# ahead-votes = A candidate wins if a majority votes for it
+ahead-votes = Un candidat gagne si une majorité vote pour lui

@@ -63,14 +63,8 @@ what-kubectl-did = kubectlがしたこと
 # create-at = kube-apiserver to { $node }: create { $object } unless it exists
 create-at = kube-apiserverから{ $node }へ：{ $object }がなければ作成
 
-# create = Kubernetes: create { $object } unless it exists
-create = Kubernetes：{ $object }がなければ作成
-
 # write-at = kube-apiserver to { $node }: update { $object } if it is still at revision { $revision }
 write-at = kube-apiserverから{ $node }へ：{ $object }がリビジョン{ $revision }のままなら更新
-
-# write = Kubernetes: update { $object } if it is still at revision { $revision }
-write = Kubernetes：{ $object }がリビジョン{ $revision }のままなら更新
 
 # why-create = If two people create { $object } at once, only the first succeeds. The second is told that the object already exists.
 why-create = 2人が同時に{ $object }を作成すると、成功するのは先の1人だけです。後の人には、すでに存在するという応答が返ります。

@@ -329,8 +329,8 @@ majority = matchIndexから、過半数が持つ最大のインデックスNを�
 # majority-short = A commit needs a majority
 majority-short = コミットには過半数が必要
 
-# own-term = Raise commitIndex to N only if entry N is from the current term. Earlier entries are committed with it.
-own-term = エントリNが現在の任期のものである場合にだけ、commitIndexをNに進めます。それ以前のエントリも一緒にコミットされます。
+# own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
+own-term = 過半数が確認応答したエントリNを、現在の任期のものである場合にだけコミットします。それ以前のエントリも一緒にコミットされます。
 
 # own-term-short = Count replicas only for the current term
 own-term-short = レプリカを数えるのは現在の任期だけ

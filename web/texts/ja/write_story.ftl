@@ -1,20 +1,77 @@
+# servers = { $count ->
+#     [one] A single server
+#    *[other] A cluster of { SPELL($count) } servers
+# }
+servers = サーバー{ $count }台のクラスタ
+
+# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+welcome = リーダーは書き込みをほかのサーバーに複製します。リーダーが落ちると、新しいリーダーが選ばれます。
+
+# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+welcome-redis = プライマリは書き込みをほかのサーバーに複製します。プライマリが落ちると、センチネルがレプリカを昇格させます。
+
+# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
+welcome-one = データはこの1台にしかないため、落ちても引き継げるサーバーがありません。
+
+# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
+welcome-two = 一方が書き込みをもう一方に複製します。引き継ぎには過半数が必要なため、1台だけでは引き継げません。
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = 各サーバーが、シミュレートされたネットワーク上であなたのプログラムを実行します。
+
+# invitation = Whatever you do, this panel explains it.
+invitation = 操作すると、このパネルが解説します。
+
+# change = How this change is replicated
+change = この変更が複製されるまで
+
+# election = How the election unfolds
+election = 選挙の経過
+
+# no-story = The next write or election will be told here, step by step.
+no-story = 次の書き込みや選挙の経過が、ここに順に表示されます。
+
+# no-message = When a step delivers a message, it appears here.
+no-message = ステップで届いたメッセージがここに表示されます。
+
+# rule = The rule that decided
+rule = 決め手のルール
+
+# other-checks = Other checks, and what the paper says
+other-checks = ほかの検査と論文の記述
+
+# asked = A client sends it to { $nodes }
+asked = クライアントが{ $nodes }に送信
+
 # forwarded = { $node } forwards it to the leader
 forwarded = { $node }がリーダーに転送
 
-# added = { $leader } appends { $value }
-added = { $leader }が{ $value }を追加
-
-# sent = { $leader } appends and replicates { $value }
-sent = { $leader }が{ $value }を追加して複製
+# appended = { $nodes } appends { $entry } as entry { $index }
+appended = { $nodes }が{ $entry }をエントリ{ $index }として追加
 
 # stored = { $count ->
-#     [one] { $nodes } stores it on disk
-#    *[other] { $nodes } store it on disk
+#     [one] { $nodes } stores it
+#    *[other] { $nodes } store it
 # }
-stored = { $nodes }がディスクに保存
+stored = { $nodes }が保存
 
-# committed = { $copies } of { $voters } have it: *committed*
-committed = { $voters }台中{ $copies }台が保存：*コミット*
+# acknowledged = { $count ->
+#     [one] { $nodes } acknowledges it
+#    *[other] { $nodes } acknowledge it
+# }
+acknowledged = { $nodes }の確認応答が到着
+
+# decided = { $nodes } acknowledges it: a majority, so it is committed
+decided = { $nodes }で過半数に達し、コミット
+
+# decided-by-disk = { $nodes }'s own disk completes a majority: committed
+decided-by-disk = { $nodes }自身のディスクで過半数に達し、コミット
+
+# committed = { $nodes } commits it
+committed = { $nodes }がコミット
+
+# committed-with = { $nodes } commits it with an entry of term { $term }
+committed-with = { $nodes }が任期{ $term }のエントリとともにコミット
 
 # applied = { $count ->
 #     [one] { $nodes } applies it
@@ -22,20 +79,146 @@ committed = { $voters }台中{ $copies }台が保存：*コミット*
 # }
 applied = { $nodes }が適用
 
-# waiting = { $count ->
-#     [one] { $nodes } has yet to apply it
-#    *[other] { $nodes } have yet to apply it
+# applied-and-responded = { $nodes } applies it and responds
+applied-and-responded = { $nodes }が適用して応答
+
+# learned = { $count ->
+#     [one] { $nodes } learns of the commit and applies it
+#    *[other] { $nodes } learn of the commit and apply it
 # }
-waiting = { $nodes }は未適用
+learned = { $nodes }がコミットを知って適用
+
+# executed = { $count ->
+#     [one] { $nodes } executes the command
+#    *[other] { $nodes } execute the command
+# }
+executed = { $nodes }がコマンドを実行
+
+# responded = The client receives its response
+responded = クライアントが応答を受信
+
+# failed = The client's request ends in an error
+failed = クライアントのリクエストがエラーで終了
 
 # refused = { $count ->
-#     [one] { $nodes } rejects it: *conflict*
-#    *[other] { $nodes } reject it: *conflict*
+#     [one] { $nodes } rejects it: conflict
+#    *[other] { $nodes } reject it: conflict
 # }
-refused = { $nodes }が拒否：*競合*
+refused = { $nodes }が競合のため拒否
 
 # printed = kubectl prints { $text }
 printed = kubectlの出力：{ $text }
 
-# unanswered = kubectl is waiting
-unanswered = kubectlは待機中
+# crashed = { $nodes } crashes
+crashed = { $nodes }がクラッシュ
+
+# lost = { $nodes } crashes and loses it
+lost = { $nodes }がクラッシュしてエントリを失う
+
+# cut-off = { $leader } is cut off from { $nodes }
+cut-off = { $leader }が{ $nodes }から切断
+
+# healed = The network heals
+healed = ネットワークが復旧
+
+# stepped-down = { $count ->
+#     [one] { $nodes } steps down
+#    *[other] { $nodes } step down
+# }
+stepped-down = { $nodes }が退任
+
+# succeeded-with = { $nodes } takes over, and has the entry
+succeeded-with = エントリを持つ{ $nodes }が引き継ぐ
+
+# succeeded-without = { $nodes } takes over without the entry
+succeeded-without = エントリを持たない{ $nodes }が引き継ぐ
+
+# overwritten = { $count ->
+#     [one] { $nodes } overwrites it
+#    *[other] { $nodes } overwrite it
+# }
+overwritten = { $nodes }が上書き
+
+# superseded = { $nodes } commits a conflicting entry, so this one is lost
+superseded = { $nodes }が競合するエントリをコミットし、このエントリは失われる
+
+# replaced = { $count ->
+#     [one] { $nodes } replaces its data with a snapshot
+#    *[other] { $nodes } replace their data with a snapshot
+# }
+replaced = { $nodes }がデータをスナップショットで置換
+
+# polled = { $count ->
+#     [one] { $nodes } starts a PreVote round
+#    *[other] { $nodes } start a PreVote round
+# }
+polled = { $nodes }がPreVoteを開始
+
+# stood = { $count ->
+#     [one] { $nodes } starts an election
+#    *[other] { $nodes } start an election
+# }
+stood = { $nodes }が選挙を開始
+
+# stood-for = { $nodes } starts an election for term { $term }
+stood-for = { $nodes }が任期{ $term }の選挙を開始
+
+# voted = { $count ->
+#     [one] { $nodes } votes for { $candidate }
+#    *[other] { $nodes } vote for { $candidate }
+# }
+voted = { $nodes }が{ $candidate }に投票
+
+# sentinels = Sentinel votes on { $nodes }
+sentinels = { $nodes }のSentinelが投票
+
+# denied = { $count ->
+#     [one] { $nodes } refuses to vote for { $candidate }
+#    *[other] { $nodes } refuse to vote for { $candidate }
+# }
+denied = { $nodes }が{ $candidate }への投票を拒否
+
+# counted = { $count ->
+#     [one] { $candidate } receives the vote of { $nodes }
+#    *[other] { $candidate } receives the votes of { $nodes }
+# }
+counted = { $candidate }に{ $nodes }の票が到着
+
+# elected = { $nodes }'s vote completes a majority: { $candidate } wins
+elected = { $nodes }の票で過半数に達し、{ $candidate }が当選
+
+# won = { $nodes } takes the lead
+won = { $nodes }が選ばれる
+
+# followed = { $count ->
+#     [one] { $nodes } follows { $leader }
+#    *[other] { $nodes } follow { $leader }
+# }
+followed = { $nodes }が{ $leader }に従う
+
+# ahead = Still to come:
+ahead = これから：
+
+# ahead-response = A leader appends it, or the request fails
+ahead-response = リーダーが追加するか、リクエストが失敗
+
+# ahead-storing = The followers store it
+ahead-storing = フォロワーが保存
+
+# ahead-majority = A majority acknowledges it
+ahead-majority = 過半数が確認応答
+
+# ahead-fate = A later leader commits or replaces it
+ahead-fate = 後のリーダーがコミットまたは置換
+
+# ahead-applying = The leader applies it
+ahead-applying = リーダーが適用
+
+# ahead-learning = The followers learn of the commit
+ahead-learning = フォロワーがコミットを知る
+
+# ahead-timeout = A node starts an election
+ahead-timeout = ノードが選挙を開始
+
+# ahead-votes = A candidate wins if a majority votes for it
+ahead-votes = 過半数の票を得た候補者が当選

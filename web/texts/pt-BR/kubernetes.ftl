@@ -66,14 +66,8 @@ what-kubectl-did = O que o kubectl fez
 # create-at = kube-apiserver to { $node }: create { $object } unless it exists
 create-at = kube-apiserver para { $node }: criar { $object } se ainda não existir
 
-# create = Kubernetes: create { $object } unless it exists
-create = Kubernetes: criar { $object } se ainda não existir
-
 # write-at = kube-apiserver to { $node }: update { $object } if it is still at revision { $revision }
 write-at = kube-apiserver para { $node }: atualizar { $object } se ainda estiver na revisão { $revision }
-
-# write = Kubernetes: update { $object } if it is still at revision { $revision }
-write = Kubernetes: atualizar { $object } se ainda estiver na revisão { $revision }
 
 # why-create = If two people create { $object } at once, only the first succeeds. The second is told that the object already exists.
 why-create = Se duas pessoas criarem { $object } ao mesmo tempo, só a primeira consegue. A segunda é avisada de que o objeto já existe.

@@ -329,8 +329,8 @@ majority = Encontre o maior índice N que, segundo matchIndex, está em uma maio
 # majority-short = A commit needs a majority
 majority-short = Um commit exige maioria
 
-# own-term = Raise commitIndex to N only if entry N is from the current term. Earlier entries are committed with it.
-own-term = Aumente commitIndex para N só se a entrada N for do mandato atual. As entradas anteriores são efetivadas com ela.
+# own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
+own-term = Efetive a entrada N quando a maioria a confirmar, mas só se ela for do mandato atual. As entradas anteriores são efetivadas com ela.
 
 # own-term-short = Count replicas only for the current term
 own-term-short = Conte réplicas só para o mandato atual

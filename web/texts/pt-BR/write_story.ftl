@@ -1,53 +1,272 @@
-# forwarded = { $node } forwards it to the leader
-forwarded = { $node } encaminha ao líder
-
-# added = { $leader } appends { $value }
-added = { $leader } anexa { $value }
-
-# sent = { $leader } appends and replicates { $value }
-sent = { $leader } anexa e replica { $value }
-
-# stored = { $count ->
-#     [one] { $nodes } stores it on disk
-#    *[other] { $nodes } store it on disk
+# servers = { $count ->
+#     [one] A single server
+#    *[other] A cluster of { SPELL($count) } servers
 # }
-stored = { $count ->
-    [1] { $nodes } grava em disco
-   *[other] { $nodes } gravam em disco
+servers = { $count ->
+    [one] Um único servidor
+   *[other] Um cluster de { SPELL($count) } servidores
 }
 
-# committed = { $copies } of { $voters } have it: *committed*
-committed = { $copies } de { $voters } com cópia: *efetivada*
+# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+welcome = O líder replica cada escrita para os outros. Se ele cair, eles elegem um novo.
+
+# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+welcome-redis = O primário replica cada escrita para os outros. Se ele cair, os sentinelas promovem uma réplica.
+
+# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
+welcome-one = Só ele tem os dados, então ninguém pode assumir se ele cair.
+
+# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
+welcome-two = Um replica cada escrita para o outro. Nenhum pode assumir sozinho, pois isso exige maioria.
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = Cada servidor executa o seu programa em uma rede simulada.
+
+# invitation = Whatever you do, this panel explains it.
+invitation = Faça o que fizer, este painel explica.
+
+# change = How this change is replicated
+change = Como esta mudança é replicada
+
+# election = How the election unfolds
+election = Como a eleição transcorre
+
+# no-story = The next write or election will be told here, step by step.
+no-story = A próxima escrita ou eleição será contada aqui, passo a passo.
+
+# no-message = When a step delivers a message, it appears here.
+no-message = Quando um passo entrega uma mensagem, ela aparece aqui.
+
+# rule = The rule that decided
+rule = A regra que decidiu
+
+# other-checks = Other checks, and what the paper says
+other-checks = Outras verificações e o artigo
+
+# asked = A client sends it to { $nodes }
+asked = Um cliente a envia a { $nodes }
+
+# forwarded = { $node } forwards it to the leader
+forwarded = { $node } a encaminha ao líder
+
+# appended = { $nodes } appends { $entry } as entry { $index }
+appended = { $nodes } anexa { $entry } como entrada { $index }
+
+# stored = { $count ->
+#     [one] { $nodes } stores it
+#    *[other] { $nodes } store it
+# }
+stored = { $count ->
+    [one] { $nodes } a grava
+   *[other] { $nodes } a gravam
+}
+
+# acknowledged = { $count ->
+#     [one] { $nodes } acknowledges it
+#    *[other] { $nodes } acknowledge it
+# }
+acknowledged = { $count ->
+    [one] { $nodes } a confirma
+   *[other] { $nodes } a confirmam
+}
+
+# decided = { $nodes } acknowledges it: a majority, so it is committed
+decided = { $nodes } completa a maioria: efetivada
+
+# decided-by-disk = { $nodes }'s own disk completes a majority: committed
+decided-by-disk = O disco de { $nodes } completa a maioria: efetivada
+
+# committed = { $nodes } commits it
+committed = { $nodes } a efetiva
+
+# committed-with = { $nodes } commits it with an entry of term { $term }
+committed-with = { $nodes } a efetiva com uma entrada do mandato { $term }
 
 # applied = { $count ->
 #     [one] { $nodes } applies it
 #    *[other] { $nodes } apply it
 # }
 applied = { $count ->
-    [1] { $nodes } aplica
-   *[other] { $nodes } aplicam
+    [one] { $nodes } a aplica
+   *[other] { $nodes } a aplicam
 }
 
-# waiting = { $count ->
-#     [one] { $nodes } has yet to apply it
-#    *[other] { $nodes } have yet to apply it
+# applied-and-responded = { $nodes } applies it and responds
+applied-and-responded = { $nodes } a aplica e responde
+
+# learned = { $count ->
+#     [one] { $nodes } learns of the commit and applies it
+#    *[other] { $nodes } learn of the commit and apply it
 # }
-waiting = { $count ->
-    [1] { $nodes } ainda não aplicou
-   *[other] { $nodes } ainda não aplicaram
+learned = { $count ->
+    [one] { $nodes } sabe do commit e a aplica
+   *[other] { $nodes } sabem do commit e a aplicam
 }
+
+# executed = { $count ->
+#     [one] { $nodes } executes the command
+#    *[other] { $nodes } execute the command
+# }
+executed = { $count ->
+    [one] { $nodes } executa o comando
+   *[other] { $nodes } executam o comando
+}
+
+# responded = The client receives its response
+responded = O cliente recebe a resposta
+
+# failed = The client's request ends in an error
+failed = A requisição do cliente termina em erro
 
 # refused = { $count ->
-#     [one] { $nodes } rejects it: *conflict*
-#    *[other] { $nodes } reject it: *conflict*
+#     [one] { $nodes } rejects it: conflict
+#    *[other] { $nodes } reject it: conflict
 # }
 refused = { $count ->
-    [1] { $nodes } rejeita: *conflito*
-   *[other] { $nodes } rejeitam: *conflito*
+    [one] { $nodes } a rejeita: conflito
+   *[other] { $nodes } a rejeitam: conflito
 }
 
 # printed = kubectl prints { $text }
 printed = o kubectl imprime { $text }
 
-# unanswered = kubectl is waiting
-unanswered = o kubectl está esperando
+# crashed = { $nodes } crashes
+crashed = { $nodes } cai
+
+# lost = { $nodes } crashes and loses it
+lost = { $nodes } cai e a perde
+
+# cut-off = { $leader } is cut off from { $nodes }
+cut-off = { $leader } fica isolado de { $nodes }
+
+# healed = The network heals
+healed = A rede é religada
+
+# stepped-down = { $count ->
+#     [one] { $nodes } steps down
+#    *[other] { $nodes } step down
+# }
+stepped-down = { $count ->
+    [one] { $nodes } renuncia
+   *[other] { $nodes } renunciam
+}
+
+# succeeded-with = { $nodes } takes over, and has the entry
+succeeded-with = { $nodes } assume e tem a entrada
+
+# succeeded-without = { $nodes } takes over without the entry
+succeeded-without = { $nodes } assume sem a entrada
+
+# overwritten = { $count ->
+#     [one] { $nodes } overwrites it
+#    *[other] { $nodes } overwrite it
+# }
+overwritten = { $count ->
+    [one] { $nodes } a sobrescreve
+   *[other] { $nodes } a sobrescrevem
+}
+
+# superseded = { $nodes } commits a conflicting entry, so this one is lost
+superseded = { $nodes } efetiva uma entrada conflitante, então esta se perde
+
+# replaced = { $count ->
+#     [one] { $nodes } replaces its data with a snapshot
+#    *[other] { $nodes } replace their data with a snapshot
+# }
+replaced = { $count ->
+    [one] { $nodes } troca os dados por um snapshot
+   *[other] { $nodes } trocam os dados por um snapshot
+}
+
+# polled = { $count ->
+#     [one] { $nodes } starts a PreVote round
+#    *[other] { $nodes } start a PreVote round
+# }
+polled = { $count ->
+    [one] { $nodes } inicia uma rodada de PreVote
+   *[other] { $nodes } iniciam uma rodada de PreVote
+}
+
+# stood = { $count ->
+#     [one] { $nodes } starts an election
+#    *[other] { $nodes } start an election
+# }
+stood = { $count ->
+    [one] { $nodes } inicia uma eleição
+   *[other] { $nodes } iniciam uma eleição
+}
+
+# stood-for = { $nodes } starts an election for term { $term }
+stood-for = { $nodes } inicia a eleição do mandato { $term }
+
+# voted = { $count ->
+#     [one] { $nodes } votes for { $candidate }
+#    *[other] { $nodes } vote for { $candidate }
+# }
+voted = { $count ->
+    [one] { $nodes } vota em { $candidate }
+   *[other] { $nodes } votam em { $candidate }
+}
+
+# sentinels = Sentinel votes on { $nodes }
+sentinels = O Sentinel vota em { $nodes }
+
+# denied = { $count ->
+#     [one] { $nodes } refuses to vote for { $candidate }
+#    *[other] { $nodes } refuse to vote for { $candidate }
+# }
+denied = { $count ->
+    [one] { $nodes } nega o voto a { $candidate }
+   *[other] { $nodes } negam o voto a { $candidate }
+}
+
+# counted = { $count ->
+#     [one] { $candidate } receives the vote of { $nodes }
+#    *[other] { $candidate } receives the votes of { $nodes }
+# }
+counted = { $count ->
+    [one] { $candidate } recebe o voto de { $nodes }
+   *[other] { $candidate } recebe os votos de { $nodes }
+}
+
+# elected = { $nodes }'s vote completes a majority: { $candidate } wins
+elected = { $nodes } completa a maioria: { $candidate } vence
+
+# won = { $nodes } takes the lead
+won = { $nodes } assume o comando
+
+# followed = { $count ->
+#     [one] { $nodes } follows { $leader }
+#    *[other] { $nodes } follow { $leader }
+# }
+followed = { $count ->
+    [one] { $nodes } segue { $leader }
+   *[other] { $nodes } seguem { $leader }
+}
+
+# ahead = Still to come:
+ahead = Ainda por vir:
+
+# ahead-response = A leader appends it, or the request fails
+ahead-response = Um líder a anexa, ou a requisição falha
+
+# ahead-storing = The followers store it
+ahead-storing = Os seguidores a gravam
+
+# ahead-majority = A majority acknowledges it
+ahead-majority = A maioria a confirma
+
+# ahead-fate = A later leader commits or replaces it
+ahead-fate = Um líder posterior a efetiva ou substitui
+
+# ahead-applying = The leader applies it
+ahead-applying = O líder a aplica
+
+# ahead-learning = The followers learn of the commit
+ahead-learning = Os seguidores sabem do commit
+
+# ahead-timeout = A node starts an election
+ahead-timeout = Um nó inicia uma eleição
+
+# ahead-votes = A candidate wins if a majority votes for it
+ahead-votes = Um candidato vence se a maioria votar nele

@@ -63,14 +63,8 @@ what-kubectl-did = kubectl 做了什么
 # create-at = kube-apiserver to { $node }: create { $object } unless it exists
 create-at = kube-apiserver 对 { $node } 说：若 { $object } 不存在就创建它
 
-# create = Kubernetes: create { $object } unless it exists
-create = Kubernetes：若 { $object } 不存在就创建它
-
 # write-at = kube-apiserver to { $node }: update { $object } if it is still at revision { $revision }
 write-at = kube-apiserver 对 { $node } 说：若 { $object } 的修订号仍为 { $revision } 就更新它
-
-# write = Kubernetes: update { $object } if it is still at revision { $revision }
-write = Kubernetes：若 { $object } 的修订号仍为 { $revision } 就更新它
 
 # why-create = If two people create { $object } at once, only the first succeeds. The second is told that the object already exists.
 why-create = 如果两个人同时创建 { $object }，只有第一个会成功，第二个会被告知对象已存在。

@@ -329,8 +329,8 @@ majority = 根据 matchIndex，找出多数派都已拥有的最大索引 N。�
 # majority-short = A commit needs a majority
 majority-short = 提交需要多数派
 
-# own-term = Raise commitIndex to N only if entry N is from the current term. Earlier entries are committed with it.
-own-term = 只有条目 N 来自当前任期，才把 commitIndex 提高到 N。之前的条目随它一起提交。
+# own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
+own-term = 多数派确认条目 N 后提交它，但它必须来自当前任期。之前的条目随它一起提交。
 
 # own-term-short = Count replicas only for the current term
 own-term-short = 只为当前任期的条目统计副本

@@ -1,41 +1,224 @@
+# servers = { $count ->
+#     [one] A single server
+#    *[other] A cluster of { SPELL($count) } servers
+# }
+servers = { $count } 台服务器的集群
+
+# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+welcome = 领导者把每次写入复制给其他服务器。如果它宕机，它们会选出新的领导者。
+
+# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+welcome-redis = 主节点把每次写入复制给其他服务器。如果它宕机，哨兵会提升一个从节点。
+
+# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
+welcome-one = 数据只有这一份，所以它宕机后无人接替。
+
+# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
+welcome-two = 一台把每次写入复制给另一台。接替需要多数派，所以谁都无法独自接替。
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = 每台服务器都在模拟网络中运行你的程序。
+
+# invitation = Whatever you do, this panel explains it.
+invitation = 无论你做什么，这个面板都会解释。
+
+# change = How this change is replicated
+change = 这次更改如何复制
+
+# election = How the election unfolds
+election = 选举的经过
+
+# no-story = The next write or election will be told here, step by step.
+no-story = 下一次写入或选举会在这里逐步讲解。
+
+# no-message = When a step delivers a message, it appears here.
+no-message = 某一步送达的消息会显示在这里。
+
+# rule = The rule that decided
+rule = 起决定作用的规则
+
+# other-checks = Other checks, and what the paper says
+other-checks = 其他检查及论文的说法
+
+# asked = A client sends it to { $nodes }
+asked = 客户端发送给 { $nodes }
+
 # forwarded = { $node } forwards it to the leader
 forwarded = { $node } 转发给领导者
 
-# added = { $leader } appends { $value }
-added = { $leader } 追加 { $value }
-
-# sent = { $leader } appends and replicates { $value }
-sent = { $leader } 追加并复制 { $value }
+# appended = { $nodes } appends { $entry } as entry { $index }
+appended = { $nodes } 将 { $entry } 追加为条目 { $index }
 
 # stored = { $count ->
-#     [one] { $nodes } stores it on disk
-#    *[other] { $nodes } store it on disk
+#     [one] { $nodes } stores it
+#    *[other] { $nodes } store it
 # }
-stored = { $nodes } 落盘
+stored = { $nodes } 将它落盘
 
-# committed = { $copies } of { $voters } have it: *committed*
-committed = { $copies }/{ $voters } 已落盘：*已提交*
+# acknowledged = { $count ->
+#     [one] { $nodes } acknowledges it
+#    *[other] { $nodes } acknowledge it
+# }
+acknowledged = { $nodes } 的确认到达
+
+# decided = { $nodes } acknowledges it: a majority, so it is committed
+decided = 加上 { $nodes } 构成多数派：已提交
+
+# decided-by-disk = { $nodes }'s own disk completes a majority: committed
+decided-by-disk = 加上 { $nodes } 自己的磁盘构成多数派：已提交
+
+# committed = { $nodes } commits it
+committed = { $nodes } 提交它
+
+# committed-with = { $nodes } commits it with an entry of term { $term }
+committed-with = { $nodes } 随任期 { $term } 的条目一并提交它
 
 # applied = { $count ->
 #     [one] { $nodes } applies it
 #    *[other] { $nodes } apply it
 # }
-applied = { $nodes } 应用到目录
+applied = { $nodes } 应用它
 
-# waiting = { $count ->
-#     [one] { $nodes } has yet to apply it
-#    *[other] { $nodes } have yet to apply it
+# applied-and-responded = { $nodes } applies it and responds
+applied-and-responded = { $nodes } 应用它并响应
+
+# learned = { $count ->
+#     [one] { $nodes } learns of the commit and applies it
+#    *[other] { $nodes } learn of the commit and apply it
 # }
-waiting = { $nodes } 尚未应用
+learned = { $nodes } 得知已提交并应用它
+
+# executed = { $count ->
+#     [one] { $nodes } executes the command
+#    *[other] { $nodes } execute the command
+# }
+executed = { $nodes } 执行命令
+
+# responded = The client receives its response
+responded = 客户端收到响应
+
+# failed = The client's request ends in an error
+failed = 客户端的请求以错误结束
 
 # refused = { $count ->
-#     [one] { $nodes } rejects it: *conflict*
-#    *[other] { $nodes } reject it: *conflict*
+#     [one] { $nodes } rejects it: conflict
+#    *[other] { $nodes } reject it: conflict
 # }
-refused = { $nodes } 拒绝写入：*冲突*
+refused = { $nodes } 拒绝它：冲突
 
 # printed = kubectl prints { $text }
 printed = kubectl 输出 { $text }
 
-# unanswered = kubectl is waiting
-unanswered = kubectl 正在等待
+# crashed = { $nodes } crashes
+crashed = { $nodes } 崩溃
+
+# lost = { $nodes } crashes and loses it
+lost = { $nodes } 崩溃并丢失它
+
+# cut-off = { $leader } is cut off from { $nodes }
+cut-off = { $leader } 与 { $nodes } 断开
+
+# healed = The network heals
+healed = 网络恢复
+
+# stepped-down = { $count ->
+#     [one] { $nodes } steps down
+#    *[other] { $nodes } step down
+# }
+stepped-down = { $nodes } 退位
+
+# succeeded-with = { $nodes } takes over, and has the entry
+succeeded-with = { $nodes } 接任，且有该条目
+
+# succeeded-without = { $nodes } takes over without the entry
+succeeded-without = { $nodes } 接任，但没有该条目
+
+# overwritten = { $count ->
+#     [one] { $nodes } overwrites it
+#    *[other] { $nodes } overwrite it
+# }
+overwritten = { $nodes } 覆盖它
+
+# superseded = { $nodes } commits a conflicting entry, so this one is lost
+superseded = { $nodes } 提交了冲突的条目，此条目作废
+
+# replaced = { $count ->
+#     [one] { $nodes } replaces its data with a snapshot
+#    *[other] { $nodes } replace their data with a snapshot
+# }
+replaced = { $nodes } 用快照替换数据
+
+# polled = { $count ->
+#     [one] { $nodes } starts a PreVote round
+#    *[other] { $nodes } start a PreVote round
+# }
+polled = { $nodes } 发起 PreVote
+
+# stood = { $count ->
+#     [one] { $nodes } starts an election
+#    *[other] { $nodes } start an election
+# }
+stood = { $nodes } 发起选举
+
+# stood-for = { $nodes } starts an election for term { $term }
+stood-for = { $nodes } 发起任期 { $term } 的选举
+
+# voted = { $count ->
+#     [one] { $nodes } votes for { $candidate }
+#    *[other] { $nodes } vote for { $candidate }
+# }
+voted = { $nodes } 投票给 { $candidate }
+
+# sentinels = Sentinel votes on { $nodes }
+sentinels = { $nodes } 上的哨兵投票
+
+# denied = { $count ->
+#     [one] { $nodes } refuses to vote for { $candidate }
+#    *[other] { $nodes } refuse to vote for { $candidate }
+# }
+denied = { $nodes } 拒绝投票给 { $candidate }
+
+# counted = { $count ->
+#     [one] { $candidate } receives the vote of { $nodes }
+#    *[other] { $candidate } receives the votes of { $nodes }
+# }
+counted = { $candidate } 收到 { $nodes } 的选票
+
+# elected = { $nodes }'s vote completes a majority: { $candidate } wins
+elected = 加上 { $nodes } 的选票过半：{ $candidate } 当选
+
+# won = { $nodes } takes the lead
+won = { $nodes } 当选
+
+# followed = { $count ->
+#     [one] { $nodes } follows { $leader }
+#    *[other] { $nodes } follow { $leader }
+# }
+followed = { $nodes } 跟随 { $leader }
+
+# ahead = Still to come:
+ahead = 尚未发生：
+
+# ahead-response = A leader appends it, or the request fails
+ahead-response = 领导者追加它，或请求失败
+
+# ahead-storing = The followers store it
+ahead-storing = 跟随者将它落盘
+
+# ahead-majority = A majority acknowledges it
+ahead-majority = 多数派确认它
+
+# ahead-fate = A later leader commits or replaces it
+ahead-fate = 之后的领导者提交或替换它
+
+# ahead-applying = The leader applies it
+ahead-applying = 领导者应用它
+
+# ahead-learning = The followers learn of the commit
+ahead-learning = 跟随者得知已提交
+
+# ahead-timeout = A node starts an election
+ahead-timeout = 某个节点发起选举
+
+# ahead-votes = A candidate wins if a majority votes for it
+ahead-votes = 获得过半选票的候选者当选

@@ -10,6 +10,7 @@ mod members;
 mod program;
 mod quiet;
 mod restarts;
+mod stops;
 mod streams;
 mod systems;
 
@@ -33,6 +34,7 @@ const ETCD: &[&[Claim]] = &[
     members::CLAIMS,
     quiet::CLAIMS,
     restarts::CLAIMS,
+    stops::CLAIMS,
     streams::CLAIMS,
 ];
 
@@ -43,6 +45,7 @@ const OTHERS: &[&[Claim]] = &[
     leaders::CLAIMS,
     log::CLAIMS,
     quiet::CLAIMS,
+    stops::CLAIMS,
 ];
 
 /// Claims with the patterns of their words.

@@ -8,12 +8,13 @@ use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::RunStart;
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::{Branches, Run};
-use glassraft_core::world::EventId;
+use glassraft_core::world::{EventId, SystemKind};
 
 use crate::model::{CommandError, Voice};
 use crate::session::narration::narrate;
 use crate::session::state::{FIRST_BRANCH, Session};
 use crate::session::work::SceneOpening;
+use crate::words::systems::write_line;
 
 use super::{Store, update};
 
@@ -29,6 +30,35 @@ impl Store {
         let mut session = Session::new(start, setup).expect("a run has a valid setup");
         session.set_branches(Branches::new(run, FIRST_BRANCH).expect("the name is valid"));
         Self::detached(session)
+    }
+
+    /// The first screen after a click on *Step through a write*, which writes emma.
+    pub(crate) fn stepping_through(system: SystemKind, nodes: u8, seed: u64) -> Self {
+        let start = RunStart {
+            nodes,
+            seed,
+            system,
+        };
+        let fresh = start.setup().and_then(|setup| Session::fresh(start, setup));
+        let store = Self::detached(fresh.expect("the setup is valid"));
+        let line = write_line(system, "k", "emma", true);
+        store.show(|session| session.step_through(session.run().frame().nodes[0].node, &line));
+        store
+    }
+
+    /// Takes a step of the default size.
+    pub(crate) fn step_still(&self, is_forward: bool) {
+        let step = if is_forward {
+            Session::step
+        } else {
+            Session::step_back
+        };
+        let by = self.view().step_by();
+        self.show(|session| {
+            step(session, by)?;
+            finish(session)?;
+            session.finish_glide()
+        });
     }
 
     /// A store of a lesson that was played to its end, at its first pause.

@@ -4,13 +4,12 @@ use glassraft_core::scene::Picture;
 use yew::prelude::*;
 
 use crate::browser::set_style;
-use crate::model::Tab;
 use crate::session::{View, use_store, use_view};
 use crate::texts::{raft_rules, width};
 use crate::ui::widgets::PtrEq;
-use crate::words::raft::{Check, Note, Rule, explain};
+use crate::words::raft::{Check, Note, Rule};
 
-use super::shown::{is_question_open, present_step};
+use super::shown::{is_question_open, present_step, reasoning};
 
 /// The number of characters that fit on a line in large letters. Further values are left out.
 const MAX_CHARS: usize = 84;
@@ -28,8 +27,9 @@ pub(crate) struct DecidingRule {
 impl DecidingRule {
     /// `None` while a question is open, and in views that have no line for it.
     pub(crate) fn of(view: &View) -> Option<Self> {
-        let is_shown = has_rule_line(view) && !is_question_open(view);
-        let reasoning = explain(present_step(view).filter(|_| is_shown)?, &view.setup);
+        let insight = &view.throttled.insight;
+        let is_present = present_step(view).is_some() || insight.highlight.is_some();
+        let reasoning = (has_rule_line(view) && is_present).then(|| reasoning(view, insight))??;
         let check = reasoning.check(reasoning.deciding?)?;
         Some(Self {
             rule: check.rule,
@@ -57,10 +57,10 @@ impl DecidingRule {
     }
 }
 
-/// The line belongs to the Logs view. Selecting the tab *Rules* brings it to the other views.
+/// The line belongs to the Logs view. Stepping brings it to the other views.
 pub(crate) fn has_rule_line(view: &View) -> bool {
     view.setup.system_kind().has_raft_log()
-        && (view.picture == Picture::Logs || view.tab == Tab::Rules)
+        && (view.picture == Picture::Logs || view.throttled.insight.has_stepped)
 }
 
 /// The line keeps its room when it is empty, so that the picture does not jump. Only a question takes that room.
@@ -70,7 +70,8 @@ pub(crate) fn RuleLine() -> Html {
     let inputs = use_view(|view| {
         let has_room = has_rule_line(view) && !is_question_open(view);
         let step = present_step(view).filter(|_| has_room).cloned().map(PtrEq);
-        (has_room, step, view.language)
+        let stop = (!view.playing).then(|| PtrEq(view.throttled.insight.clone()));
+        (has_room, step, stop, view.language)
     });
     let has_room = inputs.0;
     let remembered = use_memo(inputs, |_| DecidingRule::of(&store.view()));

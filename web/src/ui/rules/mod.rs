@@ -5,7 +5,7 @@ mod line;
 mod panel;
 mod shown;
 
-pub(crate) use catalogue::Catalogue;
+pub(crate) use catalogue::{Catalogue, InForce};
 pub(crate) use line::{DecidingRule, RuleLine, has_rule_line};
-pub(crate) use panel::RulesPanel;
-pub(crate) use shown::headline;
+pub(crate) use panel::{RulesPanel, deciding_rule};
+pub(crate) use shown::{headline, stop_caption};

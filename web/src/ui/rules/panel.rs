@@ -1,81 +1,99 @@
-//! All rules, with the checks of the latest step among them.
+//! The rule that has decided the shown step, with the other checks of that step.
 
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
-use crate::session::{use_store, use_view};
-use crate::texts::{paper, raft_rules};
-use crate::ui::widgets::phrase_html;
-use crate::words::raft::{Check, Group, Note, Reasoning, Rule, explain, uncommitted};
+use crate::session::{Insight, View, use_store, use_view};
+use crate::texts::{paper, raft_rules, write_story};
+use crate::ui::widgets::{PtrEq, phrase_html};
+use crate::words::raft::{Check, Group, Note, Reasoning, Rule, on_disk, uncommitted};
 
 use super::catalogue::{Catalogue, InForce};
-use super::shown::{is_question_open, use_step};
+use super::shown::{is_question_open, reasoning};
 
+/// For lessons, tasks, frames and the speaker, which have no panel *Explain*.
 #[component]
 pub(crate) fn RulesPanel() -> Html {
-    let (store, step) = (use_store(), use_step());
-    let is_open = use_view(is_question_open);
-    let view = store.view();
-    let reasoning = step.as_ref().map(|step| explain(step, &view.setup));
-    let deciding = reasoning.as_ref().and_then(|it| it.deciding);
-    let current = match &reasoning {
-        Some(reasoning) => current(reasoning, view.setup.system_kind()),
-        None if is_open => html! { <p class="rules-empty">{ raft_rules::question_open() }</p> },
-        None => html! { <p class="rules-empty">{ raft_rules::no_step() }</p> },
-    };
-    let waiting = step
-        .filter(|_| deciding != Some(Rule::OwnTerm))
-        .and_then(|step| uncommitted(&step));
+    let store = use_store();
+    let (insight, _) = use_view(|view| (PtrEq(view.throttled.insight.clone()), view.language));
     html! {
         <div class="rules" data-testid="rules">
             <InForce />
-            <section class="rules-step" data-testid="rules-step" data-rule={deciding.map(Rule::id)}>
-                { current }
-                if let Some(waiting) = waiting { <p class="rules-note">{ phrase_html(&waiting) }</p> }
-            </section>
+            { deciding_rule(&store.view(), &insight, true) }
             <Catalogue />
         </div>
     }
 }
 
-fn current(reasoning: &Reasoning, system: SystemKind) -> Html {
-    let title = html! { <h2>{ reasoning.title.text() }</h2> };
-    let Some(deciding) = reasoning.deciding else {
-        return html! { <>{ title }<p class="rules-empty">{ reasoning.sentence.text() }</p></> };
-    };
-    let is_changed = !reasoning.changed.is_empty();
-    let rules = if is_changed {
-        vec![deciding]
-    } else {
-        in_order(reasoning, deciding.group())
-    };
-    let rows = rules.into_iter().map(|rule| {
-        let state = match reasoning.check(rule) {
-            Some(check) if is_changed => State::Changed(check),
-            Some(check) if rule == deciding => State::Decides(check),
-            Some(check) => State::Checked(check),
-            None => State::Unchecked,
-        };
-        row(rule, state)
-    });
-    let note = reasoning.note.as_ref().map(|note| {
-        let (class, label, text) = match note {
-            Note::Departure(text) if system == SystemKind::Raft => {
-                (None, paper::beyond().to_owned(), text)
-            }
-            Note::Departure(text) => (None, raft_rules::differs(system).text(), text),
-            Note::Broken(text) => (Some("is-broken"), raft_rules::broken().to_owned(), text),
-        };
-        html! {
-            <p class={classes!("rules-note", class)} data-testid="rule-note"><b>{ label }</b>{ " " }{ phrase_html(text) }</p>
+/// The other checks are folded away, unless `is_open`.
+pub(crate) fn deciding_rule(view: &View, insight: &Insight, is_open: bool) -> Html {
+    let reasoning = reasoning(view, insight);
+    let deciding = reasoning.as_ref().and_then(|known| known.deciding);
+    let content = match &reasoning {
+        Some(reasoning) => checks(reasoning, view.setup.system_kind(), is_open),
+        None if is_question_open(view) => {
+            html! { <p class="rules-empty">{ raft_rules::question_open() }</p> }
         }
+        None if insight.shows_table => html! {
+            <p class="rules-empty">
+                { paper::loaded() }
+                { for view.frame.nodes.iter().map(|node| html! { <code>{ format!("{}: {}", node.node, on_disk(node).join(", ")) }</code> }) }
+            </p>
+        },
+        None => html! { <p class="rules-empty">{ raft_rules::no_step() }</p> },
+    };
+    let step = insight
+        .step
+        .as_deref()
+        .filter(|_| reasoning.is_some() && deciding != Some(Rule::OwnTerm));
+    // At a stop, the caption already says what the step is about.
+    let title = reasoning
+        .filter(|_| is_open || insight.reached.is_none())
+        .map(|known| known.title.text());
+    html! {
+        <section class="rules-step" data-testid="rules-step" data-rule={deciding.map(Rule::id)}>
+            <p class="part">{ write_story::rule() }if let Some(title) = title { { " · " }{ title } }</p>
+            { content }
+            if let Some(waiting) = step.and_then(uncommitted) { <p class="rules-note">{ phrase_html(&waiting) }</p> }
+        </section>
+    }
+}
+
+fn checks(reasoning: &Reasoning, system: SystemKind, is_open: bool) -> Html {
+    let Some(check) = reasoning.deciding.and_then(|rule| reasoning.check(rule)) else {
+        return html! { <p class="rules-empty">{ reasoning.sentence.text() }</p> };
+    };
+    let (deciding, is_kept) = (check.rule, reasoning.changed.is_empty());
+    let others = in_order(reasoning, deciding.group())
+        .into_iter()
+        .filter(|rule| is_kept && *rule != deciding);
+    let rows = others.map(|rule| {
+        row(
+            rule,
+            reasoning
+                .check(rule)
+                .map_or(State::Unchecked, State::Checked),
+        )
     });
+    let note = |class: &'static str, label: &str, text| {
+        html! {
+            <p {class} data-testid="rule-note"><b>{ label }</b>{ " " }{ phrase_html(text) }</p>
+        }
+    };
+    let departs = match system {
+        SystemKind::Raft => paper::beyond().to_owned(),
+        _ => raft_rules::differs(system).text(),
+    };
     html! {
         <>
-            { title }
-            <p class="rules-source">{ deciding.group().source().text() }</p>
-            <ul>{ for rows }</ul>
-            { note }
+            <ul>{ row(deciding, if is_kept { State::Decides(check) } else { State::Changed(check) }) }</ul>
+            if let Some(Note::Broken(text)) = &reasoning.note { { note("rules-note is-broken", raft_rules::broken(), text) } }
+            <details data-testid="other-checks" open={is_open}>
+                <summary>{ write_story::other_checks() }</summary>
+                <p class="rules-source">{ deciding.group().source().text() }</p>
+                <ul>{ for rows }</ul>
+                if let Some(Note::Departure(text)) = &reasoning.note { { note("rules-note", &departs, text) } }
+            </details>
         </>
     }
 }

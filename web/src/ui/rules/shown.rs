@@ -5,13 +5,11 @@ use std::rc::Rc;
 use glassraft_core::narration::Sentence;
 use glassraft_core::scene::Picture;
 use glassraft_core::trace::RaftStep;
-use yew::prelude::*;
 
-use crate::session::{SceneView, View, use_view};
+use crate::session::{Insight, SceneView, View};
 use crate::texts::raft_rules;
-use crate::ui::widgets::PtrEq;
 use crate::words::Phrase;
-use crate::words::raft::explain;
+use crate::words::raft::{Reasoning, explain, highlighted, narrow};
 
 /// The rule that has decided the latest step is often the answer, or leads straight to it.
 pub(super) fn is_question_open(view: &View) -> bool {
@@ -19,17 +17,25 @@ pub(super) fn is_question_open(view: &View) -> bool {
     scene.is_some_and(SceneView::waits_for_answer)
 }
 
-/// The latest step, unless a question is open. The component also renders again when the language changes.
-#[hook]
-pub(super) fn use_step() -> Option<Rc<RaftStep>> {
-    let (step, _) = use_view(|view| {
-        let step = view.throttled.step.clone();
-        (
-            step.filter(|_| !is_question_open(view)).map(PtrEq),
-            view.language,
-        )
-    });
-    step.map(|step| step.0)
+/// Why the node of the explained step has done what the caption says.
+pub(super) fn reasoning(view: &View, insight: &Insight) -> Option<Reasoning> {
+    let step = insight.step.as_ref().filter(|_| !is_question_open(view))?;
+    let mut reasoning = explain(step, &view.setup);
+    // The Logs view shows whole steps.
+    if let Some(reached) = insight
+        .reached
+        .as_ref()
+        .filter(|_| view.picture != Picture::Logs)
+    {
+        narrow(&mut reasoning, step, insight.highlight.as_ref(), reached);
+    }
+    Some(reasoning)
+}
+
+/// The caption of a stop in a write or an election.
+pub(crate) fn stop_caption(view: &View) -> Option<Phrase> {
+    let highlight = view.throttled.insight.highlight.as_ref()?;
+    (!view.playing).then(|| highlighted(view.voice, highlight))
 }
 
 /// The latest step, unless the narrator has something later to tell.
@@ -44,9 +50,11 @@ pub(super) fn present_step(view: &View) -> Option<&Rc<RaftStep>> {
     (has_just_ended || !is_overtaken).then_some(step)
 }
 
-/// The sentence about the present step, if the Logs view is shown.
+/// The sentence about the present step in the Logs view, or else about the present stop.
 pub(crate) fn headline(view: &View) -> Option<Phrase> {
-    let step = present_step(view).filter(|_| view.picture == Picture::Logs)?;
+    let Some(step) = present_step(view).filter(|_| view.picture == Picture::Logs) else {
+        return stop_caption(view);
+    };
     let caption = view.throttled.caption.as_deref();
     // The narrator knows why a node went down or started, and what follows from that for the cluster.
     let has_run = step.before.role().is_some() && step.after.role().is_some();

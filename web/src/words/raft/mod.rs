@@ -9,7 +9,8 @@
 //! - `step`: what a step begins with, and the comparison of terms that every message passes;
 //! - `follower`, `election` and `leader`: the rules of each role;
 //! - `changed`: steps in which a node comes to a rule that the user has changed;
-//! - `state`: crashes, starts, applied entries and configurations.
+//! - `state`: crashes, starts, applied entries and configurations;
+//! - `stop`: the caption and the rule of a stop in a write or an election.
 
 mod changed;
 mod election;
@@ -19,8 +20,11 @@ mod reasoning;
 mod rule;
 mod state;
 mod step;
+mod stop;
 
 pub(crate) use leader::uncommitted;
 pub(crate) use reasoning::{Check, Note, Reasoning, entries};
 pub(crate) use rule::{Group, Rule};
+pub(crate) use state::on_disk;
 pub(crate) use step::explain;
+pub(crate) use stop::{highlighted, narrow};

@@ -9,17 +9,19 @@ use crate::texts::{Phrase, list, paper, phrase, raft_rules};
 use super::reasoning::{Note, Walk, change, named_entries, set, vote_of};
 use super::rule::Rule;
 
+/// A node's persistent state.
+pub(crate) fn on_disk(node: &NodeFrame) -> [String; 3] {
+    [
+        format!("currentTerm {}", node.term),
+        format!("votedFor {}", vote_of(node.vote)),
+        format!("lastIndex {}", node.last_index()),
+    ]
+}
+
 /// `None` if the node runs before and after the step.
 pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
     let (node, before, after) = (walk.node, walk.before, walk.after);
     let (term, last) = (after.term, after.last_index());
-    let on_disk = || {
-        [
-            format!("currentTerm {term}"),
-            format!("votedFor {}", vote_of(after.vote)),
-            format!("lastIndex {last}"),
-        ]
-    };
     if after.state == NodeState::Removed {
         walk.decide(Rule::Removed, []);
         return Some(raft_rules::is_removed(node));
@@ -31,14 +33,14 @@ pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
         return Some(paper::would_lose_committed(node));
     }
     if after.role().is_none() {
-        walk.decide(Rule::Persist, on_disk());
+        walk.decide(Rule::Persist, on_disk(after));
         return Some(phrase!(raft_rules::GoesDown, node, term, last));
     }
     if before.role().is_some() {
         return None;
     }
     let commit = format!("commitIndex {}", after.commit);
-    walk.decide(Rule::Start, on_disk().into_iter().chain([commit]));
+    walk.decide(Rule::Start, on_disk(after).into_iter().chain([commit]));
     if after.commit > 0 {
         walk.departs(raft_rules::note_kept_commit());
     }

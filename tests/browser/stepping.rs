@@ -1,0 +1,50 @@
+//! Stepping through a write, and the panel that explains it.
+
+use anyhow::{Result, ensure};
+
+use crate::keyboard::press;
+use crate::page::{Page, with_page};
+
+/// Presses `→`, and returns the caption of the next stop.
+fn step(page: &Page) -> Result<String> {
+    let shown = page.event()?;
+    press(page, "ArrowRight")?;
+    let has_moved =
+        format!("document.querySelector('[data-testid=event]').dataset.event > {shown}");
+    page.wait_for("the next stop", &has_moved)?;
+    Ok(page.text("sentence")?.unwrap_or_default())
+}
+
+/// From the first screen, one click and then only `→` shows a whole write, and the story leads back to its commit.
+#[test]
+fn one_click_and_the_arrow_key_show_a_whole_write() -> Result<()> {
+    with_page("stepping", "", |page| {
+        page.wait_for_text("welcome", "five servers")?;
+        page.click("step-write")?;
+        page.wait_for_text("sentence", "appends")?;
+        let (mut captions, mut commit) = (String::new(), None);
+        // The first screen has a random seed, so the order of the stops varies.
+        while captions.matches("acknowledgement arrives").count() < 4
+            || captions.matches("applies").count() < 5
+        {
+            let caption = step(page)?;
+            if caption.contains("three of five, so") {
+                commit = Some(page.event()?);
+                page.wait_for_text("arrival", "success")?;
+                page.wait_for_attribute("rules-step", "data-rule", "own_term")?;
+            }
+            let is_green = page
+                .session()
+                .eval("document.querySelector('.copies.yes') !== null")?;
+            ensure!(is_green == commit.is_some(), "{caption}");
+            captions += &caption;
+        }
+        let [stored, commits, responses] = ["received and stored", "without waiting", "responds"]
+            .map(|part| captions.matches(part).count());
+        ensure!(stored >= 2 && commits == 1 && responses == 1, "{captions}");
+        page.session().click(".story [data-step=Decided] button")?;
+        page.wait_for_text("sentence", "without waiting")?;
+        ensure!(Some(page.event()?) == commit);
+        page.check_accessibility()
+    })
+}

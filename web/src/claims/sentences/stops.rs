@@ -1,0 +1,282 @@
+//! The captions of the stops in a write or an election. They are judged by the messages that have arrived, not by matchIndex.
+
+use glassraft_core::base::{NodeId, Role};
+use glassraft_core::raft_log::LogEntry;
+use glassraft_core::trace::NodeFrame;
+use glassraft_core::world::{Event, EventKind, MessageKind, NodeEvent, Packet};
+
+use crate::claims::claim::{Args, Claim};
+use crate::claims::moment::{Moment, is_majority, named_entry};
+
+pub(super) const CLAIMS: &[Claim] = &[
+    Claim {
+        says: &[
+            "{node} has received and stored {entry}, so it sends {node} an acknowledgement.",
+            "{node} has put away {entry}, so it sends {node} a receipt.",
+        ],
+        holds: |moment, args| {
+            let is = moment.node(args.node(0));
+            let sends = |event: &Event| matches!(&event.kind, EventKind::Sent { packet, .. } if packet.to == args.node(2) && acknowledges(packet, is.synced));
+            named_entry(args.text(1), is, was(moment).synced + 1..=is.synced).is_some()
+                && stop(moment).any(sends)
+        },
+    },
+    Claim {
+        says: &[
+            "{node}'s acknowledgement arrives.",
+            "{node}'s receipt arrives.",
+        ],
+        holds: |moment, args| {
+            arrival(moment)
+                .is_some_and(|packet| packet.from == args.node(0) && acknowledges(packet, 1))
+        },
+    },
+    Claim {
+        says: &[
+            "{node}'s own disk write finishes.",
+            "{node} puts its own card away.",
+        ],
+        holds: |moment, args| {
+            stop(moment).any(|event| matches!(event.kind, EventKind::Node { node, event: NodeEvent::Synced { .. } } if node == args.node(0)))
+        },
+    },
+    Claim {
+        says: &[
+            "That makes {number} of {number}, but {node} needs {number} to commit {entry}.",
+            "That makes {number} of {number}, but {node} needs {number} to declare {entry} final.",
+        ],
+        holds: |moment, args| {
+            counted(moment, args.text(4))
+                .is_some_and(|entry| is_tally(moment, args, |voter| is_known(moment, voter, entry)))
+                && falls_short(args)
+        },
+    },
+    Claim {
+        says: &[
+            "That makes {number} of {number}, so {node} commits {entry} without waiting for {nodes}.",
+            "That makes {number} of {number}, so {node} declares {entry} final without waiting for {nodes}.",
+        ],
+        holds: |moment, args| {
+            committed(moment, args.text(3)).is_some_and(|entry| {
+                is_tally(moment, args, |voter| is_known(moment, voter, entry))
+                    && args
+                        .nodes(4)
+                        .iter()
+                        .all(|node| !is_known(moment, *node, entry))
+            })
+        },
+    },
+    Claim {
+        says: &[
+            "That makes {number} of {number}, so {node} commits {entry} without waiting for its own disk.",
+            "That makes {number} of {number}, so {node} declares {entry} final before putting it away.",
+        ],
+        holds: |moment, args| {
+            committed(moment, args.text(3)).is_some_and(|entry| {
+                is_tally(moment, args, |voter| is_known(moment, voter, entry))
+                    && !is_known(moment, args.node(2), entry)
+            })
+        },
+    },
+    Claim {
+        says: &[
+            "That makes a majority, so {node} commits {entry}.",
+            "That makes a majority, so {node} declares {entry} final.",
+            "{node} now has majorities of both the old and the new voters, so it commits {entry}.",
+        ],
+        holds: |moment, args| committed(moment, args.text(1)).is_some(),
+    },
+    Claim {
+        says: &[
+            "{node} cannot commit {entry} until it has majorities of both the old and the new voters.",
+        ],
+        holds: |moment, args| {
+            let joint = &is(moment).configuration;
+            !joint.outgoing.is_empty()
+                && counted(moment, args.text(1)).is_some_and(|entry| {
+                    !is_majority(joint, |voter| is_known(moment, voter, entry))
+                })
+        },
+    },
+    Claim {
+        says: &[
+            "{node} did not need it, because {entry} is already committed.",
+            "{node} did not need it, because {entry} is already final.",
+        ],
+        holds: |moment, args| {
+            counted(moment, args.text(1)).is_some_and(|entry| entry.index() <= was(moment).commit)
+        },
+    },
+    Claim {
+        says: &[
+            "{node} cannot commit {entry} by counting, because the entry is from an earlier term.",
+        ],
+        holds: |moment, args| {
+            counted(moment, args.text(1)).is_some_and(|entry| entry.term() < is(moment).term)
+        },
+    },
+    Claim {
+        says: &[
+            "This also commits {entry}.",
+            "This makes {entry} final too.",
+        ],
+        holds: |moment, args| {
+            named_entry(
+                args.text(0),
+                is(moment),
+                was(moment).commit + 1..=is(moment).commit - 1,
+            )
+            .is_some()
+        },
+    },
+    Claim {
+        says: &["It does not count towards the majority, because {node} has no vote."],
+        holds: |moment, args| !is(moment).configuration.is_voter(args.node(0)),
+    },
+    Claim {
+        says: &[
+            "{node} applies {entry}, now that it is committed.",
+            "{node} files {entry}, now that it is final.",
+        ],
+        holds: |moment, args| {
+            applied(moment, args).is_some_and(|entry| entry.index() <= is(moment).commit)
+        },
+    },
+    Claim {
+        says: &[
+            "{node} applies {entry} and responds to the client.",
+            "{node} files {entry} and answers the reader.",
+        ],
+        holds: |moment, args| {
+            applied(moment, args).is_some()
+                && stop(moment).any(|event| {
+                    matches!(
+                        event.kind,
+                        EventKind::Responded { .. } | EventKind::Program { .. }
+                    )
+                })
+        },
+    },
+    Claim {
+        says: &[
+            "{node} learns that {entry} is committed and applies it.",
+            "{node} learns that {entry} is final and files it.",
+        ],
+        holds: |moment, args| {
+            applied(moment, args).is_some() && was(moment).commit < is(moment).applied
+        },
+    },
+    Claim {
+        says: &["{node}'s vote arrives."],
+        holds: |moment, args| {
+            arrival(moment).is_some_and(|vote| {
+                (vote.from, vote.kind, vote.reject)
+                    == (args.node(0), MessageKind::VoteResponse, false)
+            })
+        },
+    },
+    Claim {
+        says: &["That makes {number} of {number}, but {node} needs {number} to win."],
+        holds: |moment, args| {
+            is_tally(moment, args, |voter| is(moment).votes.contains(&voter)) && falls_short(args)
+        },
+    },
+    Claim {
+        says: &[
+            "That makes {number} of {number}, so {node} becomes the leader for term {number}.",
+            "That makes {number} of {number}, so {node} becomes head librarian for tenure {number}.",
+        ],
+        holds: |moment, args| {
+            let roles = [was(moment).role(), is(moment).role()];
+            is_tally(moment, args, |voter| is(moment).votes.contains(&voter))
+                && roles == [Role::Candidate, Role::Leader].map(Some)
+                && is(moment).term == args.number(3)
+        },
+    },
+    Claim {
+        says: &["{node} has already won without it."],
+        holds: |moment, _| was(moment).role() == Some(Role::Leader),
+    },
+];
+
+/// The events from the trigger up to the moment.
+fn stop<'m>(moment: &'m Moment<'_>) -> impl Iterator<Item = &'m Event> {
+    let trace = moment.run.trace();
+    trace
+        .since(trace.trigger(moment.id))
+        .map_while(|(id, event)| (id <= moment.id).then_some(event))
+}
+
+fn arrival<'m>(moment: &'m Moment<'_>) -> Option<&'m Packet> {
+    match &stop(moment).next()?.kind {
+        EventKind::Delivered { packet, .. } => Some(packet),
+        _ => None,
+    }
+}
+
+/// The node of the trigger.
+fn is<'m>(moment: &'m Moment<'_>) -> &'m NodeFrame {
+    moment.node(stop(moment).next().expect("a stop has an event").node())
+}
+
+/// The same before the trigger.
+fn was(moment: &Moment<'_>) -> NodeFrame {
+    let before = moment
+        .run
+        .frame_after(moment.run.trace().trigger(moment.id).0);
+    (*before.expect("it is recorded").nodes[is(moment).node.index()]).clone()
+}
+
+fn acknowledges(packet: &Packet, index: u64) -> bool {
+    packet.kind == MessageKind::AppendResponse && !packet.reject && u64::from(packet.index) >= index
+}
+
+/// Whether the leader knows that a voter has an entry.
+fn is_known(moment: &Moment<'_>, voter: NodeId, entry: &LogEntry) -> bool {
+    let leader = is(moment);
+    if voter == leader.node {
+        return leader.synced >= entry.index();
+    }
+    let mut arrived = moment
+        .arrived()
+        .map(|(.., packet)| packet)
+        .chain(arrival(moment));
+    arrived.any(|reply| {
+        (reply.from, reply.to, u64::from(reply.term)) == (voter, leader.node, leader.term)
+            && acknowledges(reply, entry.index())
+    })
+}
+
+/// Whether the first three arguments are the count, the number of voters, and the node that counts.
+fn is_tally(moment: &Moment<'_>, args: &Args<'_>, counts: impl Fn(NodeId) -> bool) -> bool {
+    let voters = &is(moment).configuration.voters;
+    let count = voters.iter().filter(|voter| counts(**voter)).count();
+    (count as u64, voters.len() as u64, is(moment).node)
+        == (args.number(0), args.number(1), args.node(2))
+}
+
+fn falls_short(args: &Args<'_>) -> bool {
+    args.number(3) == args.number(1) / 2 + 1 && args.number(0) < args.number(3)
+}
+
+/// The entry that has just been acknowledged, if it has this name.
+fn counted<'m>(moment: &'m Moment<'_>, name: &str) -> Option<&'m LogEntry> {
+    let index = arrival(moment).map_or(is(moment).synced, |reply| reply.index.into());
+    named_entry(name, is(moment), index..=index)
+}
+
+/// The entry that a majority has just committed, if it has this name.
+fn committed<'m>(moment: &'m Moment<'_>, name: &str) -> Option<&'m LogEntry> {
+    let leader = is(moment);
+    named_entry(name, leader, leader.commit..=leader.commit).filter(|entry| {
+        was(moment).commit < entry.index()
+            && is_majority(&leader.configuration, |voter| {
+                is_known(moment, voter, entry)
+            })
+    })
+}
+
+fn applied<'m>(moment: &'m Moment<'_>, args: &Args<'_>) -> Option<&'m LogEntry> {
+    let node = moment.node(args.node(0));
+    named_entry(args.text(1), node, was(moment).applied + 1..=node.applied)
+}

@@ -1,0 +1,125 @@
+//! The panel beside the cluster: the story so far, the message that has arrived, and the rule that has decided.
+
+mod story;
+
+use std::rc::Rc;
+
+use glassraft_lessons::story::Highlight;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::session::{
+    ChangeCommand, Insight, READING_MS, SessionCommand, View, use_store, use_view,
+};
+use crate::texts::{self, write_story};
+use crate::ui::learn::StartHere;
+use crate::ui::menu::message_card;
+use crate::ui::rules::{InForce, deciding_rule};
+use crate::ui::widgets::PtrEq;
+use crate::words;
+
+use story::StorySoFar;
+
+/// Whether the user has neither acted nor moved through the run.
+fn is_untouched(view: &View) -> bool {
+    let run = &view.throttled;
+    let is_as_prepared = run.actions == run.prepared && run.branches.len() == 1;
+    is_as_prepared && view.live && !run.insight.has_stepped && view.frame.loaded_at().is_none()
+}
+
+#[component]
+pub(crate) fn Explain() -> Html {
+    let store = use_store();
+    let (is_new, system, nodes, _) = use_view(|view| {
+        (
+            is_untouched(view),
+            view.setup.system_kind(),
+            view.nodes(),
+            view.language,
+        )
+    });
+    html! {
+        <div class="explain" data-testid="explain">
+            if is_new {
+                <div class="welcome" data-testid="welcome">
+                    <h2>{ write_story::servers(nodes).text() }</h2>
+                    <p>{ words::write_story::welcome(system, nodes) }</p>
+                    <p class="part">{ write_story::invitation() }</p>
+                </div>
+                <StartHere />
+            } else {
+                <Parts />
+                <button type="button" class="primary" data-testid="next-step" onclick={store.on_click(SessionCommand::Step)}>
+                    { texts::panel::next_step() }<span aria-hidden="true">{ " →" }</span>
+                </button>
+            }
+        </div>
+    }
+}
+
+/// The newest insight, and one that stays for its reading time while the run plays.
+#[hook]
+fn use_insights() -> [Rc<Insight>; 2] {
+    let view = use_store().view();
+    let newest = Rc::clone(&view.throttled.insight);
+    let held = use_mut_ref(|| (Rc::clone(&newest), 0.0));
+    let (mut calm, mut until_ms) = held.borrow().clone();
+    if !view.playing || browser::now_ms() >= until_ms {
+        (calm, until_ms) = (Rc::clone(&newest), browser::now_ms() + READING_MS);
+    }
+    held.replace((Rc::clone(&calm), until_ms));
+    // Heartbeats change none of these, so they do not render the panel.
+    let _inputs = use_view(|later| {
+        let insight = &later.throttled.insight;
+        let stop = (!later.playing).then(|| PtrEq(Rc::clone(insight)));
+        let period = (browser::now_ms() / READING_MS).floor();
+        (insight.story.clone(), stop, period, later.language)
+    });
+    [newest, calm]
+}
+
+#[component]
+fn Parts() -> Html {
+    let (store, [newest, calm]) = (use_store(), use_insights());
+    let view = store.view();
+    let start = |insight: &Insight| insight.story.as_ref().map(|story| story.start);
+    // Stories may follow each other faster than they can be read, unless only the user begins them.
+    let is_busy = view.frame.workload.clients > 0 || view.throttled.cluster.is_some();
+    let told = if is_busy && start(&newest) != start(&calm) {
+        &calm
+    } else {
+        &newest
+    };
+    let own_type = calm
+        .arrival
+        .and_then(|(.., id)| store.query(|session| session.event_row(id))?.own_type);
+    let is_disk_write =
+        matches!(&calm.highlight, Some(Highlight::Counted(count)) if count.from == count.leader);
+    let message = calm.arrival.map(|(message, ..)| message).or_else(|| {
+        calm.step
+            .as_ref()?
+            .received()
+            .copied()
+            .filter(|_| !is_disk_write)
+    });
+    let show_all = store.on_click(SessionCommand::Change(ChangeCommand::ShowAll));
+    html! {
+        <div class="parts">
+            <StorySoFar story={told.story.clone()} />
+            <div class="arrival" data-testid="arrival">
+                if let Some(message) = message {
+                    { message_card(&view, &message.packet, Some(message), own_type.as_deref()) }
+                } else {
+                    <p class="part">{ write_story::no_message() }</p>
+                }
+            </div>
+            if view.setup.system_kind().has_raft_log() {
+                <div class="rules" data-testid="rules">
+                    <InForce />
+                    { deciding_rule(&view, &calm, false) }
+                    <button type="button" class="plain" data-testid="to-all-rules" onclick={show_all}>{ texts::exam::all_rules() }</button>
+                </div>
+            }
+        </div>
+    }
+}

@@ -48,7 +48,7 @@ fn download(page: &Page, button: &str) -> Result<String> {
 
 /// Does half of the first task and answers the question. Returns the link to hand in, and the file with the progress.
 fn begin(page: &Page) -> Result<(String, String)> {
-    page.open_topic("own")?;
+    page.go_to("teach")?;
     choose_file(page, "scene-file", ASSIGNMENT)?;
     type_into(page, "student-name", "student 1")?;
     page.check_accessibility()?;
@@ -81,7 +81,7 @@ fn begin(page: &Page) -> Result<(String, String)> {
     page.check_accessibility()?;
     let link = download(page, "save-link")?;
     click(page, "leave-assignment")?;
-    page.open_topic("own")?;
+    page.go_to("learn")?;
     Ok((link, download(page, "save-progress")?))
 }
 
@@ -96,7 +96,7 @@ fn an_assignment_is_begun_on_one_device_finished_on_another_and_marked() -> Resu
     with_page("assignment-elsewhere", fragment, |page| {
         page.wait_for_attribute("part-0-yes", "aria-pressed", "true")?;
         click(page, "leave-assignment")?;
-        page.open_topic("own")?;
+        page.go_to("learn")?;
         ensure!(
             page.count("begun-assignment")? == 0,
             "looking at a link has stored it"
@@ -111,7 +111,7 @@ fn an_assignment_is_begun_on_one_device_finished_on_another_and_marked() -> Resu
         let finished = download(page, "save-link")?;
 
         click(page, "leave-assignment")?;
-        page.open_topic("own")?;
+        page.go_to("teach")?;
         click(page, "check-homework")?;
         let class = format!(
             "Name,Link\nstudent 1,{unfinished}student 1,{finished}student 2,{finished}student 3,\n"
@@ -146,7 +146,7 @@ fn a_solution_can_be_watched_after_the_last_hint_and_does_not_count() -> Result<
         click(page, "try-yourself")?;
         page.wait_for_attribute("task", "data-solved", "false")?;
         click(page, "leave-task")?;
-        page.open_topic("elections")?;
+        page.go_to("learn")?;
         ensure!(page.attribute("task-a-new-leader", "data-state")? == "new");
         Ok(())
     })

@@ -1,15 +1,18 @@
 //! Changing a rule: its verdict and its storyboard, and the lesson, the task, the vote and the cluster that follow.
 
 use anyhow::{Result, ensure};
+use glassraft_core::systems::raft::RuleChange;
 
 use crate::keyboard::press;
+use crate::learn::wait_until_in_sight;
 use crate::page::with_page;
 use crate::viewports::{PHONE, resize};
 
 #[test]
 fn a_change_shows_its_harm_and_opens_a_lesson_a_vote_and_a_task() -> Result<()> {
     with_page("change", "#seed=7", |page| {
-        page.open("#change=vote-for-longest-log")?;
+        page.go_to("exam")?;
+        page.click("change-vote-for-longest-log")?;
         page.wait_for_text("verdict", "can violate Leader Completeness")?;
         page.wait_for_text("storyboard", "n1 wins term 3 with the vote of n3")?;
         page.wait_for_text("with-change", "n3 gives n1 its vote")?;
@@ -36,6 +39,30 @@ fn a_change_shows_its_harm_and_opens_a_lesson_a_vote_and_a_task() -> Result<()> 
         page.check_accessibility()?;
         page.click("find-harm")?;
         page.wait_for_text("panel", "A property is violated")
+    })
+}
+
+/// Whichever system runs, the list has its rules and every change, and a group of rules opens in sight.
+#[test]
+fn the_list_offers_every_change() -> Result<()> {
+    with_page("all-changes", "", |page| {
+        for (system, groups) in [("etcd", 8), ("consul", 8), ("redis", 8), ("raft", 6)] {
+            page.open(&format!("#system={system}&seed=7"))?;
+            page.go_to("exam")?;
+            page.click("all-changes")?;
+            page.attribute("changes", "class")?;
+            ensure!(page.count("rule-group")? == groups, "{system}");
+            for change in RuleChange::ALL {
+                let name = format!("change-{}", change.name());
+                ensure!(page.count(&name)? == 1, "{name} with {system}");
+            }
+        }
+        page.check_accessibility()?;
+        page.click("change-commit-on-rejection")?;
+        page.wait_for_attribute("change", "data-change", "commit-on-rejection")?;
+        wait_until_in_sight(page, "change-commit-on-rejection")?;
+        page.session().click("[data-testid=client-rules] summary")?;
+        wait_until_in_sight(page, "change-read-by-lease")
     })
 }
 

@@ -24,6 +24,7 @@ fn keys(page: &Page, keys: &str) -> Result<()> {
 
 /// Starts a command that keeps running.
 fn start_command(page: &Page, node: u64, line: &str) -> Result<()> {
+    page.open_console()?;
     page.choose("console-node", node)?;
     keys(page, &format!("{line}{ENTER}"))?;
     wait_for_running(page, 1)
@@ -210,7 +211,7 @@ fn a_snapshot_becomes_a_file_of_the_console() -> Result<()> {
         page.leader_after(0)?;
         succeed(page, "etcdctl put /shelf/4 dune")?;
         succeed(page, "etcdctl snapshot save backup.db")?;
-        page.show_whole_lab()?;
+        page.show_tab("tab-lab")?;
         let files = all_with_testid("console-file");
         page.wait_for(
             "the file",
@@ -232,7 +233,7 @@ fn a_snapshot_can_be_downloaded_and_restored_in_another_run() -> Result<()> {
         succeed(page, "etcdctl snapshot save backup.db")?;
         let status = succeed(page, "etcdctl snapshot status backup.db")?;
         let hash = status.rsplit("backup.db").next().map(str::to_owned);
-        page.show_whole_lab()?;
+        page.show_tab("tab-lab")?;
         page.session().run(
             "const make = URL.createObjectURL;
             URL.createObjectURL = blob => { window.taken = blob.bytes().then(bytes => [...bytes]); return make.call(URL, blob); };",
@@ -249,7 +250,7 @@ fn a_snapshot_can_be_downloaded_and_restored_in_another_run() -> Result<()> {
 
         page.open("#nodes=3&seed=9")?;
         page.leader_after(0)?;
-        page.show_whole_lab()?;
+        page.show_tab("tab-lab")?;
         let input = "[data-testid=\"console-file-input\"]";
         let has_files = format!("document.querySelector('{input}') !== null");
         page.wait_for("the files of the console", &has_files)?;
@@ -313,7 +314,7 @@ fn an_interactive_watch_receives_changes_of_other_clients() -> Result<()> {
         page.wait_for("a watch", &format!("{row}.length === 1"))?;
 
         // The watch uses the console's prompt, so generated clients have to write.
-        page.show_whole_lab()?;
+        page.show_tab("tab-lab")?;
         for (field, value) in [("clients", "1"), ("keys", "1"), ("reads", "0%")] {
             let field = format!("[data-testid=\"clients-{field}\"]");
             let clear = format!("document.querySelector('{field}').select()");

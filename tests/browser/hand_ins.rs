@@ -19,7 +19,7 @@ const FILES: [(&str, &[u8]); 2] = [
 ];
 
 fn open_dialog(page: &Page) -> Result<()> {
-    page.open_topic("own")?;
+    page.go_to("teach")?;
     page.click("check-homework")?;
     page.wait_for_attribute("homework-dialog", "data-open", "true")
 }

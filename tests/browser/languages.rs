@@ -143,7 +143,7 @@ fn a_choice_changes_the_texts_of_a_scene_and_nothing_else() -> Result<()> {
         wait_for_language(page, "ja")?;
         page.wait_for("the same texts", &format!("{all_texts} === {shown}"))?;
         page.click("leave-scene")?;
-        page.choose_in_menu("run-menu", "language", "en")?;
+        page.choose_in_menu("app-menu", "language", "en")?;
         wait_for_words(page, "share", "Share")
     })
 }
@@ -177,7 +177,7 @@ fn a_language_that_was_used_is_there_without_a_network() -> Result<()> {
         page.reload()?;
         wait_for_words(page, "share", &message("de", "header", "share")?)?;
 
-        page.choose_in_menu("run-menu", "language", "fr")?;
+        page.choose_in_menu("app-menu", "language", "fr")?;
         wait_for_words(
             page,
             "notice",
@@ -199,7 +199,7 @@ fn the_page_in_one_file_has_all_languages() -> Result<()> {
         let all = languages(page)?;
         ensure!(all.len() == glassraft_languages::all()?.len(), "{all:?}");
         for tag in all {
-            page.choose_in_menu("run-menu", "language", &tag)?;
+            page.choose_in_menu("app-menu", "language", &tag)?;
             wait_for_language(page, &tag)?;
             wait_for_words(page, "present", &message(&tag, "header", "present")?)?;
         }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::keyboard::press;
 use crate::page::{Page, with_page};
 use crate::scenes::wait_for_pause;
-use crate::viewports::PHONE;
+use crate::viewports::{PHONE, resize};
 
 /// Adds the days that a test has let pass to the browser's calendar.
 const CALENDAR: &str = "Date = class extends Date {
@@ -22,7 +22,7 @@ fn visit(page: &Page, day: u32) -> Result<()> {
         .run("localStorage.days = arguments[0]", &[json!(day)])?;
     page.open(&format!("#nodes=5&seed={day}"))?;
     page.reload()?;
-    page.show_tab("tab-scenes")?;
+    page.go_to("learn")?;
     page.attribute("continue", "data-item").map(drop)
 }
 
@@ -69,18 +69,16 @@ fn letter_of(page: &Page, text: &Value) -> Result<String> {
 #[test]
 fn a_lesson_goes_on_where_it_was_left_and_then_the_next_one_begins() -> Result<()> {
     with_page("path", "", |page| {
-        page.show_tab("tab-scenes")?;
+        page.go_to("learn")?;
         page.wait_for_attribute("continue", "data-item", "one-value-then-five-copies")?;
         ensure!(page.count("test-yourself")? == 0, "a test before a lesson");
-        ensure!(page.attribute("topic-writes", "aria-expanded")? == "false");
 
-        page.open_scene("failures", "the-leader-dies")?;
+        page.click("scene-the-leader-dies")?;
         arrive_at(page, 1)?;
         page.click("scene-next")?;
         arrive_at(page, 2)?;
         visit(page, 0)?;
         page.wait_for_attribute("continue", "data-item", "the-leader-dies")?;
-        page.open_topic("failures")?;
         page.wait_for_attribute("scene-the-leader-dies", "data-state", "begun")?;
         page.check_accessibility()?;
         page.click("continue")?;
@@ -90,7 +88,6 @@ fn a_lesson_goes_on_where_it_was_left_and_then_the_next_one_begins() -> Result<(
         wait_for_pause(page, 6)?;
         visit(page, 0)?;
         page.wait_for_attribute("continue", "data-item", "minority-cannot-write")?;
-        page.open_topic("failures")?;
         page.wait_for_attribute("scene-the-leader-dies", "data-state", "done")
     })
 }
@@ -166,15 +163,14 @@ fn a_test_asks_a_dozen_questions_and_leads_from_each_mistake_to_its_lesson() -> 
         // The result is still there after a look at a lesson.
         page.click(&format!("scene-{}", wrong[0]))?;
         arrive_at(page, 1)?;
-        page.click("leave-scene")?;
+        page.go_to("learn")?;
         page.wait_for_attribute("quiz-result", "data-wrong", &wrong.len().to_string())
     })
 }
 
 #[test]
-fn the_last_lesson_of_a_topic_leads_back_to_the_path_from_any_tab() -> Result<()> {
+fn the_last_lesson_of_a_topic_leads_back_to_the_path() -> Result<()> {
     with_page("to-path", "", |page| {
-        page.wait_for_attribute("tab-details", "aria-selected", "true")?;
         page.open("#scene=break-forget-leases&pause=99")?;
         page.wait_for_attribute("scene", "data-arrived", "true")?;
         page.click("scene-next")?;
@@ -198,7 +194,7 @@ fn what_two_tabs_have_finished_is_joined() -> Result<()> {
             "localStorage['glassraft.seen'].includes('race')",
         )?;
         page.click("leave-scene")?;
-        page.open_topic("clients")?;
+        page.go_to("learn")?;
         for lesson in [
             "a-stale-read",
             "a-timeout-is-not-a-no",
@@ -210,20 +206,46 @@ fn what_two_tabs_have_finished_is_joined() -> Result<()> {
     })
 }
 
+/// Waits until an element lies within the window, and nothing covers its lower edge.
+pub(crate) fn wait_until_in_sight(page: &Page, name: &str) -> Result<()> {
+    let condition = format!(
+        "[...document.querySelectorAll('[data-testid={name}]')].some(element => {{
+            const {{ top, bottom, left, right }} = element.getBoundingClientRect();
+            return top >= 0 && element.contains(document.elementFromPoint((left + right) / 2, bottom - 2));
+        }})"
+    );
+    page.wait_for(&format!("{name} in sight"), &condition)
+        .map(drop)
+}
+
 #[test]
-fn on_a_phone_the_path_covers_the_view_until_a_lesson_begins() -> Result<()> {
+fn on_a_phone_the_course_starts_without_scrolling() -> Result<()> {
     with_page("path-phone", "", |page| {
-        let is_covered = "document.querySelector('[data-testid=\"path-cover\"]')?.open === true";
-        page.session().set_view(PHONE)?;
-        page.click("tab-scenes")?;
-        page.wait_for("the path", is_covered)?;
-        page.click("show-cluster")?;
-        page.wait_for("the view", &format!("!({is_covered})"))?;
-        page.click("tab-scenes")?;
-        page.wait_for("the path", is_covered)?;
+        resize(page, PHONE)?;
+        wait_until_in_sight(page, "start-here")?;
+        page.go_to("learn")?;
+        wait_until_in_sight(page, "continue")?;
         page.click("continue")?;
-        arrive_at(page, 1)?;
-        page.wait_for("the view", &format!("!({is_covered})"))
-            .map(drop)
+        arrive_at(page, 1)
+    })
+}
+
+/// The lessons that break a rule stand with the other changes, and all others on the path.
+#[test]
+fn each_lesson_has_one_place() -> Result<()> {
+    with_page("lesson-places", "#learn", |page| {
+        let lists = |breaks_rule: bool| {
+            built_in_scenes().try_for_each(|lesson| {
+                let expected = u64::from(lesson.name.starts_with("break-") == breaks_rule);
+                let name = format!("scene-{}", lesson.name);
+                ensure!(page.count(&name)? == expected, "{name}");
+                Ok(())
+            })
+        };
+        lists(false)?;
+        page.go_to("exam")?;
+        page.click("all-changes")?;
+        wait_until_in_sight(page, "topic-rules")?;
+        lists(true)
     })
 }

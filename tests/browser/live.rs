@@ -129,6 +129,7 @@ fn every_page_shows_the_same_cluster() -> Result<()> {
         with_page_at(&live.watch, "live-watch", |other| {
             other.wait_until_crashed(leader.id, true)?;
             other.wait_for_key("/shelf/4", &[second.id], 0)?;
+            other.open_console()?;
             let commands = other.text("console-output")?.unwrap_or_default();
             ensure!(commands.contains("put /shelf/4"), "the console: {commands}");
             wait_until_confirmed(other)?;

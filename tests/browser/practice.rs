@@ -79,13 +79,12 @@ fn a_student_answers_each_kind_on_a_phone() -> Result<()> {
             shown_question(page)? == last,
             "the address gives another question"
         );
-        page.click("leave-practice")?;
-        page.wait_for_text("open-practice", "6 of 6 correct")?;
-        page.wait_for(
-            "the solved task",
-            "document.querySelector('.bars .done') !== null",
-        )
-        .map(drop)
+        page.wait_for_text("practice-score", "6 of 6 correct")?;
+        page.go_to("exam")?;
+        let sum = "[...document.querySelectorAll('[data-testid^=area-] b')].reduce((sum, area) => sum + parseInt(area.textContent), 0)";
+        page.wait_for("each answer in one area", &format!("{sum} === 6"))?;
+        page.go_to("learn")?;
+        page.wait_for_attribute("task-two-crashes", "data-state", "done")
     })
 }
 
@@ -93,7 +92,7 @@ fn a_student_answers_each_kind_on_a_phone() -> Result<()> {
 #[test]
 fn a_wrong_answer_by_keyboard_is_explained_and_played() -> Result<()> {
     with_page("practice-keys", "#nodes=3&seed=7", |page| {
-        page.show_tab("tab-scenes")?;
+        page.go_to("exam")?;
         page.click("open-practice")?;
         let first = shown_question(page)?;
         page.session()
@@ -128,6 +127,9 @@ fn a_wrong_answer_by_keyboard_is_explained_and_played() -> Result<()> {
             similar.id()
         );
         press(page, "Escape")?;
+        page.wait_for_text("area-vote", "0 of 1 correct")?;
+        page.wait_for_text("area-commit", "not tried yet")?;
+        page.go_to("cluster")?;
         page.wait_for("the run", "location.hash.startsWith('#nodes=3')")
             .map(drop)
     })
@@ -151,6 +153,7 @@ fn a_teacher_asks_the_class_and_prints_variants() -> Result<()> {
             page.wait_for_attribute(&right, "data-right", "true")?;
             page.click("leave-scene")?;
 
+            page.go_to("teach")?;
             page.click("practice-sheet")?;
             let enter = |name: &str, text: &str| {
                 let input = format!("[data-testid=sheet-{name}]");

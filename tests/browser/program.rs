@@ -51,6 +51,7 @@ fn write(page: &Page, line: &str, printed: usize) -> Result<()> {
 
 fn explain(live: &LiveProcess) -> Result<()> {
     with_page_at(&live.act, "program", |page| {
+        page.show_tab("tab-tables")?;
         write(page, "write 1 5", 3)?;
         write(page, "write 2 7", 6)?;
         let requests = "document.querySelector('[data-testid=\"requests\"]')?.textContent";
@@ -150,6 +151,7 @@ fn a_message_to_nobody_ends_at_a_cross() -> Result<()> {
     let command = format!("python3 '{}'", file.display());
     let live = LiveProcess::start(program()?, &["--nodes", "3", "--program", &command])?;
     let shown = with_page_at(&live.act, "stray", |page| {
+        page.show_tab("tab-tables")?;
         let line = "document.querySelector('[data-testid=\"program-mistake\"] button')";
         page.wait_for("the line about it", &format!("{line} !== null"))?;
         page.session().run(&format!("{line}.click()"), &[])?;
@@ -182,7 +184,10 @@ fn with_challenge(arguments: &str, nodes: &str, test: impl Fn(&Page) -> Result<(
         &command,
     ];
     let live = LiveProcess::start(program()?, &options)?;
-    with_page_at(&live.act, &arguments.replace(' ', "-"), test)
+    with_page_at(&live.act, &arguments.replace(' ', "-"), |page| {
+        page.show_tab("tab-tables")?;
+        test(page)
+    })
 }
 
 fn wait_for_match(page: &Page, test_id: &str, pattern: &str) -> Result<()> {

@@ -24,9 +24,14 @@ fn crash(page: &Page, nodes: &[u64]) -> Result<()> {
 fn solve(page: &Page) -> Result<String> {
     page.set_pace(FASTEST)?;
     crash(page, &[4, 5])?;
-    page.click("try-cut")?;
+    page.show_tab("tab-lab")?;
+    page.click("split-minority")?;
+    page.close_drawer()?;
     wait_for_goal(page, 2, true)?;
     page.click("try-put")?;
+    if page.attribute("play", "data-playing")? == "false" {
+        page.click("play")?;
+    }
     page.wait_for_attribute("task", "data-solved", "true")?;
     page.wait_for_attribute("play", "data-playing", "false")?;
     page.click("hand-in")?;
@@ -37,7 +42,7 @@ fn solve(page: &Page) -> Result<String> {
 /// The state of the task on the path.
 fn state_on_path(page: &Page) -> Result<String> {
     page.click("leave-task")?;
-    page.open_topic("failures")?;
+    page.go_to("learn")?;
     page.attribute("task-two-crashes", "data-state")
 }
 
@@ -45,7 +50,7 @@ fn state_on_path(page: &Page) -> Result<String> {
 fn a_task_is_solved_by_clicks_and_its_link_counts_for_nobody_else() -> Result<()> {
     let mut link = String::new();
     with_page("task", "", |page| {
-        page.open_topic("failures")?;
+        page.go_to("learn")?;
         page.click("task-two-crashes")?;
         wait_for_goal(page, 1, true)?;
         wait_for_goal(page, 2, false)?;
@@ -148,7 +153,7 @@ fn a_task_of_ones_own_opens_from_a_file_and_stays_in_the_address() -> Result<()>
     let file = std::env::temp_dir().join(format!("glassraft-task-{}.md", std::process::id()));
     std::fs::write(&file, text)?;
     let result = with_page("own-task", "", |page| {
-        page.open_topic("own")?;
+        page.go_to("teach")?;
         let input = "[data-testid=\"scene-file\"]";
         page.session()
             .type_into(input, &file.display().to_string())?;
@@ -166,7 +171,7 @@ fn verdicts(page: &Page, links: &str) -> Result<Vec<String>> {
     if page.count("leave-task")? > 0 {
         page.click("leave-task")?;
     }
-    page.open_topic("own")?;
+    page.go_to("teach")?;
     page.click("check-homework")?;
     page.wait_for_attribute("homework-dialog", "data-open", "true")?;
     let field = "document.querySelector('[data-testid=\"homework-links\"]')";

@@ -22,13 +22,47 @@ fn wait_for_table(page: &Page, text: &str) -> Result<()> {
         .map(drop)
 }
 
+/// Typing needs no click on the field, and replaces the previous table.
+#[test]
+fn a_table_is_typed_straight_into_exam_practice() -> Result<()> {
+    with_page("exam-table", "#seed=7", |page| {
+        page.go_to("exam")?;
+        wait_for_table(page, "")?;
+        page.check_accessibility()?;
+        let table = "1123 1223 11";
+        table
+            .chars()
+            .try_for_each(|key| press(page, &key.to_string()))?;
+        page.wait_for_attribute(
+            "table-figure",
+            "aria-label",
+            "n1: 1 1 2 3; n2: 1 2 2 3; n3: 1 1",
+        )?;
+        page.wait_for_text("table-headline", "can never reach")?;
+        page.click("open-table")?;
+        page.wait_for_text("card-reach", "Log Matching")?;
+        wait_for_table(page, table)?;
+
+        type_table(page, "12 12 1")?;
+        for control in ["table-variants", "variant-changes", "keep-tail"] {
+            page.click(control)?;
+        }
+        page.wait_for_text("table-note", "modified Raft (keep-tail)")?;
+
+        page.go_to("exam")?;
+        press(page, "7")?;
+        wait_for_table(page, "7")
+    })
+}
+
 #[test]
 fn a_typed_table_is_answered_and_played_while_the_run_waits() -> Result<()> {
     with_page("what-if", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
         pause(page)?;
         let run = (page.event()?, page.node_states()?);
-        page.click("tab-what-if")?;
+        page.go_to("exam")?;
+        page.click("open-table")?;
         wait_for_table(page, "1122224 1113 11222 1 112222")?;
         page.wait_for_text(
             "table-headline",
@@ -65,6 +99,7 @@ fn a_typed_table_is_answered_and_played_while_the_run_waits() -> Result<()> {
         page.click("leave-scene")?;
         page.wait_for_text("card-entry", "Can entry 3 of term 2 be lost?")?;
         page.click("leave-table")?;
+        page.go_to("cluster")?;
         page.wait_for(
             "the run",
             "location.hash.startsWith('#nodes=3') || location.hash.startsWith('#run=')",
@@ -74,9 +109,11 @@ fn a_typed_table_is_answered_and_played_while_the_run_waits() -> Result<()> {
             "the run has changed"
         );
 
-        page.click("tab-what-if")?;
+        page.go_to("exam")?;
+        page.click("open-table")?;
         page.click("start-table")?;
         page.wait_for_attribute("node-1", "data-last", "7")?;
+        page.wait_for_text("rules-step", "n5: currentTerm 4, votedFor n1, lastIndex 6")?;
         page.click("edit-logs")?;
         page.wait_for_text("card-survival", "Entries 1 and 2.")
     })

@@ -1,13 +1,18 @@
 //! Elements of the page. "Named" elements are found by their name for tests.
 
+use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{body, document, document_element, window};
-use wasm_bindgen::JsCast;
+use js_sys::{Function, JSON, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, Event, FocusOptions, HtmlElement, HtmlInputElement, KeyboardEvent, KeyboardEventInit,
     MouseEvent, SvgElement,
 };
-use yew::NodeRef;
+use yew::{NodeRef, TargetCast};
+
+/// The time that a section gets to draw its content after it has opened, in ms.
+const OPENING_MS: u32 = 20;
 
 fn named(test_id: &str) -> Option<Element> {
     let selector = format!("[data-testid=\"{test_id}\"]");
@@ -41,8 +46,34 @@ pub(crate) fn focus_in_place(element: &HtmlElement) {
 
 /// Scrolls to the element with this name, after the components have drawn what the current event has changed.
 pub(crate) fn scroll_to_named_once_drawn(test_id: &'static str) {
-    let scroll = move || named(test_id).iter().for_each(Element::scroll_into_view);
+    let scroll = move || drop(named(test_id).as_ref().and_then(bring_into_view));
     Timeout::new(0, scroll).forget();
+}
+
+/// Scrolls no further than necessary.
+fn bring_into_view(element: &Element) -> Option<JsValue> {
+    let scroll = Function::from(Reflect::get(element, &"scrollIntoView".into()).ok()?);
+    let options = JSON::parse(r#"{"block": "nearest"}"#).ok()?;
+    scroll.call1(element, &options).ok()
+}
+
+/// Scrolls a section or a menu into view when a click has opened it, until the listener is dropped.
+pub(crate) fn show_what_opens() -> EventListener {
+    fn show(clicked: &Element) -> Option<JsValue> {
+        let opener = clicked
+            .closest("[open] > summary, .dropdown > button")
+            .ok()??;
+        let opened = match opener.tag_name().as_str() {
+            "SUMMARY" => opener.parent_element(),
+            _ => opener.next_element_sibling(),
+        }?;
+        bring_into_view(&opened)
+    }
+    EventListener::new(&window(), "click", |event| {
+        if let Some(clicked) = event.target_dyn_into::<Element>() {
+            Timeout::new(OPENING_MS, move || drop(show(&clicked))).forget();
+        }
+    })
 }
 
 pub(crate) fn scroll_to_top() {

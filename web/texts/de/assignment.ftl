@@ -1,9 +1,6 @@
 # assignments = Assignments
 assignments = Übungsblätter
 
-# leave = Leave assignment
-leave = Übungsblatt verlassen
-
 # back = Back to assignment
 back = Zum Übungsblatt
 

@@ -1,9 +1,6 @@
 # new-here = New here?
 new-here = Neu hier?
 
-# new-here-note = Start with a single node and add one idea at a time.
-new-here-note = Beginne mit einem einzigen Knoten und nimm eine Idee nach der anderen hinzu.
-
 # go-on = Pick up where you left off
 go-on = Mach weiter, wo du warst
 
@@ -34,8 +31,8 @@ again = { $count ->
    *[other] { $count } Fragen wiederholen
 }
 
-# test = Test yourself
-test = Teste dich
+# test = Quiz on your lessons
+test = Quiz zu deinen Lektionen
 
 # writes = Writes
 writes = Schreiben
@@ -67,21 +64,6 @@ rules = Regelbruch
 # rules-note = Each of these rules protects a guarantee of Raft or etcd. Break one and see what goes wrong.
 rules-note = Jede dieser Regeln schützt eine Garantie von Raft oder etcd. Brich eine und sieh, was schiefgeht.
 
-# contents = { $lessons ->
-#     [one] 1 lesson
-#    *[other] { $lessons } lessons
-# }, { $tasks ->
-#     [one] 1 task
-#    *[other] { $tasks } tasks
-# }
-contents = { $lessons ->
-    [one] 1 Lektion
-   *[other] { $lessons } Lektionen
-}, { $tasks ->
-    [one] 1 Aufgabe
-   *[other] { $tasks } Aufgaben
-}
-
 # share-done = { $done } of { $all } done
 share-done = { $done } von { $all } erledigt
 
@@ -100,30 +82,6 @@ next-task = Nächste Aufgabe
 # to-path = Back to course
 to-path = Zum Kurs
 
-# own = Your own
-own = Eigenes
-
-# own-note = Lessons and tasks are Markdown files. Open one here, or drag it into this window.
-own-note = Lektionen und Aufgaben sind Markdown-Dateien. Öffne hier eine oder ziehe sie in dieses Fenster.
-
-# open-file = Open file
-open-file = Datei öffnen
-
-# own-lessons = Lessons
-own-lessons = Lektionen
-
-# own-tasks = Tasks
-own-tasks = Aufgaben
-
-# save-example = Save example
-save-example = Beispiel speichern
-
-# format = File format
-format = Dateiformat
-
-# show-cluster = Show cluster
-show-cluster = Cluster zeigen
-
 # progress = Progress
 progress = Fortschritt
 
@@ -141,3 +99,12 @@ progress-loaded = Der Fortschritt aus der Datei wurde zu deinem hinzugefügt.
 
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = Der Fortschritt in dieser Datei lässt sich nicht laden: { $reason }.
+
+# start-here = New to Raft? Start here
+start-here = Neu bei Raft? Hier starten
+
+# resume-course = Continue the course
+resume-course = Kurs fortsetzen
+
+# headline = Start with a single node and add one idea at a time.
+headline = Beginne mit einem einzigen Knoten und nimm eine Idee nach der anderen hinzu.

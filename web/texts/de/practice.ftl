@@ -1,12 +1,6 @@
 # title = Practice
 title = Üben
 
-# endless = never runs out
-endless = ohne Ende
-
-# leave = Leave
-leave = Beenden
-
 # back = Back to practice
 back = Zurück zum Üben
 
@@ -74,9 +68,6 @@ weak = wiederholen
 
 # tally = { $right } of { $answers }
 tally = { $right } von { $answers }
-
-# teaching = For teachers
-teaching = Für Lehrende
 
 # sheet = Print a sheet
 sheet = Übungsblatt drucken

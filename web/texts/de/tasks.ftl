@@ -1,11 +1,5 @@
-# tasks = Tasks
-tasks = Aufgaben
-
 # leave = Leave task
 leave = Aufgabe verlassen
-
-# leave-hint = Leave the task and keep experimenting with this cluster
-leave-hint = Die Aufgabe verlassen und mit diesem Cluster weiterexperimentieren
 
 # left = You have left the task, but you can keep using its cluster.
 left = Du hast die Aufgabe verlassen, kannst ihren Cluster aber weiter nutzen.

@@ -1,8 +1,5 @@
-# tab = What if
-tab = Was, wenn
-
-# title = Your own logs
-title = Deine eigenen Logs
+# title = Table of logs
+title = Tabelle der Logs
 
 # heading = What can happen from here?
 heading = Wie kann es weitergehen?
@@ -10,14 +7,8 @@ heading = Wie kann es weitergehen?
 # edit = Edit the logs
 edit = Logs bearbeiten
 
-# leave = Back to the run
-leave = Zurück zum Lauf
-
 # back = Back to the table
 back = Zurück zur Tabelle
-
-# field = Table of logs
-field = Tabelle der Logs
 
 # hint = Each digit is an entry's term. You can also paste a table.
 hint = Jede Ziffer ist der Term eines Eintrags. Du kannst auch eine Tabelle einfügen.

@@ -1,7 +1,6 @@
 # An assignment: the page on which a student works, and the table of marks.
 
 assignments = Assignments
-leave = Leave assignment
 back = Back to assignment
 invalid = This assignment cannot be opened: { $reason }.
 points = Points: { $points }

@@ -1,9 +1,6 @@
 # Practice with generated questions. The questions themselves are translated in core.po.
 
 title = Practice
-# Beside the title in the course, before the first answer.
-endless = never runs out
-leave = Leave
 back = Back to practice
 # $reason says what is wrong with the link.
 unknown = Another question is shown, because the link is wrong: { $reason }.
@@ -39,7 +36,6 @@ returns = Practice returns to a rule that you have missed until you get it right
 weak = to review
 # Beside a rule: how many of its questions were answered correctly.
 tally = { $right } of { $answers }
-teaching = For teachers
 
 # A printed sheet
 sheet = Print a sheet

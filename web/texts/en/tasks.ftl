@@ -1,9 +1,7 @@
 # Tasks.
 
 # Before the title of a task.
-tasks = Tasks
 leave = Leave task
-leave-hint = Leave the task and keep experimenting with this cluster
 left = You have left the task, but you can keep using its cluster.
 back = Back to task
 

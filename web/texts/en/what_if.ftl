@@ -1,16 +1,12 @@
 # The editor for a table of logs, and the panel that says what can happen from there. The names of the Raft paper, such
 # as commitIndex and nextIndex, are not translated.
 
-# The tab, which has little room.
-tab = What if
-title = Your own logs
+title = Table of logs
 heading = What can happen from here?
 edit = Edit the logs
-leave = Back to the run
 back = Back to the table
 
 # The editor
-field = Table of logs
 hint = Each digit is an entry's term. You can also paste a table.
 stale = The grid shows the last table that could be read.
 examples = Examples

@@ -1,9 +1,6 @@
 # assignments = Assignments
 assignments = Trabajos
 
-# leave = Leave assignment
-leave = Salir del trabajo
-
 # back = Back to assignment
 back = Volver al trabajo
 

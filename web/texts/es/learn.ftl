@@ -1,9 +1,6 @@
 # new-here = New here?
 new-here = ¿Primera vez?
 
-# new-here-note = Start with a single node and add one idea at a time.
-new-here-note = Empieza con un solo nodo y añade las ideas de una en una.
-
 # go-on = Pick up where you left off
 go-on = Sigue donde lo dejaste
 
@@ -34,8 +31,8 @@ again = { $count ->
    *[other] Repasar { $count } preguntas
 }
 
-# test = Test yourself
-test = Ponte a prueba
+# test = Quiz on your lessons
+test = Test de tus lecciones
 
 # writes = Writes
 writes = Escrituras
@@ -67,21 +64,6 @@ rules = Rompe una regla
 # rules-note = Each of these rules protects a guarantee of Raft or etcd. Break one and see what goes wrong.
 rules-note = Cada una de estas reglas protege una garantía de Raft o de etcd. Rompe una y mira qué sale mal.
 
-# contents = { $lessons ->
-#     [one] 1 lesson
-#    *[other] { $lessons } lessons
-# }, { $tasks ->
-#     [one] 1 task
-#    *[other] { $tasks } tasks
-# }
-contents = { $lessons ->
-    [one] 1 lección
-   *[other] { $lessons } lecciones
-}, { $tasks ->
-    [one] 1 tarea
-   *[other] { $tasks } tareas
-}
-
 # share-done = { $done } of { $all } done
 share-done = Llevas { $done } de { $all }
 
@@ -100,30 +82,6 @@ next-task = Siguiente tarea
 # to-path = Back to course
 to-path = Volver al curso
 
-# own = Your own
-own = Tu material
-
-# own-note = Lessons and tasks are Markdown files. Open one here, or drag it into this window.
-own-note = Las lecciones y las tareas son archivos Markdown. Abre uno aquí o arrástralo a esta ventana.
-
-# open-file = Open file
-open-file = Abrir archivo
-
-# own-lessons = Lessons
-own-lessons = Lecciones
-
-# own-tasks = Tasks
-own-tasks = Tareas
-
-# save-example = Save example
-save-example = Guardar ejemplo
-
-# format = File format
-format = Formato
-
-# show-cluster = Show cluster
-show-cluster = Ver clúster
-
 # progress = Progress
 progress = Progreso
 
@@ -141,3 +99,12 @@ progress-loaded = El progreso del archivo se ha añadido al tuyo.
 
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = No se puede cargar el progreso de este archivo: { $reason }.
+
+# start-here = New to Raft? Start here
+start-here = ¿No conoces Raft? Empieza aquí
+
+# resume-course = Continue the course
+resume-course = Continuar el curso
+
+# headline = Start with a single node and add one idea at a time.
+headline = Empieza con un solo nodo y añade las ideas de una en una.

@@ -1,12 +1,6 @@
 # title = Practice
 title = Práctica
 
-# endless = never runs out
-endless = nunca se agota
-
-# leave = Leave
-leave = Salir
-
 # back = Back to practice
 back = Volver a la práctica
 
@@ -74,9 +68,6 @@ weak = por repasar
 
 # tally = { $right } of { $answers }
 tally = { $right } de { $answers }
-
-# teaching = For teachers
-teaching = Para docentes
 
 # sheet = Print a sheet
 sheet = Imprimir una hoja

@@ -1,11 +1,5 @@
-# tasks = Tasks
-tasks = Tareas
-
 # leave = Leave task
 leave = Dejar la tarea
-
-# leave-hint = Leave the task and keep experimenting with this cluster
-leave-hint = Dejar la tarea y seguir experimentando con este clúster
 
 # left = You have left the task, but you can keep using its cluster.
 left = Has dejado la tarea, pero puedes seguir usando su clúster.

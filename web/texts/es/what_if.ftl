@@ -1,8 +1,5 @@
-# tab = What if
-tab = ¿Y si…?
-
-# title = Your own logs
-title = Tus propios logs
+# title = Table of logs
+title = Tabla de logs
 
 # heading = What can happen from here?
 heading = ¿Qué puede pasar desde aquí?
@@ -10,14 +7,8 @@ heading = ¿Qué puede pasar desde aquí?
 # edit = Edit the logs
 edit = Editar los logs
 
-# leave = Back to the run
-leave = Volver a la ejecución
-
 # back = Back to the table
 back = Volver a la tabla
-
-# field = Table of logs
-field = Tabla de logs
 
 # hint = Each digit is an entry's term. You can also paste a table.
 hint = Cada dígito es el mandato de una entrada. También puedes pegar una tabla.

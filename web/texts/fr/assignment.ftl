@@ -1,9 +1,6 @@
 # assignments = Assignments
 assignments = Devoirs
 
-# leave = Leave assignment
-leave = Quitter le devoir
-
 # back = Back to assignment
 back = Retour au devoir
 

@@ -1,9 +1,6 @@
 # new-here = New here?
 new-here = Vous débutez ?
 
-# new-here-note = Start with a single node and add one idea at a time.
-new-here-note = Commencez par un seul nœud, puis ajoutez une idée à la fois.
-
 # go-on = Pick up where you left off
 go-on = Reprendre où vous en étiez
 
@@ -34,8 +31,8 @@ again = { $count ->
    *[other] Réviser { $count } questions
 }
 
-# test = Test yourself
-test = Testez-vous
+# test = Quiz on your lessons
+test = Quiz sur vos leçons
 
 # writes = Writes
 writes = Écritures
@@ -67,21 +64,6 @@ rules = Violer une règle
 # rules-note = Each of these rules protects a guarantee of Raft or etcd. Break one and see what goes wrong.
 rules-note = Chacune de ces règles protège une garantie de Raft ou d’etcd. Enfreignez-en une et voyez ce qui tourne mal.
 
-# contents = { $lessons ->
-#     [one] 1 lesson
-#    *[other] { $lessons } lessons
-# }, { $tasks ->
-#     [one] 1 task
-#    *[other] { $tasks } tasks
-# }
-contents = { $lessons ->
-    [one] { $lessons } leçon
-   *[other] { $lessons } leçons
-}, { $tasks ->
-    [one] { $tasks } exercice
-   *[other] { $tasks } exercices
-}
-
 # share-done = { $done } of { $all } done
 share-done = Fait : { $done } sur { $all }
 
@@ -100,30 +82,6 @@ next-task = Exercice suivant
 # to-path = Back to course
 to-path = Retour au cours
 
-# own = Your own
-own = Vos fichiers
-
-# own-note = Lessons and tasks are Markdown files. Open one here, or drag it into this window.
-own-note = Les leçons et les exercices sont des fichiers Markdown. Ouvrez-en un ici ou faites-le glisser dans cette fenêtre.
-
-# open-file = Open file
-open-file = Ouvrir un fichier
-
-# own-lessons = Lessons
-own-lessons = Leçons
-
-# own-tasks = Tasks
-own-tasks = Exercices
-
-# save-example = Save example
-save-example = Enregistrer un exemple
-
-# format = File format
-format = Format des fichiers
-
-# show-cluster = Show cluster
-show-cluster = Voir le cluster
-
 # progress = Progress
 progress = Progression
 
@@ -141,3 +99,12 @@ progress-loaded = La progression du fichier a été ajoutée à la vôtre.
 
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = Impossible de charger la progression de ce fichier : { $reason }.
+
+# start-here = New to Raft? Start here
+start-here = Découvrir Raft pas à pas
+
+# resume-course = Continue the course
+resume-course = Reprendre le cours
+
+# headline = Start with a single node and add one idea at a time.
+headline = Commencez par un seul nœud, puis ajoutez une idée à la fois.

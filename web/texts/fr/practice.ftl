@@ -1,12 +1,6 @@
 # title = Practice
 title = Entraînement
 
-# endless = never runs out
-endless = inépuisable
-
-# leave = Leave
-leave = Quitter
-
 # back = Back to practice
 back = Retour à l’entraînement
 
@@ -74,9 +68,6 @@ weak = à revoir
 
 # tally = { $right } of { $answers }
 tally = { $right } sur { $answers }
-
-# teaching = For teachers
-teaching = Pour les enseignants
 
 # sheet = Print a sheet
 sheet = Imprimer un sujet

@@ -1,11 +1,5 @@
-# tasks = Tasks
-tasks = Exercices
-
 # leave = Leave task
 leave = Quitter
-
-# leave-hint = Leave the task and keep experimenting with this cluster
-leave-hint = Quitter l’exercice et continuer à expérimenter avec ce cluster
 
 # left = You have left the task, but you can keep using its cluster.
 left = Vous avez quitté l’exercice, mais son cluster reste à votre disposition.

@@ -1,8 +1,5 @@
-# tab = What if
-tab = Et si…
-
-# title = Your own logs
-title = Vos propres journaux
+# title = Table of logs
+title = Tableau des journaux
 
 # heading = What can happen from here?
 heading = Que peut-il arriver ensuite ?
@@ -10,14 +7,8 @@ heading = Que peut-il arriver ensuite ?
 # edit = Edit the logs
 edit = Modifier les journaux
 
-# leave = Back to the run
-leave = Retour à l’exécution
-
 # back = Back to the table
 back = Retour au tableau
-
-# field = Table of logs
-field = Tableau des journaux
 
 # hint = Each digit is an entry's term. You can also paste a table.
 hint = Chaque chiffre est le mandat d’une entrée. Vous pouvez aussi coller un tableau.

@@ -1,9 +1,6 @@
 # assignments = Assignments
 assignments = 宿題
 
-# leave = Leave assignment
-leave = 宿題を閉じる
-
 # back = Back to assignment
 back = 宿題に戻る
 

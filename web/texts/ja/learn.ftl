@@ -1,9 +1,6 @@
 # new-here = New here?
 new-here = 初めての方へ
 
-# new-here-note = Start with a single node and add one idea at a time.
-new-here-note = 1台のノードから始めて、考え方を1つずつ積み上げます。
-
 # go-on = Pick up where you left off
 go-on = 前回の続きから
 
@@ -31,8 +28,8 @@ minutes = { $count }分
 # }
 again = { $count }問を復習
 
-# test = Test yourself
-test = 理解度テスト
+# test = Quiz on your lessons
+test = レッスンの小テスト
 
 # writes = Writes
 writes = 書き込み
@@ -64,15 +61,6 @@ rules = ルールを破る
 # rules-note = Each of these rules protects a guarantee of Raft or etcd. Break one and see what goes wrong.
 rules-note = どのルールも、Raftやetcdの保証を守っています。1つ破って、何が起きるか見てみましょう。
 
-# contents = { $lessons ->
-#     [one] 1 lesson
-#    *[other] { $lessons } lessons
-# }, { $tasks ->
-#     [one] 1 task
-#    *[other] { $tasks } tasks
-# }
-contents = レッスン{ $lessons }・課題{ $tasks }
-
 # share-done = { $done } of { $all } done
 share-done = { $done }/{ $all }完了
 
@@ -91,30 +79,6 @@ next-task = 次の課題
 # to-path = Back to course
 to-path = コースに戻る
 
-# own = Your own
-own = 自作
-
-# own-note = Lessons and tasks are Markdown files. Open one here, or drag it into this window.
-own-note = レッスンと課題はMarkdownファイルです。ここから開くか、このウィンドウにドラッグしてください。
-
-# open-file = Open file
-open-file = ファイルを開く
-
-# own-lessons = Lessons
-own-lessons = レッスン
-
-# own-tasks = Tasks
-own-tasks = 課題
-
-# save-example = Save example
-save-example = サンプルを保存
-
-# format = File format
-format = ファイル形式
-
-# show-cluster = Show cluster
-show-cluster = クラスターを表示
-
 # progress = Progress
 progress = 進捗
 
@@ -132,3 +96,12 @@ progress-loaded = ファイルの進捗を追加しました。
 
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = このファイルの進捗は読み込めません：{ $reason }。
+
+# start-here = New to Raft? Start here
+start-here = Raftが初めての方はこちら
+
+# resume-course = Continue the course
+resume-course = コースを続ける
+
+# headline = Start with a single node and add one idea at a time.
+headline = 1台のノードから始めて、考え方を1つずつ積み上げます。

@@ -1,12 +1,6 @@
 # title = Practice
 title = 練習問題
 
-# endless = never runs out
-endless = 何問でも
-
-# leave = Leave
-leave = 終了
-
 # back = Back to practice
 back = 練習に戻る
 
@@ -73,9 +67,6 @@ weak = 要復習
 
 # tally = { $right } of { $answers }
 tally = { $answers }問中{ $right }問
-
-# teaching = For teachers
-teaching = 教員向け
 
 # sheet = Print a sheet
 sheet = 問題用紙を印刷

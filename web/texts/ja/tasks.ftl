@@ -1,11 +1,5 @@
-# tasks = Tasks
-tasks = 課題
-
 # leave = Leave task
 leave = 課題を終了
-
-# leave-hint = Leave the task and keep experimenting with this cluster
-leave-hint = 課題を終了し、このクラスターで実験を続けます
 
 # left = You have left the task, but you can keep using its cluster.
 left = 課題を終了しました。クラスターは引き続き使えます。

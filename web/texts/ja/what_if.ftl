@@ -1,8 +1,5 @@
-# tab = What if
-tab = もしも
-
-# title = Your own logs
-title = 自作のログ
+# title = Table of logs
+title = ログの表
 
 # heading = What can happen from here?
 heading = ここから何が起こりうるか
@@ -10,14 +7,8 @@ heading = ここから何が起こりうるか
 # edit = Edit the logs
 edit = ログを編集
 
-# leave = Back to the run
-leave = 実行に戻る
-
 # back = Back to the table
 back = 表に戻る
-
-# field = Table of logs
-field = ログの表
 
 # hint = Each digit is an entry's term. You can also paste a table.
 hint = 数字1桁が1つのエントリの任期です。表の貼り付けもできます。

@@ -1,9 +1,6 @@
 # assignments = Assignments
 assignments = Trabalhos
 
-# leave = Leave assignment
-leave = Sair do trabalho
-
 # back = Back to assignment
 back = Voltar ao trabalho
 

@@ -1,9 +1,6 @@
 # new-here = New here?
 new-here = Primeira vez?
 
-# new-here-note = Start with a single node and add one idea at a time.
-new-here-note = Comece com um único nó e acrescente uma ideia por vez.
-
 # go-on = Pick up where you left off
 go-on = Continue de onde parou
 
@@ -34,8 +31,8 @@ again = { $count ->
    *[other] Revisar { $count } perguntas
 }
 
-# test = Test yourself
-test = Faça o teste
+# test = Quiz on your lessons
+test = Teste das suas lições
 
 # writes = Writes
 writes = Escritas
@@ -67,21 +64,6 @@ rules = Quebre uma regra
 # rules-note = Each of these rules protects a guarantee of Raft or etcd. Break one and see what goes wrong.
 rules-note = Cada uma destas regras protege uma garantia do Raft ou do etcd. Quebre uma e veja o que dá errado.
 
-# contents = { $lessons ->
-#     [one] 1 lesson
-#    *[other] { $lessons } lessons
-# }, { $tasks ->
-#     [one] 1 task
-#    *[other] { $tasks } tasks
-# }
-contents = { $lessons ->
-    [1] 1 lição
-   *[other] { $lessons } lições
-}, { $tasks ->
-    [1] 1 tarefa
-   *[other] { $tasks } tarefas
-}
-
 # share-done = { $done } of { $all } done
 share-done = { $done } de { $all } feitas
 
@@ -100,30 +82,6 @@ next-task = Próxima tarefa
 # to-path = Back to course
 to-path = Voltar ao curso
 
-# own = Your own
-own = Suas lições
-
-# own-note = Lessons and tasks are Markdown files. Open one here, or drag it into this window.
-own-note = Lições e tarefas são arquivos Markdown. Abra um aqui ou arraste-o para esta janela.
-
-# open-file = Open file
-open-file = Abrir arquivo
-
-# own-lessons = Lessons
-own-lessons = Lições
-
-# own-tasks = Tasks
-own-tasks = Tarefas
-
-# save-example = Save example
-save-example = Salvar exemplo
-
-# format = File format
-format = Formato do arquivo
-
-# show-cluster = Show cluster
-show-cluster = Ver o cluster
-
 # progress = Progress
 progress = Progresso
 
@@ -141,3 +99,12 @@ progress-loaded = O progresso do arquivo foi somado ao seu.
 
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = Não é possível carregar o progresso deste arquivo: { $reason }.
+
+# start-here = New to Raft? Start here
+start-here = Não conhece o Raft? Comece aqui
+
+# resume-course = Continue the course
+resume-course = Continuar o curso
+
+# headline = Start with a single node and add one idea at a time.
+headline = Comece com um único nó e acrescente uma ideia por vez.

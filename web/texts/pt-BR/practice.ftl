@@ -1,12 +1,6 @@
 # title = Practice
 title = Prática
 
-# endless = never runs out
-endless = nunca acaba
-
-# leave = Leave
-leave = Sair
-
 # back = Back to practice
 back = Voltar à prática
 
@@ -74,9 +68,6 @@ weak = a revisar
 
 # tally = { $right } of { $answers }
 tally = { $right } de { $answers }
-
-# teaching = For teachers
-teaching = Para professores
 
 # sheet = Print a sheet
 sheet = Imprimir uma lista

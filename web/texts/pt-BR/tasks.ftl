@@ -1,11 +1,5 @@
-# tasks = Tasks
-tasks = Tarefas
-
 # leave = Leave task
 leave = Sair da tarefa
-
-# leave-hint = Leave the task and keep experimenting with this cluster
-leave-hint = Sair da tarefa e continuar experimentando com este cluster
 
 # left = You have left the task, but you can keep using its cluster.
 left = Você saiu da tarefa, mas pode continuar usando o cluster dela.

@@ -1,8 +1,5 @@
-# tab = What if
-tab = E se…
-
-# title = Your own logs
-title = Seus próprios logs
+# title = Table of logs
+title = Tabela de logs
 
 # heading = What can happen from here?
 heading = O que pode acontecer agora?
@@ -10,14 +7,8 @@ heading = O que pode acontecer agora?
 # edit = Edit the logs
 edit = Editar os logs
 
-# leave = Back to the run
-leave = Voltar à execução
-
 # back = Back to the table
 back = Voltar à tabela
-
-# field = Table of logs
-field = Tabela de logs
 
 # hint = Each digit is an entry's term. You can also paste a table.
 hint = Cada dígito é o mandato de uma entrada. Você também pode colar uma tabela.

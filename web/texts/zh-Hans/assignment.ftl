@@ -1,9 +1,6 @@
 # assignments = Assignments
 assignments = 作业
 
-# leave = Leave assignment
-leave = 退出作业
-
 # back = Back to assignment
 back = 返回作业
 

@@ -1,9 +1,6 @@
 # new-here = New here?
 new-here = 第一次来？
 
-# new-here-note = Start with a single node and add one idea at a time.
-new-here-note = 从单个节点讲起，每次只引入一个新概念。
-
 # go-on = Pick up where you left off
 go-on = 接着上次继续
 
@@ -31,8 +28,8 @@ minutes = { $count } 分钟
 # }
 again = 复习 { $count } 道题
 
-# test = Test yourself
-test = 自测
+# test = Quiz on your lessons
+test = 课程小测
 
 # writes = Writes
 writes = 写入
@@ -64,15 +61,6 @@ rules = 打破规则
 # rules-note = Each of these rules protects a guarantee of Raft or etcd. Break one and see what goes wrong.
 rules-note = 这里的每条规则都守护着 Raft 或 etcd 的一项保证。打破一条，看看会出什么问题。
 
-# contents = { $lessons ->
-#     [one] 1 lesson
-#    *[other] { $lessons } lessons
-# }, { $tasks ->
-#     [one] 1 task
-#    *[other] { $tasks } tasks
-# }
-contents = { $lessons } 节课，{ $tasks } 个任务
-
 # share-done = { $done } of { $all } done
 share-done = 已完成 { $done }/{ $all }
 
@@ -91,30 +79,6 @@ next-task = 下一个任务
 # to-path = Back to course
 to-path = 返回课程列表
 
-# own = Your own
-own = 自编内容
-
-# own-note = Lessons and tasks are Markdown files. Open one here, or drag it into this window.
-own-note = 课程和任务都是 Markdown 文件。可以在这里打开，也可以拖进本窗口。
-
-# open-file = Open file
-open-file = 打开文件
-
-# own-lessons = Lessons
-own-lessons = 课程
-
-# own-tasks = Tasks
-own-tasks = 任务
-
-# save-example = Save example
-save-example = 保存示例
-
-# format = File format
-format = 文件格式
-
-# show-cluster = Show cluster
-show-cluster = 显示集群
-
 # progress = Progress
 progress = 进度
 
@@ -132,3 +96,12 @@ progress-loaded = 文件中的进度已合并。
 
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = 无法载入此文件中的进度：{ $reason }。
+
+# start-here = New to Raft? Start here
+start-here = 初识 Raft？从这里开始
+
+# resume-course = Continue the course
+resume-course = 继续学习
+
+# headline = Start with a single node and add one idea at a time.
+headline = 从单个节点讲起，每次只引入一个新概念。

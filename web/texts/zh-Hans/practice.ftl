@@ -1,12 +1,6 @@
 # title = Practice
 title = 练习
 
-# endless = never runs out
-endless = 题目无限
-
-# leave = Leave
-leave = 退出
-
 # back = Back to practice
 back = 返回练习
 
@@ -73,9 +67,6 @@ weak = 待复习
 
 # tally = { $right } of { $answers }
 tally = { $right }/{ $answers }
-
-# teaching = For teachers
-teaching = 教师专用
 
 # sheet = Print a sheet
 sheet = 打印练习卷

@@ -1,11 +1,5 @@
-# tasks = Tasks
-tasks = 任务
-
 # leave = Leave task
 leave = 退出任务
-
-# leave-hint = Leave the task and keep experimenting with this cluster
-leave-hint = 退出任务，继续用这个集群做实验
 
 # left = You have left the task, but you can keep using its cluster.
 left = 你已退出任务，但仍可以继续使用它的集群。

@@ -1,8 +1,5 @@
-# tab = What if
-tab = 推演
-
-# title = Your own logs
-title = 自定义日志
+# title = Table of logs
+title = 日志表
 
 # heading = What can happen from here?
 heading = 接下来可能发生什么？
@@ -10,14 +7,8 @@ heading = 接下来可能发生什么？
 # edit = Edit the logs
 edit = 编辑日志
 
-# leave = Back to the run
-leave = 返回运行
-
 # back = Back to the table
 back = 返回表格
-
-# field = Table of logs
-field = 日志表
 
 # hint = Each digit is an entry's term. You can also paste a table.
 hint = 每位数字是一个条目的任期。也可以直接粘贴表格。

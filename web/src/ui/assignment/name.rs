@@ -7,7 +7,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{AssignmentCommand, SessionCommand, use_store};
+use crate::session::{AssignmentCommand, use_store};
 use crate::texts;
 
 #[derive(PartialEq, Properties)]
@@ -31,7 +31,7 @@ pub(super) fn NameForm(props: &NameFormProps) -> Html {
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(work) = begun.clone() {
-            store.send(SessionCommand::Assignment(AssignmentCommand::Resume(work)));
+            store.send(AssignmentCommand::Resume(work).into());
         }
     };
     html! {

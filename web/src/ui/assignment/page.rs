@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Author, OpenAssignment};
-use crate::session::{AssignmentCommand, SessionCommand, Store, use_store, use_view};
+use crate::session::{AssignmentCommand, Store, use_store, use_view};
 use crate::texts::assignment as texts;
 use crate::ui::scenes::paragraphs;
 use crate::ui::widgets::{Button, CopyButton, use_lost_focus};
@@ -78,25 +78,15 @@ pub(crate) fn AssignmentPage(props: &AssignmentPageProps) -> Html {
 }
 
 fn byline(store: &Store, work: &Rc<Work>, is_own: bool) -> Html {
-    let (text, test_id, label, command) = if is_own {
-        (
-            texts::made_for(work.student()),
-            "change-student",
-            texts::change(),
-            AssignmentCommand::ChangeStudent,
-        )
-    } else {
-        (
-            texts::linked(work.student()),
-            "resume-work",
-            texts::resume(),
-            AssignmentCommand::Resume(Rc::clone(work)),
-        )
-    };
     html! {
         <div class="action">
-            <p data-testid="student">{ text.text() }</p>
-            <Button {test_id} {label} onclick={store.on_click(SessionCommand::Assignment(command))} />
+            if is_own {
+                <p data-testid="student">{ texts::made_for(work.student()).text() }</p>
+                <Button test_id="change-student" label={texts::change()} onclick={store.on_click(AssignmentCommand::ChangeStudent)} />
+            } else {
+                <p data-testid="student">{ texts::linked(work.student()).text() }</p>
+                <Button test_id="resume-work" label={texts::resume()} onclick={store.on_click(AssignmentCommand::Resume(Rc::clone(work)))} />
+            }
         </div>
     }
 }

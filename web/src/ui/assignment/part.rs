@@ -7,7 +7,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{AssignmentCommand, SessionCommand, Store};
+use crate::session::{AssignmentCommand, Store};
 use crate::words;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -31,7 +31,7 @@ impl PartProps {
     pub(super) fn save(&self, store: &Store, change: impl FnOnce(&mut Work)) {
         let mut changed = Rc::clone(&self.work);
         change(Rc::make_mut(&mut changed));
-        store.send(SessionCommand::Assignment(AssignmentCommand::Save(changed)));
+        store.send(AssignmentCommand::Save(changed).into());
     }
 
     pub(super) fn card(&self, store: &Store, title: &str, content: Html) -> Html {

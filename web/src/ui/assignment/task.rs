@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Item, TaskOwner, TaskToOpen};
-use crate::session::{AssignmentCommand, SessionCommand, use_store};
+use crate::session::{AssignmentCommand, use_store};
 use crate::texts::{self, assignment, phrase};
 use crate::ui::scenes::paragraphs;
 
@@ -43,7 +43,7 @@ pub(super) fn TaskPart(props: &PartProps) -> Html {
                 <p data-testid={format!("state-{number}")} data-state={state}>{ text }</p>
                 if props.is_own {
                     <button type="button" class={classes!((state != "done").then_some("primary"))} data-testid={format!("open-part-{number}")}
-                        onclick={store.on_click(SessionCommand::Assignment(AssignmentCommand::OpenTask(task.clone())))}>{ assignment::open_task() }</button>
+                        onclick={store.on_click(AssignmentCommand::OpenTask(task.clone()))}>{ assignment::open_task() }</button>
                 } else if let Some(fragment) = attempt.and_then(|(run, _)| part.run_fragment(variant, run)) {
                     <a href={browser::address_with(&fragment)}>{ assignment::watch() }</a>
                 }

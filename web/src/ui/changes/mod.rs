@@ -1,5 +1,7 @@
-//! The page about a changed rule: its verdict, and the run that shows its harm. The Rules panel chooses the change.
+//! The list of all rules and changes, and the page about one change: its verdict, and the run that shows its harm.
 
+mod all;
 mod page;
 
+pub(crate) use all::AllChanges;
 pub(crate) use page::{ChangeAlone, ChangePage};

@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Mistake, PageView};
-use crate::session::{ChangeCommand, LearnCommand, SessionCommand, Store, use_store, use_view};
-use crate::texts::{self, changes, what_if};
+use crate::session::{ChangeCommand, LearnCommand, Store, use_store, use_view};
+use crate::texts::{changes, what_if};
 use crate::ui::what_if::Storyboard;
-use crate::ui::widgets::{Button, phrase_html};
+use crate::ui::widgets::{Alone, Button, phrase_html};
 use crate::words::changes::{HarmStory, Outcome, description, label, size, verdict, why_harmless};
 
 #[derive(PartialEq, Properties)]
@@ -21,19 +21,7 @@ pub(crate) struct ChangeProps {
 /// The page without the panel, for a projector or a frame in another page.
 #[component]
 pub(crate) fn ChangeAlone(props: &ChangeProps) -> Html {
-    let store = use_store();
-    let is_presenting = use_view(|view| view.page == PageView::Presenting);
-    let stop = texts::header::stop_presenting();
-    html! {
-        <main class={classes!("tabled", "change-alone", is_presenting.then_some("projected-table"))}>
-            <h1 class="unseen">{ texts::header::name() }</h1>
-            <ChangePage mistake={props.mistake} />
-            if is_presenting {
-                <button type="button" class="leave" data-testid="stop-presenting" title={stop} aria-label={stop}
-                    onclick={store.on_click(SessionCommand::ShowPage(PageView::Full))}>{ "✕" }</button>
-            }
-        </main>
-    }
+    html! { <Alone class="tabled change-alone"><ChangePage mistake={props.mistake} /></Alone> }
 }
 
 #[component]
@@ -57,6 +45,8 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
     use_effect_with(mistake, |_| {
         if browser::is_single_column() {
             browser::focus_named("change-title");
+        } else {
+            browser::scroll_to_named_once_drawn("changed-rule");
         }
     });
     html! {
@@ -65,7 +55,7 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
                 <Button test_id="cover-verdict" label={action} onclick={toggle} />
                 <h2 id="change-title" data-testid="change-title" tabindex="-1">{ label(mistake) }</h2>
                 <p class="table-headline" data-testid="verdict" role="status">{ phrase_html(&headline) }</p>
-                <p>{ story.map_or_else(|| description(mistake), |it| size(&it.runs.script).text()) }</p>
+                <p>{ story.map_or_else(|| description(mistake), |told| size(&told.runs.script).text()) }</p>
                 if let Some(reason) = why_harmless(mistake).filter(|_| !is_covered) { <p>{ reason }</p> }
             </header>
             if let Some(HarmStory { runs, panels, outcomes: [changed, correct] }) = story {
@@ -93,7 +83,6 @@ fn outcome(id: &'static str, heading: &str, outcome: &Outcome) -> Html {
 }
 
 fn buttons(store: &Store, mistake: Mistake) -> Html {
-    let send = |command| store.on_click(SessionCommand::Change(command));
     let (view, harm) = (store.view(), mistake.harm());
     let switch = match (view.makes(mistake), view.can_switch(mistake)) {
         (true, true) => changes::restore(),
@@ -102,28 +91,27 @@ fn buttons(store: &Store, mistake: Mistake) -> Html {
     };
     let is_on = !(view.makes(mistake) && view.can_switch(mistake));
     let on_etcd = mistake.etcd_lesson().map(|lesson| {
-        let onclick = store.on_click(SessionCommand::Learn(LearnCommand::Open(lesson)));
-        let class = mistake.in_paper().is_none().then_some("primary");
-        html! { <button type="button" {class} data-testid="play-etcd" {onclick}>{ changes::play_etcd() }</button> }
+        let onclick = store.on_click(LearnCommand::Open(lesson));
+        html! { <Button primary={mistake.in_paper().is_none()} test_id="play-etcd" label={changes::play_etcd()} {onclick} /> }
     });
     html! {
         <div class="change-buttons">
             if let Some(change) = mistake.in_paper() {
                 <div>
                     if harm != Harm::NotFound {
-                        <button type="button" class="primary" data-testid="play-change" onclick={send(ChangeCommand::Play(change))}>{ what_if::play() }</button>
+                        <Button primary=true test_id="play-change" label={what_if::play()} onclick={store.on_click(ChangeCommand::Play(change))} />
                     }
                     if matches!(harm, Harm::Safety(_) | Harm::Progress) {
-                        <Button test_id="find-harm" label={changes::find()} onclick={send(ChangeCommand::Find(change))} />
+                        <Button test_id="find-harm" label={changes::find()} onclick={store.on_click(ChangeCommand::Find(change))} />
                     }
-                    <Button test_id="ask-class" label={changes::ask()} onclick={send(ChangeCommand::AskClass(change))} />
+                    <Button test_id="ask-class" label={changes::ask()} onclick={store.on_click(ChangeCommand::AskClass(change))} />
                 </div>
             }
             <div>
                 { on_etcd }
-                <Button test_id="switch-change" label={switch} onclick={send(ChangeCommand::Switch(mistake, is_on))} />
+                <Button test_id="switch-change" label={switch} onclick={store.on_click(ChangeCommand::Switch(mistake, is_on))} />
                 if let Some(change) = mistake.in_paper() {
-                    <Button test_id="change-table" label={changes::to_table()} onclick={send(ChangeCommand::UseInTable(change))} />
+                    <Button test_id="change-table" label={changes::to_table()} onclick={store.on_click(ChangeCommand::UseInTable(change))} />
                 }
             </div>
         </div>

@@ -1,15 +1,12 @@
-//! The tab *Learn*: the path through lessons and tasks, and quizzes.
+//! The destination *Learn*: the path through lessons and tasks, and quizzes.
 
-mod cover;
-mod lectures;
 mod next;
-mod own;
-mod path;
-mod progress;
+mod page;
 mod quiz;
 mod result;
 mod topics;
 
-pub(crate) use cover::PathCover;
-pub(crate) use path::Path;
+pub(crate) use next::StartHere;
+pub(crate) use page::LearnPage;
 pub(crate) use quiz::QuizPanel;
+pub(crate) use topics::topic_tile;

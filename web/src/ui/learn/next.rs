@@ -1,13 +1,29 @@
-//! The top of the path: one dark button, and the questions.
+//! The next step on the path: one dark button, and the questions.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::model::{Item, Progress, QuizKind, parsed};
+use crate::model::{Destination, Item, Progress, QuizKind, parsed};
 use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::widgets::{Button, use_lost_focus};
+
+/// The way from the cluster into the course.
+#[component]
+pub(crate) fn StartHere() -> Html {
+    let (store, progress) = (use_store(), use_view(|view| Rc::clone(&view.progress)));
+    let open = |item| LearnCommand::Open(item).into();
+    let (label, command) = match progress.next() {
+        Some(item) if progress.is_empty() => (texts::learn::start_here(), open(item)),
+        Some(item) => (texts::learn::resume_course(), open(item)),
+        None => (
+            texts::learn::to_path(),
+            SessionCommand::Go(Destination::Learn),
+        ),
+    };
+    html! { <button type="button" class="primary start-here" data-testid="start-here" onclick={store.on_click(command)}>{ label }</button> }
+}
 
 #[component]
 pub(super) fn Next() -> Html {
@@ -16,21 +32,19 @@ pub(super) fn Next() -> Html {
     let place = use_lost_focus();
     let due = progress.due(today).len();
     let has_test = !progress.seen_questions().is_empty();
-    let start = |kind| store.on_click(SessionCommand::Learn(LearnCommand::StartQuiz(kind)));
+    let start = |kind| store.on_click(LearnCommand::StartQuiz(kind));
     html! {
         <section class="up-next" data-testid="up-next" ref={place} tabindex="-1">
             if let Some(item) = progress.next() {
                 { next_item(&store, &progress, item) }
             } else {
-                <h2>{ texts::learn::all_done() }</h2>
+                <h3>{ texts::learn::all_done() }</h3>
             }
-            <div class="button-pair">
-                if due > 0 {
-                    <button type="button" class="again" data-testid="questions-again" data-count={due.to_string()}
-                        onclick={start(QuizKind::Again)}>{ texts::learn::again(due).text() }</button>
-                }
-                if has_test { <Button test_id="test-yourself" label={texts::learn::test()} onclick={start(QuizKind::Test)} /> }
-            </div>
+            if due > 0 {
+                <button type="button" class="again" data-testid="questions-again" data-count={due.to_string()}
+                    onclick={start(QuizKind::Again)}>{ texts::learn::again(due).text() }</button>
+            }
+            if has_test { <Button test_id="test-yourself" label={texts::learn::test()} onclick={start(QuizKind::Test)} /> }
         </section>
     }
 }
@@ -43,11 +57,9 @@ fn next_item(store: &Store, progress: &Progress, item: Item) -> Html {
     };
     html! {
         <>
-            <p class="lead">{ lead }</p>
-            <h2>{ texts::lessons::title(item) }</h2>
-            if progress.is_empty() { <p>{ texts::learn::new_here_note() }</p> }
+            <h3><small>{ lead }</small>{ " " }{ texts::lessons::title(item) }</h3>
             <button type="button" class="primary" data-testid="continue" data-item={item.name()}
-                onclick={store.on_click(SessionCommand::Learn(LearnCommand::Open(item)))}>
+                onclick={store.on_click(LearnCommand::Open(item))}>
                 { label }{ " " }<small>{ detail(progress, item) }</small>
             </button>
         </>

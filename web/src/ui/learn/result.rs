@@ -6,22 +6,13 @@ use glassraft_core::scene::SceneSource;
 use yew::prelude::*;
 
 use crate::model::{Item, Quiz, QuizAnswer};
-use crate::session::{LearnCommand, SessionCommand, use_store};
+use crate::session::{LearnCommand, SessionCommand, Store};
 use crate::texts::{self, phrase};
 use crate::ui::scenes::text_html;
-use crate::ui::widgets::use_lost_focus;
 use crate::words;
 
-#[derive(PartialEq, Properties)]
-pub(super) struct QuizResultProps {
-    pub(super) quiz: Rc<Quiz>,
-}
-
-#[component]
-pub(super) fn QuizResult(props: &QuizResultProps) -> Html {
-    let store = use_store();
-    let place = use_lost_focus();
-    let Quiz { kind, answers, .. } = &*props.quiz;
+pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
+    let Quiz { kind, answers, .. } = quiz;
     let wrong: Vec<&QuizAnswer> = answers.iter().filter(|answer| !answer.is_right).collect();
     let right = answers.len() - wrong.len();
     // A lesson with two mistakes stands once.
@@ -42,13 +33,11 @@ pub(super) fn QuizResult(props: &QuizResultProps) -> Html {
         }
     };
     html! {
-        <section class="up-next quiz-result" data-testid="quiz-result" data-right={right.to_string()} data-wrong={wrong.len().to_string()}
-            ref={place} tabindex="-1">
-            <p class="lead">{ words::learn::quiz(*kind) }</p>
-            <h2>{ phrase!(texts::quiz::Result, right, answers = answers.len()).text() }</h2>
+        <section class="tile quiz-result" data-testid="quiz-result" data-right={right.to_string()} data-wrong={wrong.len().to_string()}>
+            <h3><small>{ words::learn::quiz(*kind) }</small>{ " " }{ phrase!(texts::quiz::Result, right, answers = answers.len()).text() }</h3>
             <p>{ if wrong.is_empty() { texts::quiz::all_right().to_owned() } else { texts::quiz::mistakes(wrong.len()).text() } }</p>
             <ul class="path-items">{ for wrong.iter().enumerate().filter(is_first).map(mistake) }</ul>
-            <button type="button" class="primary" data-testid="quiz-close" onclick={store.on_click(SessionCommand::Learn(LearnCommand::DismissQuiz))}>{ texts::quiz::close() }</button>
+            <button type="button" class="primary" data-testid="quiz-close" onclick={store.on_click(LearnCommand::DismissQuiz)}>{ texts::quiz::close() }</button>
         </section>
     }
 }

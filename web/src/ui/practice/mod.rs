@@ -12,3 +12,4 @@ mod sheet;
 
 pub(crate) use page::Practice;
 pub(crate) use parts::parts;
+pub(crate) use sheet::SheetMaker;

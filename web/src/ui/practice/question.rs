@@ -6,7 +6,7 @@ use glassraft_core::practice::LessonForm;
 use yew::prelude::*;
 
 use crate::model::Exercise;
-use crate::session::{PracticeCommand, SessionCommand, Store, use_store};
+use crate::session::{PracticeCommand, Store, use_store};
 use crate::texts::{self, practice};
 use crate::ui::views::question_svg;
 use crate::ui::widgets::{phrase_html, use_lost_focus};
@@ -16,20 +16,15 @@ use super::feedback::Explained;
 use super::parts::parts;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct QuestionCardProps {
+pub(super) struct ExerciseProps {
     pub(super) exercise: Rc<Exercise>,
 }
 
 #[component]
-pub(super) fn QuestionCard(props: &QuestionCardProps) -> Html {
+pub(super) fn QuestionCard(props: &ExerciseProps) -> Html {
     let (store, exercise, card) = (use_store(), &props.exercise, use_lost_focus());
     let question = &exercise.question;
-    let sender = store.clone();
-    let enter = Callback::from(move |(part, value)| {
-        sender.send(SessionCommand::Practice(PracticeCommand::Enter(
-            part, value,
-        )));
-    });
+    let enter = store.on(|(part, value)| PracticeCommand::Enter(part, value));
     html! {
         <section ref={card} class="card exercise" data-testid="exercise" data-question={question.id().to_string()}
             aria-labelledby="exercise-prompt" tabindex="-1">
@@ -45,16 +40,13 @@ pub(super) fn QuestionCard(props: &QuestionCardProps) -> Html {
 }
 
 fn buttons(store: &Store, exercise: &Exercise) -> Html {
-    let button = |test_id: &'static str,
-                  label: &'static str,
-                  command: PracticeCommand,
-                  is_main: bool| {
+    let button = |test_id: &'static str, label: &str, command: PracticeCommand, is_main: bool| {
         let is_idle = command == PracticeCommand::Check && exercise.answer().is_none();
         let store = store.clone();
         let onclick = Callback::from(move |event: MouseEvent| {
             // The second half of a double click would hit the button that has taken this one's place.
             if event.detail() <= 1 {
-                store.send(SessionCommand::Practice(command.clone()));
+                store.send(command.clone().into());
             }
         });
         html! {
@@ -64,26 +56,18 @@ fn buttons(store: &Store, exercise: &Exercise) -> Html {
     };
     let next = PracticeCommand::Next(exercise.chosen_kind());
     let Some(feedback) = &exercise.feedback else {
+        let check = PracticeCommand::Check;
         return Html::from_iter([
-            button(
-                "check-answer",
-                practice::check(),
-                PracticeCommand::Check,
-                true,
-            ),
+            button("check-answer", practice::check(), check, true),
             button("skip-question", practice::skip(), next, false),
         ]);
     };
     let watch = PracticeCommand::Play(LessonForm::Watch);
+    let similar = PracticeCommand::AnotherLikeThis;
     let is_right = feedback.is_right();
     Html::from_iter([
         button("watch-node", practice::watch(), watch, false),
-        button(
-            "similar-question",
-            practice::similar(),
-            PracticeCommand::AnotherLikeThis,
-            !is_right,
-        ),
+        button("similar-question", practice::similar(), similar, !is_right),
         button("next-question", texts::quiz::next(), next, is_right),
     ])
 }

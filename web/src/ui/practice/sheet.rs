@@ -97,19 +97,13 @@ impl Order {
     }
 }
 
-#[derive(PartialEq, Properties)]
-pub(super) struct SheetMakerProps {
-    /// The kind of question with which the form begins; `None` for all.
-    pub(super) kind: Option<Kind>,
-}
-
 #[component]
-pub(super) fn SheetMaker(props: &SheetMakerProps) -> Html {
+pub(crate) fn SheetMaker() -> Html {
     let form = use_state_eq(|| Form {
         seed: browser::random_seed().to_string(),
         questions: "6".to_owned(),
         variants: "1".to_owned(),
-        kinds: props.kind.map_or(Kind::ALL.to_vec(), |kind| vec![kind]),
+        kinds: Kind::ALL.to_vec(),
         has_key: true,
     });
     // The order that is being printed, and how often the button has been pressed.

@@ -4,7 +4,7 @@ use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::Mistake;
-use crate::session::{ChangeCommand, SessionCommand, Store, View, use_store, use_view};
+use crate::session::{ChangeCommand, Store, View, use_store, use_view};
 use crate::texts::{changes, raft_rules};
 use crate::words::changes::{client_rule, label, rule_of};
 use crate::words::raft::{Group, Rule};
@@ -18,28 +18,38 @@ struct Choice {
     shown: Option<Mistake>,
     /// Another change would lead out of a lesson or a task.
     offers: bool,
+    language: &'static str,
 }
 
 impl Choice {
     fn of(view: &View) -> Self {
         let (shown, throttled) = (view.shown_change(), &view.throttled);
-        let is_marked = |it: &Mistake| shown.map_or_else(|| view.makes(*it), |own| own == *it);
+        let is_marked = |one: &Mistake| shown.map_or_else(|| view.makes(*one), |own| own == *one);
         Self {
             system: shown.map_or(view.setup.system_kind(), Mistake::system),
             marked: Mistake::all().filter(is_marked).collect(),
             shown,
-            offers: shown.is_some() || throttled.scene.is_none() && throttled.task.is_none(),
+            language: view.language,
+            offers: view.is_covered() || throttled.scene.is_none() && throttled.task.is_none(),
         }
     }
 }
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct CatalogueProps {
+    /// Whether all groups begin open.
+    #[prop_or_default]
+    pub(crate) is_unfolded: bool,
+}
+
 #[component]
-pub(crate) fn Catalogue() -> Html {
+pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
     let store = use_store();
-    let (choice, _) = use_view(|view| (Choice::of(view), view.language));
+    let choice = use_view(Choice::of);
     let lists = Lists {
-        store: &store,
-        choice: &choice,
+        store,
+        choice,
+        is_unfolded: props.is_unfolded,
     };
     // Every group keeps its place, so that one that the user has opened stays open from step to step.
     let groups = Group::ALL.iter().filter_map(|group| lists.group(*group));
@@ -48,13 +58,11 @@ pub(crate) fn Catalogue() -> Html {
 
 /// The changes that are in force, each with a button that ends it.
 #[component]
-pub(super) fn InForce() -> Html {
+pub(crate) fn InForce() -> Html {
     let store = use_store();
-    let (choice, _) = use_view(|view| (Choice::of(view), view.language));
+    let choice = use_view(Choice::of);
     let row = |mistake: &Mistake| {
-        let onclick = store.on_click(SessionCommand::Change(ChangeCommand::Switch(
-            *mistake, false,
-        )));
+        let onclick = store.on_click(ChangeCommand::Switch(*mistake, false));
         html! {
             <li key={mistake.name()}>
                 <b>{ label(*mistake) }</b>
@@ -67,22 +75,23 @@ pub(super) fn InForce() -> Html {
     html! { if !choice.marked.is_empty() { <ul class="in-force" data-testid="in-force">{ for choice.marked.iter().map(row) }</ul> } }
 }
 
-struct Lists<'a> {
-    store: &'a Store,
-    choice: &'a Choice,
+struct Lists {
+    store: Store,
+    choice: Choice,
+    is_unfolded: bool,
 }
 
-impl Lists<'_> {
+impl Lists {
     fn group(&self, group: Group) -> Option<Html> {
         let mut own = group.rules_of(self.choice.system).peekable();
         own.peek()?;
         let rules = own.map(|rule| {
-            let mistakes = Mistake::all().filter(|it| rule_of(*it) == Some(rule));
+            let mistakes = Mistake::all().filter(|one| rule_of(*one) == Some(rule));
             self.rule(Some(rule), rule.text(), &mistakes.collect::<Vec<_>>())
         });
         let is_open = self.choice.shown.and_then(rule_of).map(Rule::group) == Some(group);
         Some(html! {
-            <details key={format!("{group:?}")} data-testid="rule-group" open={is_open}>
+            <details key={format!("{group:?}")} data-testid="rule-group" open={is_open || self.is_unfolded}>
                 <summary>{ group.heading() }</summary>
                 <p class="rules-source">{ group.source().text() }</p>
                 <ul>{ for rules }</ul>
@@ -91,13 +100,15 @@ impl Lists<'_> {
     }
 
     fn clients(&self) -> Option<Html> {
-        let all: Vec<Mistake> = Mistake::all().filter(|it| rule_of(*it).is_none()).collect();
+        let all: Vec<Mistake> = Mistake::all()
+            .filter(|one| rule_of(*one).is_none())
+            .collect();
         let by_rule = all.chunk_by(|one, next| client_rule(*one) == client_rule(*next));
         let rules = by_rule.map(|mistakes| self.rule(None, client_rule(mistakes[0]), mistakes));
-        let is_open = self.choice.shown.is_some_and(|it| all.contains(&it));
+        let is_open = self.choice.shown.is_some_and(|one| all.contains(&one));
         self.choice.offers.then(|| {
             html! {
-                <details data-testid="client-rules" open={is_open}>
+                <details data-testid="client-rules" open={is_open || self.is_unfolded}>
                     <summary>{ changes::clients() }</summary>
                     <ul>{ for rules }</ul>
                 </details>
@@ -109,20 +120,18 @@ impl Lists<'_> {
         let is_marked = |mistake: &Mistake| self.choice.marked.contains(mistake);
         let is_changed = mistakes.iter().any(is_marked);
         let offer = |mistake: &Mistake| {
-            let onclick = self
-                .store
-                .on_click(SessionCommand::Change(ChangeCommand::Show(*mistake)));
+            let show = ChangeCommand::Show(*mistake);
             html! {
                 <button key={mistake.name()} type="button" data-testid={format!("change-{}", mistake.name())}
-                    aria-current={is_marked(mistake).then_some("true")} {onclick}>{ label(*mistake) }</button>
+                    aria-current={is_marked(mistake).then_some("true")} onclick={self.store.on_click(show)}>{ label(*mistake) }</button>
             }
         };
         html! {
-            <li class={classes!("rule", is_changed.then_some("changed"))} data-rule={rule.map(Rule::id)}>
+            <li class={classes!("rule", is_changed.then_some("changed"))} data-testid={is_changed.then_some("changed-rule")} data-rule={rule.map(Rule::id)}>
                 <i aria-hidden="true">{ if is_changed { "✎" } else { "·" } }</i>
                 <span>
                     if is_changed { <span class="unseen">{ raft_rules::broken() }{ " " }</span><s>{ text }</s> } else { { text } }
-                    if rule.is_some_and(|it| !it.is_basic()) { { " " }<small>{ raft_rules::extension() }</small> }
+                    if rule.is_some_and(|own| !own.is_basic()) { { " " }<small>{ raft_rules::extension() }</small> }
                 </span>
                 if self.choice.offers && !mistakes.is_empty() {
                     <div class="offers" role="group" aria-label={changes::offered()}>

@@ -11,12 +11,12 @@ use crate::texts;
 use crate::ui::widgets::{Button, CopyButton};
 
 #[derive(PartialEq, Properties)]
-pub(super) struct HandInProps {
-    pub(super) task: Rc<TaskView>,
+pub(crate) struct TaskProps {
+    pub(crate) task: Rc<TaskView>,
 }
 
 #[component]
-pub(super) fn HandIn(props: &HandInProps) -> Html {
+pub(super) fn HandIn(props: &TaskProps) -> Html {
     let task = &props.task;
     let fragment = use_store().query(Session::solution_fragment);
     html! {

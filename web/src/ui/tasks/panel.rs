@@ -9,9 +9,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Item, TaskOwner, TaskToOpen};
-use crate::session::{
-    EarlierAttempt, LearnCommand, SessionCommand, Store, TaskView, use_store, use_view,
-};
+use crate::session::{EarlierAttempt, LearnCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::rules_on_request::use_rules_on_request;
 use crate::ui::scenes::{paragraphs, text_html};
@@ -19,16 +17,11 @@ use crate::ui::widgets::{Button, use_lost_focus};
 use crate::words;
 
 use super::goals::goals;
-use super::hand_in::deeds;
+use super::hand_in::{TaskProps, deeds};
 use super::solved::{SolvedButtons, why};
 
-#[derive(PartialEq, Properties)]
-pub(crate) struct TaskPanelProps {
-    pub(crate) task: Rc<TaskView>,
-}
-
 #[component]
-pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
+pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
     let rules = use_rules_on_request();
     let store = use_store();
     let place = use_lost_focus();
@@ -67,7 +60,6 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
         Some(solved) => texts::tasks::solved(solved.actions).text(),
         None => prepared.title.to_string(),
     };
-    let learn = |command| store.on_click(SessionCommand::Learn(command));
     // In a small window the buttons move when the console loses the focus, so it keeps it until the click is complete.
     let stay_in_console = |event: MouseEvent| {
         if is_while_typing(&event) {
@@ -105,17 +97,17 @@ pub(crate) fn TaskPanel(props: &TaskPanelProps) -> Html {
             if owner != TaskOwner::User {
                 <div class="scene-buttons">
                     <button type="button" class="primary" data-testid="try-yourself"
-                        onclick={learn(LearnCommand::OpenTask(again))}>{ texts::tasks::try_yourself() }</button>
+                        onclick={store.on_click(LearnCommand::OpenTask(again))}>{ texts::tasks::try_yourself() }</button>
                 </div>
             } else if task.solved.is_some() && task.variant.is_none() {
                 <SolvedButtons task={Rc::clone(task)} />
             } else {
                 <div class="scene-buttons">
-                    <Button test_id="start-again" label={texts::tasks::start_again()} onclick={learn(LearnCommand::RestartTask)} />
+                    <Button test_id="start-again" label={texts::tasks::start_again()} onclick={store.on_click(LearnCommand::RestartTask)} />
                     if task.solved.is_none() {
                         { hint_button(&store, hints, all_hints, task.item().is_some() && task.variant.is_none()) }
                     } else if work.is_some() {
-                        <button type="button" class="primary" data-testid="back-to-assignment" onclick={learn(LearnCommand::LeaveTask)}>{ texts::assignment::back() }</button>
+                        <button type="button" class="primary" data-testid="back-to-assignment" onclick={store.on_click(LearnCommand::LeaveTask)}>{ texts::assignment::back() }</button>
                     }
                 </div>
             }
@@ -134,7 +126,7 @@ fn part_of(work: &Work, variant: u64) -> Option<Part> {
 
 /// Whether the event is on one of the task's buttons while the console has the focus.
 fn is_while_typing(event: &MouseEvent) -> bool {
-    let buttons = ".whole:has(> .console:focus-within) .scene-buttons";
+    let buttons = ".whole:has(.console:focus-within) .scene-buttons";
     let target = event.target_dyn_into::<Element>();
     target.is_some_and(|pressed| matches!(pressed.closest(buttons), Ok(Some(_))))
 }
@@ -145,23 +137,16 @@ fn hint(text: &Text) -> Html {
 
 /// After the last hint it keeps the focus, and offers the solution if the student may watch it.
 fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> Html {
-    let (test_id, label, command) = match shown {
-        _ if shown == all && has_solution => (
-            "watch-solution",
-            texts::tasks::watch(),
-            Some(LearnCommand::WatchSolution),
-        ),
-        _ if shown == all => ("show-hint", texts::tasks::no_more_hints(), None),
-        0 => (
-            "show-hint",
-            texts::tasks::show_hint(),
-            Some(LearnCommand::ShowHint),
-        ),
-        _ => (
-            "show-hint",
-            texts::tasks::another_hint(),
-            Some(LearnCommand::ShowHint),
-        ),
+    let (test_id, command) = if shown == all && has_solution {
+        ("watch-solution", Some(LearnCommand::WatchSolution))
+    } else {
+        ("show-hint", (shown < all).then_some(LearnCommand::ShowHint))
+    };
+    let label = match command {
+        Some(LearnCommand::WatchSolution) => texts::tasks::watch(),
+        None => texts::tasks::no_more_hints(),
+        _ if shown == 0 => texts::tasks::show_hint(),
+        _ => texts::tasks::another_hint(),
     };
     let (is_idle, store) = (command.is_none(), store.clone());
     let onclick = move |event: MouseEvent| {
@@ -170,7 +155,7 @@ fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> H
             .clone()
             .filter(|_| shown < all || event.detail() <= 1)
         {
-            store.send(SessionCommand::Learn(learn));
+            store.send(learn.into());
         }
     };
     // Nor must a key that is held down.

@@ -5,13 +5,14 @@ use std::rc::Rc;
 use glassraft_core::task::Solved;
 use yew::prelude::*;
 
+use crate::model::Destination;
 use crate::session::{LearnCommand, SessionCommand, Store, TaskView, use_store};
 use crate::texts::{self, numbers};
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::widgets::{Button, Dialog};
 use crate::words;
 
-use super::hand_in::HandIn;
+use super::hand_in::{HandIn, TaskProps};
 
 pub(super) fn why(store: &Store, task: &TaskView, solved: &Solved) -> Html {
     let decisive = task.goals_when_solved.get(task.prepared.decisive);
@@ -33,30 +34,24 @@ pub(super) fn why(store: &Store, task: &TaskView, solved: &Solved) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-pub(super) struct SolvedButtonsProps {
-    pub(super) task: Rc<TaskView>,
-}
-
 #[component]
-pub(super) fn SolvedButtons(props: &SolvedButtonsProps) -> Html {
+pub(super) fn SolvedButtons(props: &TaskProps) -> Html {
     let store = use_store();
     let hands_in = use_state_eq(|| false);
-    let set = hands_in.setter();
-    let show = Callback::from(move |is_open| set.set(is_open));
+    let show = use_callback(hands_in.setter(), |is_open, set| set.set(is_open));
     let next = props.task.item().and_then(|item| item.following().next());
     html! {
         <>
             <div class="scene-buttons">
                 <button type="button" data-testid="start-again" title={texts::tasks::start_again()} aria-label={texts::tasks::start_again()}
-                    onclick={store.on_click(SessionCommand::Learn(LearnCommand::RestartTask))}>{ "↺" }</button>
+                    onclick={store.on_click(LearnCommand::RestartTask)}>{ "↺" }</button>
                 <Button test_id="hand-in" label={texts::tasks::hand_in()} onclick={show.reform(|_| true)} />
                 if let Some(next) = next {
-                    <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(SessionCommand::Learn(LearnCommand::Open(next)))}>
+                    <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(LearnCommand::Open(next))}>
                         { words::learn::next(next) }{ " " }<small>{ texts::lessons::title(next) }</small>
                     </button>
                 } else {
-                    <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(SessionCommand::Learn(LearnCommand::ShowPath))}>{ texts::learn::to_path() }</button>
+                    <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(SessionCommand::Go(Destination::Learn))}>{ texts::learn::to_path() }</button>
                 }
             </div>
             <Dialog open={*hands_in} on_close={show.reform(|()| false)} title={texts::tasks::hand_in()} test_id="hand-in-dialog">

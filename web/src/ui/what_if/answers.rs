@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Asked, TableDraft, TableTopic};
-use crate::session::{SessionCommand, Store, TableCommand, View, use_store, use_view};
+use crate::session::{Store, TableCommand, View, use_store, use_view};
 use crate::texts::what_if;
 use crate::ui::widgets::Button;
 use crate::words::{self, what_if::Card};
@@ -19,7 +19,6 @@ pub(crate) fn AnswersPanel() -> Html {
     let Some(draft) = use_view(View::edited_table) else {
         return html! {};
     };
-    let send = |command| store.on_click(SessionCommand::Table(command));
     let shown = draft.example().map(|(asked, _)| asked);
     let cards = words::what_if::cards(&draft);
     // Each card has a place of its own. A list that changes its length moves its elements, which takes their focus.
@@ -44,28 +43,25 @@ pub(crate) fn AnswersPanel() -> Html {
             { card(Card::REPAIR) }
             <p class="note">if has_entries { { what_if::ask_entry() } }</p>
             <div class="class-buttons">
-                <Button test_id="cover-answers" {label} onclick={send(TableCommand::Cover(covered))} />
-                <button type="button" data-testid="ask-class" disabled={!has_vote} onclick={send(TableCommand::AskClass)}>{ what_if::ask_class() }</button>
+                <Button test_id="cover-answers" {label} onclick={store.on_click(TableCommand::Cover(covered))} />
+                <button type="button" data-testid="ask-class" disabled={!has_vote} onclick={store.on_click(TableCommand::AskClass)}>{ what_if::ask_class() }</button>
                 <PrintButton draft={Rc::clone(&draft)} />
             </div>
         </div>
     }
 }
 
-/// In a single column, the storyboard is far below the button that asks for it.
+/// In a single column or below a large table, the storyboard is out of sight.
 fn show_example(store: &Store, asked: Asked) -> Callback<MouseEvent> {
     let store = store.clone();
     Callback::from(move |_| {
-        store.send(SessionCommand::Table(TableCommand::Ask(asked)));
-        if browser::is_single_column() {
-            browser::scroll_to_named_once_drawn("example");
-        }
+        store.send(TableCommand::Ask(asked).into());
+        browser::scroll_to_named_once_drawn("example");
     })
 }
 
 /// `shown` is the question of the storyboard.
 fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked>) -> Html {
-    let send = |command| store.on_click(SessionCommand::Table(command));
     let example = |(number, (label, asked)): (usize, &(String, Asked))| {
         html! {
             <button type="button" data-testid={format!("show-{}-{number}", card.id)} aria-pressed={(shown == Some(*asked)).to_string()}
@@ -73,12 +69,8 @@ fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked
         }
     };
     let is_shown = draft.shows(card.topic);
-    let others = draft
-        .covered
-        .iter()
-        .copied()
-        .filter(|topic| *topic != card.topic)
-        .collect();
+    let mut others = draft.covered.clone();
+    others.retain(|topic| *topic != card.topic);
     html! {
         <section class="answer-card" data-testid={format!("card-{}", card.id)}>
             // A screen reader says the question again with each new answer.
@@ -90,9 +82,9 @@ fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked
                 }
             </div>
             if !is_shown {
-                <button type="button" class="reveal" data-testid={format!("reveal-{}", card.id)} onclick={send(TableCommand::Cover(others))}>{ what_if::reveal() }</button>
+                <button type="button" class="reveal" data-testid={format!("reveal-{}", card.id)} onclick={store.on_click(TableCommand::Cover(others))}>{ what_if::reveal() }</button>
             } else if card.id == Card::REPAIR {
-                <div class="examples"><Button test_id="play-repair" label={what_if::play()} onclick={send(TableCommand::PlayRepair)} /></div>
+                <div class="examples"><Button test_id="play-repair" label={what_if::play()} onclick={store.on_click(TableCommand::PlayRepair)} /></div>
             } else if !card.examples.is_empty() {
                 <div class="examples">{ for (1..).zip(&card.examples).map(example) }</div>
             }

@@ -4,45 +4,31 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::model::{Asked, Figure, PageView, TableDraft};
-use crate::session::{SessionCommand, TableCommand, use_store, use_view};
-use crate::texts::{self, what_if};
-use crate::ui::widgets::{Button, phrase_html};
+use crate::session::{TableCommand, use_store};
+use crate::texts::what_if;
+use crate::ui::widgets::{Alone, Button, phrase_html};
 use crate::words::{self, what_if::Story};
 
 use super::answers::AnswersPanel;
-use super::controls::{Actions, Sources};
+use super::controls::{Actions, sources};
 use super::cursor::Cursor;
-use super::field::{Field, remarks};
+use super::field::{DraftProps, field, remarks};
 use super::grid::Grid;
-use super::legend::legend;
+use super::legend::{legend, marked_figure};
 use super::storyboard::Storyboard;
 use super::tools::tools;
 
 /// A storyboard with more rows than these is not shrunk to fit below the grid, since it could no longer be read.
 const FEW_ROWS: usize = 5;
 
-#[derive(PartialEq, Properties)]
-pub(crate) struct DraftProps {
-    pub(crate) draft: Rc<TableDraft>,
-}
-
 /// The editor and the answers alone, for a projector or a frame in another page.
 #[component]
 pub(crate) fn TableWithAnswers(props: &DraftProps) -> Html {
-    let store = use_store();
-    let is_presenting = use_view(|view| view.page == PageView::Presenting);
-    let stop = texts::header::stop_presenting();
     html! {
-        <main class={classes!("tabled", is_presenting.then_some("projected-table"))}>
-            <h1 class="unseen">{ texts::header::name() }</h1>
+        <Alone class="tabled">
             <TableEditor draft={Rc::clone(&props.draft)} />
             <section class="card panel"><div class="tab-content"><AnswersPanel /></div></section>
-            if is_presenting {
-                <button type="button" class="leave" data-testid="stop-presenting" title={stop} aria-label={stop}
-                    onclick={store.on_click(SessionCommand::ShowPage(PageView::Full))}>{ "✕" }</button>
-            }
-        </main>
+        </Alone>
     }
 }
 
@@ -51,26 +37,17 @@ pub(crate) fn TableEditor(props: &DraftProps) -> Html {
     let (store, draft) = (use_store(), &props.draft);
     let chosen = use_state_eq(|| None::<Cursor>);
     let cursor = chosen.and_then(|cursor| cursor.within(draft.table()));
-    let on_cursor = {
-        let set = chosen.setter();
-        use_callback((), move |moved: Option<Cursor>, ()| set.set(moved))
-    };
-    let focus = draft.focus();
-    let named = focus.and_then(Asked::cell);
-    let figure = Rc::new(Figure::of(
-        &draft.answered,
-        |topic| draft.shows(topic),
-        named,
-    ));
-    let headline = words::what_if::headline(&draft.answered, focus);
+    let on_cursor = use_callback(chosen.setter(), |moved, set| set.set(moved));
+    let figure = Rc::new(marked_figure(draft));
+    let headline = words::what_if::headline(&draft.answered, draft.focus());
     html! {
         <div class="table-column">
             <section class={classes!("card", "table-editor", draft.error.is_some().then_some("stale"))}
                 data-testid="table-editor" aria-label={what_if::title()}>
                 <p class="table-headline" data-testid="table-headline" role="status">{ phrase_html(&headline) }</p>
                 <div class="table-text" onfocusin={on_cursor.reform(|_| None)}>
-                    <Field text={draft.text.clone()} is_invalid={draft.error.is_some()} />
-                    <Sources />
+                    { field(&store, draft, &draft.text) }
+                    { sources(&store) }
                 </div>
                 { remarks(draft) }
                 <Grid draft={Rc::clone(draft)} figure={Rc::clone(&figure)} {cursor} on_cursor={on_cursor.clone()} />
@@ -94,7 +71,7 @@ fn ExampleCard(props: &DraftProps) -> Html {
     };
     let story = Story::of(&draft.answered, asked, &example);
     let is_tall = draft.table().rows().len() > FEW_ROWS;
-    let play = store.on_click(SessionCommand::Table(TableCommand::Play));
+    let play = store.on_click(TableCommand::Play);
     html! {
         <section class={classes!("card", "example-card", is_tall.then_some("tall"), draft.error.is_some().then_some("stale"))}
             data-testid="example" aria-labelledby="example-title">

@@ -1,10 +1,12 @@
 //! The field into which a table is typed or pasted, and what is said about its text.
 
+use std::rc::Rc;
+
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::model::{FIRST_TABLE, TableDraft};
-use crate::session::{SessionCommand, TableCommand, use_store};
+use crate::session::{Store, TableCommand};
 use crate::texts::{told, what_if};
 
 /// The field grows with its text up to this many lines, and then scrolls.
@@ -14,22 +16,19 @@ const MAX_LINES: usize = 4;
 const CONTEXT_CHARS: usize = 12;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct FieldProps {
-    pub(super) text: String,
-    pub(super) is_invalid: bool,
+pub(crate) struct DraftProps {
+    pub(crate) draft: Rc<TableDraft>,
 }
 
-#[component]
-pub(super) fn Field(props: &FieldProps) -> Html {
-    let store = use_store();
-    let oninput = Callback::from(move |event: InputEvent| {
+pub(super) fn field(store: &Store, draft: &TableDraft, text: &str) -> Html {
+    let oninput = store.on(|event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-        store.send(SessionCommand::Table(TableCommand::Type(text)));
+        TableCommand::Type(text)
     });
-    let rows = props.text.split('\n').take(MAX_LINES).count();
+    let rows = text.split('\n').take(MAX_LINES).count();
     html! {
-        <textarea data-testid="table-text" rows={rows.to_string()} value={props.text.clone()} placeholder={FIRST_TABLE}
-            aria-label={what_if::field()} aria-invalid={props.is_invalid.to_string()} aria-describedby="table-remarks"
+        <textarea data-testid="table-text" rows={rows.to_string()} value={text.to_owned()} placeholder={FIRST_TABLE}
+            aria-label={what_if::title()} aria-invalid={draft.error.is_some().to_string()} aria-describedby="table-remarks"
             spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
     }
 }
@@ -56,16 +55,11 @@ pub(super) fn remarks(draft: &TableDraft) -> Html {
 
 /// The text around a line and a column, which count from 1, with a mark on that character.
 fn excerpt(text: &str, (line, column): (usize, usize)) -> Option<Html> {
-    let (chars, place) = (
-        text.lines().nth(line.checked_sub(1)?)?.chars(),
-        column.checked_sub(1)?,
-    );
+    let chars = text.lines().nth(line.checked_sub(1)?)?.chars();
+    let place = column.checked_sub(1)?;
     let marked = chars.clone().nth(place)?;
-    let before: String = chars
-        .clone()
-        .take(place)
-        .skip(place.saturating_sub(CONTEXT_CHARS))
-        .collect();
+    let start = place.saturating_sub(CONTEXT_CHARS);
+    let before: String = chars.clone().take(place).skip(start).collect();
     let after: String = chars.skip(column).take(CONTEXT_CHARS).collect();
     Some(html! { <code>{ before }<mark>{ marked }</mark>{ after }</code> })
 }

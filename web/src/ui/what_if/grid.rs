@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, Size, use_size};
 use crate::model::{Asked, Figure, FigureEntry, FigureRow, Ring, TableDraft};
-use crate::session::{SessionCommand, Store, TableCommand, use_store};
+use crate::session::{Store, TableCommand, use_store};
 use crate::texts::{self, phrase, what_if};
 use crate::ui::views::{badge, entry_classes, verdict_sign};
 use crate::ui::widgets::px;
@@ -95,13 +95,10 @@ pub(super) fn Grid(props: &GridProps) -> Html {
     let figure = &props.figure;
     let measures = Measures::of(figure, use_size(&room), browser::is_single_column());
     use_effect_with((measures, room.clone()), |(measures, room)| {
-        browser::set_style(room, "--cell-width", &format!("{}px", px(measures.width)));
-        browser::set_style(room, "--cell-height", &format!("{}px", px(measures.height)));
-        browser::set_style(
-            room,
-            "--least-height",
-            &format!("{}px", px(measures.least_height)),
-        );
+        let set = |name, length| browser::set_style(room, name, &format!("{}px", px(length)));
+        set("--cell-width", measures.width);
+        set("--cell-height", measures.height);
+        set("--least-height", measures.least_height);
         browser::set_style(room, "--columns", &measures.columns.to_string());
     });
     // The button that has the focus can disappear with the next rendering, and the next one may not exist yet.
@@ -151,19 +148,15 @@ fn on_key(
             "z" if has_modifier => Some((cursor, Some(TableCommand::Undo))),
             _ if has_modifier || event.alt_key() => None,
             _ => cursor.press(draft.table(), &key).map(|(moved, edited)| {
-                (
-                    moved,
-                    edited
-                        .map(TableCommand::Edit)
-                        .or_else(|| question(&draft, moved)),
-                )
+                let edit = edited.map(TableCommand::Edit);
+                (moved, edit.or_else(|| question(&draft, moved)))
             }),
         };
         if let Some((moved, command)) = pressed {
             event.prevent_default();
             on_move.emit(Some(moved));
             if let Some(command) = command {
-                store.send(SessionCommand::Table(command));
+                store.send(command.into());
             }
         }
     })
@@ -192,7 +185,7 @@ fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
             on_cursor.emit(Some(here));
             let command = question(&draft, here)
                 .unwrap_or_else(|| TableCommand::Edit(here.append(draft.table())));
-            store.send(SessionCommand::Table(command));
+            store.send(command.into());
         });
         html! {
             <button type="button" class={classes!(class, (props.cursor == Some(here)).then_some("selected"))}
@@ -202,17 +195,10 @@ fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
     };
     let entries = row.entries.as_deref().unwrap_or_default();
     let cells = (1..).zip(entries).map(|(place, entry)| {
-        let class = classes!(
-            "slot",
-            entry_classes(entry),
-            (entry.term > 99).then_some("long")
-        );
-        button(
-            place,
-            class,
-            spoken(row, entry),
-            html! { <i>{ entry.term }</i> },
-        )
+        let long = (entry.term > 99).then_some("long");
+        let class = classes!("slot", entry_classes(entry), long);
+        let term = html! { <i>{ entry.term }</i> };
+        button(place, class, spoken(row, entry), term)
     });
     let (end, sign) = if row.entries.is_some() {
         ("append", "+")
@@ -225,20 +211,10 @@ fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
     }
     let shape =
         html! { <svg viewBox="-28 -28 56 56" aria-hidden="true">{ badge(node, row.state) }</svg> };
-    let places = [button(
-        0,
-        classes!("badge"),
-        what_if::settings(node).text(),
-        shape,
-    )]
-    .into_iter()
-    .chain(cells)
-    .chain([button(
-        entries.len() + 1,
-        classes!("slot", end),
-        append,
-        html! { <i>{ sign }</i> },
-    )]);
+    let settings = button(0, "badge".into(), what_if::settings(node).text(), shape);
+    let plus = html! { <i>{ sign }</i> };
+    let last = button(entries.len() + 1, classes!("slot", end), append, plus);
+    let places = [settings].into_iter().chain(cells).chain([last]);
     let label = draft.labels.get(node.index()).cloned().flatten();
     html! {
         <div class="table-row" data-testid={format!("row-{}", node.number())}>

@@ -7,7 +7,7 @@ use gloo::utils::{body, window};
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Asked, Figure, TableDraft};
+use crate::model::TableDraft;
 use crate::texts::{self, what_if};
 use crate::ui::views::figure_svg;
 use crate::ui::widgets::Button;
@@ -16,17 +16,13 @@ use crate::words::{
     what_if::{Card, Story},
 };
 
-use super::legend::legend;
+use super::field::DraftProps;
+use super::legend::{legend, marked_figure};
 use super::storyboard::Storyboard;
-
-#[derive(PartialEq, Properties)]
-pub(super) struct PrintButtonProps {
-    pub(super) draft: Rc<TableDraft>,
-}
 
 /// The sheet exists only while it is printed, so typing does not have to keep it up to date.
 #[component]
-pub(super) fn PrintButton(props: &PrintButtonProps) -> Html {
+pub(super) fn PrintButton(props: &DraftProps) -> Html {
     let is_printing = use_state_eq(|| false);
     let set = is_printing.setter();
     use_effect_with(*is_printing, move |is_printing| {
@@ -43,11 +39,7 @@ pub(super) fn PrintButton(props: &PrintButtonProps) -> Html {
 
 fn sheet(draft: &TableDraft) -> Html {
     let answered = &draft.answered;
-    let named = draft.focus().and_then(Asked::cell);
-    let (figure, text) = (
-        Figure::of(answered, |topic| draft.shows(topic), named),
-        draft.table().to_string(),
-    );
+    let (figure, text) = (marked_figure(draft), draft.table().to_string());
     let card = |card: &Card| {
         html! {
             <section class={classes!((!draft.shows(card.topic)).then_some("open"))}>

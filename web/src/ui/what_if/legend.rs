@@ -1,11 +1,16 @@
-//! The legend of the marks in a table.
+//! The marks in a table, and their legend.
 
 use glassraft_core::logs::Fate;
 use yew::prelude::*;
 
-use crate::model::Figure;
+use crate::model::{Asked, Figure, TableDraft};
 use crate::ui::views::fate_class;
 use crate::words;
+
+pub(super) fn marked_figure(draft: &TableDraft) -> Figure {
+    let named = draft.focus().and_then(Asked::cell);
+    Figure::of(&draft.answered, |topic| draft.shows(topic), named)
+}
 
 /// Explains the marks that are in use.
 pub(super) fn legend(figure: &Figure) -> Html {

@@ -12,8 +12,10 @@ mod grid;
 mod handout;
 mod legend;
 mod storyboard;
+mod tile;
 mod tools;
 
 pub(crate) use answers::AnswersPanel;
 pub(crate) use editor::{TableEditor, TableWithAnswers};
 pub(crate) use storyboard::Storyboard;
+pub(crate) use tile::TableTile;

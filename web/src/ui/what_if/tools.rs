@@ -5,7 +5,7 @@ use glassraft_core::logs::{Row, Table};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::session::{SessionCommand, Store, TableCommand};
+use crate::session::{Store, TableCommand};
 use crate::texts::what_if;
 use crate::ui::widgets::{Button, Select};
 
@@ -20,10 +20,8 @@ pub(super) fn tools(store: &Store, table: &Table, cursor: Option<Cursor>) -> Htm
         table,
         cursor,
     };
-    let content = match (
-        cursor.cell(table).and_then(|cell| table.term_at(cell)),
-        table.row(cursor.node),
-    ) {
+    let entry = cursor.cell(table).and_then(|cell| table.term_at(cell));
+    let content = match (entry, table.row(cursor.node)) {
         (Some(term), _) => tools.of_entry(term),
         (None, Some(row)) if cursor.place == 0 => tools.of_node(row),
         _ => return html! {},
@@ -43,12 +41,8 @@ impl Tools<'_> {
         &self,
         change: impl Fn(&Table, Cursor, T) -> Edited + 'static,
     ) -> Callback<T> {
-        let (store, table, cursor) = (self.store.clone(), self.table.clone(), self.cursor);
-        Callback::from(move |input| {
-            store.send(SessionCommand::Table(TableCommand::Edit(change(
-                &table, cursor, input,
-            ))));
-        })
+        let (store, table, cursor) = (self.store, self.table.clone(), self.cursor);
+        store.on(move |input| TableCommand::Edit(change(&table, cursor, input)))
     }
 
     /// A callback that changes the selected row.
@@ -79,12 +73,8 @@ impl Tools<'_> {
         let (table, node) = (self.table, self.cursor.node);
         let next_index = |peer: NodeId| {
             let set = self.edit_row(row, move |row, index| row.with_next_index(peer, index));
-            number(
-                "next-index",
-                &format!("nextIndex[{peer}]"),
-                row.next_index(peer),
-                set,
-            )
+            let label = format!("nextIndex[{peer}]");
+            number("next-index", &label, row.next_index(peer), set)
         };
         let followers = table.nodes().filter(|peer| *peer != node && row.leads());
         let set_first =

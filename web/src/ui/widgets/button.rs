@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::ReadFile;
 use crate::model::{FileError, MAX_FILE_MIB, Notice};
-use crate::session::{SessionCommand, Store};
+use crate::session::{self, SessionCommand, Store};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ButtonProps {
@@ -18,6 +18,9 @@ pub(crate) struct ButtonProps {
     /// An explanation in a tooltip.
     #[prop_or_default]
     pub(crate) title: Option<&'static str>,
+    /// Whether it is the dark button that leads on.
+    #[prop_or_default]
+    pub(crate) primary: bool,
     pub(crate) label: &'static str,
     pub(crate) onclick: Callback<MouseEvent>,
 }
@@ -25,7 +28,7 @@ pub(crate) struct ButtonProps {
 #[component]
 pub(crate) fn Button(props: &ButtonProps) -> Html {
     html! {
-        <button type="button" data-testid={props.test_id} title={props.title} onclick={props.onclick.clone()}>
+        <button type="button" class={props.primary.then_some("primary")} data-testid={props.test_id} title={props.title} onclick={props.onclick.clone()}>
             { props.label }
         </button>
     }
@@ -40,11 +43,23 @@ fn unpacked(file: Vec<u8>) -> Result<Vec<u8>, FileError> {
     unpack(&file, most).ok_or(FileError::Packed)
 }
 
+/// Lets handlers take the commands of these groups directly.
+macro_rules! groups {
+    ($($variant:ident: $group:ident),+) => {$(
+        impl From<session::$group> for SessionCommand {
+            fn from(command: session::$group) -> Self {
+                Self::$variant(command)
+            }
+        }
+    )+};
+}
+groups!(Learn: LearnCommand, Table: TableCommand, Change: ChangeCommand, Practice: PracticeCommand);
+groups!(Assignment: AssignmentCommand, Plan: PlanCommand, Lecture: LectureCommand);
+
 impl Store {
     /// Opens a text or a backup.
     pub(crate) fn open_file(&self) -> Callback<ReadFile<Vec<u8>>> {
-        let store = self.clone();
-        Callback::from(move |(name, content): ReadFile<Vec<u8>>| {
+        self.on(|(name, content): ReadFile<Vec<u8>>| {
             let command = content.and_then(unpacked).and_then(|bytes| {
                 if is_database(&bytes) {
                     let backup =
@@ -55,17 +70,23 @@ impl Store {
                     Ok(SessionCommand::OpenFile(Rc::new(text)))
                 }
             });
-            store.send(
-                command.unwrap_or_else(|error| {
-                    SessionCommand::ShowNotice(Notice::UnreadableFile(error))
-                }),
-            );
+            command
+                .unwrap_or_else(|error| SessionCommand::ShowNotice(Notice::UnreadableFile(error)))
         })
     }
 
     /// A click handler that sends a command.
-    pub(crate) fn on_click(&self, command: SessionCommand) -> Callback<MouseEvent> {
+    pub(crate) fn on_click(&self, command: impl Into<SessionCommand>) -> Callback<MouseEvent> {
+        let sent: SessionCommand = command.into();
+        self.on(move |_| sent.clone())
+    }
+
+    /// A handler that sends the command for its input.
+    pub(crate) fn on<T, C: Into<SessionCommand>>(
+        &self,
+        command: impl Fn(T) -> C + 'static,
+    ) -> Callback<T> {
         let store = self.clone();
-        Callback::from(move |_: MouseEvent| store.send(command.clone()))
+        Callback::from(move |input| store.send(command(input).into()))
     }
 }

@@ -8,6 +8,7 @@ use crate::session::use_view;
 use crate::texts;
 use crate::words;
 
+use super::button::Button;
 use super::phrase::phrase_html;
 
 #[derive(PartialEq, Properties)]
@@ -52,5 +53,27 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
                 { props.children.clone() }
             }
         </dialog>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct DialogButtonProps {
+    /// The names of the button and of the dialog for tests.
+    pub(crate) test_ids: [&'static str; 2],
+    pub(crate) label: &'static str,
+    pub(crate) children: Html,
+}
+
+/// A button that opens a dialog with the same title.
+#[component]
+pub(crate) fn DialogButton(props: &DialogButtonProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let show = use_callback(is_open.setter(), |open, set| set.set(open));
+    let [button, dialog] = props.test_ids;
+    html! {
+        <>
+            <Button test_id={button} label={props.label} onclick={show.reform(|_| true)} />
+            <Dialog open={*is_open} on_close={show.reform(|()| false)} title={props.label} test_id={dialog}>{ props.children.clone() }</Dialog>
+        </>
     }
 }

@@ -1,0 +1,80 @@
+//! The destination *Exam practice*: tables of logs, changed rules, and generated questions.
+
+use glassraft_core::practice::{Kind, Record, Topic};
+use glassraft_core::systems::raft::RuleChange::{CommitByCounting, ForgetVote, SkipLogCheck};
+use yew::prelude::*;
+
+use crate::model::Mistake;
+use crate::session::{ChangeCommand, PracticeCommand, Store, use_store, use_view};
+use crate::texts::{self, exam, phrase};
+use crate::ui::what_if::TableTile;
+use crate::ui::widgets::{Button, Hub, Tile};
+use crate::words::changes::{label, rule_of};
+use crate::words::raft::Rule;
+
+#[component]
+pub(crate) fn ExamPage() -> Html {
+    let store = use_store();
+    let (table, progress) = use_view(|view| (view.table.clone(), view.progress.clone()));
+    html! {
+        <Hub name="exam" headline={exam::headline()}>
+            if let Some(draft) = table { <TableTile {draft} /> }
+            { changes(&store) }
+            { questions(&store, &progress.practice) }
+        </Hub>
+    }
+}
+
+fn changes(store: &Store) -> Html {
+    let offer = |mistake: Mistake| {
+        html! {
+            <button type="button" class="offer" data-testid={format!("change-{}", mistake.name())} onclick={store.on_click(ChangeCommand::Show(mistake))}>
+                if mistake == Mistake::FIRST { <s>{ rule_of(mistake).map(Rule::short_text) }</s> }
+                { label(mistake) }
+            </button>
+        }
+    };
+    html! {
+        <Tile title={texts::changes::title()} note={exam::changes_note()}>
+            { offer(Mistake::FIRST) }
+            { for [ForgetVote, CommitByCounting, SkipLogCheck].map(Mistake::Paper).map(offer) }
+            <Button test_id="all-changes" label={exam::all_changes()} onclick={store.on_click(ChangeCommand::ShowAll)} />
+        </Tile>
+    }
+}
+
+/// The record is summed up in three areas, each named by the kind of question that a click on it asks.
+fn area_of(topic: Topic) -> Kind {
+    match topic {
+        Topic::Votes | Topic::UpToDate => Kind::RequestVote,
+        Topic::FollowerCommit | Topic::Majority | Topic::EarlierTerms => Kind::Commit,
+        _ => Kind::Repair,
+    }
+}
+
+fn questions(store: &Store, record: &Record) -> Html {
+    let ask = |kind| store.on_click(PracticeCommand::Next(kind));
+    let area = |kind: Kind, name: &str| {
+        let topics = Topic::ALL.iter().filter(|topic| area_of(**topic) == kind);
+        let tallies = topics.map(|topic| record.tally(*topic));
+        let right = tallies
+            .clone()
+            .map(|(right, _)| right)
+            .fold(0, u32::saturating_add);
+        let answers = tallies.map(|(_, all)| all).fold(0, u32::saturating_add);
+        html! {
+            <button type="button" class="area" data-testid={format!("area-{}", kind.key())} onclick={ask(Some(kind))}>
+                <small>{ name }</small>
+                if answers > 0 { <b>{ phrase!(texts::quiz::Result, right, answers).text() }</b> } else { { exam::not_tried() } }
+            </button>
+        }
+    };
+    html! {
+        <Tile title={exam::questions()} note={exam::questions_note()}>
+            { area(Kind::RequestVote, exam::votes()) }
+            { area(Kind::Commit, exam::commits()) }
+            { area(Kind::Repair, exam::logs()) }
+            <Button primary=true test_id="open-practice" label={exam::mixed()} onclick={ask(None)} />
+        </Tile>
+    }
+}

@@ -1,0 +1,56 @@
+//! What to do next, all topics, and the student's progress file.
+
+use std::rc::Rc;
+
+use glassraft_core::assignment::Work;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::{Progress, ProgressFile, Topic};
+use crate::session::{AssignmentCommand, Store, use_store, use_view};
+use crate::texts;
+use crate::ui::widgets::{Button, FileButton, Hub, OnFile, Tile};
+
+use super::next::Next;
+use super::result::quiz_result;
+use super::topics::topic_tile;
+
+#[component]
+pub(crate) fn LearnPage() -> Html {
+    let store = use_store();
+    let (progress, quiz) = use_view(|view| (Rc::clone(&view.progress), view.quiz.clone()));
+    let topics = Topic::PATH.into_iter().chain([Topic::Systems]);
+    html! {
+        <Hub name="learn" headline={texts::learn::headline()}>
+            if let Some(quiz) = quiz.filter(|quiz| quiz.present.is_none()) {
+                { quiz_result(&store, &quiz) }
+            } else {
+                <Next />
+                { for topics.map(|topic| topic_tile(&store, &progress, topic)) }
+                { own_progress(&store, &progress) }
+            }
+        </Hub>
+    }
+}
+
+/// Taking one's progress to another device, and returning to an assignment.
+fn own_progress(store: &Store, progress: &Rc<Progress>) -> Html {
+    let saved = Rc::clone(progress);
+    let save = Callback::from(move |_: MouseEvent| {
+        let file = ProgressFile::write(&saved);
+        browser::download(ProgressFile::NAME, "application/json", file.as_bytes());
+    });
+    let resume = |work: &Work| {
+        let command = AssignmentCommand::Resume(Rc::new(work.clone()));
+        html! { <button type="button" data-testid="begun-assignment" onclick={store.on_click(command)}>{ format!("{} ({})", work.title(), work.student()) }</button> }
+    };
+    html! {
+        <Tile title={texts::learn::progress()} note={texts::learn::progress_note()}>
+            <Button test_id="save-progress" label={texts::learn::save_progress()} onclick={save} />
+            <FileButton test_id="load-progress" input_test_id="progress-file" label={texts::learn::load_progress()}
+                accept=".json,application/json" on_file={OnFile::Bytes(store.open_file())} />
+            if !progress.works.is_empty() { <h3>{ texts::assignment::assignments() }</h3> }
+            { for progress.works.iter().rev().map(resume) }
+        </Tile>
+    }
+}

@@ -1,0 +1,38 @@
+//! The layout of a destination: a headline above tiles.
+
+use yew::prelude::*;
+
+use super::lost_focus::use_lost_focus;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct HubProps {
+    /// The name for tests and in the style sheet.
+    pub(crate) name: &'static str,
+    pub(crate) headline: &'static str,
+    pub(crate) children: Html,
+}
+
+#[component]
+pub(crate) fn Hub(props: &HubProps) -> Html {
+    let place = use_lost_focus();
+    html! {
+        <main class="hub" id={format!("hub-{}", props.name)} data-testid={props.name}>
+            <section class="card" data-testid="panel" tabindex="-1" ref={place}>
+                <h2>{ props.headline }</h2>
+                <div class="tiles">{ props.children.clone() }</div>
+            </section>
+        </main>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct TileProps {
+    pub(crate) title: &'static str,
+    pub(crate) note: &'static str,
+    pub(crate) children: Html,
+}
+
+#[component]
+pub(crate) fn Tile(props: &TileProps) -> Html {
+    html! { <section class="tile"><h3>{ props.title }</h3><p>{ props.note }</p>{ props.children.clone() }</section> }
+}

@@ -1,0 +1,41 @@
+# headline = Work out the answer, and then play it on real Raft nodes.
+headline = Finde die Antwort und spiele sie dann auf echten Raft-Knoten ab.
+
+# tables = Work out a table of logs
+tables = Eine Log-Tabelle untersuchen
+
+# tables-note = Can Raft reach it? Who can win? Which entries survive? Type or paste a table, with one digit for each entry's term.
+tables-note = Kann sie in Raft entstehen? Wer kann gewinnen? Welche Einträge bleiben? Tippe oder füge eine Tabelle ein, mit einer Ziffer für den Term jedes Eintrags.
+
+# open-table = Open with all answers
+open-table = Mit allen Antworten öffnen
+
+# changes-note = Get a rule wrong, and watch a short run in which that does harm.
+changes-note = Setze eine Regel falsch um und sieh dir einen kurzen Lauf an, in dem das schadet.
+
+# all-changes = All rules and changes
+all-changes = Alle Regeln und Änderungen
+
+# all-rules = All rules, and what breaks without them
+all-rules = Alle Regeln und was ohne sie schiefgeht
+
+# questions = Test yourself
+questions = Teste dich
+
+# questions-note = You get new questions every time, with an explanation of each mistake.
+questions-note = Du bekommst jedes Mal neue Fragen und zu jedem Fehler eine Erklärung.
+
+# votes = Votes
+votes = Stimmen
+
+# commits = Commit
+commits = Commit
+
+# logs = Logs and their repair
+logs = Logs und ihre Reparatur
+
+# not-tried = not tried yet
+not-tried = noch nicht versucht
+
+# mixed = Questions of all kinds
+mixed = Gemischte Fragen

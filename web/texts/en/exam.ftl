@@ -1,0 +1,16 @@
+# The destination “Exam practice”.
+
+headline = Work out the answer, and then play it on real Raft nodes.
+tables = Work out a table of logs
+tables-note = Can Raft reach it? Who can win? Which entries survive? Type or paste a table, with one digit for each entry's term.
+open-table = Open with all answers
+changes-note = Get a rule wrong, and watch a short run in which that does harm.
+all-changes = All rules and changes
+all-rules = All rules, and what breaks without them
+questions = Test yourself
+questions-note = You get new questions every time, with an explanation of each mistake.
+votes = Votes
+commits = Commit
+logs = Logs and their repair
+not-tried = not tried yet
+mixed = Questions of all kinds

@@ -1,0 +1,41 @@
+# headline = Work out the answer, and then play it on real Raft nodes.
+headline = Deduce la respuesta y luego reprodúcela en nodos Raft reales.
+
+# tables = Work out a table of logs
+tables = Analizar una tabla de logs
+
+# tables-note = Can Raft reach it? Who can win? Which entries survive? Type or paste a table, with one digit for each entry's term.
+tables-note = ¿Puede Raft llegar a ella? ¿Quién puede ganar? ¿Qué entradas sobreviven? Escribe o pega una tabla, con un dígito para el mandato de cada entrada.
+
+# open-table = Open with all answers
+open-table = Abrir con todas las respuestas
+
+# changes-note = Get a rule wrong, and watch a short run in which that does harm.
+changes-note = Aplica mal una regla y mira una ejecución corta en la que eso causa daño.
+
+# all-changes = All rules and changes
+all-changes = Todas las reglas y los cambios
+
+# all-rules = All rules, and what breaks without them
+all-rules = Todas las reglas y qué falla sin ellas
+
+# questions = Test yourself
+questions = Ponte a prueba
+
+# questions-note = You get new questions every time, with an explanation of each mistake.
+questions-note = Cada vez recibes preguntas nuevas, con una explicación de cada error.
+
+# votes = Votes
+votes = Votos
+
+# commits = Commit
+commits = Commit
+
+# logs = Logs and their repair
+logs = Los logs y su reparación
+
+# not-tried = not tried yet
+not-tried = aún sin intentar
+
+# mixed = Questions of all kinds
+mixed = Preguntas de todo tipo

@@ -1,0 +1,41 @@
+# headline = Work out the answer, and then play it on real Raft nodes.
+headline = Trouvez la réponse, puis jouez-la sur de vrais nœuds Raft.
+
+# tables = Work out a table of logs
+tables = Analyser un tableau de journaux
+
+# tables-note = Can Raft reach it? Who can win? Which entries survive? Type or paste a table, with one digit for each entry's term.
+tables-note = Raft peut-il le produire ? Qui peut gagner ? Quelles entrées survivent ? Saisissez ou collez un tableau, avec un chiffre pour le mandat de chaque entrée.
+
+# open-table = Open with all answers
+open-table = Ouvrir avec toutes les réponses
+
+# changes-note = Get a rule wrong, and watch a short run in which that does harm.
+changes-note = Appliquez mal une règle et regardez une courte exécution où cela fait des dégâts.
+
+# all-changes = All rules and changes
+all-changes = Toutes les règles et modifications
+
+# all-rules = All rules, and what breaks without them
+all-rules = Toutes les règles, et ce qui casse sans elles
+
+# questions = Test yourself
+questions = Testez-vous
+
+# questions-note = You get new questions every time, with an explanation of each mistake.
+questions-note = Les questions changent à chaque fois, et chaque erreur est expliquée.
+
+# votes = Votes
+votes = Votes
+
+# commits = Commit
+commits = Validation
+
+# logs = Logs and their repair
+logs = Les journaux et leur réparation
+
+# not-tried = not tried yet
+not-tried = pas encore essayé
+
+# mixed = Questions of all kinds
+mixed = Questions de tous types

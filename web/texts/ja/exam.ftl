@@ -1,0 +1,41 @@
+# headline = Work out the answer, and then play it on real Raft nodes.
+headline = 答えを考えてから、実際のRaftノードで再生しましょう。
+
+# tables = Work out a table of logs
+tables = ログの表を解く
+
+# tables-note = Can Raft reach it? Who can win? Which entries survive? Type or paste a table, with one digit for each entry's term.
+tables-note = Raftで生じうるか？当選できるのは？残るエントリは？各エントリの任期を数字にして、表を入力するか貼り付けてください。
+
+# open-table = Open with all answers
+open-table = 開いてすべての答えを見る
+
+# changes-note = Get a rule wrong, and watch a short run in which that does harm.
+changes-note = ルールをわざと間違えて、それが害になる短い実行を見てみましょう。
+
+# all-changes = All rules and changes
+all-changes = すべてのルールと変更
+
+# all-rules = All rules, and what breaks without them
+all-rules = すべてのルールと、それがないと壊れるもの
+
+# questions = Test yourself
+questions = 力試し
+
+# questions-note = You get new questions every time, with an explanation of each mistake.
+questions-note = 毎回新しい問題が出て、間違いには解説が付きます。
+
+# votes = Votes
+votes = 投票
+
+# commits = Commit
+commits = コミット
+
+# logs = Logs and their repair
+logs = ログとその修復
+
+# not-tried = not tried yet
+not-tried = 未挑戦
+
+# mixed = Questions of all kinds
+mixed = 全種類から出題

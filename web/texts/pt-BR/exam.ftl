@@ -1,0 +1,41 @@
+# headline = Work out the answer, and then play it on real Raft nodes.
+headline = Descubra a resposta e depois reproduza-a em nós Raft reais.
+
+# tables = Work out a table of logs
+tables = Analisar uma tabela de logs
+
+# tables-note = Can Raft reach it? Who can win? Which entries survive? Type or paste a table, with one digit for each entry's term.
+tables-note = O Raft pode chegar a ela? Quem pode vencer? Quais entradas sobrevivem? Digite ou cole uma tabela, com um dígito para o mandato de cada entrada.
+
+# open-table = Open with all answers
+open-table = Abrir com todas as respostas
+
+# changes-note = Get a rule wrong, and watch a short run in which that does harm.
+changes-note = Aplique mal uma regra e veja uma execução curta em que isso causa dano.
+
+# all-changes = All rules and changes
+all-changes = Todas as regras e mudanças
+
+# all-rules = All rules, and what breaks without them
+all-rules = Todas as regras e o que falha sem elas
+
+# questions = Test yourself
+questions = Teste seus conhecimentos
+
+# questions-note = You get new questions every time, with an explanation of each mistake.
+questions-note = Você recebe perguntas novas a cada vez, com uma explicação de cada erro.
+
+# votes = Votes
+votes = Votos
+
+# commits = Commit
+commits = Commit
+
+# logs = Logs and their repair
+logs = Os logs e seu reparo
+
+# not-tried = not tried yet
+not-tried = ainda sem tentativas
+
+# mixed = Questions of all kinds
+mixed = Perguntas de todos os tipos

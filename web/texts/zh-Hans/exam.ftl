@@ -1,0 +1,41 @@
+# headline = Work out the answer, and then play it on real Raft nodes.
+headline = 先推出答案，再到真实的 Raft 节点上演示。
+
+# tables = Work out a table of logs
+tables = 分析日志表
+
+# tables-note = Can Raft reach it? Who can win? Which entries survive? Type or paste a table, with one digit for each entry's term.
+tables-note = Raft 能产生它吗？谁能当选？哪些条目会保留？输入或粘贴一张表，每个数字表示一个条目的任期。
+
+# open-table = Open with all answers
+open-table = 打开并查看全部答案
+
+# changes-note = Get a rule wrong, and watch a short run in which that does harm.
+changes-note = 故意改错一条规则，再通过一段简短的运行看看它的危害。
+
+# all-changes = All rules and changes
+all-changes = 全部规则与修改
+
+# all-rules = All rules, and what breaks without them
+all-rules = 全部规则，以及缺了它们会怎样
+
+# questions = Test yourself
+questions = 自测
+
+# questions-note = You get new questions every time, with an explanation of each mistake.
+questions-note = 每次都有新题目，每个错误都有讲解。
+
+# votes = Votes
+votes = 投票
+
+# commits = Commit
+commits = 提交
+
+# logs = Logs and their repair
+logs = 日志及其修复
+
+# not-tried = not tried yet
+not-tried = 尚未尝试
+
+# mixed = Questions of all kinds
+mixed = 综合练习

@@ -20,6 +20,7 @@ fn logs_with(value: &str) -> String {
 
 /// Starts a command without waiting for its end.
 fn type_line(page: &Page, node: u64, line: &str) -> Result<()> {
+    page.open_console()?;
     page.choose("console-node", node)?;
     let input = "[data-testid=\"console-input\"]";
     page.session().type_into(input, &format!("{line}\u{E007}"))
@@ -40,17 +41,14 @@ fn an_entry_shows_its_value_at_every_node() -> Result<()> {
 /// How many catalogs show the new value, and how many still the old one.
 const CATALOGS: &str = "['new', 'old'].map(which => document.querySelectorAll(`.picture .value.${which}`).length).join()";
 
-/// A visitor without a link finds two books, writes another one, and sees one catalog change after the other.
+/// A visitor without a link finds a book, writes another one, and sees one catalog change after the other.
 #[test]
 fn a_value_spreads_from_catalog_to_catalog() -> Result<()> {
     with_page("spread", "", |page| {
         let books = "[...document.querySelectorAll('[data-column]')].filter(column =>
-            ['dune', 'ubik'].every(book => column.textContent.includes(book))).length === 5";
-        page.wait_for("two books at five nodes", books)?;
-        page.set_pace(0)?;
-        page.click("try-put")?;
-        page.show_tab("tab-write")?;
-        pause(page)?;
+            column.textContent.includes('dune')).length === 5";
+        page.wait_for("a book at five nodes", books)?;
+        page.click("step-write")?;
         let expected = ["0,0", "1,4", "2,3", "3,2", "4,1", "0,0"];
         let mut seen = vec![];
         for _ in 0..40 {
@@ -98,7 +96,7 @@ fn steps_end_at_the_same_event_with_and_without_motion() -> Result<()> {
 }
 
 /// The nodes that are inside of each side of the partition.
-const SIDES: &str = "[...document.querySelectorAll('[data-testid=\"side\"]')].map(side => {
+pub(crate) const SIDES: &str = "[...document.querySelectorAll('[data-testid=\"side\"]')].map(side => {
     const area = side.querySelector('.side-area').getBoundingClientRect();
     const nodes = [...document.querySelectorAll('[data-testid^=\"node-\"][data-role]')].filter(node => {
         const box = node.querySelector('.body').getBoundingClientRect();
@@ -110,12 +108,14 @@ const SIDES: &str = "[...document.querySelectorAll('[data-testid=\"side\"]')].ma
 #[test]
 fn the_network_can_be_cut_with_and_without_a_leader() -> Result<()> {
     with_page("cut", "#nodes=3&seed=7", |page| {
-        page.click("try-cut")?;
+        page.click("present")?;
+        page.two_frames()?;
+        press(page, "c")?;
         page.wait_for("n1 alone", &format!("{SIDES} === '1 false,23 true'"))?;
-        page.click("try-cut")?;
+        press(page, "c")?;
         page.wait_for("no sides", &format!("{SIDES} === ''"))?;
         let leader = page.leader_after(0)?.id;
-        page.click("try-cut")?;
+        press(page, "c")?;
         let alone = format!("{SIDES}.split(',').includes('{leader} false')");
         page.wait_for("a lonely leader", &alone).map(drop)
     })
@@ -202,5 +202,31 @@ fn a_node_says_what_a_click_does() -> Result<()> {
         )?;
         page.wait_for("the action", &format!("{visible} === 'n1 click: crash it'"))
             .map(drop)
+    })
+}
+
+/// A click on a message shows its type, its way and its fields, and the faults below them.
+#[test]
+fn the_menu_of_a_message_begins_with_its_contents() -> Result<()> {
+    with_page("message-contents", START, |page| {
+        page.leader_after(0)?;
+        page.command(5, "until quiet")?;
+        page.click("step-write")?;
+        let entry = ".message[aria-label^=\"dune\"][aria-label*=\"to n1\"]";
+        page.wait_for(
+            "an entry in flight",
+            &format!("!!document.querySelector('{entry}')"),
+        )?;
+        page.session().click(entry)?;
+        let menu = page.wait_for(
+            "the menu",
+            "document.querySelector('[data-testid=menu]')?.innerText.replace(/\\s+/g, ' ')",
+        )?;
+        let expected = "AppendEntries n5 → n1 term 1 prevLogIndex 1 prevLogTerm 1 entries 2 leaderCommit 1 Deliver now";
+        ensure!(
+            menu.as_str().is_some_and(|text| text.starts_with(expected)),
+            "{menu}"
+        );
+        page.check_accessibility()
     })
 }

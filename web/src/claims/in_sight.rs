@@ -217,7 +217,13 @@ fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) ->
         let mut errors: Vec<_> = lacking
             .map(|name| format!("{name:?} is not in the picture"))
             .collect();
-        if view.picture == Picture::Cluster {
+        if view.picture == Picture::Logs
+            && screen.is_projected()
+            && !shows(&html, &Name::Variable("[data-field=commitIndex]"))
+        {
+            errors.push("commitIndex is not on the projector".to_owned());
+        }
+        if view.picture == Picture::Cluster && drawn.contains("data-index") {
             let folded = folded_differences(&html, &view.frame);
             errors.extend(
                 (!folded.is_empty()).then(|| format!("the logs differ in the folded {folded:?}")),
@@ -323,5 +329,26 @@ fn a_difference_is_folded_only_if_it_has_no_room_and_then_it_is_marked() {
             "{}",
             screen.name
         );
+    }
+}
+
+/// The entries that a crashed leader has missed show their indexes and values, although no text names them.
+#[test]
+fn entries_that_differ_are_legible() {
+    let values = ["emma", "solaris", "walden", "ubik", "kim"];
+    let writes = values
+        .map(|value| format!("n2$ etcdctl put /shelf/4 {value}\n"))
+        .concat();
+    let store = Store::still_lesson(SceneSource::Text(format!(
+        "---\ntitle: A gap\nnodes: 5\nseed: 7\n---\n\n## A gap\n\nA node misses writes.\n\n\
+         ```console\nuntil leader n1 and quiet\nkill n1\nuntil leader and quiet\n{writes}expect last = 1 on n1\n```\n"
+    )));
+    for screen in &SCREENS[..2] {
+        let html = Html::parse_fragment(&still::html(&store, *screen));
+        for (value, index) in values.into_iter().zip(3..) {
+            let is_legible =
+                has_words(&html, ".log-line text", value) && shows(&html, &Name::Index(index));
+            assert!(is_legible, "{value} on the {}", screen.name);
+        }
     }
 }

@@ -80,19 +80,6 @@ impl FormSubject {
         }
     }
 
-    /// The number of rows, for the height of the form.
-    pub(crate) fn fields(self) -> usize {
-        match self {
-            Self::Direction(..) | Self::Link(..) | Self::AllLinks | Self::Clients => 6,
-            Self::Variants => 4,
-            Self::Disk(_) | Self::Request(_) => 3,
-            // A note below the fields takes a row.
-            Self::Clock(_) | Self::Membership | Self::ElectionTimeout(_) => 2,
-            Self::AllDisks | Self::MessageDelay(_) | Self::Partition | Self::PeerUrls(..) => 1,
-            Self::Options(_) | Self::AllOptions => 11,
-        }
-    }
-
     /// Whether a new run can start with the values of the form.
     pub(crate) fn can_start_run(self) -> bool {
         matches!(self, Self::AllLinks | Self::AllDisks | Self::AllOptions)

@@ -51,6 +51,8 @@ pub(crate) enum MenuAction {
     TakeLeadership,
     /// Cut all links of the node.
     Isolate,
+    /// Move the node to the side of a partition that this node is on.
+    Join(NodeId),
     /// Heal all links of the node.
     Reconnect,
     /// Open the list of the node's links.

@@ -40,6 +40,7 @@ pub(crate) fn item(action: MenuAction) -> String {
         MenuAction::Campaign => texts::menu::start_election().into(),
         MenuAction::TakeLeadership => texts::menu::take_leadership().into(),
         MenuAction::Isolate => texts::menu::isolate().into(),
+        MenuAction::Join(node) => texts::menu::join_side(node),
         MenuAction::Reconnect => texts::menu::heal_links().into(),
         MenuAction::Links => texts::menu::open_links().into(),
         MenuAction::LinkTo(node) => texts::menu::open_link_to(node),

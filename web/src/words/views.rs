@@ -32,9 +32,13 @@ pub(crate) fn empty_disk(system: SystemKind) -> &'static str {
     }
 }
 
-/// The entries before those that a log has room for.
-pub(crate) fn older(count: u64) -> String {
-    format!("+{count}")
+/// The indexes of the entries before those that a log has room for.
+pub(crate) fn older(last: u64) -> String {
+    if last > 1 {
+        format!("1–{last}")
+    } else {
+        last.to_string()
+    }
 }
 
 /// The term on an entry. The letter keeps it from being taken for an index.
@@ -100,7 +104,7 @@ pub(crate) fn shown_keys(keys: &[String]) -> String {
     }
 }
 
-/// After the name of an entry, if others in sight are of another term.
+/// After the name of an entry, if it is of an older term.
 pub(crate) fn of_term(voice: Voice, system: SystemKind, of: u64) -> String {
     let phrase = phrase!(
         nodes::OfTerm,
@@ -551,8 +555,6 @@ pub(crate) fn message_fields(
 ) -> Vec<(&'static str, String)> {
     let Packet {
         kind,
-        from,
-        to,
         term,
         index,
         log_term,
@@ -567,10 +569,12 @@ pub(crate) fn message_fields(
     } else {
         flights::index()
     };
-    let mut fields = vec![(flights::from(), phrase!(flights::Nodes, from, to).text())];
     if let Some(message) = in_paper {
-        fields.extend(message.fields.into_iter().map(|it| (it.name, it.value)));
-        return fields;
+        return message
+            .fields
+            .into_iter()
+            .map(|field| (field.name, field.value))
+            .collect();
     }
     let numbers = [
         (flights::term(), term, term > 0),
@@ -580,7 +584,9 @@ pub(crate) fn message_fields(
         (flights::commit(), commit, commit > 0),
     ];
     let told = numbers.into_iter().filter(|(_, _, is_told)| *is_told);
-    fields.extend(told.map(|(name, number, _)| (name, number.to_string())));
+    let mut fields: Vec<_> = told
+        .map(|(name, number, _)| (name, number.to_string()))
+        .collect();
     if kind.is_vote() || kind == MessageKind::AppendResponse {
         fields.push((flights::says(), yes_or_no(reject).to_owned()));
     }

@@ -40,9 +40,6 @@ append = Append { $index }
 # append-several = append { $first }–{ $last }
 append-several = Append { $first }–{ $last }
 
-# committed = committed
-committed = committet
-
 # vote-request = RequestVote t{ $term }
 vote-request = RequestVote T{ $term }
 
@@ -100,12 +97,6 @@ with-label = { $label }: { $message }
 # with-state = { $message }, { $state }
 with-state = { $message }, { $state }
 
-# from = from
-from = von
-
-# nodes = { $from } to { $to }
-nodes = { $from } an { $to }
-
 # term = term
 term = Term
 
@@ -138,3 +129,15 @@ waiting = { $messages ->
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } geht an { $receiver }, doch diesen Knoten gibt es nicht
+
+# has-entry = { $node } has entry { $index }
+has-entry = { $node } hat Eintrag { $index }
+
+# vote-from = vote from { $node }
+vote-from = Stimme von { $node }
+
+# pre-vote-from = pre-vote from { $node }
+pre-vote-from = PreVote von { $node }
+
+# entry-committed = entry { $index } committed
+entry-committed = Eintrag { $index } committet

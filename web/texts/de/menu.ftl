@@ -150,3 +150,6 @@ cut-link = Verbindung { $a } – { $b } getrennt: Klick zeigt Aktionen
 
 # half-cut-link = { $from } → { $to } is cut: click for actions
 half-cut-link = { $from } → { $to } getrennt: Klick zeigt Aktionen
+
+# join-side = Join { $node }'s side
+join-side = Auf die Seite von { $node }

@@ -228,12 +228,6 @@ watches = verfolgt { $name }
 # renews = renews a lease
 renews = verlängert Lease
 
-# why = Why?
-why = Warum?
-
-# why-hint = Show the causes of this event
-why-hint = Ursachen dieses Ereignisses zeigen
-
 # caused-by-action = Caused by a user action.
 caused-by-action = Ausgelöst durch eine Nutzeraktion.
 
@@ -320,3 +314,45 @@ next = zwischen den Ansichten Cluster, Logs und Sequenz wechseln
 
 # rules = Rules
 rules = Regeln
+
+# acknowledged = { $count } of { $of } acknowledged
+acknowledged = { $count } von { $of } bestätigen
+
+# committed = committed
+committed = committet
+
+# votes = { $count } of { $of } votes
+votes = { $count } von { $of } Stimmen
+
+# pre-votes = { $count } of { $of } pre-votes
+pre-votes = { $count } von { $of } PreVotes
+
+# elected = elected
+elected = gewählt
+
+# legend-meter = voters known to have stored the entry
+legend-meter = Voter, die den Eintrag nachweislich gespeichert haben
+
+# legend-committed = the leader has committed the entry
+legend-committed = der Leader hat den Eintrag committet
+
+# legend-unacknowledged = stored, but the leader has no acknowledgement yet
+legend-unacknowledged = gespeichert, aber dem Leader fehlt noch die Bestätigung
+
+# drag-away = Drag { $node } away from the others to cut it off.
+drag-away = { $node } von den anderen wegziehen, um ihn zu isolieren.
+
+# drag-across = Drag { $node } to another side to move it there.
+drag-across = { $node } auf eine andere Seite ziehen, um ihn dorthin zu verschieben.
+
+# drop-cuts = Release to cut { $node } off.
+drop-cuts = Loslassen, um { $node } zu isolieren.
+
+# drop-joins = Release to put { $node } on the same side as { $others }.
+drop-joins = Loslassen, um { $node } auf die Seite von { $others } zu stellen.
+
+# drop-heals = Release to heal the network.
+drop-heals = Loslassen, um die Partition zu beenden.
+
+# drop-forbidden = This task does not allow cutting links.
+drop-forbidden = In dieser Aufgabe dürfen keine Verbindungen getrennt werden.

@@ -20,7 +20,6 @@ other-member = rejected: it was meant for a member that has been removed
 # “t2” is term 2.
 append = append { $index }
 append-several = append { $first }–{ $last }
-committed = committed
 vote-request = RequestVote t{ $term }
 pre-vote-request = PreVote t{ $term }
 yes = yes
@@ -45,8 +44,6 @@ with-label = { $label }: { $message }
 with-state = { $message }, { $state }
 
 # The fields of the message under the pointer.
-from = from
-nodes = { $from } to { $to }
 term = term
 index = index
 # Of an AppendEntries: the index of the entry before the new ones, which the paper calls prevLogIndex.
@@ -66,3 +63,9 @@ waiting = { $messages ->
 
 # A student's program has sent a message to a receiver that does not exist.
 no-such-node = { $message } is addressed to { $receiver }, but there is no such node
+
+# What a message says, in about 18 characters at most.
+has-entry = { $node } has entry { $index }
+vote-from = vote from { $node }
+pre-vote-from = pre-vote from { $node }
+entry-committed = entry { $index } committed

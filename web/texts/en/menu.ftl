@@ -61,3 +61,6 @@ release = Release
 whole-link = Link { $a } – { $b }: click for actions
 cut-link = Link { $a } – { $b } is cut: click for actions
 half-cut-link = { $from } → { $to } is cut: click for actions
+
+# Moves a node to another side of a partition.
+join-side = Join { $node }'s side

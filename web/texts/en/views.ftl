@@ -130,8 +130,6 @@ watches = watches { $name }
 renews = renews a lease
 
 # The causes of an event.
-why = Why?
-why-hint = Show the causes of this event
 caused-by-action = Caused by a user action.
 caused-by-timer = Caused by a timer expiring.
 caused-by-start = Caused by the start of the run.
@@ -175,3 +173,23 @@ view-key = view
 next = switch between the Cluster, Logs and Sequence views
 # The tab with the rules of Raft.
 rules = Rules
+
+# Below the meter of a leader or a candidate. The name of the entry follows the first.
+acknowledged = { $count } of { $of } acknowledged
+committed = committed
+votes = { $count } of { $of } votes
+pre-votes = { $count } of { $of } pre-votes
+elected = elected
+
+# In the legend.
+legend-meter = voters known to have stored the entry
+legend-committed = the leader has committed the entry
+legend-unacknowledged = stored, but the leader has no acknowledgement yet
+
+# While a node is being dragged.
+drag-away = Drag { $node } away from the others to cut it off.
+drag-across = Drag { $node } to another side to move it there.
+drop-cuts = Release to cut { $node } off.
+drop-joins = Release to put { $node } on the same side as { $others }.
+drop-heals = Release to heal the network.
+drop-forbidden = This task does not allow cutting links.

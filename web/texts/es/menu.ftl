@@ -150,3 +150,6 @@ cut-link = Enlace { $a } – { $b } cortado: clic para ver acciones
 
 # half-cut-link = { $from } → { $to } is cut: click for actions
 half-cut-link = { $from } → { $to } cortado: clic para ver acciones
+
+# join-side = Join { $node }'s side
+join-side = Unirse al lado de { $node }

@@ -237,12 +237,6 @@ watches = observa { $name }
 # renews = renews a lease
 renews = renueva un lease
 
-# why = Why?
-why = ¿Por qué?
-
-# why-hint = Show the causes of this event
-why-hint = Ver las causas de este evento
-
 # caused-by-action = Caused by a user action.
 caused-by-action = Lo causó una acción del usuario.
 
@@ -329,3 +323,45 @@ next = alternar entre las vistas Clúster, Logs y Secuencia
 
 # rules = Rules
 rules = Reglas
+
+# acknowledged = { $count } of { $of } acknowledged
+acknowledged = { $count } de { $of } acusan recibo
+
+# committed = committed
+committed = confirmada
+
+# votes = { $count } of { $of } votes
+votes = { $count } de { $of } votos
+
+# pre-votes = { $count } of { $of } pre-votes
+pre-votes = { $count } de { $of } prevotos
+
+# elected = elected
+elected = elegido
+
+# legend-meter = voters known to have stored the entry
+legend-meter = votantes de los que se sabe que guardaron la entrada
+
+# legend-committed = the leader has committed the entry
+legend-committed = el líder ha confirmado la entrada
+
+# legend-unacknowledged = stored, but the leader has no acknowledgement yet
+legend-unacknowledged = guardada, pero el líder aún no tiene el acuse de recibo
+
+# drag-away = Drag { $node } away from the others to cut it off.
+drag-away = Aleja { $node } de los demás para aislarlo.
+
+# drag-across = Drag { $node } to another side to move it there.
+drag-across = Arrastra { $node } a otro lado para unirlo a él.
+
+# drop-cuts = Release to cut { $node } off.
+drop-cuts = Suelta para aislar { $node }.
+
+# drop-joins = Release to put { $node } on the same side as { $others }.
+drop-joins = Suelta para poner { $node } en el mismo lado que { $others }.
+
+# drop-heals = Release to heal the network.
+drop-heals = Suelta para reparar la red.
+
+# drop-forbidden = This task does not allow cutting links.
+drop-forbidden = Esta tarea no permite cortar enlaces.

@@ -40,9 +40,6 @@ append = ajout { $index }
 # append-several = append { $first }–{ $last }
 append-several = ajout { $first }–{ $last }
 
-# committed = committed
-committed = validée
-
 # vote-request = RequestVote t{ $term }
 vote-request = RequestVote m{ $term }
 
@@ -100,12 +97,6 @@ with-label = { $label } : { $message }
 # with-state = { $message }, { $state }
 with-state = { $message }, { $state }
 
-# from = from
-from = de
-
-# nodes = { $from } to { $to }
-nodes = { $from } à { $to }
-
 # term = term
 term = mandat
 
@@ -138,3 +129,15 @@ waiting = { $messages ->
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } est adressé à { $receiver }, mais ce nœud n’existe pas
+
+# has-entry = { $node } has entry { $index }
+has-entry = { $node } a l’entrée { $index }
+
+# vote-from = vote from { $node }
+vote-from = voix de { $node }
+
+# pre-vote-from = pre-vote from { $node }
+pre-vote-from = pré-vote de { $node }
+
+# entry-committed = entry { $index } committed
+entry-committed = entrée { $index } validée

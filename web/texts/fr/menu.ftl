@@ -150,3 +150,6 @@ cut-link = Lien { $a } – { $b } coupé : cliquer pour agir
 
 # half-cut-link = { $from } → { $to } is cut: click for actions
 half-cut-link = { $from } → { $to } coupé : cliquer pour agir
+
+# join-side = Join { $node }'s side
+join-side = Rejoindre le côté de { $node }

@@ -240,12 +240,6 @@ watches = observe { $name }
 # renews = renews a lease
 renews = renouvelle un bail
 
-# why = Why?
-why = Cause
-
-# why-hint = Show the causes of this event
-why-hint = Voir les causes de cet événement
-
 # caused-by-action = Caused by a user action.
 caused-by-action = Provoqué par une action de l’utilisateur.
 
@@ -332,3 +326,45 @@ next = basculer entre les vues Cluster, Journaux et Séquence
 
 # rules = Rules
 rules = Règles
+
+# acknowledged = { $count } of { $of } acknowledged
+acknowledged = { $count } sur { $of } ont acquitté
+
+# committed = committed
+committed = validée
+
+# votes = { $count } of { $of } votes
+votes = { $count } voix sur { $of }
+
+# pre-votes = { $count } of { $of } pre-votes
+pre-votes = { $count } pré-votes sur { $of }
+
+# elected = elected
+elected = élu
+
+# legend-meter = voters known to have stored the entry
+legend-meter = votants dont on sait qu’ils ont stocké l’entrée
+
+# legend-committed = the leader has committed the entry
+legend-committed = le leader a validé l’entrée
+
+# legend-unacknowledged = stored, but the leader has no acknowledgement yet
+legend-unacknowledged = stockée, mais le leader n’a pas encore l’acquittement
+
+# drag-away = Drag { $node } away from the others to cut it off.
+drag-away = Éloignez { $node } des autres pour l’isoler.
+
+# drag-across = Drag { $node } to another side to move it there.
+drag-across = Faites glisser { $node } vers un autre côté pour l’y placer.
+
+# drop-cuts = Release to cut { $node } off.
+drop-cuts = Relâchez pour isoler { $node }.
+
+# drop-joins = Release to put { $node } on the same side as { $others }.
+drop-joins = Relâchez pour placer { $node } du même côté que { $others }.
+
+# drop-heals = Release to heal the network.
+drop-heals = Relâchez pour rétablir le réseau.
+
+# drop-forbidden = This task does not allow cutting links.
+drop-forbidden = Cet exercice ne permet pas de couper des liens.

@@ -40,9 +40,6 @@ append = 追加{ $index }
 # append-several = append { $first }–{ $last }
 append-several = 追加{ $first }–{ $last }
 
-# committed = committed
-committed = コミット
-
 # vote-request = RequestVote t{ $term }
 vote-request = RequestVote t{ $term }
 
@@ -100,12 +97,6 @@ with-label = { $label }：{ $message }
 # with-state = { $message }, { $state }
 with-state = { $message }、{ $state }
 
-# from = from
-from = 経路
-
-# nodes = { $from } to { $to }
-nodes = { $from } → { $to }
-
 # term = term
 term = 任期
 
@@ -135,3 +126,15 @@ waiting = メッセージ{ $messages }件が{ $node }の再開を待っていま
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message }の宛先は{ $receiver }ですが、そのノードは存在しません
+
+# has-entry = { $node } has entry { $index }
+has-entry = { $node }がエントリ{ $index }を保存
+
+# vote-from = vote from { $node }
+vote-from = { $node }の票
+
+# pre-vote-from = pre-vote from { $node }
+pre-vote-from = { $node }のPreVote
+
+# entry-committed = entry { $index } committed
+entry-committed = エントリ{ $index }コミット済み

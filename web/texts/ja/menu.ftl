@@ -150,3 +150,6 @@ cut-link = リンク{ $a } – { $b }は切断中：クリックで操作
 
 # half-cut-link = { $from } → { $to } is cut: click for actions
 half-cut-link = { $from } → { $to }は切断中：クリックで操作
+
+# join-side = Join { $node }'s side
+join-side = { $node }の側に移る

@@ -219,12 +219,6 @@ watches = { $name }をウォッチ
 # renews = renews a lease
 renews = リース更新中
 
-# why = Why?
-why = なぜ？
-
-# why-hint = Show the causes of this event
-why-hint = このイベントの原因を表示
-
 # caused-by-action = Caused by a user action.
 caused-by-action = 原因はユーザーの操作です。
 
@@ -299,3 +293,45 @@ next = クラスター、ログ、シーケンスの各ビューを切り替え�
 
 # rules = Rules
 rules = ルール
+
+# acknowledged = { $count } of { $of } acknowledged
+acknowledged = 確認応答 { $count }/{ $of }
+
+# committed = committed
+committed = コミット済み
+
+# votes = { $count } of { $of } votes
+votes = { $of }票中{ $count }票
+
+# pre-votes = { $count } of { $of } pre-votes
+pre-votes = PreVote { $count }/{ $of }
+
+# elected = elected
+elected = 当選
+
+# legend-meter = voters known to have stored the entry
+legend-meter = エントリを保存したと分かっている投票ノード
+
+# legend-committed = the leader has committed the entry
+legend-committed = リーダーがエントリをコミット済み
+
+# legend-unacknowledged = stored, but the leader has no acknowledgement yet
+legend-unacknowledged = 保存済みだが、確認応答はリーダーに未着
+
+# drag-away = Drag { $node } away from the others to cut it off.
+drag-away = { $node }を他のノードから離すと孤立します。
+
+# drag-across = Drag { $node } to another side to move it there.
+drag-across = { $node }を別の側へドラッグすると、そちらに移ります。
+
+# drop-cuts = Release to cut { $node } off.
+drop-cuts = ドロップすると{ $node }が孤立します。
+
+# drop-joins = Release to put { $node } on the same side as { $others }.
+drop-joins = ドロップすると{ $node }が{ $others }と同じ側に移ります。
+
+# drop-heals = Release to heal the network.
+drop-heals = ドロップすると分断が解消します。
+
+# drop-forbidden = This task does not allow cutting links.
+drop-forbidden = この課題ではリンクを切断できません。

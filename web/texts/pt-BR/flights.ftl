@@ -40,9 +40,6 @@ append = append { $index }
 # append-several = append { $first }–{ $last }
 append-several = append { $first }–{ $last }
 
-# committed = committed
-committed = efetivada
-
 # vote-request = RequestVote t{ $term }
 vote-request = RequestVote m{ $term }
 
@@ -100,12 +97,6 @@ with-label = { $label }: { $message }
 # with-state = { $message }, { $state }
 with-state = { $message }, { $state }
 
-# from = from
-from = de
-
-# nodes = { $from } to { $to }
-nodes = { $from } para { $to }
-
 # term = term
 term = mandato
 
@@ -138,3 +129,15 @@ waiting = { $messages ->
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } vai para { $receiver }, mas esse nó não existe
+
+# has-entry = { $node } has entry { $index }
+has-entry = { $node } tem a entrada { $index }
+
+# vote-from = vote from { $node }
+vote-from = voto de { $node }
+
+# pre-vote-from = pre-vote from { $node }
+pre-vote-from = pré-voto de { $node }
+
+# entry-committed = entry { $index } committed
+entry-committed = entrada { $index } efetivada

@@ -150,3 +150,6 @@ cut-link = Enlace { $a } – { $b } cortado: clique para ver ações
 
 # half-cut-link = { $from } → { $to } is cut: click for actions
 half-cut-link = { $from } → { $to } cortado: clique para ver ações
+
+# join-side = Join { $node }'s side
+join-side = Ir para o lado de { $node }

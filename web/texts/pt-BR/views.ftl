@@ -237,12 +237,6 @@ watches = observa { $name }
 # renews = renews a lease
 renews = renova um lease
 
-# why = Why?
-why = Causa
-
-# why-hint = Show the causes of this event
-why-hint = Mostrar as causas deste evento
-
 # caused-by-action = Caused by a user action.
 caused-by-action = Causa: uma ação do usuário.
 
@@ -329,3 +323,45 @@ next = alternar entre as visões Cluster, Logs e Sequência
 
 # rules = Rules
 rules = Regras
+
+# acknowledged = { $count } of { $of } acknowledged
+acknowledged = { $count } de { $of } confirmaram
+
+# committed = committed
+committed = efetivada
+
+# votes = { $count } of { $of } votes
+votes = { $count } de { $of } votos
+
+# pre-votes = { $count } of { $of } pre-votes
+pre-votes = { $count } de { $of } pré-votos
+
+# elected = elected
+elected = eleito
+
+# legend-meter = voters known to have stored the entry
+legend-meter = votantes que sabidamente gravaram a entrada
+
+# legend-committed = the leader has committed the entry
+legend-committed = o líder efetivou a entrada
+
+# legend-unacknowledged = stored, but the leader has no acknowledgement yet
+legend-unacknowledged = gravada, mas o líder ainda não tem a confirmação
+
+# drag-away = Drag { $node } away from the others to cut it off.
+drag-away = Afaste { $node } dos outros para isolá-lo.
+
+# drag-across = Drag { $node } to another side to move it there.
+drag-across = Arraste { $node } até outro lado para movê-lo para lá.
+
+# drop-cuts = Release to cut { $node } off.
+drop-cuts = Solte para isolar { $node }.
+
+# drop-joins = Release to put { $node } on the same side as { $others }.
+drop-joins = Solte para pôr { $node } do mesmo lado que { $others }.
+
+# drop-heals = Release to heal the network.
+drop-heals = Solte para religar a rede.
+
+# drop-forbidden = This task does not allow cutting links.
+drop-forbidden = Esta tarefa não permite cortar enlaces.

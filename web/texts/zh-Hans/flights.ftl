@@ -40,9 +40,6 @@ append = 追加 { $index }
 # append-several = append { $first }–{ $last }
 append-several = 追加 { $first }–{ $last }
 
-# committed = committed
-committed = 已提交
-
 # vote-request = RequestVote t{ $term }
 vote-request = RequestVote t{ $term }
 
@@ -97,12 +94,6 @@ with-label = { $label }：{ $message }
 # with-state = { $message }, { $state }
 with-state = { $message }，{ $state }
 
-# from = from
-from = 方向
-
-# nodes = { $from } to { $to }
-nodes = { $from } → { $to }
-
 # term = term
 term = 任期
 
@@ -132,3 +123,15 @@ waiting = { $messages } 条消息在等 { $node } 恢复运行
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } 发往 { $receiver }，但该节点不存在
+
+# has-entry = { $node } has entry { $index }
+has-entry = { $node } 已有条目 { $index }
+
+# vote-from = vote from { $node }
+vote-from = { $node } 的选票
+
+# pre-vote-from = pre-vote from { $node }
+pre-vote-from = { $node } 的预投票
+
+# entry-committed = entry { $index } committed
+entry-committed = 条目 { $index } 已提交

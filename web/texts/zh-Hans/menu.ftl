@@ -150,3 +150,6 @@ cut-link = 链路 { $a } – { $b } 已切断：点击进行操作
 
 # half-cut-link = { $from } → { $to } is cut: click for actions
 half-cut-link = { $from } → { $to } 已切断：点击进行操作
+
+# join-side = Join { $node }'s side
+join-side = 加入 { $node } 一侧

@@ -225,12 +225,6 @@ watches = 监听 { $name }
 # renews = renews a lease
 renews = 续约中
 
-# why = Why?
-why = 为什么？
-
-# why-hint = Show the causes of this event
-why-hint = 显示此事件的起因
-
 # caused-by-action = Caused by a user action.
 caused-by-action = 由用户操作引起。
 
@@ -305,3 +299,45 @@ next = 在集群、日志和时序视图之间切换
 
 # rules = Rules
 rules = 规则
+
+# acknowledged = { $count } of { $of } acknowledged
+acknowledged = { $count }/{ $of } 已确认
+
+# committed = committed
+committed = 已提交
+
+# votes = { $count } of { $of } votes
+votes = { $count }/{ $of } 票
+
+# pre-votes = { $count } of { $of } pre-votes
+pre-votes = { $count }/{ $of } 预投票
+
+# elected = elected
+elected = 已当选
+
+# legend-meter = voters known to have stored the entry
+legend-meter = 已知保存了该条目的投票成员
+
+# legend-committed = the leader has committed the entry
+legend-committed = 领导者已提交该条目
+
+# legend-unacknowledged = stored, but the leader has no acknowledgement yet
+legend-unacknowledged = 已保存，但领导者尚未收到确认
+
+# drag-away = Drag { $node } away from the others to cut it off.
+drag-away = 把 { $node } 拖离其他节点即可将其隔离。
+
+# drag-across = Drag { $node } to another side to move it there.
+drag-across = 把 { $node } 拖到另一侧即可加入该侧。
+
+# drop-cuts = Release to cut { $node } off.
+drop-cuts = 松开即可隔离 { $node }。
+
+# drop-joins = Release to put { $node } on the same side as { $others }.
+drop-joins = 松开即可把 { $node } 移到 { $others } 一侧。
+
+# drop-heals = Release to heal the network.
+drop-heals = 松开即可恢复网络。
+
+# drop-forbidden = This task does not allow cutting links.
+drop-forbidden = 此任务不允许切断链路。

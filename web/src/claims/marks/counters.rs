@@ -1,16 +1,19 @@
-//! The boxes below a leader or a candidate: votes, copies of an entry, and who follows each of two leaders.
+//! The boxes below a leader or a candidate: votes, acknowledgements of an entry, and who follows each of two leaders.
+
+use std::sync::LazyLock;
 
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState, Run};
-use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, SystemKind};
+use glassraft_core::world::{EventId, EventKind, NodeEvent, Packet, SystemKind};
+use regex::Regex;
 use scraper::ElementRef;
 
-use super::element::{ensure, has, inside, is_part_of, node_in, texts};
+use super::element::{attribute, ensure, has, inside, is_part_of, node_in, texts};
 use super::logs::names;
 use super::nodes::is_outdated;
-use super::rendered::Rendered;
+use super::rendered::{Rendered, delivered, is_acknowledged};
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     for front in rendered.read("[data-testid^='front-']") {
@@ -18,157 +21,137 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
             .and_then(|node| rendered.frame.node(node))
             .ok_or("a counter of no node")?;
         // Where a column is narrow, lines are broken.
-        let said = texts(front, ":scope > text").join(" ");
-        let result = match &inside(front, ".votes")[..] {
-            [votes] => check_votes(*votes, rendered, node),
-            _ if has(front, ".vote-count") => {
-                let voters = node.configuration.voters.len();
-                let count = rendered.frame.votes(node.node).arrived.len().min(voters);
-                ensure(said == format!("{count} of {voters}"), || {
-                    format!("“{said}”, but it has {count} votes")
-                })
-            }
-            _ if said.contains(" in t") => check_followers(front, &said, rendered, node),
-            _ => check_copies(front, &said, rendered, node),
+        let said = texts(front, ".count, .verdict").join(" ");
+        let result = if has(front, ".votes") {
+            check_votes(front, &said, rendered, node)
+        } else if has(front, ".copies") {
+            check_copies(front, &said, rendered, node)
+        } else {
+            check_followers(front, &said, rendered, node)
         };
         result.map_err(|error| format!("below {}: {error}", node.node))?;
     }
     Ok(())
 }
 
-/// A filled box is a vote that has arrived, and a dashed one is under way.
-fn check_votes(
-    votes: ElementRef<'_>,
-    rendered: &Rendered<'_>,
+static COUNT: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"\d+ of \d+").expect("the expression is valid"));
+
+/// Each group of voters has a box for each of them. Exactly those that count are filled, named and counted in words.
+fn check_meters(
+    front: ElementRef<'_>,
+    said: &str,
     node: &NodeFrame,
+    counts: &dyn Fn(NodeId) -> bool,
 ) -> Result<(), String> {
-    let boxes = inside(votes, ".pip").len();
-    let voters = node.configuration.voters.len();
-    ensure(boxes == voters, || {
-        format!("{boxes} boxes for {voters} voters")
-    })?;
-    for name in texts(votes, ".pip.on text") {
-        let is_own = name == node.node.to_string();
-        ensure(
-            is_own || has_voted(rendered.run, rendered.frame, &name, node),
-            || format!("{name} has not voted for it"),
-        )?;
-    }
-    for name in texts(votes, ".pip.pending text") {
-        let is_under_way = rendered.frame.in_flight.iter().any(|flight| {
-            let packet = &flight.packet;
-            is_vote(packet.kind)
-                && !packet.reject
-                && packet.to == node.node
-                && packet.from.to_string() == name
+    let (meters, numbers): (_, Vec<_>) = (inside(front, ".meter"), COUNT.find_iter(said).collect());
+    let groups = [&node.configuration.voters, &node.configuration.outgoing];
+    for (place, group) in groups
+        .into_iter()
+        .filter(|group| !group.is_empty())
+        .enumerate()
+    {
+        let counted: Vec<_> = group.iter().filter(|voter| counts(**voter)).collect();
+        let expected = format!("{} of {}", counted.len(), group.len());
+        let is_said = numbers.get(place).map(|number| number.as_str() == expected);
+        let is_drawn = meters.get(place).map(|meter| {
+            let names = texts(*meter, ".pip.on text");
+            let is_named = |voter: &&NodeId| {
+                names.contains(&voter.to_string()) || names.contains(&voter.number().to_string())
+            };
+            (
+                inside(*meter, ".pip.on").len(),
+                inside(*meter, ".pip").len(),
+            ) == (counted.len(), group.len())
+                && (!has(*meter, "text") || counted.iter().all(is_named))
         });
-        ensure(is_under_way, || format!("no vote of {name} is under way"))?;
+        ensure(
+            is_said.or(is_drawn) == Some(true) && is_drawn != Some(false),
+            || format!("“{said}”, but {counted:?} count"),
+        )?;
     }
     Ok(())
 }
 
-fn is_vote(kind: MessageKind) -> bool {
-    matches!(
-        kind,
-        MessageKind::VoteResponse | MessageKind::PreVoteResponse
-    )
-}
-
-fn has_voted(run: &Run, frame: &Frame, voter: &str, node: &NodeFrame) -> bool {
-    let mut events = (0..frame.events)
-        .rev()
-        .filter_map(|id| run.trace().get(EventId(id)));
-    events.any(|event| match &event.kind {
-        EventKind::Delivered { packet, .. } => {
-            is_vote(packet.kind)
-                && !packet.reject
-                && packet.to == node.node
-                && packet.from.to_string() == voter
-                && u64::from(packet.term) >= node.term
-        }
-        _ => false,
+/// The meter is green, and may say this word, exactly if the matter is decided.
+fn check_verdict(front: ElementRef<'_>, word: &str, is_decided: bool) -> Result<(), String> {
+    let is_said_rightly = texts(front, ".verdict")
+        .iter()
+        .all(|verdict| is_decided && verdict == word);
+    ensure(has(front, ".yes") == is_decided && is_said_rightly, || {
+        format!("“{word}” is {is_decided}, but the meter disagrees")
     })
 }
 
-/// “emma (term 2)”, “on 3 of 5 disks”, and as many filled boxes.
+fn check_votes(
+    front: ElementRef<'_>,
+    said: &str,
+    rendered: &Rendered<'_>,
+    node: &NodeFrame,
+) -> Result<(), String> {
+    let has_voted = |voter: NodeId| {
+        let is_vote = |packet: &Packet| {
+            packet.kind.is_vote() && packet.from == voter && u64::from(packet.term) >= node.term
+        };
+        node.votes.contains(&voter)
+            && (voter == node.node || delivered(rendered, node.node, 0).any(is_vote))
+    };
+    let is_asking_first = node.role() == Some(Role::PreCandidate);
+    ensure(
+        !said.contains("votes") || said.contains("pre-") == is_asking_first,
+        || format!("“{said}”"),
+    )?;
+    check_meters(front, said, node, &has_voted)?;
+    check_verdict(front, "elected", node.role() == Some(Role::Leader))
+}
+
+/// “3 of 5 acknowledged”, “emma (term 2)”, “committed”. Systems without a Raft log count the copies instead.
 fn check_copies(
     front: ElementRef<'_>,
     said: &str,
-    Rendered { frame, view, .. }: &Rendered<'_>,
+    rendered: &Rendered<'_>,
     leader: &NodeFrame,
 ) -> Result<(), String> {
-    let name = texts(front, ".name").concat();
-    // During joint consensus, each row of boxes has a count of its own.
-    let (joint, outgoing) = (texts(front, ".joint"), &leader.configuration.outgoing);
-    let (count, of) = match &joint[..] {
-        [] if outgoing.is_empty() => {
-            numbers(said.rsplit_once(" on ").map_or("", |(_, copies)| copies))
-        }
-        [new, _] if new.ends_with(" new") => numbers(new),
-        _ => return Err(format!("the majorities are labelled {joint:?}")),
+    let (index, system) = (
+        attribute(front, "data-counted").parse().unwrap_or(0),
+        rendered.view.setup.system_kind(),
+    );
+    let entry = leader.entry(index).ok_or("it counts no entry of its log")?;
+    let (title, subject) = (texts(front, ".name").join(" "), Subject::of_entry(entry));
+    let named = said.rsplit_once(": ").map_or(&*title, |(name, _)| name);
+    let (name, term) = named.rsplit_once(" (").unwrap_or((named, ""));
+    let is_named = name.is_empty() || names(name, entry) || is_key(name, entry);
+    ensure(
+        is_named && (term.is_empty() || term.ends_with(&format!(" {})", entry.term()))),
+        || format!("“{named}” is not entry {index}"),
+    )?;
+    let counts = |voter: NodeId| {
+        rendered.frame.node(voter).is_some_and(|node| match system {
+            _ if system.has_raft_log() => is_acknowledged(rendered, leader, voter, index),
+            // The primary has sent it all its data at once.
+            SystemKind::Redis if index < node.first_index => subject
+                .written_key()
+                .is_none_or(|key| node.held(key) == leader.held(key)),
+            // In Redis, the epoch of a copy is that of its replica.
+            SystemKind::Redis => {
+                node.synced >= index
+                    && node
+                        .entry(index)
+                        .is_some_and(|own| own.data() == entry.data())
+            }
+            _ => node.has_on_disk(index, entry.term()),
+        })
     };
-    let term = said
-        .split_once("(term ")
-        .and_then(|(_, term)| numbers(term).0);
-    let is_named = |entry: &&LogEntry| {
-        let is_empty = matches!(Subject::of_entry(entry), Subject::Empty(_));
-        let has_name = match name.as_str() {
-            "no-op" => is_empty,
-            name => !is_empty && (names(name, entry) || is_key(name, entry)),
-        };
-        has_name && term.is_none_or(|term| entry.term() == term)
-    };
-    let entries = || leader.newest_entries().filter(is_named);
-    let is_counted = |entry: &LogEntry| {
-        let has_copy = |voter: &&NodeId| {
-            let node = frame.node(**voter);
-            node.is_some_and(|node| {
-                // In Redis, the epoch of a copy is that of its replica.
-                let same = |own: &LogEntry| own.data() == entry.data();
-                match view.setup.system_kind() {
-                    // The primary has sent it all its data at once.
-                    SystemKind::Redis if entry.index() < node.first_index => {
-                        let subject = Subject::of_entry(entry);
-                        let key = subject.written_key();
-                        key.is_none_or(|key| node.held(key) == leader.held(key))
-                    }
-                    SystemKind::Redis => {
-                        node.synced >= entry.index() && node.entry(entry.index()).is_some_and(same)
-                    }
-                    _ => node.has_on_disk(entry.index(), entry.term()),
-                }
-            })
-        };
-        let voters = &leader.configuration.voters;
-        let copies = voters.iter().filter(has_copy).count() as u64;
-        let of_old = format!(
-            "{} of {} old",
-            outgoing.iter().filter(has_copy).count(),
-            outgoing.len()
-        );
-        (Some(copies), Some(voters.len() as u64)) == (count, of)
-            && joint.last().is_none_or(|old| *old == of_old)
-    };
-    ensure(!name.is_empty(), || format!("“{said}” names no entry"))?;
-    ensure(entries().any(is_counted), || {
-        format!("“{said}” counts no entry of its log")
-    })?;
-    let is_raft = view.setup.system_kind().has_raft_log();
-    let can_commit = entries().any(|entry| {
-        is_counted(entry) && (entry.term() == leader.term || entry.index() <= leader.commit)
-    });
-    // Copies commit no entry of an older term, so their boxes are not green.
-    let is_green = !inside(front, ".copies.yes").is_empty();
-    ensure(!is_green || !is_raft || can_commit, || {
-        format!("the boxes of “{said}” are green, but copies do not commit it")
-    })?;
-    let boxes = inside(front, ".copies");
-    let filled = boxes
-        .first()
-        .map(|boxes| inside(*boxes, ".pip.on").len() as u64);
-    ensure(filled.is_none() || filled == count, || {
-        format!("{filled:?} boxes are filled, but the text is “{said}”")
-    })
+    ensure(
+        system.has_raft_log() || !said.contains("acknowledged"),
+        || format!("“{said}” counts copies"),
+    )?;
+    check_meters(front, said, leader, &counts)?;
+    check_verdict(
+        front,
+        "committed",
+        system != SystemKind::Redis && index <= leader.commit,
+    )
 }
 
 /// An entry that writes an empty value is named by its key.
@@ -176,13 +159,6 @@ fn is_key(name: &str, entry: &LogEntry) -> bool {
     let subject = Subject::of_entry(entry);
     let key = subject.written_key();
     subject.value() == Some(&[]) && key.is_some_and(|key| is_part_of(name, key))
-}
-
-/// The numbers in a text.
-fn numbers(text: &str) -> (Option<u64>, Option<u64>) {
-    let words = text.split(|letter: char| !letter.is_ascii_digit());
-    let mut numbers = words.filter_map(|word| word.parse().ok());
-    (numbers.next(), numbers.next())
 }
 
 /// “1 of 5 in term 1”, “cannot commit”: both are shown while there are two leaders.

@@ -9,7 +9,7 @@ use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
 use super::nodes::known_commit;
-use super::rendered::Rendered;
+use super::rendered::{Rendered, is_acknowledged};
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     rendered.read(".log-line");
@@ -21,13 +21,22 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         let cells = inside(column, ".log-line > g:not(.applied)");
         check_log(&cells, rendered, node, last_indices.max().unwrap_or(0))
             .map_err(|error| format!("the log of {}: {error}", node.node))?;
+        for label in inside(column, ".index text") {
+            let above: u64 = attribute(label, "data-above").parse().unwrap_or(0);
+            let held = above.min(node.last_index());
+            let is_range = held > 1 && has(column, &format!(".stack[data-index='{above}']"));
+            let expected = format!("{}{held}", if is_range { "1–" } else { "" });
+            ensure(text(label) == expected, || {
+                format!("“{}” stands above {expected}", text(label))
+            })?;
+        }
         let labels = texts(column, ".kept");
         check_disk(&labels, node).map_err(|error| format!("the disk of {}: {error}", node.node))?;
     }
     Ok(())
 }
 
-/// A viewer takes the log to have the shown entries, and as many more as `+8` says.
+/// A viewer takes the log to have the shown entries, and all older ones in the stack.
 fn check_log(
     cells: &[ElementRef<'_>],
     rendered: &Rendered<'_>,
@@ -43,11 +52,7 @@ fn check_log(
         let stands_for_older = next == 1 && index > 1 && !has_class(*cell, "chip");
         let is_stack = has_class(*cell, "stack");
         if is_stack {
-            let (count, held) = (text(*cell), index.min(node.last_index()));
-            ensure(
-                next == 1 && (count.is_empty() || count == format!("+{held}")),
-                || format!("“{count}” stands for {held} entries"),
-            )?;
+            ensure(next == 1, || format!("a stack follows after {}", next - 1))?;
         } else if !stands_for_older && !frame.has_kubernetes() {
             ensure(index == next, || {
                 format!("entry {index} follows after {}", next - 1)
@@ -56,7 +61,7 @@ fn check_log(
         next = index + 1;
         match node.entry(index) {
             Some(entry) if !is_stack => {
-                check_entry(*cell, frame, node, (entry, committed))
+                check_entry(*cell, rendered, node, (entry, committed))
                     .map_err(|error| format!("entry {index}: {error}"))?;
             }
             Some(_) => {}
@@ -76,7 +81,7 @@ fn check_log(
 
 fn check_entry(
     cell: ElementRef<'_>,
-    frame: &Frame,
+    rendered: &Rendered<'_>,
     node: &NodeFrame,
     (entry, committed): (&LogEntry, u64),
 ) -> Result<(), String> {
@@ -89,7 +94,21 @@ fn check_entry(
             format!("{shown} is not its term {term}")
         })?;
     }
+    let frame = rendered.frame;
+    let is_awaited = frame.nodes.iter().any(|leader| {
+        (leader.role(), leader.term, Some(leader.node))
+            == (Some(Role::Leader), node.term, node.leader)
+            && leader.entry(index).map(LogEntry::term) == Some(term)
+            && !is_acknowledged(rendered, leader, node.node, index)
+    });
+    let is_stored = rendered.view.setup.system_kind().has_raft_log()
+        && (node.commit + 1..=node.synced).contains(&index);
     let marks = [
+        (
+            "unacknowledged",
+            has(cell, ".unacknowledged"),
+            is_stored && is_awaited,
+        ),
         (
             "committed",
             !has_class(cell, "uncommitted"),
@@ -118,7 +137,7 @@ fn check_entry(
 /// Whether a text is the value that an entry writes, or says what else it does.
 pub(super) fn names(text: &str, entry: &LogEntry) -> bool {
     match Subject::of_entry(entry) {
-        Subject::Empty(_) => false,
+        Subject::Empty(_) => text == "no-op",
         Subject::Object(object) => is_part_of(text, object.head.name.as_bytes()),
         Subject::Command(command) => command
             .split(' ')

@@ -3,7 +3,6 @@
 use std::ops::RangeInclusive;
 
 use glassraft_core::base::{NodeId, Role};
-use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use regex::Regex;
@@ -241,8 +240,7 @@ fn check_log(
             format!("“{}” is not entry {index} of term {term}", text(chip))
         })?;
         for value in texts(chip, ".written") {
-            let is_no_op = matches!(Subject::of_entry(entry), Subject::Empty(_));
-            ensure(names(&value, entry) || is_no_op && value == "no-op", || {
+            ensure(names(&value, entry), || {
                 format!("entry {index} does not write “{value}”")
             })?;
         }
@@ -272,13 +270,18 @@ fn check_marks(
 ) -> Result<(), String> {
     let leader = newest_leader(frame).filter(|leader| leader.node != node.node);
     let progress = leader.and_then(|leader| frame.progress(leader.node, node.node));
+    let is_blank = frame.nodes.iter().all(|other| other.last_index() == 0);
+    ensure(has(row, ".blank") == is_blank, || {
+        "“no entries” is wrong or missing".to_owned()
+    })?;
     let lags = node.role().is_some() && node.applied_index() < node.commit;
     let expected = [
         ("nextIndex", progress.map(|peer| peer.next_index())),
         ("matchIndex", progress.map(|peer| peer.match_index())),
         ("lastApplied", lags.then(|| node.applied_index())),
     ];
-    for (name, held) in expected {
+    for (name, known) in expected {
+        let held = known.filter(|_| !is_blank);
         let mark = inside(row, &format!("[data-mark='{name}']")).pop();
         let shown: Option<u64> = mark.map(|it| number(it, "data-index"));
         ensure(shown == held, || {
@@ -405,7 +408,7 @@ fn check_badges(rendered: &Rendered<'_>) -> Result<(), String> {
     })
 }
 
-/// Nodes with different letters cannot talk to each other, and a link with a cross is cut.
+/// Nodes with different signs cannot talk to each other, and a link with a cross is cut.
 fn check_network(rendered: &Rendered<'_>) -> Result<(), String> {
     let nodes = |element: ElementRef<'_>, name: &str| -> Vec<NodeId> {
         let names = attribute(element, name).split(' ');
@@ -414,16 +417,19 @@ fn check_network(rendered: &Rendered<'_>) -> Result<(), String> {
             .collect()
     };
     let is_cut = |from, to| rendered.frame.links.get(from, to).cut;
-    let mut letters = Vec::new();
+    let mut signs = Vec::new();
     for side in rendered.read("[data-side]") {
-        letters.extend(
+        signs.extend(
             nodes(side, "data-side")
                 .into_iter()
                 .map(|node| (node, texts(side, "text"))),
         );
     }
-    for (one, letter) in &letters {
-        for (other, _) in letters.iter().filter(|(_, own)| own != letter) {
+    for (one, sign) in &signs {
+        ensure(!sign.concat().contains(char::is_alphanumeric), || {
+            format!("the side of {one} looks like an answer")
+        })?;
+        for (other, _) in signs.iter().filter(|(_, own)| own != sign) {
             ensure(is_cut(*one, *other) || is_cut(*other, *one), || {
                 format!("{one} and {other} are on one side")
             })?;

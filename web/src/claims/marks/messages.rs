@@ -7,7 +7,7 @@ use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, node_in, text, texts};
 use super::logs::names;
-use super::rendered::Rendered;
+use super::rendered::{Rendered, delivered};
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     for message in rendered.read(".message") {
@@ -23,6 +23,16 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
                 "{:?} from {} to {}: {error}",
                 packet.kind, packet.from, packet.to
             )
+        })?;
+    }
+    for pill in rendered.read(".arrived .pill") {
+        let mut arrivals = rendered
+            .frame
+            .nodes
+            .iter()
+            .flat_map(|node| delivered(rendered, node.node, rendered.view.now));
+        ensure(arrivals.any(|packet| says(pill, packet, rendered)), || {
+            format!("“{}” has not just arrived", text(pill))
         })?;
     }
     rendered
@@ -88,14 +98,43 @@ fn check_message(
     ensure(tells || !has(message, ".tick"), || {
         "it tells of no commit".to_owned()
     })?;
-    for pill in texts(message, ".pill") {
-        ensure(pill == "committed" && tells, || {
-            format!("it does not say “{pill}”")
+    for pill in inside(message, ".pill") {
+        ensure(says(pill, packet, rendered), || {
+            format!("it does not say “{}”", text(pill))
         })?;
     }
     texts(message, ".label")
         .iter()
         .try_for_each(|label| check_label(label, packet))
+}
+
+/// Whether a message says what a pill does. That is green only if the entry is committed, and tells of a commit only if the
+/// leader has no uncommitted entry that it could be taken to mean.
+fn says(pill: ElementRef<'_>, packet: &Packet, rendered: &Rendered<'_>) -> bool {
+    let Packet {
+        from,
+        to,
+        index,
+        commit,
+        ..
+    } = *packet;
+    let (sender, receiver) = (
+        &rendered.frame.nodes[from.index()],
+        &rendered.frame.nodes[to.index()],
+    );
+    let (expected, is_green) = match packet.kind {
+        MessageKind::AppendResponse => (
+            format!("{from} has entry {index}"),
+            receiver.commit >= index.into(),
+        ),
+        MessageKind::VoteResponse => (format!("vote from {from}"), false),
+        MessageKind::PreVoteResponse => (format!("pre-vote from {from}"), false),
+        _ if sender.last_index() > sender.commit || receiver.commit >= commit.into() => {
+            return false;
+        }
+        _ => (format!("entry {commit} committed"), true),
+    };
+    !packet.reject && text(pill) == expected && has_class(pill, "of-commit") == is_green
 }
 
 /// The name beside the shape of a message.

@@ -18,7 +18,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     })?;
     for (element, node) in shown.into_iter().zip(&rendered.frame.nodes) {
         let name = node.node;
-        check_shape(element, rendered.frame, node).map_err(|error| format!("{name}: {error}"))?;
+        check_shape(element, rendered, node).map_err(|error| format!("{name}: {error}"))?;
         check_lines(element, rendered.frame, node).map_err(|error| format!("{name}: {error}"))?;
         check_spoken(element, rendered, node).map_err(|error| format!("{name}: {error}"))?;
     }
@@ -34,8 +34,18 @@ pub(super) fn is_outdated(frame: &Frame, node: &NodeFrame) -> bool {
 
 /// A viewer takes a crown for a leader, a hollow one for a leader that was replaced, hatching for a process that stands
 /// still, and a diamond for a candidate.
-fn check_shape(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Result<(), String> {
-    let role = node.role();
+fn check_shape(
+    element: ElementRef<'_>,
+    rendered: &Rendered<'_>,
+    node: &NodeFrame,
+) -> Result<(), String> {
+    let lesson = rendered.view.throttled.scene.as_ref();
+    let focus = lesson.and_then(|scene| scene.focus.as_ref()?.get(scene.current));
+    let (frame, role) = (
+        rendered.frame,
+        node.role()
+            .filter(|_| focus.is_none_or(|named| !named.hides_roles)),
+    );
     let is_candidate = matches!(role, Some(Role::Candidate | Role::PreCandidate));
     let marks = [
         (

@@ -3,7 +3,9 @@
 use std::cell::RefCell;
 use std::collections::HashSet;
 
-use glassraft_core::trace::{Frame, Run};
+use glassraft_core::base::NodeId;
+use glassraft_core::trace::{Frame, NodeFrame, Run};
+use glassraft_core::world::{EventId, EventKind, MessageKind, Packet};
 use scraper::{ElementRef, Html, Selector};
 
 use crate::session::View;
@@ -55,4 +57,43 @@ impl<'a> Rendered<'a> {
             (!is_read).then(|| text.to_string())
         })
     }
+}
+
+/// The messages that have reached a node since a time, apart from rejections, the latest first.
+pub(super) fn delivered<'a>(
+    rendered: &Rendered<'a>,
+    to: NodeId,
+    since: u64,
+) -> impl Iterator<Item = &'a Packet> {
+    let trace = rendered.run.trace();
+    let past = (0..rendered.frame.events)
+        .rev()
+        .filter_map(move |id| trace.get(EventId(id)));
+    past.take_while(move |event| event.at >= since)
+        .filter_map(move |event| match &event.kind {
+            EventKind::Delivered { packet, .. } if packet.to == to && !packet.reject => {
+                Some(packet)
+            }
+            _ => None,
+        })
+}
+
+/// Whether a leader knows that a node has an entry. Its matchIndex is reported only at the end of the step that raises it.
+pub(super) fn is_acknowledged(
+    rendered: &Rendered<'_>,
+    leader: &NodeFrame,
+    node: NodeId,
+    index: u64,
+) -> bool {
+    let frame = rendered.frame;
+    let acknowledges = |packet: &Packet| {
+        (packet.kind, packet.from, u64::from(packet.term))
+            == (MessageKind::AppendResponse, node, leader.term)
+            && u64::from(packet.index) >= index
+    };
+    frame
+        .progress(leader.node, node)
+        .is_some_and(|known| known.match_index() >= index)
+        || node == leader.node && leader.synced >= index
+        || delivered(rendered, leader.node, frame.at).any(acknowledges)
 }

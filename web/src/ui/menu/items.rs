@@ -6,6 +6,7 @@ use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use glassraft_core::world::{
     Action, ClockChange, DiskChange, EventId, LinkChange, MessageFault, ProgramAction, Setup,
 };
+use glassraft_lessons::sides::{Sides, move_node};
 
 use crate::model::{FormSubject, MenuAction, MenuTarget, Prompt};
 use crate::session::View;
@@ -86,7 +87,36 @@ pub(super) fn items(target: MenuTarget, view: &View) -> Vec<MenuItem> {
     }
     let mut items = rows.items;
     items.retain(|item| item.action.works_in(view.setup.system_kind()));
+    items.retain(
+        |item| !matches!(&item.choice, MenuChoice::Act(actions) if !is_allowed(view, actions)),
+    );
     items
+}
+
+/// Whether the actions cut no link, or the open task allows that.
+pub(crate) fn is_allowed(view: &View, actions: &[Action]) -> bool {
+    let cuts = |action: &Action| {
+        matches!(
+            action,
+            Action::Partition { .. }
+                | Action::Link {
+                    change: LinkChange::Cut(true),
+                    ..
+                }
+        )
+    };
+    let task = view.throttled.task.as_ref();
+    task.is_none_or(|open| open.prepared.allows("cut")) || !actions.iter().any(cuts)
+}
+
+/// The nodes that `node` reaches once it has joined the side of `host`.
+pub(crate) fn companions(frame: &Frame, node: NodeId, host: NodeId) -> Vec<NodeId> {
+    let Sides { groups, bridge } = Sides::of(frame);
+    let side = groups.into_iter().filter(|group| group.contains(&host));
+    side.flatten()
+        .chain(bridge)
+        .filter(|other| *other != node)
+        .collect()
 }
 
 /// Pauses the client programs at a node, or lets them continue.
@@ -157,24 +187,23 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
     }
     client_rows(rows, frame, node);
     rows.group();
-    let others = || {
-        frame
-            .nodes
-            .iter()
-            .map(|other| other.node)
-            .filter(move |other| *other != node)
-    };
-    let any_cut = others().any(|other| is_cut(frame, node, other) || is_cut(frame, other, node));
-    let any_whole =
-        others().any(|other| !is_cut(frame, node, other) || !is_cut(frame, other, node));
-    let all = |cut: bool| others().flat_map(move |other| cut_both(node, other, cut));
-    if any_whole {
-        rows.act(MenuAction::Isolate, all(true));
+    let groups = Sides::of(frame).groups;
+    let hosts = groups
+        .iter()
+        .filter(|group| !group.contains(&node))
+        .map(|group| group[0]);
+    let all = frame.nodes.iter().map(|other| other.node).collect();
+    let moves = [(MenuAction::Isolate, Vec::new())]
+        .into_iter()
+        .chain(hosts.map(|host| (MenuAction::Join(host), companions(frame, node, host))))
+        .chain([(MenuAction::Reconnect, all)]);
+    for (action, reached) in moves {
+        let actions = move_node(frame, node, &reached);
+        if !actions.is_empty() {
+            rows.act(action, actions);
+        }
     }
-    if any_cut {
-        rows.act(MenuAction::Reconnect, all(false));
-    }
-    if others().next().is_some() {
+    if frame.nodes.len() > 1 {
         rows.row(
             MenuAction::Links,
             MenuChoice::Open(MenuTarget::LinksOf(node)),

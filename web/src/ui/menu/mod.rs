@@ -1,6 +1,10 @@
 //! The menu of a node, a link or a message: everything that the user can do with it now.
 
 mod items;
+mod message;
+
+pub(crate) use items::{companions, is_allowed};
+pub(crate) use message::{message_card, sent_message};
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -56,6 +60,10 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
         let list = list.clone();
         use_effect_with((target, is_empty), move |_| focus(&list, 0));
     }
+    let contents = match target {
+        MenuTarget::Message(sent) => sent_message(&store, sent),
+        _ => None,
+    };
     let close = props.on_change.reform(|()| None::<MenuTarget>);
     let choose = {
         let on_change = props.on_change.clone();
@@ -88,21 +96,9 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
             </button>
         }
     };
-    // The height depends on the number of rows.
-    let count = match target {
-        MenuTarget::Form(subject) => subject.fields(),
-        _ => shown.len(),
-    };
     {
-        let (list, place) = (list.clone(), place(props, count));
-        // The content security policy forbids inline styles in attributes.
-        use_effect(move || {
-            if let Some(menu) = list.cast::<HtmlElement>() {
-                for (name, px) in place {
-                    let _never_fails = menu.style().set_property(name, &format!("{px:.0}px"));
-                }
-            }
-        });
+        let (list, at, room) = (list.clone(), props.open.at, props.room);
+        use_effect(move || place(&list, at, room));
     }
     let form = match target {
         MenuTarget::Form(subject) => Some(html! { <Form {subject} on_done={close.clone()} /> }),
@@ -118,8 +114,12 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
         <div class="menu-place">
             <div class="menu-back" onclick={onclick.clone()} {oncontextmenu} />
             <div {class} {role} ref={list} {onkeydown}
-                data-testid="menu" aria-label={words::menu::title(target)}>
-                <p class="menu-title" aria-hidden="true">{ words::menu::title(target) }</p>
+                data-testid="menu" aria-label={words::menu::title(target)} aria-describedby={contents.is_some().then_some("menu-contents")}>
+                if let Some(contents) = contents {
+                    <div id="menu-contents" aria-hidden="true">{ contents }</div>
+                } else {
+                    <p class="menu-title" aria-hidden="true">{ words::menu::title(target) }</p>
+                }
                 { for shown.iter().enumerate().map(row) }
                 <>{ form }</>
                 if is_empty {
@@ -130,29 +130,24 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     }
 }
 
-/// The widths of menus and forms, the height of a row, and the height of the rest, in CSS
-/// pixels.
-const WIDTH_PX: f64 = 248.0;
-
-const FORM_WIDTH_PX: f64 = 318.0;
-
-const ROW_PX: f64 = 32.5;
-
-const AROUND_PX: f64 = 52.0;
-
-const FORM_AROUND_PX: f64 = 104.0;
-
-/// The position of the menu, so that all of it is inside the view.
-fn place(props: &MenuProps, rows: usize) -> [(&'static str, f64); 3] {
-    let (width, height) = props.room;
-    let is_form = matches!(props.open.target, MenuTarget::Form(_));
-    let wide = if is_form { FORM_WIDTH_PX } else { WIDTH_PX };
-    let around = if is_form { FORM_AROUND_PX } else { AROUND_PX };
-    let tall = (rows as f64 * ROW_PX + around).min(height);
-    let (x, y) = props.open.at;
-    let left = x.min(width - wide).max(0.0);
-    let top = y.min(height - tall).max(0.0);
-    [("left", left), ("top", top), ("max-height", height - top)]
+/// Puts the menu as near to a point as it can be inside the view.
+fn place(list: &NodeRef, (x, y): (f64, f64), (width, height): (f64, f64)) {
+    let Some(menu) = list.cast::<HtmlElement>() else {
+        return;
+    };
+    // The content security policy forbids inline styles in attributes.
+    let set = |name: &str, px: f64| {
+        let _never_fails = menu
+            .style()
+            .set_property(name, &format!("{:.0}px", px.max(0.0)));
+    };
+    set("max-height", height);
+    let top = y
+        .min(height - f64::from(menu.offset_height()) - 2.0)
+        .max(0.0);
+    set("left", x.min(width - f64::from(menu.offset_width())));
+    set("top", top);
+    set("max-height", height - top);
 }
 
 fn on_key(event: &KeyboardEvent, list: &NodeRef, close: &Callback<()>) {

@@ -20,6 +20,7 @@ use crate::ui::widgets::px;
 use crate::words;
 
 use super::geometry::Point;
+use super::saying::{Saying, news};
 use super::shapes::{cross, flag_shape, message_shape, tick};
 use super::text_width::bold_em;
 use super::undelivered::{current_losses, waits};
@@ -45,6 +46,7 @@ pub(super) struct MovingMessage {
     pub(super) sent: EventId,
     pub(super) packet: Packet,
     part: u16,
+    pub(super) saying: Option<Saying>,
     pub(super) news: Option<News>,
     pub(super) flag: Option<MessageFlag>,
     pub(super) lost: Option<LossReason>,
@@ -72,21 +74,6 @@ fn shows_heartbeats(view: &View) -> bool {
     flights.all(|flight| view.frame.news(&flight.packet).is_none())
 }
 
-/// How many messages are under way that are not drawn.
-pub(crate) fn hidden_messages(view: &View) -> usize {
-    let heartbeats = shows_heartbeats(view);
-    let flights = view.frame.in_flight.iter();
-    let hidden = flights.filter(|flight| {
-        let is_shown = heartbeats && view.setup.system_kind().is_heartbeat(&flight.packet);
-        !is_shown
-            && !is_notable(
-                view.frame.news(&flight.packet),
-                MessageFlag::of(&view.frame, flight),
-            )
-    });
-    hidden.count()
-}
-
 /// The messages to draw. `is_counted` tells the losses that the picture shows as a number instead.
 pub(super) fn moving(
     view: &View,
@@ -100,11 +87,13 @@ pub(super) fn moving(
         .by_age()
         .into_iter()
         .filter(|flight| !waits(view, flight))
-        .map(|flight| MovingMessage {
+        .map(|flight| (flight, news(view, flight)))
+        .map(|(flight, (news, saying))| MovingMessage {
             sent: flight.sent,
             packet: flight.packet,
             part: steps(part(flight, view)),
-            news: view.frame.news(&flight.packet),
+            news,
+            saying,
             flag: MessageFlag::of(&view.frame, flight),
             lost: None,
         })
@@ -127,6 +116,7 @@ pub(super) fn moving(
         packet: loss.packet,
         part: steps(loss.progress.min(LOST_AT)),
         news: None,
+        saying: None,
         flag: None,
         lost: Some(loss.reason),
     });
@@ -167,8 +157,9 @@ pub(super) struct MarkProps {
     pub(super) scale: f64,
     /// The size of the letters of a value.
     pub(super) font: f64,
-    /// Whether the news of a commit has no room for its word.
-    pub(super) is_narrow: bool,
+    /// What it says and the size of those letters, if they have room.
+    #[prop_or_default]
+    pub(super) saying: Option<(Saying, f64)>,
     pub(super) on_point: Callback<Option<EventId>>,
     pub(super) open_menu: Callback<MenuTarget>,
 }
@@ -191,24 +182,17 @@ pub(super) fn Mark(props: &MarkProps) -> Html {
     let sent = *sent;
     let look = move |at: Option<EventId>| on_point.reform(move |()| at);
     let (show, hide) = (look(Some(sent)), look(None));
-    let (content, written) = match (lost, news) {
-        (Some(_), _) => (cross(*scale), None),
-        (None, Some(News::Entries)) if packet.kind != MessageKind::Snapshot => {
+    let (content, written) = match (lost, news, props.saying) {
+        (Some(_), ..) => (cross(*scale), None),
+        (None, Some(News::Entries), _) if packet.kind != MessageKind::Snapshot => {
             entries(&store.view().frame, packet, *font)
         }
-        (None, Some(News::Commit)) => {
-            let word = texts::flights::committed();
-            let shape = if props.is_narrow {
-                tick(*scale)
-            } else {
-                pill(word, *font)
-            };
-            (shape, Some(word.to_owned()))
-        }
-        (None, _) => {
+        (None, _, Some((saying, size))) => (pill(saying, packet, size), Some(saying.text(packet))),
+        (None, Some(News::Commit), _) => (tick(*scale), None),
+        (None, ..) => {
             let shape = html! {
                 <>
-                    { message_shape(&as_shown(store.view().setup.system_kind(), packet), *scale) }
+                    <g aria-hidden="true">{ message_shape(&as_shown(store.view().setup.system_kind(), packet), *scale) }</g>
                     { for props.label.as_ref().map(|(label, edge)| html! {
                         <text class="label" x={px(edge.x)} y={px(edge.y)} font-size={px(*font)}>{ label }</text>
                     }) }
@@ -271,18 +255,17 @@ pub(super) fn Mark(props: &MarkProps) -> Html {
 pub(super) fn spelled_size(
     frame: &Frame,
     message: &MovingMessage,
-    font: f64,
+    (font, pill_font): (f64, f64),
 ) -> Option<(f64, f64)> {
     match message.news? {
         News::Entries if message.packet.kind != MessageKind::Snapshot => {
             Some(word_size(&carried(frame, &message.packet).0, font))
         }
-        News::Commit => Some(word_size(texts::flights::committed(), font)),
-        _ => None,
+        _ => Some(word_size(&message.saying?.text(&message.packet), pill_font)),
     }
 }
 
-fn word_size(text: &str, font: f64) -> (f64, f64) {
+pub(super) fn word_size(text: &str, font: f64) -> (f64, f64) {
     ((bold_em(text) + 0.8) * font, WORD_HEIGHT * font)
 }
 
@@ -323,10 +306,11 @@ fn entries(frame: &Frame, packet: &Packet, font: f64) -> (Html, Option<String>) 
 }
 
 /// A message that only says something.
-fn pill(text: &str, font: f64) -> Html {
-    let (width, height) = word_size(text, font);
+pub(super) fn pill(saying: Saying, packet: &Packet, font: f64) -> Html {
+    let text = saying.text(packet);
+    let (width, height) = word_size(&text, font);
     html! {
-        <g class="pill">
+        <g class={classes!("pill", saying.class())}>
             <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(height / 2.0)} />
             <text dy="0.36em" font-size={px(font)}>{ text }</text>
         </g>

@@ -3,23 +3,21 @@
 mod appearance;
 mod bare;
 mod caption;
-mod causes;
 mod client;
 mod cluster;
 mod data;
 mod display;
 mod figure;
 mod geometry;
-mod inspector;
 mod logs;
 mod messages;
 mod named;
 mod node_controls;
 mod posed;
 mod readable;
+mod saying;
 mod sequence;
 mod shapes;
-mod sides;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) mod still;
 mod switch;
@@ -29,11 +27,12 @@ mod undelivered;
 mod voted;
 
 pub(crate) use bare::BarePicture;
+#[cfg(all(test, not(target_family = "wasm")))]
+pub(crate) use cluster::meter_of;
 pub(crate) use cluster::{is_mesh, marks_of_columns, marks_of_network};
 pub(crate) use display::DisplayKind;
 pub(crate) use figure::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
 pub(crate) use logs::marks_of_logs;
-pub(crate) use messages::hidden_messages;
 pub(crate) use posed::question_svg;
 pub(crate) use sequence::marks_of_sequence;
 pub(crate) use shapes::{flag_shape, hatch, message_shape, node_shape};
@@ -47,16 +46,14 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::{Size, use_size};
 use crate::model::{MenuTarget, PageView};
-use crate::session::use_view;
+use crate::session::{use_store, use_view};
 use crate::texts;
 use crate::ui::entries::{EntryId, EntryStatus};
-use crate::ui::menu::{Menu, OpenMenu};
+use crate::ui::menu::{Menu, OpenMenu, sent_message};
 use crate::ui::tables::history;
 
 use caption::CaptionBar;
-use causes::Causes;
-use cluster::{ClusterPicture, Layout, Mesh, entry_below, use_needs};
-use inspector::Inspector;
+use cluster::{ClusterPicture, Drag, Layout, Mesh, entry_below, use_needs};
 use logs::LogsPicture;
 use sequence::SequencePicture;
 use switch::PictureSwitch;
@@ -152,13 +149,18 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     };
     let (of, is_open) = (*opened).clone();
     let voted = use_view(Voted::of);
+    let is_plain = named::use_named().hides_logs && shown == Picture::Cluster;
+    let has_switch = !inert && voted.is_none() && !is_plain;
+    let store = use_store();
+    let message = pointed_at
+        .filter(|_| menu.is_none())
+        .and_then(|sent| sent_message(&store, sent));
     let is_drawn = size.width > 0.0 && size.height > 0.0 && nodes > 0;
     html! {
         <section class="card views" aria-label={texts::views::cluster_view()}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
-            if voted.is_none() { <Causes /> }
-            if !inert && voted.is_none() { <PictureSwitch place={switch} /> }
-            <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture} {inert} {onpointermove}>
+            if has_switch { <PictureSwitch place={switch} /> }
+            <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}>
                 if let Some(figure) = voted.filter(|_| is_drawn) {
                     { figure.draw(size) }
                 } else if is_drawn && shown == Picture::Logs {
@@ -168,14 +170,16 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                 } else if is_drawn && is_network {
                     <Mesh {size} on_point={on_point.clone()} />
                 } else if is_drawn {
-                    <ClusterPicture {layout} {glides} {names_only} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
+                    <ClusterPicture layout={layout.clone()} {glides} {names_only} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {on_key} {open_menu} />
+                    <Drag {layout} {picture} />
                 }
                 if let Some(open) = *menu {
                     <Menu {open} room={(size.width, size.height)} on_change={change_menu} />
                 }
             </div>
-            <Inspector message={*pointed_at} {on_point} />
-            if let (Some(entry), None) = (*entry, *pointed_at) {
+            if let Some(contents) = message {
+                <div class="inspector-place"><div class="inspector" role="tooltip">{ contents }</div></div>
+            } else if let Some(entry) = *entry {
                 <div class="inspector-place"><div class="inspector"><EntryStatus {entry} /></div></div>
             }
             { history(of, is_open, &on_close) }

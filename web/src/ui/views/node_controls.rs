@@ -4,7 +4,7 @@ use glassraft_core::base::NodeId;
 use yew::prelude::*;
 
 use crate::model::{MenuTarget, PageView};
-use crate::session::{SceneView, SessionCommand, Store, View};
+use crate::session::{SessionCommand, Store, View};
 use crate::ui::menu::OpenMenu;
 use crate::ui::rules;
 use crate::words::{self, Piece};
@@ -57,13 +57,13 @@ impl NodeControls {
     }
 }
 
-/// Whether the presented sentence names the node. While a question is open, that sentence is not shown.
+/// Whether the presented sentence names the node. At the pause of a lesson, that sentence is not shown.
 pub(super) fn is_named(view: &View, node: NodeId) -> bool {
-    let is_asking = view
+    let is_at_pause = view
         .throttled
         .scene
         .as_ref()
-        .is_some_and(SceneView::waits_for_answer);
+        .is_some_and(|scene| scene.arrived && !scene.left);
     let narrated = || {
         let caption = view.throttled.caption.as_ref()?;
         Some(words::sentence(
@@ -72,7 +72,7 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
             &caption.sentence,
         ))
     };
-    view.page == PageView::Presenting && !is_asking && {
+    view.page == PageView::Presenting && !is_at_pause && {
         let sentence = rules::headline(view).or_else(narrated);
         sentence.is_some_and(|told| told.0.contains(&Piece::Node(node)))
     }

@@ -1,82 +1,63 @@
-//! The meter of a majority: a pip for each voter, and a line behind the pip that makes the
-//! majority.
+//! The meter of a majority: a box for each voter, and a bar after the box that makes the majority.
 
 use glassraft_core::narration::Tally;
 use yew::prelude::*;
 
 use super::px::px;
 
-/// A pip of the meter.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Pip {
-    On,
-    /// Under way.
-    Pending,
-    Off,
+/// The space between two boxes.
+const GAP_PX: f64 = 3.0;
+
+/// How the boxes of a meter are arranged.
+#[derive(Clone, Copy)]
+pub(crate) struct MeterShape {
+    /// The distance from one box to the next, across and down.
+    pub(crate) pitch: (f64, f64),
+    pub(crate) per_row: usize,
+    /// The size of the names in the boxes.
+    pub(crate) font: f64,
 }
 
-/// How far the line reaches beyond the pips.
-const LINE_REACH: f64 = 4.0;
+impl MeterShape {
+    /// The width that the bar adds to a row.
+    pub(crate) const BAR_PX: f64 = 4.0;
 
-/// The space between two pips.
-fn gap(height: f64) -> f64 {
-    (height * 0.36).min(4.5)
-}
-
-/// The pips of a tally.
-pub(crate) fn pips(tally: Tally) -> Vec<(Pip, String)> {
-    let pip = |place| {
-        if place < tally.count {
-            Pip::On
-        } else {
-            Pip::Off
+    pub(crate) fn unnamed(per_row: usize) -> Self {
+        Self {
+            pitch: (11.0, 13.0),
+            per_row,
+            font: 0.0,
         }
-    };
-    (0..tally.of)
-        .map(|place| (pip(place), String::new()))
-        .collect()
-}
+    }
 
-/// The width of a meter with pips of this size.
-pub(crate) fn meter_width(pips: usize, (width, height): (f64, f64)) -> f64 {
-    let gap = gap(height);
-    pips as f64 * (width + gap) + gap
-}
+    pub(crate) fn width(self) -> f64 {
+        self.per_row as f64 * self.pitch.0 + Self::BAR_PX
+    }
 
-/// A meter as a part of a picture, from its left edge on and around y = 0. Pips can have a name.
-pub(crate) fn meter(pips: &[(Pip, String)], size: (f64, f64)) -> Html {
-    let (width, height) = size;
-    let gap = gap(height);
-    let majority = pips.len() / 2 + 1;
-    let left = |place: usize| {
-        let behind_line = if place < majority { 0.0 } else { gap };
-        place as f64 * (width + gap) + behind_line
-    };
-    let pip = |(place, (pip, name)): (usize, &(Pip, String))| {
-        let class = match pip {
-            Pip::On => "pip on",
-            Pip::Pending => "pip pending",
-            Pip::Off => "pip",
-        };
-        let text = (!name.is_empty()).then(|| {
+    /// The meter from its upper left corner. `names` go into the first boxes.
+    pub(crate) fn draw(self, tally: Tally, names: &[String]) -> Html {
+        let (across, down) = self.pitch;
+        let pip = |place: usize| {
+            let is_after_bar = (tally.majority()..self.per_row).contains(&place);
+            let x = (place % self.per_row) as f64 * across
+                + if is_after_bar { Self::BAR_PX } else { 0.0 };
+            let y = (place / self.per_row) as f64 * down;
             html! {
-                <text x={px(left(place) + width / 2.0)} dy="0.36em" font-size={px(height * 0.64)}>{ name }</text>
+                <g key={place} class={classes!("pip", (place < tally.count).then_some("on"))}>
+                    <rect x={px(x + GAP_PX / 2.0)} y={px(y + GAP_PX / 2.0)} width={px(across - GAP_PX)} height={px(down - GAP_PX)} rx={px(across / 7.0)} />
+                    if let Some(name) = names.get(place) {
+                        <text x={px(x + across / 2.0)} y={px(y + down / 2.0)} dy="0.36em" font-size={px(self.font)}>{ name }</text>
+                    }
+                </g>
             }
-        });
+        };
+        let bar = tally.majority() as f64 * across + Self::BAR_PX / 2.0;
         html! {
-            <g key={place} {class}>
-                <rect x={px(left(place))} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx="3" />
-                <>{ text }</>
+            <g class="meter">
+                <>{ for (0..tally.of).map(pip) }</>
+                <path class="majority" d={format!("M{bar:.1} -1V{:.1}", down + 1.0)} />
             </g>
         }
-    };
-    let x = left(majority) - gap;
-    let half = px(height / 2.0 + LINE_REACH);
-    html! {
-        <g class="meter">
-            { for pips.iter().enumerate().map(pip) }
-            <path class="majority" d={format!("M{} -{half}V{half}", px(x))} />
-        </g>
     }
 }
 
@@ -90,12 +71,12 @@ pub(crate) struct MeterProps {
 /// A meter in a line of text.
 #[component]
 pub(crate) fn Meter(props: &MeterProps) -> Html {
-    const PIP: (f64, f64) = (8.0, 10.0);
-    let width = meter_width(props.tally.of, PIP) + 1.0;
+    let shape = MeterShape::unnamed(props.tally.of);
+    let width = shape.width();
     html! {
-        <svg class="inline-meter" width={px(width)} height="18" viewBox={format!("-1 -9 {} 18", px(width))}
+        <svg class="inline-meter" width={px(width)} height="18" viewBox={format!("0 -2.5 {} 18", px(width))}
             role="img" aria-label={props.label.clone()}>
-            { meter(&pips(props.tally), PIP) }
+            { shape.draw(props.tally, &[]) }
         </svg>
     }
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_core::base::NodeId;
 use glassraft_core::etcd_api::Key;
 use glassraft_core::trace::NodeState;
 use glassraft_core::world::SystemKind;
@@ -17,14 +18,15 @@ use crate::ui::widgets::px;
 use crate::words;
 
 use super::card::card;
-use super::content::{Cell, Content, NodeContent, Slot};
+use super::content::{Cell, Content, NodeContent, index_em};
 use super::layout::Layout;
+use super::replicas::is_unacknowledged;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ColumnsProps {
     pub(super) layout: Rc<Layout>,
     pub(super) content: Rc<Content>,
-    /// By [`glassraft_core::base::NodeId::index`].
+    /// By [`NodeId::index`].
     pub(super) lifts: Rc<[f64]>,
     /// Called with the entry that the user clicks.
     pub(super) on_entry: Callback<EntryId>,
@@ -35,8 +37,28 @@ pub(super) struct ColumnsProps {
 #[component]
 pub(super) fn Columns(props: &ColumnsProps) -> Html {
     let system = use_view(|view| view.setup.system_kind());
+    let content = Rc::clone(&props.content);
+    let marked = use_view(move |view| {
+        // Under a workload, the marks would change too fast to be seen.
+        let nodes = view
+            .frame
+            .nodes
+            .iter()
+            .filter(|_| !view.playing || view.frame.workload.clients == 0);
+        let cells = nodes.flat_map(|node| {
+            content
+                .places
+                .slots
+                .iter()
+                .map(move |slot| (node, slot.index))
+        });
+        let waiting = cells.filter(|(node, index)| is_unacknowledged(view, node, *index));
+        waiting
+            .map(|(node, index)| (node.node, index))
+            .collect::<Vec<_>>()
+    });
     let nodes = props.content.nodes.iter();
-    let columns = nodes.map(|node| column(props, node, system));
+    let columns = nodes.map(|node| column(props, node, system, &marked));
     html! { <g class="columns" aria-hidden="true">{ for columns }</g> }
 }
 
@@ -51,7 +73,13 @@ pub(in crate::ui::views) fn entry_below(event: &PointerEvent) -> Option<EntryId>
     })
 }
 
-fn column(props: &ColumnsProps, node: &NodeContent, system: SystemKind) -> Html {
+/// `marked` are the entries that are stored but not yet acknowledged.
+fn column(
+    props: &ColumnsProps,
+    node: &NodeContent,
+    system: SystemKind,
+    marked: &[(NodeId, u64)],
+) -> Html {
     let ColumnsProps {
         layout, content, ..
     } = props;
@@ -82,9 +110,9 @@ fn column(props: &ColumnsProps, node: &NodeContent, system: SystemKind) -> Html 
     };
     let sizes = (measures.least, measures.small.min(measures.arrow * 0.8));
     let kept_font = fitting_font(text_em(kept), column.width - 2.0, sizes);
-    let has_room = !content.slots.is_empty() && layout.has_catalogs;
+    let has_room = layout.has_catalogs && (node.keeps_catalog || !content.places.slots.is_empty());
     let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
-    let log = log(props, node, column.width);
+    let log = log(props, node, column.width, marked);
     html! {
         <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"))} data-column={node.node.number().to_string()}
             transform={format!("translate({:.1} 0)", column.x)}>
@@ -103,26 +131,38 @@ fn column(props: &ColumnsProps, node: &NodeContent, system: SystemKind) -> Html 
     }
 }
 
-/// The entries, and the arrow below the last applied one.
-fn log(props: &ColumnsProps, node: &NodeContent, width: f64) -> Html {
-    let ColumnsProps {
-        layout,
-        content,
-        on_entry,
-        ..
-    } = props;
-    let (font, height) = (content.log_font, layout.measures.chip);
-    let used = content
-        .slots
-        .last()
-        .map_or(0.0, |slot| slot.left_em + slot.width_em);
-    let left = (width - used * font) / 2.0;
-    let cells = content.slots.iter().zip(&node.cells).map(|(slot, cell)| {
-        let area = (left + slot.left_em * font, slot.width_em * font, height);
-        draw_cell(slot, cell, area, content, on_entry)
-    });
-    let arrow = node.applied_em.map(|em| {
-        let (x, end) = (left + em * font, layout.measures.arrow - 3.0);
+/// The entries with their indexes, and the arrow below the last applied one.
+fn log(props: &ColumnsProps, node: &NodeContent, width: f64, marked: &[(NodeId, u64)]) -> Html {
+    let (measures, places) = (&props.layout.measures, &props.content.places);
+    let (font, height) = (places.font, measures.chip);
+    let mut left = (width - places.slots.iter().map(|slot| slot.width).sum::<f64>()) / 2.0;
+    let (mut cells, mut indexes, mut middles) = (Vec::new(), Vec::new(), Vec::new());
+    for (slot, cell) in places.slots.iter().zip(&node.cells) {
+        let (gap, middle) = ((slot.width * 0.3).min(font * 0.16), left + slot.width / 2.0);
+        let is_marked = marked.contains(&(node.node, slot.index));
+        cells.push(draw_cell(
+            props,
+            slot.index,
+            cell,
+            (left + gap / 2.0, slot.width - gap),
+            is_marked,
+        ));
+        let label = match cell {
+            Cell::Missing => None,
+            Cell::Stack { count, .. } => Some(words::views::older(*count)),
+            _ => Some(slot.index.to_string()),
+        };
+        let fits = |text: &String| {
+            measures.index > 0.0 && index_em(text) * measures.index <= slot.width + 0.01
+        };
+        indexes.extend(label.filter(fits).map(|text| html! {
+            <text key={slot.index} data-above={slot.index.to_string()} x={px(middle)} y="-3.5">{ text }</text>
+        }));
+        middles.push(middle);
+        left += slot.width;
+    }
+    let arrow = node.applied.map(|place| {
+        let (x, end) = (middles[place], measures.arrow - 3.0);
         let head = (end * 0.24).min(10.0);
         html! {
             <g class="applied" transform={format!("translate({x:.1} {:.1})", height + 3.0)}>
@@ -131,34 +171,51 @@ fn log(props: &ColumnsProps, node: &NodeContent, width: f64) -> Html {
             </g>
         }
     });
-    html! { <g class="log-line" font-size={px(font)}>{ for cells }<>{ arrow }</></g> }
+    html! {
+        <>
+            <g class="index" font-size={px(measures.index)}>{ for indexes }</g>
+            <g class="log-line" font-size={px(font)}><>{ for cells }</><>{ arrow }</></g>
+        </>
+    }
+}
+
+/// The hourglass on the corner of an entry whose acknowledgement the leader is waiting for.
+pub(super) fn hourglass(x: f64, y: f64, font: f64) -> Html {
+    html! {
+        <g class="unacknowledged" transform={format!("translate({x:.1} {y:.1}) scale({:.2})", font / 16.0)}>
+            <circle r="8" />
+            <path d="M-3.2-4.4h6.4l-6.4 8.8h6.4z" />
+        </g>
+    }
 }
 
 /// The sign ≠ on the corner of a stack in which the logs differ.
-pub(super) fn unequal(x: f64, height: f64) -> Html {
-    let scale = (height / 30.0).max(0.7);
+pub(super) fn unequal(x: f64, y: f64, font: f64) -> Html {
+    let scale = font / 16.0;
     html! {
-        <g class="unequal" transform={format!("translate({x:.1} 0) scale({scale:.2})")}>
+        <g class="unequal" transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
             <circle r="8" />
             <path d="M-4 -2h8M-4 2h8M2 -5L-2 5" />
         </g>
     }
 }
 
-/// `area` is the left edge, the width and the height.
+/// What a node has at the index `key`, from the left edge `x` on.
 fn draw_cell(
-    slot: &Slot,
+    props: &ColumnsProps,
+    key: u64,
     cell: &Cell,
-    area: (f64, f64, f64),
-    content: &Content,
-    on_entry: &Callback<EntryId>,
+    (x, width): (f64, f64),
+    is_marked: bool,
 ) -> Html {
-    let (x, width, height) = area;
-    let (key, has_terms) = (slot.index, content.has_terms);
+    let ColumnsProps {
+        content, on_entry, ..
+    } = props;
+    let (height, font) = (props.layout.measures.chip, content.places.font);
     let rect = |class: &'static str| {
         html! { <rect {class} x={px(x)} width={px(width)} height={px(height)} rx="5" /> }
     };
-    let (entry, text, committed, synced, doomed) = match cell {
+    let (entry, text, has_term, committed, synced, doomed) = match cell {
         Cell::Missing => {
             return html! { <g {key} class="gap" data-index={key.to_string()}><path d={format!("M{x:.1} {:.1}h{width:.1}", height - 1.0)} /></g> };
         }
@@ -166,9 +223,7 @@ fn draw_cell(
             return html! { <g {key} class="chip" data-index={key.to_string()}>{ rect("box") }</g> };
         }
         Cell::Stack {
-            count,
-            term,
-            committed,
+            term, committed, ..
         } => {
             let class = classes!(
                 "chip",
@@ -177,26 +232,24 @@ fn draw_cell(
                 (!committed).then_some("uncommitted"),
             );
             let sheet = |place: f64| {
-                let x = px(x - 3.0 * place);
+                let x = px(x - 2.0 * place);
                 html! { <rect class="box sheet" {x} y={px(3.0 * place)} width={px(width)} height={px((height - 6.0 * place).max(0.0))} rx="5" /> }
             };
             return html! {
                 <g {key} {class} data-index={key.to_string()}>
                     { sheet(2.0) }{ sheet(1.0) }{ rect("paper") }{ rect("box") }
-                    if slot.is_spelled {
-                        <text x={px(x + width / 2.0)} y={px(height / 2.0)} dy="0.36em">{ words::views::older(*count) }</text>
-                    }
-                    if content.folds_difference { { unequal(x, height) } }
+                    if content.folds_difference { { unequal(x, height, font) } }
                 </g>
             };
         }
         Cell::Entry {
             entry,
             text,
+            has_term,
             committed,
             synced,
             doomed,
-        } => (entry, text, committed, synced, doomed),
+        } => (entry, text, *has_term, committed, synced, doomed),
     };
     let id = EntryId::of(entry);
     let onclick = on_entry.reform(move |_: MouseEvent| id);
@@ -206,22 +259,32 @@ fn draw_cell(
         (!committed).then_some("uncommitted"),
         doomed.then_some("doomed"),
     );
-    let term = has_terms
+    let term = has_term
         .then(|| html! { <tspan class="term">{ words::views::short_term(id.term) }</tspan> });
-    let space = if has_terms && !text.is_empty() {
+    let space = if has_term && !text.is_empty() {
         " "
     } else {
         ""
     };
-    let font = px(content.log_font * slot.letters(text));
+    let turn = if content.places.is_upright {
+        " rotate(-90)"
+    } else {
+        ""
+    };
+    let transform = format!(
+        "translate({:.1} {:.1}){turn}",
+        x + width / 2.0,
+        height / 2.0
+    );
     html! {
         <g {key} {class} data-index={id.index.to_string()} data-entry-term={id.term.to_string()} data-value={text.clone()} {onclick}>
             if !committed { { rect("paper") } }
             { rect("box") }
             if !synced { { rect("unsynced") } }
-            if has_terms || !text.is_empty() {
-                <text x={px(x + width / 2.0)} y={px(height / 2.0)} dy="0.36em" font-size={font}>{ term }{ space }{ text }</text>
+            if has_term || !text.is_empty() {
+                <text {transform} dy="0.36em">{ term }{ space }{ text }</text>
             }
+            if is_marked { { hourglass(x + width - font * 0.4, height + font * 0.15, font) } }
         </g>
     }
 }

@@ -2,34 +2,34 @@
 
 mod catalog;
 mod log;
+mod places;
 
 use std::rc::Rc;
 
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use glassraft_core::world::SystemKind;
+use glassraft_lessons::in_sight::{NamedEntries, WantedKeys, newest_keys};
 
 use crate::ui::views::appearance::is_outdated;
-use crate::ui::views::data::{ShownValue, WantedKeys, instances, newest_keys};
-use crate::ui::views::named::{Named, NamedEntries};
+use crate::ui::views::data::{ShownValue, instances};
+use crate::ui::views::named::Named;
 use crate::words;
 
 use super::layout::Layout;
 
 pub(super) use catalog::{CardRow, ShownKeys, background};
-pub(super) use log::{Cell, Slot};
+pub(super) use log::Cell;
+pub(super) use places::{Places, index_em};
 
 /// Everything that the columns show.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Content {
-    /// The places in the logs, the oldest first.
-    pub(super) slots: Vec<Slot>,
-    /// Whether entries of two terms are in sight, so that they need the numbers of their terms.
-    pub(super) has_terms: bool,
+    /// The layout, in which the logs are as high as their values need.
+    pub(super) layout: Rc<Layout>,
+    pub(super) places: Places,
     /// Whether the logs differ in entries for which there is no room.
     pub(super) folds_difference: bool,
-    /// The size of the letters in the logs.
-    pub(super) log_font: f64,
     pub(super) keys: ShownKeys,
     /// By [`NodeId::index`].
     pub(super) nodes: Vec<Rc<NodeContent>>,
@@ -44,8 +44,8 @@ pub(super) struct NodeContent {
     pub(super) outdated: bool,
     /// One for each slot.
     pub(super) cells: Vec<Cell>,
-    /// Where the arrow to the catalog begins, in em from the left edge of the log.
-    pub(super) applied_em: Option<f64>,
+    /// The slot at which the arrow to the catalog begins.
+    pub(super) applied: Option<usize>,
     /// One for each key.
     pub(super) values: Vec<ShownValue>,
     /// Whether the disk of a crashed node has its catalog.
@@ -86,34 +86,48 @@ impl Content {
     pub(super) fn of(
         frame: &Frame,
         system: SystemKind,
-        layout: &Layout,
+        usual: &Layout,
         typed: Option<&str>,
         named: &Named,
     ) -> Self {
-        let widths = layout.columns.iter().map(|column| column.width);
+        let widths = usual.columns.iter().map(|column| column.width);
         let narrowest = widths.filter(|width| *width > 0.0).fold(f64::MAX, f64::min);
-        let room = narrowest - if layout.is_narrow() { 3.0 } else { 8.0 };
-        let for_log = log::Room {
-            width: room,
-            font: layout.measures.log,
-            least: layout.measures.least,
+        let room = narrowest - if usual.is_narrow() { 3.0 } else { 8.0 };
+        let for_log = places::Room {
+            width: room + 2.0,
+            height: usual.tallest_entry(),
+            font: usual.measures.log,
+            least: usual.measures.least,
+            index_font: usual.measures.index,
         };
-        let places = log::Places::of(frame, &NamedEntries::of(named, frame), for_log);
-        let wanted = WantedKeys::of(frame, typed, named, &places.spelled(frame, &named.values));
-        let (keys, mut values) = catalog::keys(frame, system, layout, room, &wanted, named);
-        let folds_difference = places.folds_difference(frame);
-        let log::Places {
-            slots,
-            has_terms,
-            font,
-        } = places;
-        let node = |frame_node: &Rc<NodeFrame>| {
-            let cells = log::cells(frame, frame_node, &slots);
+        let places = if named.hides_logs {
+            Places::default()
+        } else {
+            Places::of(frame, &NamedEntries::of(named, frame), for_log)
+        };
+        let layout = Rc::new(usual.with_entries_of(places.height()));
+        let logs: Vec<_> = frame
+            .nodes
+            .iter()
+            .map(|node| log::cells(frame, node, &places))
+            .collect();
+        let mut spelled = named.values.clone();
+        spelled.retain(|value| {
+            logs.iter()
+                .flatten()
+                .any(|cell| matches!(cell, Cell::Entry { text, .. } if text == value))
+        });
+        let wanted = WantedKeys::of(frame, typed, named, &spelled);
+        let (keys, mut values) = catalog::keys(frame, system, &layout, room, &wanted, named);
+        let node = |(frame_node, cells): (&Rc<NodeFrame>, Vec<Cell>)| {
             Rc::new(NodeContent {
                 node: frame_node.node,
-                state: frame_node.state,
+                state: match frame_node.state {
+                    NodeState::Up(_) if named.hides_roles => NodeState::Up(Role::Follower),
+                    state => state,
+                },
                 outdated: is_outdated(frame, frame_node),
-                applied_em: log::applied_em(frame_node, &slots).filter(|_| layout.has_catalogs),
+                applied: log::applied(frame_node, &places.slots).filter(|_| layout.has_catalogs),
                 cells,
                 values: std::mem::take(&mut values[frame_node.node.index()]),
                 keeps_catalog: frame_node.has_database,
@@ -121,12 +135,11 @@ impl Content {
                 has_log: frame_node.last_index() > 0,
             })
         };
-        let nodes = frame.nodes.iter().map(node).collect();
+        let nodes = frame.nodes.iter().zip(logs).map(node).collect();
         Self {
-            slots,
-            has_terms,
-            folds_difference,
-            log_font: font,
+            folds_difference: places.folds_difference(frame),
+            layout,
+            places,
             keys,
             nodes,
         }

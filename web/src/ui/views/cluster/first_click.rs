@@ -44,16 +44,16 @@ pub(super) fn use_first_click() -> bool {
 
 /// The label below the leader, inside of its column.
 pub(super) fn label(system: SystemKind, room: Area) -> Option<Html> {
-    let Area { x, y, width, .. } = room;
+    // Its tip points at the leader from below.
+    let (x, y, width) = (room.x, room.y + 10.0, room.width);
     let lines = [
         words::systems::first_click(system),
         texts::systems::it_crashes(),
-        texts::systems::who_takes_over(),
     ];
-    let widest = text_em(lines[0]).max(0.85 * text_em(lines[2]));
-    let font = ((width - 26.0) / widest).min(19.0);
-    let height = font * 4.7;
-    if width < NARROWEST_PX || height > room.height {
+    let widest = text_em(lines[0]).max(0.85 * text_em(lines[1]));
+    let font = ((width - 22.0) / widest).min(19.0);
+    let height = font * 3.7;
+    if width < NARROWEST_PX || y + height > room.bottom() {
         return None;
     }
     let middle = x + width / 2.0;
@@ -67,7 +67,6 @@ pub(super) fn label(system: SystemKind, room: Area) -> Option<Html> {
             <rect x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="11" />
             { text(0, y + font * 1.6, font) }
             { text(1, y + font * 2.85, font * 0.82) }
-            { text(2, y + font * 3.95, font * 0.82) }
         </g>
     })
 }

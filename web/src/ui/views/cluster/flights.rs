@@ -12,7 +12,8 @@ use crate::model::{MessageFlag, as_shown};
 use crate::session::{Store, View, use_store, use_view};
 use crate::ui::menu::OpenMenu;
 use crate::ui::views::geometry::{Area, Point};
-use crate::ui::views::messages::{Mark, MovingMessage, moving, spelled_size};
+use crate::ui::views::messages::{Mark, MovingMessage, moving, pill, spelled_size, word_size};
+use crate::ui::views::saying::Saying;
 use crate::ui::views::text_width::text_em;
 use crate::words;
 
@@ -27,7 +28,7 @@ const CROWD: usize = 16;
 const MAX_PLACED: usize = 40;
 
 /// How far a message may leave its way, in its letters, before it gives up its word, and before it is left out.
-const REACH_EM: f64 = 5.0;
+const REACH_EM: f64 = 7.0;
 const LONGEST_REACH_EM: f64 = 12.0;
 
 /// The parts of a way between which a loss on a link is drawn. Closer to a node, its cross would seem to be about that.
@@ -75,6 +76,11 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     let own_types = own_types(&store, &messages, &mut known_types.borrow_mut());
     let (scale, font) = (layout.measures.scale(), layout.measures.message());
     let mut space = props.space.clone();
+    let reply = use_view(|view| {
+        let packet = view.arrived()?.packet;
+        Some((packet, Saying::of_reply(view, &packet)?))
+    });
+    let arrived = reply.and_then(|(packet, saying)| arrived(&packet, saying, props, &mut space));
     let places = places(&messages, &store.view(), props, &mut space);
     let mut named: Vec<MessageKind> = Vec::new();
     let marks = messages.iter().enumerate().filter_map(|(number, message)| {
@@ -82,6 +88,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         let Packet { from, to, kind, .. } = packet;
         let Placed { on_way, middle, is_spelled } = places[number]?;
         let news = message.news.filter(|news| is_spelled || *news == News::Commit);
+        let saying = message.saying.filter(|_| is_spelled).map(|said| (said, layout.measures.pill()));
         let own_type = own_types.get(&sent).cloned();
         let text = match &own_type {
             _ if lost.is_some() || news.is_some() => None,
@@ -102,14 +109,39 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
                 <g transform={format!("translate({:.1} {:.1})", on_way.x, on_way.y)}>
                     <g class="detour" transform={format!("translate({:.1} {:.1})", middle.x - on_way.x, middle.y - on_way.y)}>
                         <Mark {sent} {packet} {news} {flag} {lost} {paused} {voice} {own_type} {label} {scale} {font}
-                            is_narrow={!is_spelled} on_point={props.on_point.clone()}
+                            {saying} on_point={props.on_point.clone()}
                             open_menu={props.open_menu.reform(move |target| OpenMenu::new(target, (middle.x + 10.0, middle.y + 10.0)))} />
                     </g>
                 </g>
             </g>
         })
     });
-    html! { <g>{ for marks }</g> }
+    html! { <><g>{ for marks }</g>{ arrived }</> }
+}
+
+/// The reply that has arrived at the moment at which the run is paused. It stands at its receiver.
+fn arrived(
+    packet: &Packet,
+    saying: Saying,
+    props: &FlightsProps,
+    space: &mut Space,
+) -> Option<Html> {
+    let font = props.layout.measures.pill();
+    let way = props
+        .layout
+        .way(packet.from.index(), packet.to.index(), &props.lifts)?;
+    let ((width, height), end) = (word_size(&saying.text(packet), font), way.at(1.0));
+    let beside = Point {
+        x: end.x + (way.at(0.0).x - end.x).signum() * width / 2.0,
+        ..end
+    };
+    let Point { x, y } = space.take(
+        Area::around(beside, width + 4.0, height + 4.0),
+        font * LONGEST_REACH_EM,
+    )?;
+    Some(
+        html! { <g class="arrived" data-testid="arrived" transform={format!("translate({x:.1} {y:.1})")}>{ pill(saying, packet, font) }</g> },
+    )
 }
 
 /// The place of each message. One whose word has no room becomes a mere shape, and one whose shape has none is left out.
@@ -139,8 +171,8 @@ fn places(
             };
         let is_tick = layout.is_narrow() && message.news == Some(News::Commit);
         // The ring of a flag would run through a word.
-        let spelled =
-            spelled_size(&view.frame, message, font).filter(|_| !is_tick && !has_ring(message));
+        let spelled = spelled_size(&view.frame, message, (font, layout.measures.pill()))
+            .filter(|_| !is_tick && !(is_crowd && message.saying.is_some()) && !has_ring(message));
         [(spelled, true), (Some((side, side)), false)]
             .into_iter()
             .find_map(|(size, is_spelled)| {

@@ -1,10 +1,10 @@
-//! The front of a raised column: there a majority is counted, of votes, of copies, or of those who follow.
+//! The front of a raised column: there a majority is counted, of votes, of acknowledgements, or of those who follow.
 
 use std::rc::Rc;
 
 use glassraft_core::base::{Configuration, NodeId, Role};
 use glassraft_core::narration::{Sentence, Subject, Tally};
-use glassraft_core::trace::{Frame, NodeFrame, NodeState, Votes};
+use glassraft_core::trace::{NodeFrame, NodeState};
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
@@ -12,14 +12,12 @@ use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::entries::value;
 use crate::ui::views::appearance::is_outdated;
-use crate::ui::views::geometry::Area;
-use crate::ui::widgets::Pip;
 use crate::words;
 
-use super::content::Content;
-use super::counter::{Line, Majority, draw_majority, draw_votes};
+use super::counter::{self, Part, RESERVED};
 use super::first_click::{label, use_first_click};
 use super::layout::Layout;
+use super::replicas::meter_of;
 
 /// The longest value that is named.
 const MAX_CHARS: usize = 9;
@@ -27,139 +25,167 @@ const MAX_CHARS: usize = 9;
 #[derive(PartialEq, Properties)]
 pub(super) struct FrontsProps {
     pub(super) layout: Rc<Layout>,
-    pub(super) content: Rc<Content>,
     /// By [`NodeId::index`].
     pub(super) lifts: Rc<[f64]>,
 }
 
 /// What is counted.
 #[derive(Clone, Debug, PartialEq)]
-enum Front {
-    /// The votes for a candidate, in the order in which they arrive.
-    Votes(Vec<(Pip, String)>),
-    Majority(Majority),
+struct Front {
+    /// What is counted, and what the colour says.
+    class: [&'static str; 2],
+    /// The index of the entry, if replicas are counted.
+    index: Option<u64>,
+    /// The ways to show it, the fullest first.
+    forms: Vec<Vec<Part>>,
 }
 
 #[component]
 pub(super) fn Fronts(props: &FrontsProps) -> Html {
-    let has_terms = props.content.has_terms;
-    let fronts = use_view(move |view| fronts(view, has_terms));
+    let fronts = use_view(|view| {
+        view.frame
+            .nodes
+            .iter()
+            .map(|node| front(view, node))
+            .collect::<Vec<_>>()
+    });
     let is_first_click = use_first_click();
     let (leader, system) = use_view(|view| {
         let leader = view.frame.leader().map(|leader| leader.node.index());
         (leader, view.setup.system_kind())
     });
-    let layout = &props.layout;
+    let room = |node: usize| props.layout.front(node, *props.lifts.get(node)?);
     let label = leader
-        .filter(|leader| is_first_click && fronts.iter().all(|(node, _)| node != leader))
-        .and_then(|leader| label_at(props, leader, system));
-    let drawn = fronts.into_iter().filter_map(|(node, front)| {
-        let room = layout.front(node, *props.lifts.get(node)?)?;
-        let counter = match front {
-            Front::Votes(pips) => draw_votes(&layout.measures, &pips, room),
-            Front::Majority(majority) => draw_majority(&layout.measures, &majority, room),
-        }?;
-        Some(html! { <g key={node} data-testid={format!("front-{}", node + 1)}>{ counter }</g> })
+        .filter(|leader| is_first_click && fronts[*leader].is_none())
+        .and_then(|leader| label(system, room(leader)?));
+    let drawn = fronts.into_iter().enumerate().filter_map(|(node, front)| {
+        let Front { class: [kind, colour], index, forms } = front?;
+        let counter = counter::draw(&props.layout.measures, &forms, room(node)?)?;
+        Some(html! {
+            <g key={node} data-testid={format!("front-{}", node + 1)} data-counted={index.map(|counted| counted.to_string())}>
+                <g class={classes!(kind, colour)}>{ counter }</g>
+            </g>
+        })
     });
     html! { <g class="fronts"><g>{ for drawn }</g><>{ label }</></g> }
 }
 
-fn label_at(props: &FrontsProps, leader: usize, system: SystemKind) -> Option<Html> {
-    let room = props.layout.front(leader, *props.lifts.get(leader)?)?;
-    // Its tip points at the leader from below.
-    label(
-        system,
-        Area {
-            y: room.y + 6.0,
-            height: room.height - 6.0,
-            ..room
-        },
-    )
-}
-
-fn fronts(view: &View, has_terms: bool) -> Vec<(usize, Front)> {
-    let nodes = view.frame.nodes.iter();
-    let fronts = nodes.filter_map(|node| Some((node.node.index(), front(view, node, has_terms)?)));
-    fronts.collect()
-}
-
-fn front(view: &View, node: &NodeFrame, has_terms: bool) -> Option<Front> {
+fn front(view: &View, node: &NodeFrame) -> Option<Front> {
     let frame = &view.frame;
+    // The other systems have other rules for what is committed.
+    let has_two_leaders = || {
+        view.setup.system_kind().has_raft_log()
+            && frame.nodes.iter().any(|other| is_outdated(frame, other))
+    };
     match node.role()? {
         Role::Follower => None,
-        Role::Candidate | Role::PreCandidate => Some(Front::Votes(votes(frame, node))),
-        Role::Leader => {
-            let told = view
-                .throttled
-                .caption
-                .as_ref()
-                .map(|caption| &caption.sentence);
-            let is_elected = matches!(told, Some(Sentence::Elected { node: elected, term })
-                if (*elected, *term) == (node.node, node.term));
-            if is_elected && !node.votes.is_empty() {
-                return Some(Front::Votes(votes(frame, node)));
-            }
-            let copies = || copies(view, node, told, has_terms);
-            let majority = if !has_two_leaders(view) {
-                copies()
-            } else if is_outdated(frame, node) {
-                Some(followers(view, node))
-            } else {
-                copies().or_else(|| Some(followers(view, node)))
-            };
-            majority.map(Front::Majority)
+        Role::Leader if has_two_leaders() && is_outdated(frame, node) => {
+            Some(followers(view, node))
         }
+        Role::Leader if !is_newly_elected(view, node) => {
+            copies(view, node).or_else(|| has_two_leaders().then(|| followers(view, node)))
+        }
+        role => Some(votes(view, node, role)),
     }
 }
 
-fn votes(frame: &Frame, candidate: &NodeFrame) -> Vec<(Pip, String)> {
-    let Votes { arrived, under_way } = frame.votes(candidate.node);
-    let named = |pip: Pip| move |node: NodeId| (pip.clone(), node.to_string());
-    let missing = std::iter::repeat((Pip::Off, String::new()));
-    arrived
-        .into_iter()
-        .map(named(Pip::On))
-        .chain(under_way.into_iter().map(named(Pip::Pending)))
-        .chain(missing)
-        .take(candidate.configuration.voters.len())
-        .collect()
+/// Whether a leader still shows its votes: until it appends a client's entry, or the first follower hears from it.
+fn is_newly_elected(view: &View, leader: &NodeFrame) -> bool {
+    let told = view
+        .throttled
+        .caption
+        .as_ref()
+        .map(|caption| &caption.sentence);
+    let is_told = matches!(told, Some(Sentence::Elected { node, term }) if (*node, *term) == (leader.node, leader.term));
+    let mut others = view
+        .frame
+        .nodes
+        .iter()
+        .filter(|other| other.node != leader.node);
+    let is_known =
+        others.any(|other| other.leader == Some(leader.node) && other.term == leader.term);
+    let newest = leader
+        .entry(leader.last_index())
+        .filter(|entry| entry.term() == leader.term);
+    let has_committed = newest.is_some_and(|entry| entry.index() <= leader.commit);
+    leader.votes.len() > 1
+        && (view.playing || view.followed_entry().is_none())
+        && (is_told || !is_known && !has_committed && view.setup.system_kind().has_raft_log())
+        && newest.is_none_or(|entry| matches!(Subject::of_entry(entry), Subject::Empty(_)))
 }
 
-/// The other systems have other rules for what is committed.
-fn is_raft(view: &View) -> bool {
-    view.setup.system_kind().has_raft_log()
-}
-
-/// Whether two nodes lead, of which only one can commit.
-fn has_two_leaders(view: &View) -> bool {
-    let mut nodes = view.frame.nodes.iter();
-    is_raft(view) && nodes.any(|node| is_outdated(&view.frame, node))
-}
-
-/// The voters of a leader's configuration with a property; during joint consensus also those of the outgoing one.
-fn tallies(
-    leader: &NodeFrame,
-    is_counted: &dyn Fn(&NodeFrame) -> bool,
-    frame: &Frame,
-) -> Vec<Tally> {
+/// The voters of a node's configuration, followed by the outgoing ones during joint consensus.
+fn groups(node: &NodeFrame) -> impl Iterator<Item = &[NodeId]> {
     let Configuration {
         voters, outgoing, ..
-    } = &*leader.configuration;
-    let is_counted = |node: NodeId| frame.node(node).is_some_and(|node| is_counted(node));
-    [voters, outgoing]
+    } = &*node.configuration;
+    [&voters[..], &outgoing[..]]
         .into_iter()
         .filter(|group| !group.is_empty())
-        .map(|group| Tally::of(group, is_counted))
-        .collect()
 }
 
-fn is_majority(tallies: &[Tally]) -> bool {
-    tallies.iter().all(|tally| tally.count >= tally.majority())
+/// The boxes of each group of voters with their count below, which `say` words unless there are two groups.
+fn meters(node: &NodeFrame, counted: &[NodeId], say: &dyn Fn(Tally) -> String) -> Vec<Part> {
+    let parts = groups(node).enumerate().flat_map(|(place, group)| {
+        let tally = Tally::of(group, |voter| counted.contains(&voter));
+        let count = match place {
+            0 if node.configuration.outgoing.is_empty() => say(tally),
+            0 => phrase!(texts::views::NewSide, voters = tally.count, of = tally.of).text(),
+            _ => words::views::side(tally, true),
+        };
+        let voters = counted
+            .iter()
+            .copied()
+            .filter(|voter| group.contains(voter));
+        [
+            Part::Boxes(voters.collect(), tally.of),
+            Part::Text(count, "count"),
+        ]
+    });
+    parts.collect()
+}
+
+fn briefly(tally: Tally) -> String {
+    words::views::side(tally, false)
+}
+
+fn verdict(text: &str, is_true: bool) -> Part {
+    Part::Text(text.to_owned(), if is_true { "verdict" } else { RESERVED })
+}
+
+/// The votes that have arrived, in the order of their arrival.
+fn votes(view: &View, node: &NodeFrame, role: Role) -> Front {
+    let brief = meters(node, &node.votes, &briefly);
+    let full = meters(node, &node.votes, &|Tally { count, of }| match role {
+        Role::PreCandidate => phrase!(texts::views::PreVotes, count, of).text(),
+        _ => phrase!(texts::views::Votes, count, of).text(),
+    });
+    let is_elected = role == Role::Leader;
+    let boxes = brief.iter().step_by(2).cloned().collect();
+    let elected = vec![verdict(texts::views::elected(), is_elected)];
+    Front {
+        class: ["votes", if is_elected { "yes" } else { "" }],
+        index: None,
+        // The elections of other systems have votes that no message to the candidate shows.
+        forms: if view.setup.system_kind().has_raft_log() {
+            vec![[full.clone(), elected].concat(), full, brief, boxes]
+        } else {
+            vec![boxes, brief]
+        },
+    }
 }
 
 /// Who is in the term of one of two leaders, and whether it can commit.
-fn followers(view: &View, leader: &NodeFrame) -> Majority {
+fn followers(view: &View, leader: &NodeFrame) -> Front {
     let frame = &view.frame;
+    let tally = |group: &[NodeId], counts: &dyn Fn(&NodeFrame) -> bool| {
+        Tally::of(group, |voter| {
+            frame.node(voter).is_some_and(|node| counts(node))
+        })
+    };
+    let is_majority = |counts: &dyn Fn(&NodeFrame) -> bool| {
+        groups(leader).all(|group| 2 * tally(group, counts).count > group.len())
+    };
     let in_term = |node: &NodeFrame| node.role().is_some() && node.term == leader.term;
     let is_cut = |from, to| frame.links.get(from, to).cut;
     let answers = |node: &NodeFrame| {
@@ -169,135 +195,82 @@ fn followers(view: &View, leader: &NodeFrame) -> Majority {
             && !is_cut(node.node, leader.node)
     };
     // A majority can have the newest entry already, so that the leader only has to hear of it.
-    let last = leader.last_index();
     let has_last = |node: &NodeFrame| {
         let entry = leader.entry(leader.commit + 1);
         entry.is_some_and(|entry| node.has_on_disk(entry.index(), entry.term()))
     };
-    let can_commit = if is_majority(&tallies(leader, &answers, frame)) {
+    let can_commit = if is_majority(&answers) {
         matches!(leader.state, NodeState::Up(_)).then_some(true)
-    } else if last > leader.commit && is_majority(&tallies(leader, &has_last, frame)) {
+    } else if is_majority(&has_last) {
         None
     } else {
         Some(false)
     };
-    let tallies = tallies(leader, &in_term, frame);
     let count = words::views::in_term(
         view.voice,
         view.setup.system_kind(),
-        tallies[0],
+        tally(&leader.configuration.voters, &in_term),
         leader.term,
     );
-    let class = match can_commit {
-        Some(true) => "yes",
-        Some(false) => "no",
-        None => "",
-    };
-    let verdict = can_commit.map(|can_commit| Line {
-        text: words::views::can_commit(can_commit).to_owned(),
-        class: "verdict",
-        ..Line::default()
-    });
-    let count = Line {
-        text: count,
-        ..Line::default()
-    };
-    Majority {
-        // Boxes stand for replicas only.
-        tallies: Vec::new(),
-        lines: [count].into_iter().chain(verdict).collect(),
-        class,
+    let mut lines = vec![Part::Text(count, "count")];
+    lines.extend(can_commit.map(|can| verdict(words::views::can_commit(can), true)));
+    Front {
+        class: [
+            "following",
+            if can_commit == Some(true) {
+                "yes"
+            } else {
+                "no"
+            },
+        ],
+        index: None,
+        forms: vec![lines],
     }
 }
 
-/// The entry whose copies are counted: the one that the sentence is about, or else the newest.
-fn counted(frame: &Frame, leader: &NodeFrame, told: Option<&Sentence>) -> u64 {
-    let last = leader.last_index();
-    let index = match told {
-        Some(Sentence::Persisted { node, .. }) => frame.node(*node).map(|node| node.synced),
-        Some(Sentence::Committed { node, .. }) => frame.node(*node).map(|node| node.commit),
-        _ => None,
-    };
-    index
-        .filter(|index| (1..=last).contains(index))
-        .unwrap_or(last)
-}
-
-/// The copies of an entry, until all running nodes have applied it.
-fn copies(
-    view: &View,
-    leader: &NodeFrame,
-    told: Option<&Sentence>,
-    has_terms: bool,
-) -> Option<Majority> {
-    let frame = &view.frame;
-    let index = counted(frame, leader, told);
-    let entry = leader.entry(index)?;
-    let subject = Subject::of_entry(entry);
-    if frame.is_background(&subject) {
-        return None;
-    }
-    let has_entry = |node: &NodeFrame| match view.setup.system_kind() {
-        // Replicas number copied commands with their own epoch.
-        SystemKind::Redis => match node.entry(index) {
-            Some(own) => node.synced >= index && own.data() == entry.data(),
-            // A full resynchronisation brings the data without the commands.
-            None => {
-                let has_value = |key| node.held(key) == leader.held(key);
-                index < node.first_index && subject.written_key().is_none_or(has_value)
-            }
-        },
-        _ => node.has_on_disk(index, entry.term()),
-    };
-    let is_done = |node: &Rc<NodeFrame>| {
-        node.role().is_none() || has_entry(node) && node.applied_index() >= index
-    };
-    if leader.configuration.voters.len() < 2 || frame.nodes.iter().all(is_done) {
-        return None;
-    }
-    let name = match subject {
+fn copies(view: &View, leader: &NodeFrame) -> Option<Front> {
+    let (meter, system) = (meter_of(view, leader.node)?, view.setup.system_kind());
+    let entry = leader.entry(meter.index)?;
+    let name = match Subject::of_entry(entry) {
         Subject::Empty(_) => texts::views::first_entry().to_owned(),
         // An empty value is known by its key.
-        _ if subject.value() == Some(&[]) => {
+        subject if subject.value() == Some(&[]) => {
             words::ending(subject.written_key().unwrap_or_default(), MAX_CHARS)
         }
         _ => value(entry, MAX_CHARS),
     };
-    let tallies = tallies(leader, &has_entry, frame);
-    let mut lines = vec![
-        Line {
-            name,
-            text: if has_terms {
-                words::views::of_term(view.voice, view.setup.system_kind(), entry.term())
-            } else {
-                String::new()
-            },
-            class: "",
-        },
-        Line {
-            text: phrase!(
-                texts::views::OnDisks,
-                copies = tallies[0].count,
-                of = tallies[0].of,
-                system = view.setup.system_kind()
-            )
-            .text(),
-            ..Line::default()
-        },
-    ];
-    if tallies.len() > 1 {
-        // Each of two majorities has its count beside its boxes.
-        lines.pop();
-    }
-    // Copies alone commit no entry of an older term (Raft §5.4.2).
-    let can_commit = !is_raft(view) || entry.term() == leader.term || index <= leader.commit;
-    Some(Majority {
-        class: if can_commit && is_majority(&tallies) {
-            "yes"
+    // A majority alone commits no entry of an older term (Raft §5.4.2), so the meter says if it counts one.
+    let term = (entry.term() < leader.term)
+        .then(|| words::views::of_term(view.voice, system, entry.term()));
+    let title = vec![Part::Text(
+        format!("{name}{}", term.unwrap_or_default()),
+        "name",
+    )];
+    let full = meters(leader, &meter.nodes, &|Tally { count, of }| {
+        if system.has_raft_log() {
+            phrase!(texts::views::Acknowledged, count, of).text()
         } else {
-            ""
-        },
-        tallies,
-        lines,
+            phrase!(texts::views::OnDisks, copies = count, of, system).text()
+        }
+    });
+    let named = meters(leader, &meter.nodes, &|tally| {
+        format!("{name}: {}", briefly(tally))
+    });
+    let committed = Vec::from_iter(
+        (system != SystemKind::Redis).then(|| verdict(texts::views::committed(), meter.is_green)),
+    );
+    let brief = meters(leader, &meter.nodes, &briefly);
+    let latest = if meter.is_green { &committed } else { &title };
+    Some(Front {
+        class: ["copies", if meter.is_green { "yes" } else { "" }],
+        index: Some(meter.index),
+        forms: vec![
+            [&full[..], &title, &committed].concat(),
+            [&full[..], latest].concat(),
+            [&brief[..], latest].concat(),
+            [&brief[..], &title].concat(),
+            named,
+            brief,
+        ],
     })
 }

@@ -75,7 +75,7 @@ fn names(layout: &Layout, content: &Content, row: &Row, catalog: &'static str) -
         .map(|key| key_name(layout, row, key));
     html! {
         <g key={px(row.card)}>
-            if !content.slots.is_empty() { { log } }
+            if !content.places.slots.is_empty() { { log } }
             if !layout.is_narrow() && layout.has_catalogs { { title(row.log + measures.chip + measures.arrow * 0.5, catalog) } }
             <>{ for keys }</>
         </g>

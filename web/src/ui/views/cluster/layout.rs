@@ -1,13 +1,13 @@
 //! The places in the view: a column for each node, and in each the heights of its parts.
 
 use glassraft_core::base::NodeId;
+use glassraft_lessons::sides::Sides;
 
 use crate::browser::Size;
 use crate::ui::views::display::{DisplayKind, NARROW_PX};
 use crate::ui::views::geometry::{Area, Point};
-use crate::ui::views::sides::Sides;
 
-use super::measures::{LINE, Measures};
+use super::measures::{LINE, Measures, ROW_EM};
 
 /// The factors that are tried for a view that is too low for its usual sizes.
 const SHRUNK: [f64; 10] = [1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52, 0.45, 0.38, 0.3];
@@ -31,7 +31,7 @@ const HEIGHT_WITHOUT_CATALOGS: f64 = 1.25;
 
 /// What a leader counts needs this height, in small letters: a row of boxes and two lines, or three on a phone. On a
 /// low view, the catalogs give up some of their own for it.
-const COUNT_HEIGHT: (f64, f64) = (3.7, 5.0);
+const COUNT_HEIGHT: (f64, f64) = (4.3, 5.0);
 
 /// Without catalogs, a leader stands at most so many radii above the others.
 const MAX_RISE: f64 = 3.0;
@@ -57,6 +57,8 @@ pub(in crate::ui::views) struct Needs {
     pub(in crate::ui::views) nodes: usize,
     pub(super) sides: Sides,
     pub(super) base: Base,
+    /// Whether a lesson has yet to introduce the logs.
+    pub(super) hides_logs: bool,
     /// Whether a line at the top says that the nodes break rules.
     pub(super) is_modified: bool,
     /// The width of the longest key that the text beside the picture names.
@@ -97,7 +99,7 @@ pub(super) struct Row {
 impl Row {
     /// The height between a leader and its log.
     fn count_height(&self, measures: &Measures) -> f64 {
-        self.log - self.high - measures.foot() - 4.0
+        self.log - measures.index - self.high - measures.foot() - 4.0
     }
 }
 
@@ -136,16 +138,13 @@ impl Layout {
             (groups, _) => (groups.to_vec(), true),
         };
         let plan = Plan {
-            nodes,
+            needs,
             groups,
             bridge: sides.bridge,
             is_split,
             is_narrow,
             size,
             kind,
-            base: needs.base,
-            is_modified: needs.is_modified,
-            key_em: needs.key_em,
         };
         let mut tries = SHRUNK.into_iter().map(|shrunk| plan.layout(shrunk));
         let fitting = tries.find(Self::fits);
@@ -161,10 +160,37 @@ impl Layout {
         })
     }
 
+    /// The height that entries can grow to, at the expense of the catalogs.
+    pub(super) fn tallest_entry(&self) -> f64 {
+        let Measures {
+            chip, card, least, ..
+        } = self.measures;
+        // Catalogs that have room for two keys keep it.
+        let for_rows = ROW_EM * least * (card / (ROW_EM * least)).floor().min(2.0) + 0.1;
+        let spare = card - for_rows.max(card * 0.65);
+        chip + if self.has_catalogs {
+            spare.max(0.0)
+        } else {
+            0.0
+        }
+    }
+
+    /// The same layout with entries of at least this height. Nothing above them moves.
+    pub(super) fn with_entries_of(&self, height: f64) -> Self {
+        let (mut taller, added) = (self.clone(), (height - self.measures.chip).max(0.0));
+        taller.measures.chip += added;
+        taller.measures.card -= added;
+        for row in &mut taller.rows {
+            row.card += added;
+        }
+        taller
+    }
+
     /// Where the texts at the left edge begin.
     pub(super) fn indent(&self) -> f64 {
         match (self.is_narrow(), self.kind) {
             (true, _) => 4.0,
+            _ if self.columns.len() == 1 => self.labels * 0.6,
             (false, DisplayKind::Page) => 14.0,
             (false, DisplayKind::Projected) => self.labels * 0.2,
         }
@@ -197,7 +223,7 @@ impl Layout {
             x: column.x + inset,
             y,
             width: column.width - 2.0 * inset,
-            height: self.rows.get(column.row)?.log - 2.0 - y,
+            height: self.rows.get(column.row)?.log - self.measures.index - 2.0 - y,
         })
     }
 
@@ -243,8 +269,8 @@ impl Layout {
 }
 
 /// What has to find its place.
-struct Plan {
-    nodes: usize,
+struct Plan<'a> {
+    needs: &'a Needs,
     /// The nodes of each side, or of each row.
     groups: Vec<Vec<NodeId>>,
     bridge: Option<NodeId>,
@@ -254,15 +280,12 @@ struct Plan {
     is_narrow: bool,
     size: Size,
     kind: DisplayKind,
-    base: Base,
-    is_modified: bool,
-    key_em: f64,
 }
 
-impl Plan {
+impl Plan<'_> {
     /// The height of the line that names the broken rules.
     fn banner(&self) -> f64 {
-        if self.is_modified {
+        if self.needs.is_modified {
             self.measures(self.size, self.size.width, 1.0).small * LINE
         } else {
             0.0
@@ -273,7 +296,7 @@ impl Plan {
         if self.is_narrow {
             !self.is_split && self.size.height >= LOWEST_WITH_NOTE_PX
         } else {
-            self.kind == DisplayKind::Page && self.base == Base::Catalogs
+            self.kind == DisplayKind::Page && self.needs.base == Base::Catalogs
         }
     }
 
@@ -301,10 +324,11 @@ impl Plan {
         let width = self.size.width;
         match (self.is_narrow, self.kind) {
             (true, _) => {
-                let for_key = self.key_em * self.measures(self.size, width, 1.0).least + 6.0;
-                let spare = width - self.nodes as f64 * ROOMY_COLUMN_PX;
+                let for_key = self.needs.key_em * self.measures(self.size, width, 1.0).least + 6.0;
+                let spare = width - self.needs.nodes as f64 * ROOMY_COLUMN_PX;
                 (for_key.min(spare).clamp(50.0, 100.0), 2.0)
             }
+            _ if self.needs.nodes == 1 => (width / 3.0, width / 3.0),
             (false, DisplayKind::Page) => ((width * 0.108).clamp(84.0, 126.0), 14.0),
             (false, DisplayKind::Projected) => {
                 let unit = width / 80.0;
@@ -327,7 +351,7 @@ impl Plan {
         };
         let cuts = self.groups.len().saturating_sub(1) as f64;
         // A bridge stands in the first gap.
-        let columns = self.nodes.max(1) as f64;
+        let columns = self.needs.nodes.max(1) as f64;
         let bridge_gap = if self.bridge.is_some() {
             cut / 2.0
         } else {
@@ -342,7 +366,7 @@ impl Plan {
         let pitch = free / columns;
         let gap = self.gap(pitch);
         let width = pitch - gap;
-        let mut places = vec![None; self.nodes];
+        let mut places = vec![None; self.needs.nodes];
         let mut sides = Vec::new();
         let (mut x, top) = (labels, self.banner());
         for (index, group) in self.groups.iter().enumerate() {
@@ -405,7 +429,7 @@ impl Plan {
             height,
         };
         let measures = self.fitted(part, width, shrunk);
-        let mut places = vec![None; self.nodes];
+        let mut places = vec![None; self.needs.nodes];
         let (mut sides, mut rows) = (Vec::new(), Vec::new());
         for (index, group) in self.groups.iter().enumerate() {
             let top = self.banner() + index as f64 * (height + cut);
@@ -438,12 +462,16 @@ impl Plan {
 
     /// The sizes for a part of the view with all its columns.
     fn measures(&self, part: Size, column: f64, shrunk: f64) -> Measures {
-        let height = if self.base == Base::Catalogs {
+        let height = if self.needs.base == Base::Catalogs {
             part.height
         } else {
             part.height * HEIGHT_WITHOUT_CATALOGS
         };
-        Measures::new(self.kind, Size { height, ..part }, column, shrunk)
+        let mut measures = Measures::new(self.kind, Size { height, ..part }, column, shrunk);
+        if self.needs.hides_logs {
+            (measures.chip, measures.index) = (0.0, 0.0);
+        }
+        measures
     }
 
     /// The same, with catalogs that leave room for what a leader counts.
@@ -470,20 +498,20 @@ impl Plan {
             self.sized((8.0, 4.0))
         };
         let (top, bottom) = (y + title, y + height - below);
-        let base = match self.base {
+        let base = match self.needs.base {
             Base::Catalogs => measures.arrow + measures.card + self.sized((6.0, 3.0)),
             Base::ProgramEnds => 14.0 + 3.0 * measures.small,
             Base::Nothing => 14.0,
         };
         let log = bottom - base - measures.chip;
-        let rise = log - top - measures.crown() - measures.foot() - 2.0;
+        let rise = log - measures.index - top - measures.crown() - measures.foot() - 2.0;
         // Height that the columns have no use for is shared between the top and the bottom.
-        let spare = match self.base {
+        let spare = match self.needs.base {
             Base::Nothing => (rise - MAX_RISE * measures.radius).max(0.0) / 2.0,
             _ => 0.0,
         };
         let air = (rise - 3.0 * measures.least).max(0.0) * 0.08 + spare;
-        let low = log - measures.foot() - 2.0 - air;
+        let low = log - measures.index - measures.foot() - 2.0 - air;
         Row {
             top,
             high: (top + measures.crown() + air).min(low),
@@ -520,7 +548,7 @@ impl Plan {
             rows,
             sides: if self.is_split { sides } else { Vec::new() },
             labels,
-            has_catalogs: self.base == Base::Catalogs,
+            has_catalogs: self.needs.base == Base::Catalogs,
             has_note: self.has_note(),
         }
     }

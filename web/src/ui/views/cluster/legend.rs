@@ -5,16 +5,15 @@ use glassraft_core::narration::Tally;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
-use crate::texts::help;
+use crate::texts::{help, views};
 use crate::ui::views::client::bubble;
 use crate::ui::views::geometry::Point;
 use crate::ui::views::shapes::{cross, cut_mark, node_shape, tick};
 use crate::ui::views::timer::arc;
-use crate::ui::widgets::pips;
+use crate::ui::widgets::MeterShape;
 use crate::words::{self, ClientStatus};
 
-use super::column::unequal;
-use super::counter::boxes;
+use super::column::{hourglass, unequal};
 use super::queues::stack;
 
 /// The marks between the nodes, each with its meaning.
@@ -42,12 +41,8 @@ pub(crate) fn marks_of_network() -> Vec<(&'static str, Html)> {
 /// The marks in the column of a node, each with its meaning.
 pub(crate) fn marks_of_columns() -> Vec<(&'static str, Html)> {
     let count = |class: &'static str| {
-        boxes(
-            &pips(Tally { count: 2, of: 3 }),
-            7.5,
-            (0.0, 0.0),
-            classes!(class),
-        )
+        let meter = MeterShape::unnamed(3).draw(Tally { count: 2, of: 3 }, &[]);
+        html! { <g {class} transform="translate(-18 -6)">{ meter }</g> }
     };
     let rect = |class: &'static str| html! { <rect {class} x="-14" y="-11" width="28" height="22" rx="5" /> };
     let chip = |class: &'static str, text: String| html! { <g {class}>{ rect("box") }<text dy="0.36em" font-size="13">{ text }</text></g> };
@@ -60,7 +55,9 @@ pub(crate) fn marks_of_columns() -> Vec<(&'static str, Html)> {
             html! { <g class="outdated">{ node_shape(DisplayState::Up(Role::Leader), 11.0) }</g> },
         ),
         (help::votes(), count("votes")),
-        (help::replicas(), count("copies yes")),
+        (views::legend_meter(), count("copies")),
+        (views::legend_committed(), count("copies yes")),
+        (views::legend_unacknowledged(), hourglass(0.0, 0.0, 20.0)),
         (
             help::term(),
             chip("chip term-4", words::views::short_term(4)),
@@ -70,7 +67,7 @@ pub(crate) fn marks_of_columns() -> Vec<(&'static str, Html)> {
             html! { <g class="gap"><path d="M-12 9H12" /></g> },
         ),
         (help::older(), chip("chip term-1", words::views::older(6))),
-        (help::unequal(), unequal(0.0, 30.0)),
+        (help::unequal(), unequal(0.0, 0.0, 16.0)),
         (help::compacted(), chip("chip", String::new())),
         (
             help::applied(),

@@ -6,6 +6,9 @@ use crate::ui::views::display::{DisplayKind, LEAST_PROJECTED_PX, LEAST_PX, NARRO
 /// The height of a line, as a part of its letters.
 pub(super) const LINE: f64 = 1.28;
 
+/// The height of a row with room for a value and its tag, in the smallest letters.
+pub(super) const ROW_EM: f64 = 2.4;
+
 /// Where the nodes have their roles and terms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Details {
@@ -52,6 +55,8 @@ pub(super) struct Measures {
     pub(super) second: f64,
     /// The letters in a log.
     pub(super) log: f64,
+    /// The letters of the indexes above a log; 0 in a view that is too low for them.
+    pub(super) index: f64,
     /// The letters of `Log` and `Catalog`.
     pub(super) title: f64,
     pub(super) key: f64,
@@ -74,6 +79,7 @@ const PAGE: Measures = Measures {
     value: 34.0,
     second: 21.0,
     log: 16.0,
+    index: 12.0,
     title: 18.0,
     key: 16.0,
     small: 14.0,
@@ -92,6 +98,7 @@ const PHONE: Measures = Measures {
     value: 19.5,
     second: 16.0,
     log: 13.5,
+    index: LEAST_PX,
     title: 13.5,
     key: 14.0,
     small: 13.0,
@@ -110,6 +117,7 @@ const PROJECTED: Measures = Measures {
     value: 52.0,
     second: 31.0,
     log: 27.0,
+    index: 17.0,
     title: 26.0,
     key: 22.5,
     small: 23.0,
@@ -133,6 +141,9 @@ const SMALL_RADIUS_PX: f64 = 30.0;
 
 /// From this height on, a page can spare a line for the roles.
 const HEIGHT_FOR_ROLES_PX: f64 = 240.0;
+
+/// The same for the indexes, in the smallest letters.
+const HEIGHT_FOR_INDEXES_EM: f64 = 17.0;
 
 /// The lowest catalog, in the smallest letters.
 const LOWEST_CARD_EM: f64 = 2.6;
@@ -178,6 +189,11 @@ impl Measures {
             log: (base.log * letters)
                 .min((column * 0.17).max(13.0 * shrunk.max(0.8)))
                 .max(least),
+            index: if part.height >= HEIGHT_FOR_INDEXES_EM * least {
+                (base.index * letters).max(least)
+            } else {
+                0.0
+            },
             title: (base.title * letters).max(least),
             key: (base.key * letters).max(least),
             small: (base.small * letters).max(least),
@@ -209,6 +225,13 @@ impl Measures {
     /// The size of the letters on and beside messages.
     pub(super) fn message(&self) -> f64 {
         (self.log * 0.88).max(self.least)
+    }
+
+    /// The same on a message that says several words.
+    pub(super) fn pill(&self) -> f64 {
+        (self.small * 0.8)
+            .max(self.least * 1.15)
+            .min(self.message())
     }
 
     /// The radius of the hexagon of a leader.

@@ -5,6 +5,7 @@ mod client_box;
 mod column;
 mod content;
 mod counter;
+mod drag;
 mod ends;
 mod first_click;
 mod flights;
@@ -28,15 +29,19 @@ mod partition;
 mod paths;
 mod picture;
 mod queues;
+mod replicas;
 mod space;
 mod strays;
 mod traffic;
 mod vitals;
 
 pub(super) use column::entry_below;
+pub(super) use drag::Drag;
 pub(super) use layout::Layout;
 pub(crate) use legend::{marks_of_columns, marks_of_network};
 pub(super) use mesh::Mesh;
 pub(crate) use mesh::is_mesh;
 pub(super) use needs::use_needs;
 pub(super) use picture::ClusterPicture;
+#[cfg(all(test, not(target_family = "wasm")))]
+pub(crate) use replicas::meter_of;

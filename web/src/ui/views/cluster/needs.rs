@@ -1,11 +1,11 @@
 //! Which parts the Cluster view has at the shown moment.
 
 use glassraft_core::world::SystemKind;
+use glassraft_lessons::sides::Sides;
 use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::ui::views::named::use_named;
-use crate::ui::views::sides::Sides;
 use crate::ui::views::text_width::text_em;
 
 use super::content::has_data;
@@ -25,6 +25,7 @@ pub(in crate::ui::views) fn use_needs() -> Needs {
                 _ if is_lesson && !named.has_catalogs && !has_data(&view.frame) => Base::Nothing,
                 _ => Base::Catalogs,
             },
+            hides_logs: named.hides_logs,
             is_modified: !view.modifications().is_empty(),
             key_em: named
                 .keys

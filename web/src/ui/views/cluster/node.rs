@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
+use glassraft_core::base::{NodeId, Role};
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
@@ -70,6 +70,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let radius = layout.measures.radius;
     let (role, term) = match (unknown_role, details(&look, voice, system)) {
         (Some(reason), _) => (Some(reason.to_owned()), None),
+        (None, (state, _)) if named.hides_roles => (state.filter(|_| look.state.is_down()), None),
         (None, (_, term)) if *names_only => (
             None,
             term.filter(|_| named.terms.contains(&look.term) && !look.state.is_down()),
@@ -77,6 +78,10 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         (None, both) => both,
     };
     let label = NodeLabel::new(&look, role, term, layout);
+    let shape = match look.state {
+        DisplayState::Up(_) if named.hides_roles => DisplayState::Up(Role::Follower),
+        state => state,
+    };
     let at = (center.x + radius * 0.9, center.y - radius * 0.6);
     let NodeControls {
         onclick,
@@ -92,9 +97,9 @@ pub(super) fn Node(props: &NodeProps) -> Html {
             data-term={look.term.to_string()} data-commit={look.commit.to_string()}
             data-applied={look.applied.to_string()} data-last={look.last.to_string()}
             {onclick} {onkeydown} {oncontextmenu}>
-            { node_shape(look.state, radius) }
+            { node_shape(shape, radius) }
             { label.draw(&look, &layout.measures) }
-            { dots(id, radius, onmore) }
+            if !named.hides_logs { { dots(id, radius, onmore) } }
         </g>
     }
 }

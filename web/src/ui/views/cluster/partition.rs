@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use glassraft_core::trace::Frame;
+use glassraft_lessons::sides::{SideVoters, Sides};
 use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts::{self, phrase};
 use crate::ui::views::geometry::Area;
-use crate::ui::views::sides::{SideVoters, Sides};
 use crate::ui::views::text_width::{bold_em, fitting_font, text_em};
 use crate::ui::widgets::px;
 use crate::words;

@@ -67,7 +67,7 @@ impl Layout {
         let measures = &self.measures;
         let radius = measures.radius;
         // A message on the arc has room, too.
-        let top = self.rows.get(self.columns.get(from)?.row)?.top + measures.chip * 0.6;
+        let top = self.rows.get(self.columns.get(from)?.row)?.top + measures.log * 1.2;
         let pitch = (self.columns.get(from)?.width * 1.05).max(1.0);
         // The farther the receiver, the higher the arc.
         let apart = ((to_center.x - from_center.x).abs() / pitch)

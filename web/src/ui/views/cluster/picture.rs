@@ -7,7 +7,7 @@ use glassraft_core::etcd_api::Key;
 use glassraft_core::world::EventId;
 use yew::prelude::*;
 
-use crate::session::{use_store, use_view};
+use crate::session::{SceneView, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::EntryId;
 use crate::ui::menu::OpenMenu;
@@ -54,7 +54,6 @@ pub(in crate::ui::views) struct ClusterPictureProps {
 #[component]
 pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html {
     let ClusterPictureProps {
-        layout,
         glides,
         shows_all,
         on_entry,
@@ -65,16 +64,29 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
     let store = use_store();
     let fingerprint = use_view(Fingerprint::of);
     let named = use_named();
+    let has_roles = !named.hides_roles;
     let content = use_memo(
-        (fingerprint, Rc::clone(layout), named),
+        (fingerprint, Rc::clone(&props.layout), named),
         |(_, layout, named)| {
             let view = store.view();
             let (frame, typed) = (Fingerprint::frame(&view), Fingerprint::typed_key(&view));
             Content::of(frame, view.setup.system_kind(), layout, typed, named)
         },
     );
-    let lifts: Rc<[f64]> =
-        use_view(|view| view.frame.nodes.iter().map(|node| lift(node)).collect());
+    let layout = &content.layout;
+    let lifts: Rc<[f64]> = use_view(move |view| {
+        view.frame
+            .nodes
+            .iter()
+            .map(|node| if has_roles { lift(node) } else { 0.0 })
+            .collect()
+    });
+    let is_asking = use_view(|view| {
+        view.throttled
+            .scene
+            .as_ref()
+            .is_some_and(SceneView::waits_for_answer)
+    });
     let real = use_view(|view| view.report().cloned());
     let (width, height) = (layout.size.width, layout.size.height);
     let ids: Vec<NodeId> = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0)).collect();
@@ -84,22 +96,22 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
     };
     html! {
         <>
-        <svg class={classes!(glides.then_some("glides"))} width={px(width)} height={px(height)}
+        <svg class={classes!(glides.then_some("glides"), is_asking.then_some("open-question"), (!has_roles).then_some("without-roles"))} width={px(width)} height={px(height)}
             viewBox={format!("0 0 {} {}", px(width), px(height))} role="group"
             aria-label={texts::views::cluster_view()}>
             { hatch() }
             <Partition layout={Rc::clone(layout)} />
             if real.is_none() { <Labels layout={Rc::clone(layout)} content={Rc::clone(&content)} /> }
-            <Links layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} open_menu={open_menu.clone()} />
+            if has_roles { <Links layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} open_menu={open_menu.clone()} /> }
             if let Some(report) = real.clone() {
                 <Vitals layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} {report} />
             } else {
                 <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)} on_entry={on_entry.clone()} on_key={on_key.clone()} />
                 <Ends layout={Rc::clone(layout)} />
                 <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
-                <Fronts layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)} />
+                if has_roles { <Fronts layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} /> }
             }
-            <g>{ each(&|node, lift| html! { <Timer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g>
+            if has_roles { <g>{ each(&|node, lift| html! { <Timer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g> }
             <g>{ each(&|node, lift| html! {
                 <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only} catalog={content.spoken(node)} open_menu={open_menu.clone()} />
             }) }</g>

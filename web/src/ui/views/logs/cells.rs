@@ -3,6 +3,7 @@
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::NodeFrame;
+use glassraft_lessons::in_sight::lagging_applied;
 use yew::prelude::*;
 
 use crate::texts::{self, phrase};
@@ -12,12 +13,15 @@ use crate::ui::widgets::px;
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::columns::{Column, GAP_EM};
-use super::focus::lagging_applied;
 use super::labels::{PADDING_EM, is_bold, label, value_start_em};
 use super::sheet::Sheet;
 
 /// The log of a node, around the middle of its row.
 pub(super) fn draw(sheet: &Sheet, node: &NodeFrame, on_entry: &Callback<EntryId>) -> Html {
+    if sheet.is_blank() {
+        let font = sheet.heights.small.min(sheet.log_font);
+        return html! { <text class="blank start" x={px(sheet.log_left)} dy="0.36em" font-size={px(font)}>{ texts::views::no_entries() }</text> };
+    }
     let cells = sheet.columns.iter().filter_map(|column| {
         let newest = node.entry(column.last.min(node.last_index()));
         let entry = newest.filter(|entry| column.has(entry.index()))?;
@@ -310,5 +314,10 @@ fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
         let x = end(index)?;
         Some(html! { <g data-mark="lastApplied" data-index={index.to_string()} data-x={px(x)}>{ flag(x, -cell * 0.68, cell * 1.18) }</g> })
     });
-    html! { <><>{ next }</><>{ matched }</><>{ applied }</></> }
+    // In an empty row, the marks would float without the outline of the place that they point at.
+    let awaited = progress
+        .filter(|_| node.last_index() == 0)
+        .and_then(|peer| sheet.column_of(peer.next_index()));
+    let outline = awaited.map(|column| rect("vacant", area(sheet, column)));
+    html! { <><>{ outline }</><>{ next }</><>{ matched }</><>{ applied }</></> }
 }

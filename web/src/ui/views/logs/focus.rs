@@ -1,23 +1,18 @@
 //! What matters in the logs at this moment: whose beliefs are marked, which cells the current step has compared, and
 //! which indexes must therefore stay unfolded.
 
-use std::rc::Rc;
+use glassraft_core::base::NodeId;
+use glassraft_core::trace::{Frame, RaftStep};
+use glassraft_core::world::PeerProgress;
+use glassraft_lessons::in_sight::{
+    NamedEntries, compared, first_conflict, first_difference, lagging_applied, leaders, of_users,
+};
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame, RaftStep};
-use glassraft_core::world::{MessageKind, PeerProgress};
-
-use super::super::data::{first_conflict, first_difference};
-use super::super::named::{Named, NamedEntries};
+use super::super::named::Named;
 use super::columns::Wishes;
 
 /// A log, or the part in which logs differ, is folded only if it is longer than this.
 const MAX_UNFOLDED: u64 = 14;
-
-/// How many entries of users are kept in sight among those that Kubernetes writes for itself.
-const MAX_OF_USERS: usize = 3;
 
 pub(super) struct Focus {
     /// The leader whose nextIndex and matchIndex are marked.
@@ -103,68 +98,4 @@ impl Focus {
             last,
         }
     }
-}
-
-/// The nodes that take themselves for the leader.
-pub(super) fn leaders(frame: &Frame) -> impl Iterator<Item = &Rc<NodeFrame>> {
-    let nodes = frame.nodes.iter();
-    nodes.filter(|node| node.role() == Some(Role::Leader))
-}
-
-/// The lastApplied of a running node, if it is below its commitIndex.
-pub(super) fn lagging_applied(node: &NodeFrame) -> Option<u64> {
-    node.role()?;
-    Some(node.applied_index()).filter(|applied| *applied < node.commit)
-}
-
-/// Whether the current leader has another entry at this index, or before it if its own log is shorter.
-pub(super) fn is_contradicted(frame: &Frame, node: &NodeFrame, entry: &LogEntry) -> bool {
-    // A leader that is older than the entry is not the current one.
-    let leader = frame.leader().filter(|leader| leader.term >= entry.term());
-    leader.is_some_and(|leader| {
-        let index = entry.index().min(leader.last_index());
-        let both = leader.entry(index).zip(node.entry(index));
-        both.is_some_and(|(one, other)| one.term() != other.term())
-    })
-}
-
-/// The newest entries that users have written, if Kubernetes would otherwise bury them under its own.
-fn of_users(frame: &Frame) -> Vec<u64> {
-    let longest = frame.nodes.iter().max_by_key(|node| node.last_index());
-    let buried = longest.filter(|_| frame.has_kubernetes());
-    let entries = buried.into_iter().flat_map(|node| node.newest_entries());
-    let own = entries.filter(|entry| {
-        let subject = Subject::of_entry(entry);
-        subject.written_key().is_some() && !frame.is_background(&subject)
-    });
-    own.take(MAX_OF_USERS).map(LogEntry::index).collect()
-}
-
-/// The cells of the log check of AppendEntries, or the two last entries that a voter compares. `None` if the node did not
-/// get as far as that check.
-fn compared(frame: &Frame, step: &RaftStep) -> Option<Vec<(NodeId, u64)>> {
-    let packet = step.received()?.packet;
-    step.reply()?;
-    let (before, term, index) = (
-        &step.before,
-        u64::from(packet.term),
-        u64::from(packet.index),
-    );
-    let is_paper = before.has_paper_raft();
-    let own = match packet.kind {
-        // The raft crate trusts what it has committed without looking.
-        MessageKind::Append if term >= before.term && (index >= before.commit || is_paper) => index,
-        MessageKind::VoteRequest | MessageKind::PreVoteRequest => {
-            let is_free = before.vote.is_none() && (before.leader.is_none() || is_paper);
-            let may_vote = is_free || before.vote == Some(packet.from);
-            (term > before.term || term == before.term && may_vote).then(|| before.last_index())?
-        }
-        _ => return None,
-    };
-    // A hand-made message can name an entry that its sender does not have.
-    let named = frame.node(packet.from)?.entry(index);
-    let is_senders = !is_paper || named.is_some_and(|it| it.term() == u64::from(packet.log_term));
-    let senders = is_senders.then_some((packet.from, index));
-    let cells = senders.into_iter().chain([(packet.to, own)]);
-    Some(cells.filter(|(_, at)| *at > 0).collect())
 }

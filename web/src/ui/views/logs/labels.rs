@@ -3,12 +3,12 @@
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::Frame;
+use glassraft_lessons::in_sight::NamedEntries;
 
 use crate::model::is_made_up;
 use crate::texts;
 use crate::ui::entries::value;
 
-use super::super::named::NamedEntries;
 use super::super::text_width::text_em;
 use super::columns::GAP_EM;
 

@@ -1,5 +1,6 @@
 //! The legend. It explains the marks that are in use, as far as one line has room. The help lists all of them.
 
+use glassraft_lessons::in_sight::lagging_applied;
 use yew::prelude::*;
 
 use crate::texts;
@@ -8,7 +9,6 @@ use crate::ui::widgets::px;
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::cells::{body, dot, flag, rect, triangle};
-use super::focus::lagging_applied;
 use super::sheet::Sheet;
 
 /// The width of a sign with the space after it, and the space between two items, in em.
@@ -28,7 +28,7 @@ enum Sign {
 
 pub(super) fn draw(sheet: &Sheet) -> Html {
     let heights = &sheet.heights;
-    let Some(y) = heights.legend else {
+    let Some(y) = heights.legend.filter(|_| !sheet.is_blank()) else {
         return html! { <g /> };
     };
     let font = (heights.small * 0.95).max(heights.least);
@@ -98,7 +98,7 @@ pub(crate) fn marks_of_logs() -> Vec<(&'static str, Html)> {
         ),
         (
             meanings::side(),
-            html! { <g class="side yes">{ rect("side-area", cell) }{ letter("A") }</g> },
+            html! { <g class="side yes">{ rect("side-area", cell) }{ letter("◆") }</g> },
         ),
         (
             meanings::arrival(),

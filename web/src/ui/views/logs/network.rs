@@ -3,6 +3,7 @@
 use glassraft_core::base::NodeId;
 use glassraft_core::trace::LostMessage;
 use glassraft_core::world::{EventId, LossReason, Packet};
+use glassraft_lessons::sides::SideVoters;
 use yew::prelude::*;
 
 use crate::model::MessageFlag;
@@ -14,12 +15,14 @@ use crate::ui::widgets::px;
 use super::super::geometry::Point;
 use super::super::messages::{Mark, MovingMessage, moving};
 use super::super::shapes::cut_mark;
-use super::super::sides::SideVoters;
 use super::lane::Lane;
 use super::sheet::Sheet;
 
 /// The maximum number of cut links that are drawn. Those between the sides of a partition never are.
 const MAX_CUTS: usize = 12;
+
+/// The signs of the sides of a partition. Letters and digits would be taken for the answers to a question.
+const SIDE_SIGNS: &str = "◆★■✚◇☆□◐◑◒◓◧◨◩◪";
 
 /// The index of a node's side of a partition.
 pub(super) fn side_of(sheet: &Sheet, node: NodeId) -> Option<usize> {
@@ -66,7 +69,7 @@ pub(super) fn faults(sheet: &Sheet) -> Html {
                 <title>{ crate::words::views::side_majority(voters.is_majority) }</title>
                 <rect class="side-area" x={px(heights.margin)} y={px(top - half)} width={px(width)} height={px(bottom - top + 2.0 * half)} rx={px(width * 0.35)} />
                 <text x={px(heights.margin + width / 2.0)} y={px(f64::midpoint(top, bottom))} dy="0.36em"
-                    font-size={px((heights.small * 0.95).min(heights.font).max(heights.least))}>{ ('A'..).nth(side).unwrap_or('?') }</text>
+                    font-size={px((heights.small * 0.95).min(heights.font).max(heights.least))}>{ SIDE_SIGNS.chars().nth(side).unwrap_or('?') }</text>
                 if first > 0 {
                     <path class="cut-line" d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, sheet.log_left - heights.small)} />
                 }
@@ -161,7 +164,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
                 if has_way { <path class="way" d={lane.path(from, to)} /> }
                 <g transform={format!("translate({x:.1} {y:.1})")}>
                     <Mark {sent} {packet} news={None} {flag} {lost} {paused} {voice} own_type={None} label={None}
-                        scale={lane.scale()} {font} is_narrow=true on_point={props.on_point.clone()}
+                        scale={lane.scale()} {font} on_point={props.on_point.clone()}
                         open_menu={props.open_menu.reform(move |target| OpenMenu::new(target, (x + 10.0, y + 10.0)))} />
                 </g>
             </g>

@@ -6,26 +6,30 @@ use glassraft_core::base::NodeId;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, RaftStep};
 use glassraft_core::world::SystemKind;
+use glassraft_lessons::in_sight::{MAX_KEYS, WantedKeys, is_contradicted, leaders};
+use glassraft_lessons::sides::Sides;
 
 use crate::browser::Size;
-use crate::model::Voice;
+use crate::model::{PageView, Voice};
 use crate::session::View;
 use crate::words::changes::about;
 
-use super::super::data::{Fingerprint, KeyValues, MAX_KEYS, WantedKeys};
+use super::super::data::{Fingerprint, KeyValues};
 use super::super::display::{DisplayKind, NARROW_PX};
 use super::super::geometry::Point;
 use super::super::named::Named;
-use super::super::sides::Sides;
 use super::columns::{Column, Planner};
 use super::fields::Field;
-use super::focus::{Focus, is_contradicted, leaders};
+use super::focus::Focus;
 use super::heights::Heights;
 use super::labels::{MAX_VALUE_CHARS, label_em};
 use super::lane::Lane;
 
 /// The logs have at least this part of the width, however short they are.
 const LOG_SHARE: f64 = 0.47;
+
+/// The same on a projector, whose fields are wide, unless a lesson names what matters.
+const PROJECTED_LOG_SHARE: f64 = 0.3;
 
 /// The letters in the logs shrink to this part for the sake of useful columns, and as far as they can be read for
 /// essential ones.
@@ -97,8 +101,14 @@ impl Sheet {
         let left = badges + badge_width(&heights) + lane_width(&heights);
         let right = size.width - heights.margin - heights.small * 0.3;
 
+        let is_free = kind == DisplayKind::Projected && view.throttled.scene.is_none();
+        let share = if is_free {
+            PROJECTED_LOG_SHARE
+        } else {
+            LOG_SHARE
+        };
         let needed = if is_steady {
-            (useful_em * heights.font).max(size.width * LOG_SHARE)
+            (useful_em * heights.font).max(size.width * share)
         } else {
             size.width * 0.55
         };
@@ -108,15 +118,17 @@ impl Sheet {
             named,
             &focus.named.values,
         );
-        let [before, after] = fitting_fields(
-            view,
-            kind,
-            (&keys, &named.variables),
-            &heights,
-            right - left - needed,
-        );
+        let [mut before, after] =
+            fitting_fields(view, kind, (&keys, named), &heights, right - left - needed);
 
         let width = |field: &Field| field.width(&heights, &frame.nodes);
+        // The badges show the roles too, so those give way before entries are folded.
+        let taken = before.iter().chain(&after).map(width).sum::<f64>() + heights.small * 0.3;
+        if is_steady
+            && taken + useful_em * (heights.font * SHRUNK).max(heights.least) > right - left
+        {
+            before.retain(|field| !matches!(field, Field::Role(..)));
+        }
         let log_left = left + before.iter().map(width).sum::<f64>() + heights.small * 0.3;
         let log_right = right - after.iter().map(width).sum::<f64>();
         let room = (log_right - log_left).max(1.0);
@@ -162,6 +174,11 @@ impl Sheet {
         !self.is_asking && is_contradicted(&self.frame, node, entry)
     }
 
+    /// Whether no node has an entry, so that there is nothing for marks to point at.
+    pub(super) fn is_blank(&self) -> bool {
+        self.frame.nodes.iter().all(|node| node.last_index() == 0)
+    }
+
     /// The centre of a node's badge.
     pub(super) fn badge(&self, node: NodeId) -> Point {
         Point {
@@ -204,16 +221,19 @@ fn lane_width(heights: &Heights) -> f64 {
 fn fitting_fields(
     view: &View,
     kind: DisplayKind,
-    (keys, variables): (&WantedKeys, &[&str]),
+    (keys, focus): (&WantedKeys, &Named),
     heights: &Heights,
     room: f64,
 ) -> [Vec<Field>; 2] {
     let (frame, system) = (Fingerprint::frame(view), view.setup.system_kind());
+    let is_presented = kind == DisplayKind::Projected || view.page == PageView::Presenting;
     let has_roles = kind == DisplayKind::Projected && !heights.is_narrow();
     let roles = has_roles.then(|| Field::roles(frame, view.voice, system));
-    // In a lesson, a key has no column while it is only in the logs.
+    // In a lesson, a key has no column while it is only in the logs, or while the text is not about data.
+    let is_about_data = focus.has_catalogs || !focus.keys.is_empty() || !focus.values.is_empty();
     let is_worth_showing = |key: &Rc<[u8]>| {
-        view.throttled.scene.is_none() || frame.nodes.iter().any(|node| node.held(key).is_some())
+        view.throttled.scene.is_none()
+            || is_about_data && frame.nodes.iter().any(|node| node.held(key).is_some())
     };
     let newest = frame.nodes.iter().max_by_key(|node| node.applied_index());
     let configuration = frame.leader().or(newest).map(|node| &node.configuration);
@@ -222,7 +242,7 @@ fn fitting_fields(
         // A heading of two lines is needed for the names of the paper.
         let named = |rank: usize, field: Field| {
             let has_room = extras >= rank && heights.has_tall_header;
-            (has_room || variables.contains(&field.name())).then_some(field)
+            (has_room || focus.variables.contains(&field.name())).then_some(field)
         };
         let before = [
             roles.clone(),
@@ -231,7 +251,11 @@ fn fitting_fields(
             Some(Field::CurrentTerm),
             named(1, Field::VotedFor),
         ];
-        let numbers = [named(3, Field::CommitIndex), named(4, Field::LastApplied)];
+        let commit = is_presented.then_some(Field::CommitIndex);
+        let numbers = [
+            commit.or_else(|| named(3, Field::CommitIndex)),
+            named(4, Field::LastApplied),
+        ];
         let count = usize::from(extras >= 2) + extras.saturating_sub(4);
         let catalog = keys
             .first(count)

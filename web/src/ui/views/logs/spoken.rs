@@ -3,14 +3,13 @@
 use glassraft_core::base::NodeId;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::NodeFrame;
+use glassraft_lessons::in_sight::{first_conflict, first_where, is_contradicted};
 
 use crate::texts::{self, Phrase, list, logs_view, phrase};
 use crate::ui::entries::{EntryId, copies};
 use crate::words;
 
-use super::super::data::{first_conflict, first_where};
 use super::fields::Field;
-use super::focus::is_contradicted;
 use super::labels::label;
 use super::network::{cut_links, cut_text, side_of};
 use super::sheet::Sheet;

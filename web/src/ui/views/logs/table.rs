@@ -218,7 +218,12 @@ fn note(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
         .column_of(last)
         .map_or((sheet.log_left, 0.0), |column| sheet.span(column));
     let font = sheet.heights.small.min(sheet.log_font);
-    let x = left + width + font * 0.45;
+    let taken = match sheet.columns.first() {
+        _ if sheet.is_blank() => (text_em(texts::views::no_entries()) + 0.5) * font,
+        Some(first) if last == 0 => sheet.span(first).1,
+        _ => width,
+    };
+    let x = left + taken + font * 0.45;
     (x + text_em(&word) * font <= sheet.log_right).then(|| {
         html! { <text class="state start" x={px(x)} dy="0.36em" font-size={px(font)}>{ word }</text> }
     })

@@ -5,20 +5,17 @@ use std::rc::Rc;
 use glassraft_core::kubernetes;
 use glassraft_core::trace::{Frame, NodeFrame};
 use glassraft_core::world::SystemKind;
+use glassraft_lessons::in_sight::{MAX_KEYS, WantedKeys, newest_keys};
 
-use crate::ui::views::data::{
-    Instance, KeyValues, MAX_KEYS, ShownValue, WantedKeys, instances, newest_keys,
-};
+use crate::ui::views::data::{Instance, KeyValues, ShownValue, instances};
 use crate::ui::views::display::DisplayKind;
 use crate::ui::views::named::Named;
 
 use super::super::layout::Layout;
+use super::super::measures::ROW_EM;
 
 /// From this height on, a page has room for a third key.
 const TALL_PX: f64 = 480.0;
-
-/// The height of a row with room for a value and its tag, in the smallest letters.
-const ROW_EM: f64 = 2.4;
 
 /// How much wider bold letters can be.
 const BOLD: f64 = 1.2;

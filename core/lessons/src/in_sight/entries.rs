@@ -1,29 +1,31 @@
 //! Where the logs have the named values and indexes.
 
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::Frame;
-use glassraft_lessons::scene::Named;
+use glassraft_run::Frame;
+use glassraft_world::raft_log::LogEntry;
+
+use crate::narration::Subject;
+use crate::scene::Named;
 
 /// The maximum number of log indexes that are kept in sight for a text.
 pub(super) const MAX_NAMED_ENTRIES: usize = 12;
 
 /// Where the logs have what a text names.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(in crate::ui::views) struct NamedEntries {
+pub struct NamedEntries {
     /// The most important first.
-    pub(in crate::ui::views) indexes: Vec<u64>,
+    pub indexes: Vec<u64>,
     /// How many of the first indexes it takes to show each named thing once. The others repeat a value.
     essential: usize,
     /// The named values that some log has.
-    pub(in crate::ui::views) values: Vec<String>,
+    pub values: Vec<String>,
     /// Those that are highlighted: the ones in the question if it has any, and otherwise all.
-    pub(in crate::ui::views) stressed: Vec<String>,
+    pub stressed: Vec<String>,
 }
 
 impl NamedEntries {
     /// The named entries among the newest 256 of each log.
-    pub(in crate::ui::views) fn of(named: &Named, frame: &Frame) -> Self {
+    #[must_use]
+    pub fn of(named: &Named, frame: &Frame) -> Self {
         let mut found: Vec<(u64, &String)> = Vec::new();
         if !named.values.is_empty() {
             for entry in frame.nodes.iter().flat_map(|node| node.newest_entries()) {
@@ -58,7 +60,9 @@ impl NamedEntries {
         }
     }
 
-    pub(in crate::ui::views) fn essential(&self) -> &[u64] {
+    /// The indexes that show each named thing once.
+    #[must_use]
+    pub fn essential(&self) -> &[u64] {
         &self.indexes[..self.essential]
     }
 }
@@ -77,7 +81,7 @@ fn value_of<'a>(named: &'a Named, entry: &LogEntry) -> Option<&'a String> {
 }
 
 /// Adds an item to a list that does not have it yet.
-pub(in crate::ui::views) fn add<T: PartialEq>(list: &mut Vec<T>, item: T) {
+pub(super) fn add<T: PartialEq>(list: &mut Vec<T>, item: T) {
     if !list.contains(&item) {
         list.push(item);
     }

@@ -1,7 +1,7 @@
 //! Guesses what to keep in sight from English texts. This serves tasks, and lessons without `focus` lines.
 
-use glassraft_core::scene::{SpanStyle, Text, Translation};
-use glassraft_lessons::scene::Named;
+use crate::scene::Named;
+use crate::scene::{SpanStyle, Text, Translation};
 
 use super::entries::{MAX_NAMED_ENTRIES, add};
 
@@ -14,7 +14,8 @@ const VARIABLES: [(&str, &str); 4] = [
 ];
 
 /// Every word in emphasis counts as a value, and those of the first text are the topic.
-pub(super) fn in_texts(texts: &[&Text]) -> Named {
+#[must_use]
+pub fn in_texts(texts: &[&Text]) -> Named {
     // An empty translation restores the English words, so that the picture is the same in every language.
     let english = Translation::new([], |words| words.join(" "));
     let mut named = Named::default();

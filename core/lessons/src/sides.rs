@@ -2,21 +2,25 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Configuration, NodeId, Role};
-use glassraft_core::narration::Tally;
-use glassraft_core::trace::{Frame, NodeState};
+use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_run::{Frame, NodeState};
+use glassraft_world::{Action, LinkChange, share_group};
+
+use crate::narration::Tally;
 
 /// The sides, or none if the network is whole.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Sides {
+pub struct Sides {
     /// The nodes of each side. The side of the first node comes first.
-    pub(super) groups: Vec<Vec<NodeId>>,
+    pub groups: Vec<Vec<NodeId>>,
     /// The node that reaches several sides.
-    pub(super) bridge: Option<NodeId>,
+    pub bridge: Option<NodeId>,
 }
 
 impl Sides {
-    pub(super) fn of(frame: &Frame) -> Self {
+    /// The sides at a moment.
+    #[must_use]
+    pub fn of(frame: &Frame) -> Self {
         let cut_links = frame.links.iter().filter(|(_, _, link)| link.cut).count();
         if cut_links == 0 {
             return Self::default();
@@ -26,6 +30,41 @@ impl Sides {
         let (mut groups, bridge) = groups(&nodes, works);
         groups.sort_unstable();
         Self { groups, bridge }
+    }
+}
+
+/// The actions after which a node reaches `companions` and no other node. The links between the other nodes stay as they
+/// are, so this is a single partition only if they form clean sides. There is no action if nothing would change.
+#[must_use]
+pub fn move_node(frame: &Frame, node: NodeId, companions: &[NodeId]) -> Vec<Action> {
+    let nodes: Vec<NodeId> = frame.nodes.iter().map(|other| other.node).collect();
+    let links = || {
+        let pairs = nodes
+            .iter()
+            .flat_map(|from| nodes.iter().map(move |to| (*from, *to)));
+        pairs.filter(|(from, to)| from != to)
+    };
+    let will_be_cut = |from: NodeId, to: NodeId| match (from == node, to == node) {
+        (true, _) => !companions.contains(&to),
+        (_, true) => !companions.contains(&from),
+        _ => frame.links.get(from, to).cut,
+    };
+    let changes: Vec<Action> = links()
+        .filter(|(from, to)| frame.links.get(*from, *to).cut != will_be_cut(*from, *to))
+        .map(|(from, to)| Action::Link {
+            from,
+            to,
+            change: LinkChange::Cut(will_be_cut(from, to)),
+        })
+        .collect();
+    let mut groups = connected(&nodes, &|from, to| !will_be_cut(from, to));
+    groups.sort_unstable_by_key(|group| (group.len(), group[0]));
+    let is_clean =
+        links().all(|(from, to)| will_be_cut(from, to) != share_group(&groups, from, to));
+    match groups.len() {
+        _ if changes.is_empty() || !is_clean => changes,
+        1 => vec![Action::Heal],
+        _ => vec![Action::Partition { groups }],
     }
 }
 
@@ -80,17 +119,19 @@ fn connected(nodes: &[NodeId], works: &impl Fn(NodeId, NodeId) -> bool) -> Vec<V
 
 /// The running voters of a side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct SideVoters {
+pub struct SideVoters {
     /// Of those that decide: if an old and a new configuration count, of the one without a majority.
-    pub(super) up: Tally,
+    pub up: Tally,
     /// Whether these are the voters of the old configuration.
-    pub(super) is_old: bool,
+    pub is_old: bool,
     /// Whether they can elect a leader and commit entries.
-    pub(super) is_majority: bool,
+    pub is_majority: bool,
 }
 
 impl SideVoters {
-    pub(super) fn of(frame: &Frame, side: &[NodeId], bridge: Option<NodeId>) -> Self {
+    /// Counts the voters of a side, including the bridge.
+    #[must_use]
+    pub fn of(frame: &Frame, side: &[NodeId], bridge: Option<NodeId>) -> Self {
         // What a leader counts is its own configuration.
         let members = side.iter().filter_map(|node| frame.node(*node));
         let leader = members.max_by_key(|node| (node.role() == Some(Role::Leader), node.term));

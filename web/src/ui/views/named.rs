@@ -1,15 +1,12 @@
 //! What the open lesson or task names: values, keys, log indexes, terms and variables. Every view keeps them in sight.
 
-mod entries;
-mod prose;
-
-pub(super) use entries::{NamedEntries, add};
 pub(super) use glassraft_lessons::scene::Named;
 
 use std::rc::Rc;
 
 use glassraft_core::scene::{PlayedScene, Text};
 use glassraft_core::task::PreparedTask;
+use glassraft_lessons::in_sight::in_texts;
 use yew::prelude::*;
 
 use crate::session::{View, use_view};
@@ -50,7 +47,7 @@ impl Source {
             Self::Declared(focus, pause) => return focus.get(*pause).cloned().unwrap_or_default(),
             Self::Task(task) => {
                 let texts: Vec<_> = task.intro.iter().chain(&task.goals).collect();
-                return prose::in_texts(&texts);
+                return in_texts(&texts);
             }
             Self::Lesson {
                 played,
@@ -71,7 +68,7 @@ impl Source {
                 }
             }
         };
-        prose::in_texts(&texts)
+        in_texts(&texts)
     }
 }
 

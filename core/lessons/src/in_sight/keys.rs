@@ -2,38 +2,36 @@
 
 use std::rc::Rc;
 
-use glassraft_core::narration::recent_keys;
-use glassraft_core::trace::Frame;
+use glassraft_run::Frame;
 
-use super::super::named::{Named, add};
+use crate::narration::recent_keys;
+use crate::scene::Named;
+
+use super::entries::add;
 
 /// No picture shows more keys than this.
-pub(in crate::ui::views) const MAX_KEYS: usize = 3;
+pub const MAX_KEYS: usize = 3;
 
 /// How many of the newest keys are searched for what a text names.
 const MAX_SEARCHED: usize = 32;
 
 /// The keys that are worth showing.
-pub(in crate::ui::views) struct WantedKeys {
+pub struct WantedKeys {
     /// In the order in which they are shown: the one that was written last comes first.
     by_age: Vec<Rc<[u8]>>,
     /// The most important first.
     by_rank: Vec<Rc<[u8]>>,
     /// How many of those are named, or have a named value that the logs do not show.
-    pub(in crate::ui::views) essential: usize,
+    pub essential: usize,
     /// Whether the user is about to write a key that no node has.
-    pub(in crate::ui::views) is_typed_new: bool,
+    pub is_typed_new: bool,
 }
 
 impl WantedKeys {
     /// `typed` is a key that stands first, whether any node has it or not. `in_logs` are the named values that the
     /// picture shows in the logs.
-    pub(in crate::ui::views) fn of(
-        frame: &Frame,
-        typed: Option<&str>,
-        named: &Named,
-        in_logs: &[String],
-    ) -> Self {
+    #[must_use]
+    pub fn of(frame: &Frame, typed: Option<&str>, named: &Named, in_logs: &[String]) -> Self {
         let is_searched = !named.values.is_empty() || !named.keys.is_empty();
         let mut by_age = newest_keys(frame, if is_searched { MAX_SEARCHED } else { MAX_KEYS });
         let typed_key = typed.map(|key| Rc::<[u8]>::from(key.as_bytes()));
@@ -78,7 +76,8 @@ impl WantedKeys {
     }
 
     /// The `count` most important keys, or more if the text needs them.
-    pub(in crate::ui::views) fn first(&self, count: usize) -> Vec<Rc<[u8]>> {
+    #[must_use]
+    pub fn first(&self, count: usize) -> Vec<Rc<[u8]>> {
         let chosen = &self.by_rank[..count.max(self.essential).min(self.by_rank.len())];
         let shown = self.by_age.iter().filter(|key| chosen.contains(key));
         shown.cloned().collect()
@@ -86,7 +85,8 @@ impl WantedKeys {
 }
 
 /// The keys that were written last. A server of Redis that has lost its data can be the newest; then the others count.
-pub(in crate::ui::views) fn newest_keys(frame: &Frame, max: usize) -> Vec<Rc<[u8]>> {
+#[must_use]
+pub fn newest_keys(frame: &Frame, max: usize) -> Vec<Rc<[u8]>> {
     let keys = recent_keys(frame, max);
     if !keys.is_empty() {
         return keys.iter().map(|key| Rc::from(&key[..])).collect();

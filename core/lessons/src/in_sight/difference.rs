@@ -2,11 +2,12 @@
 
 use std::ops::Range;
 
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
 
 /// The first index at which some logs have different entries, or one has an entry and another has none.
-pub(in crate::ui::views) fn first_difference(frame: &Frame) -> Option<u64> {
+#[must_use]
+pub fn first_difference(frame: &Frame) -> Option<u64> {
     let longest = frame.nodes.iter().max_by_key(|node| node.last_index())?;
     let differences = frame.nodes.iter().filter_map(|node| {
         let missing = node.last_index() + 1;
@@ -20,7 +21,8 @@ pub(in crate::ui::views) fn first_difference(frame: &Frame) -> Option<u64> {
 
 /// The first index at which two logs have entries of different terms. By the Log Matching Property, they differ at every
 /// later index too.
-pub(in crate::ui::views) fn first_conflict(one: &NodeFrame, other: &NodeFrame) -> Option<u64> {
+#[must_use]
+pub fn first_conflict(one: &NodeFrame, other: &NodeFrame) -> Option<u64> {
     let term = |node: &NodeFrame, index| node.entry(index).map(LogEntry::term);
     let start = one.first_index.max(other.first_index);
     let end = one.last_index().min(other.last_index()) + 1;
@@ -29,7 +31,7 @@ pub(in crate::ui::views) fn first_conflict(one: &NodeFrame, other: &NodeFrame) -
 }
 
 /// The first index from which a condition holds up to the end of a range, or that end.
-pub(in crate::ui::views) fn first_where(range: Range<u64>, holds: impl Fn(u64) -> bool) -> u64 {
+pub fn first_where(range: Range<u64>, holds: impl Fn(u64) -> bool) -> u64 {
     let Range { mut start, mut end } = range;
     while start < end {
         let middle = u64::midpoint(start, end);

@@ -1,0 +1,13 @@
+//! What a picture of a run keeps in sight: the entries and keys that a text names, and the places where logs differ.
+
+mod cells;
+mod difference;
+mod entries;
+mod keys;
+mod prose;
+
+pub use cells::{compared, is_contradicted, lagging_applied, leaders, of_users};
+pub use difference::{first_conflict, first_difference, first_where};
+pub use entries::NamedEntries;
+pub use keys::{MAX_KEYS, WantedKeys, newest_keys};
+pub use prose::in_texts;

@@ -113,7 +113,7 @@ fn prepare_cluster(browser: &Browser) -> Result<()> {
         LIMIT,
         &format!("!!document.querySelector('{input}')"),
     )?;
-    press(session, &["+"; 2])?;
+    press(session, &["+", "+", "/"])?;
     for (before, line) in ["until leader", "etcdctl put /shelf/4 dune", "sleep 2"]
         .iter()
         .enumerate()
@@ -134,17 +134,10 @@ fn prepare_cluster(browser: &Browser) -> Result<()> {
     let motion =
         json!({ "features": [{ "name": "prefers-reduced-motion", "value": "no-preference" }] });
     session.developer_tools("Emulation.setEmulatedMedia", &motion)?;
-    session.run(
-        "for (let frame = 0; frame < 40; frame++) await tick(100)",
-        &[],
-    )?;
-    session
-        .wait_for(
-            "the keys to disappear",
-            LIMIT,
-            "!document.querySelector('[data-testid=keys]')",
-        )
-        .map(drop)
+    let have_faded = "document.querySelector('.key-line.faded') !== null";
+    session.wait_for("the keys to fade", LIMIT, have_faded)?;
+    let settle = "for (let frame = 0; frame < 40; frame++) await tick(100)";
+    session.run(settle, &[]).map(drop)
 }
 
 fn press(session: &Session, keys: &[&str]) -> Result<()> {

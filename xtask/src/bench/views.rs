@@ -75,6 +75,7 @@ fn prepare(session: &Session, lines: &[&str]) -> Result<()> {
     session.click(PLAY)?;
     session.click("[data-testid=\"time-menu\"]")?;
     session.click("[data-testid=\"full-speed\"]")?;
+    session.click("[data-testid=\"drawer-toggle\"]")?;
     for line in lines.iter().chain(&[CLIENTS, SETTLE]) {
         command(session, line)?;
     }

@@ -39,39 +39,27 @@ impl From<SystemKind> for Argument {
     }
 }
 
+macro_rules! from_phrases {
+    ($($text:ty),+) => {
+        $(impl From<$text> for Argument {
+            fn from(text: $text) -> Self {
+                Self::Phrase(text.into())
+            }
+        })+
+    };
+}
+
+from_phrases!(Piece, NodeId, &str, String);
+
 impl From<Phrase> for Argument {
     fn from(phrase: Phrase) -> Self {
         Self::Phrase(phrase)
     }
 }
 
-impl From<Piece> for Argument {
-    fn from(piece: Piece) -> Self {
-        Self::Phrase(piece.into())
-    }
-}
-
-impl From<NodeId> for Argument {
-    fn from(node: NodeId) -> Self {
-        Piece::from(node).into()
-    }
-}
-
-impl From<&str> for Argument {
-    fn from(text: &str) -> Self {
-        Piece::from(text).into()
-    }
-}
-
-impl From<String> for Argument {
-    fn from(text: String) -> Self {
-        Piece::from(text).into()
-    }
-}
-
-impl From<&String> for Argument {
-    fn from(text: &String) -> Self {
-        text.as_str().into()
+impl<T: Clone + Into<Argument>> From<&T> for Argument {
+    fn from(value: &T) -> Self {
+        T::clone(value).into()
     }
 }
 

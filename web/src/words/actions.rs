@@ -2,9 +2,7 @@
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::notation;
-use glassraft_core::world::{
-    Action, ClockChange, DiskChange, Latency, LatencyShape, LinkChange, MessageFault,
-};
+use glassraft_core::world::{Action, ClockChange, DiskChange, LinkChange, MessageFault};
 
 use crate::model::Voice;
 use crate::texts::{Argument, Phrase, actions, duration, list, phrase};
@@ -20,32 +18,27 @@ pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {
         Action::StartProgram { node, words } => phrase!(
             actions::StartProgram,
             voice,
-            node = *node,
+            node,
             command = words.join(" ")
         ),
         Action::Program { program, .. } => actions::program(voice, program.0),
-        Action::Output { node, line, .. } => phrase!(actions::Output, voice, node = *node, line),
+        Action::Output { node, line, .. } => phrase!(actions::Output, voice, node, line),
         Action::Workload { workload } => actions::workload(voice, workload.clients),
         Action::Crash { node } => actions::crash(voice, *node),
         Action::Restart { node } => actions::restart(voice, *node),
         Action::Pause { node } => actions::pause(voice, *node),
         Action::Resume { node } => actions::resume(voice, *node),
         Action::Campaign { node } => actions::campaign(voice, *node),
-        Action::ElectionTimeout { node, ticks } => phrase!(
-            actions::ElectionTimeout,
-            voice,
-            node = *node,
-            heartbeats = *ticks
-        ),
-        Action::TransferLeader { node, to } => {
-            phrase!(actions::TransferLeader, voice, node = *node, to = *to)
+        Action::ElectionTimeout { node, ticks } => {
+            phrase!(actions::ElectionTimeout, voice, node, heartbeats = ticks)
         }
+        Action::TransferLeader { node, to } => phrase!(actions::TransferLeader, voice, node, to),
         Action::Options { node, .. } => actions::options(voice, *node),
         Action::Join { node } => actions::join(voice, *node),
         Action::Restore { node, config } => phrase!(
             actions::Restore,
             voice,
-            node = *node,
+            node,
             members = names(&config.members)
         ),
         Action::Reconfigure {
@@ -53,16 +46,11 @@ pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {
             voters,
             learners,
         } => match &learners[..] {
-            [] => phrase!(
-                actions::Reconfigure,
-                voice,
-                node = *node,
-                voters = names(voters)
-            ),
+            [] => phrase!(actions::Reconfigure, voice, node, voters = names(voters)),
             learners => phrase!(
                 actions::ReconfigureWithLearners,
                 voice,
-                node = *node,
+                node,
                 voters = names(voters),
                 learners = names(learners)
             ),
@@ -106,18 +94,14 @@ fn disk(voice: Voice, node: NodeId, change: DiskChange) -> Phrase {
 fn clock(voice: Voice, node: NodeId, change: ClockChange) -> Phrase {
     match change {
         ClockChange::Rate(0) => actions::clock_correct(voice, node),
-        ClockChange::Rate(ppm @ 1..) => phrase!(
-            actions::ClockFast,
-            voice,
-            node,
-            share = share(ppm.unsigned_abs())
-        ),
-        ClockChange::Rate(ppm) => phrase!(
-            actions::ClockSlow,
-            voice,
-            node,
-            share = share(ppm.unsigned_abs())
-        ),
+        ClockChange::Rate(ppm) => {
+            let share = share(ppm.unsigned_abs());
+            if ppm > 0 {
+                phrase!(actions::ClockFast, voice, node, share)
+            } else {
+                phrase!(actions::ClockSlow, voice, node, share)
+            }
+        }
         ClockChange::Jump(us) => phrase!(actions::ClockJump, voice, node, time = duration(us)),
     }
 }
@@ -126,25 +110,10 @@ fn link(voice: Voice, from: NodeId, to: NodeId, change: LinkChange) -> Phrase {
     match change {
         LinkChange::Cut(true) => phrase!(actions::LinkCut, voice, from, to),
         LinkChange::Cut(false) => phrase!(actions::LinkHealed, voice, from, to),
-        LinkChange::Latency(Latency {
-            min_us,
-            max_us,
-            shape,
-        }) => {
-            let shape = match shape {
-                LatencyShape::Even => "even",
-                LatencyShape::Bell => "bell",
-                LatencyShape::LongTail => "long-tail",
-            };
-            let time = span(voice, min_us, max_us);
-            phrase!(
-                actions::Latency,
-                voice,
-                from,
-                to,
-                time,
-                shape = Argument::Choice(shape)
-            )
+        LinkChange::Latency(latency) => {
+            let shape = Argument::Choice(notation::shape(latency.shape));
+            let time = span(voice, latency.min_us, latency.max_us);
+            phrase!(actions::Latency, voice, from, to, time, shape)
         }
         LinkChange::Loss(0) => phrase!(actions::NoLoss, voice, from, to),
         LinkChange::Loss(ppm) => phrase!(actions::Loss, voice, from, to, share = share(ppm)),

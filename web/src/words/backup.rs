@@ -30,21 +30,11 @@ pub(crate) fn notes(shown: &Backup) -> String {
         Some(revision) => backup::compacted(grouped(revision.unsigned_abs())).text(),
         None => backup::never_compacted().to_owned(),
     };
-    let mut all = vec![
-        phrase!(
-            backup::Sizes,
-            file = size(outline.file_bytes),
-            data = size(outline.usage.bytes)
-        )
-        .text(),
-        compaction,
-    ];
-    all.extend(
-        outline
-            .alarms
-            .iter()
-            .map(|alarm| backup::alarm(alarm).text()),
-    );
+    let (file, data) = (size(outline.file_bytes), size(outline.usage.bytes));
+    let mut all = vec![phrase!(backup::Sizes, file, data).text(), compaction];
+    for alarm in &outline.alarms {
+        all.push(backup::alarm(alarm).text());
+    }
     all.extend(file_notes(shown).into_iter().flatten());
     let differences = [
         (fit == Fit::default()).then(|| backup::whole().to_owned()),

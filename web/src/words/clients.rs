@@ -21,7 +21,7 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             read: Some(read),
             ..
         } => match &read.value {
-            Some(found) => phrase!(clients::Finds, voice, node = *node, value = value(found)),
+            Some(found) => phrase!(clients::Finds, voice, node, value = value(found)),
             None => clients::finds_nothing(voice, *node),
         },
         Sentence::Responded {
@@ -36,18 +36,12 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             error,
             unknown,
         } => failed(voice, *node, error, *unknown),
-        Sentence::LeaseExpired { node, lease } => phrase!(
-            clients::LeaseExpired,
-            voice,
-            lease = lease_id(*lease),
-            node = *node
-        ),
-        Sentence::StartedKeepAlive { node, lease } => phrase!(
-            clients::KeepsAlive,
-            voice,
-            lease = lease_id(*lease),
-            node = *node
-        ),
+        Sentence::LeaseExpired { node, lease } => {
+            phrase!(clients::LeaseExpired, voice, lease = lease_id(*lease), node)
+        }
+        Sentence::StartedKeepAlive { node, lease } => {
+            phrase!(clients::KeepsAlive, voice, lease = lease_id(*lease), node)
+        }
         Sentence::StartedWatch {
             node,
             key: watched,
@@ -55,75 +49,52 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
         } => match (lock_name(watched), from) {
             // Readers of the library do not queue.
             (Some(lock), _) if voice == Voice::Technical => {
-                phrase!(clients::Queues, voice, node = *node, lock = key(lock))
+                phrase!(clients::Queues, voice, node, lock = key(lock))
             }
-            (_, 0) => phrase!(clients::Watches, voice, key = key(watched), node = *node),
+            (_, 0) => phrase!(clients::Watches, voice, key = key(watched), node),
             (_, from) => phrase!(
                 clients::WatchesFrom,
                 voice,
                 key = key(watched),
-                node = *node,
-                revision = *from
+                node,
+                revision = from
             ),
         },
         Sentence::ReceivedWatchEvents {
             node,
             changes,
             revision,
-        } => phrase!(
-            clients::SeesChanges,
-            voice,
-            node = *node,
-            revision = *revision,
-            changes = *changes
-        ),
+        } => phrase!(clients::SeesChanges, voice, node, revision, changes),
         Sentence::StreamBroke { node } => clients::stream_broke(voice, *node),
-        Sentence::StreamEnded { node, error } => phrase!(
-            clients::StreamEnded,
-            voice,
-            node = *node,
-            error = error.to_string()
-        ),
+        Sentence::StreamEnded { node, error } => {
+            phrase!(clients::StreamEnded, voice, node, error = error.to_string())
+        }
         _ => Phrase::default(),
     }
 }
 
-fn requested(voice: Voice, node: NodeId, subject: &Subject, is_down: bool) -> Phrase {
+fn requested(voice: Voice, node: NodeId, subject: &Subject, down: bool) -> Phrase {
     match (subject, subject.value()) {
         (Subject::Object(object), _) if voice == Voice::Technical => {
-            kubernetes::requested(node, object, is_down)
+            kubernetes::requested(node, object, down)
         }
         (Subject::Object(object), _) => phrase!(
             clients::Writes,
             voice,
             node,
             value = Piece::Strong(object.head.name.clone()),
-            down = is_down
+            down
         ),
-        (_, Some(written)) => phrase!(
-            clients::Writes,
-            voice,
-            node,
-            value = value(written),
-            down = is_down
-        ),
-        (Subject::Range(of), _) => {
-            phrase!(clients::Reads, voice, key = key(of), node, down = is_down)
-        }
-        (Subject::Delete(of), _) => phrase!(
-            clients::Deletes,
-            voice,
-            node,
-            key = deleted(of),
-            down = is_down
-        ),
+        (_, Some(written)) => phrase!(clients::Writes, voice, node, value = value(written), down),
+        (Subject::Range(of), _) => phrase!(clients::Reads, voice, key = key(of), node, down),
+        (Subject::Delete(of), _) => phrase!(clients::Deletes, voice, node, key = deleted(of), down),
         _ => phrase!(
             clients::Asks,
             voice,
             node,
             command = typed(subject),
             entry = entry(voice, subject),
-            down = is_down
+            down
         ),
     }
 }

@@ -12,31 +12,20 @@ use crate::words::shared::{card, typed};
 
 /// A message that was sent, to one node or to several.
 pub(super) fn sent(voice: Voice, packet: &Packet, to: &[NodeId]) -> Phrase {
-    let to = list(to.iter().copied());
-    phrase!(
-        events::Sent,
-        voice,
-        from = packet.from,
-        to,
-        message = with_article(voice, packet)
-    )
+    let (from, to) = (packet.from, list(to.iter().copied()));
+    let message = with_article(voice, packet);
+    phrase!(events::Sent, voice, from, to, message)
 }
 
 /// An event that happens all the time.
 pub(super) fn routine(voice: Voice, event: &EventKind) -> Phrase {
     match event {
         EventKind::Delivered { packet, .. } => {
-            let message = with_article(voice, packet);
-            phrase!(
-                events::Received,
-                voice,
-                to = packet.to,
-                message,
-                from = packet.from
-            )
+            let (from, to, message) = (packet.from, packet.to, with_article(voice, packet));
+            phrase!(events::Received, voice, from, to, message)
         }
         EventKind::Rerouted { to, arrives_at, .. } => match arrives_at {
-            Some(at) => phrase!(events::Rerouted, voice, to = *to, time = seconds(*at, 3)),
+            Some(at) => phrase!(events::Rerouted, voice, to, time = seconds(*at, 3)),
             None => events::held(voice, *to),
         },
         EventKind::Stream { node, event, .. } => match event {
@@ -102,8 +91,8 @@ fn with_article(voice: Voice, packet: &Packet) -> Phrase {
 /// What happens inside a node.
 fn node_event(voice: Voice, node: NodeId, event: &NodeEvent) -> Phrase {
     match event {
-        NodeEvent::Started { term, .. } => phrase!(events::Started, voice, node, term = *term),
-        NodeEvent::LogReset { before } => phrase!(events::LogReset, voice, node, index = *before),
+        NodeEvent::Started { term, .. } => phrase!(events::Started, voice, node, term),
+        NodeEvent::LogReset { before } => phrase!(events::LogReset, voice, node, index = before),
         NodeEvent::Updated(_) => events::updated(voice, node),
         NodeEvent::Crashed(_) => events::crashed(voice, node),
         NodeEvent::TimedOut(TimerKind::Election) => events::election_timed_out(voice, node),
@@ -119,19 +108,15 @@ fn node_event(voice: Voice, node: NodeId, event: &NodeEvent) -> Phrase {
             leader,
             term,
         } => match leader {
-            Some(leader) => phrase!(events::Follows, voice, node, leader = *leader, term = *term),
-            None => phrase!(events::HasNoLeader, voice, node, term = *term),
+            Some(leader) => phrase!(events::Follows, voice, node, leader, term),
+            None => phrase!(events::HasNoLeader, voice, node, term),
         },
         NodeEvent::Voted { candidate, term } if *candidate == node => {
-            phrase!(events::VotedForItself, voice, node, term = *term)
+            phrase!(events::VotedForItself, voice, node, term)
         }
-        NodeEvent::Voted { candidate, term } => phrase!(
-            events::Voted,
-            voice,
-            node,
-            candidate = *candidate,
-            term = *term
-        ),
+        NodeEvent::Voted { candidate, term } => {
+            phrase!(events::Voted, voice, node, candidate, term)
+        }
         NodeEvent::Appended { entries } => match &entries[..] {
             [] => Phrase::default(),
             [entry] => {
@@ -158,17 +143,17 @@ fn node_event(voice: Voice, node: NodeId, event: &NodeEvent) -> Phrase {
         },
         // Index 0: the log is empty.
         NodeEvent::Synced { through: 0 } => events::synced_vote(voice, node),
-        NodeEvent::Synced { through } => phrase!(events::Synced, voice, node, index = *through),
-        NodeEvent::Committed { index } => phrase!(events::Committed, voice, node, index = *index),
+        NodeEvent::Synced { through } => phrase!(events::Synced, voice, node, index = through),
+        NodeEvent::Committed { index } => phrase!(events::Committed, voice, node, index),
         NodeEvent::Applied { index, changes } => match changes.last() {
             Some(last) => phrase!(
                 events::AppliedChange,
                 voice,
                 node,
-                index = *index,
+                index,
                 revision = last.kv.mod_revision
             ),
-            None => phrase!(events::Applied, voice, node, index = *index),
+            None => phrase!(events::Applied, voice, node, index),
         },
         NodeEvent::LeasesTimed { deadlines } => {
             phrase!(events::LeasesTimed, voice, node, leases = deadlines.len())

@@ -9,10 +9,10 @@ use glassraft_core::promises::Promise;
 
 use crate::texts::{Phrase, Piece, explanation, list, phrase};
 use crate::words::promises;
-use crate::words::shared::value;
+use crate::words::shared::{code, value};
 use crate::words::text::{beginning, readable};
 
-/// The longest entry, key or type of a message.
+/// The longest entry, key or value.
 const MAX_CHARS: usize = 24;
 
 /// In how many runs the same faults have broken a promise, and the steps of the shortest one.
@@ -72,52 +72,37 @@ pub(crate) fn moment(what: &What) -> Option<Phrase> {
             entry = named(entry),
             nodes = list(nodes.iter().copied()),
             copies = nodes.len(),
-            of = *of
+            of
         ),
         What::Confirmed(writer) => explanation::confirmed(client(*writer)),
-        What::Dropped { node, entry, after } => match after {
-            Some(Heard::Start) => phrase!(
-                explanation::StartedWithout,
-                node = *node,
-                entry = named(entry)
-            ),
-            Some(Heard::Message { kind, from }) => {
-                let message = Piece::Code(readable(kind.as_bytes(), MAX_CHARS));
-                phrase!(
-                    explanation::DroppedAfter,
-                    node = *node,
-                    message,
-                    from,
-                    entry = named(entry)
-                )
+        What::Dropped { node, entry, after } => {
+            let entry = named(entry);
+            match after {
+                Some(Heard::Start) => phrase!(explanation::StartedWithout, node, entry),
+                Some(Heard::Message { kind, from }) => {
+                    let message = code(kind);
+                    phrase!(explanation::DroppedAfter, node, message, from, entry)
+                }
+                None => phrase!(explanation::Dropped, node, entry),
             }
-            None => phrase!(explanation::Dropped, node = *node, entry = named(entry)),
-        },
+        }
         What::Led { leaders, without } => led(leaders, without.as_deref().map(named)),
         What::Read {
             client: by,
             value: read,
-        } => match read {
-            Some(read) => phrase!(
-                explanation::Reads,
-                client = client(*by),
-                value = value(read),
-                node = by.node
-            ),
-            None => phrase!(
-                explanation::FindsNothing,
-                client = client(*by),
-                node = by.node
-            ),
-        },
+        } => {
+            let (client, node) = (client(*by), by.node);
+            match read {
+                Some(read) => phrase!(explanation::Reads, client, value = value(read), node),
+                None => phrase!(explanation::FindsNothing, client, node),
+            }
+        }
         What::Operation(by, operation) => phrase!(
             explanation::Asks,
             client = client(*by),
             request = Piece::Code(request(operation))
         ),
-        What::Committed { node, entries } => {
-            phrase!(explanation::Commits, node = *node, entries = *entries)
-        }
+        What::Committed { node, entries } => phrase!(explanation::Commits, node, entries),
         What::Broke(evidence) => explanation::evidence(evidence),
         What::Event => return None,
     })
@@ -153,36 +138,28 @@ fn led(leaders: &[(NodeId, u64)], without: Option<Piece>) -> Phrase {
     let terms: BTreeSet<u64> = leaders.iter().map(|(_, term)| *term).collect();
     match (leaders, without) {
         ([], _) => Phrase::default(),
-        ([(node, term)], None) => phrase!(explanation::Leads, node = *node, term = *term),
-        ([(node, term)], Some(entry)) => {
-            phrase!(explanation::LeadsWithout, node = *node, term = *term, entry)
-        }
+        ([(node, term)], None) => phrase!(explanation::Leads, node, term),
+        ([(node, term)], Some(entry)) => phrase!(explanation::LeadsWithout, node, term, entry),
         ([(_, term), ..], without) if terms.len() == 1 => {
             let nodes = list(leaders.iter().map(|(node, _)| *node));
             match without {
-                None => phrase!(explanation::Lead, nodes, term = *term),
-                Some(entry) => phrase!(explanation::LeadWithout, nodes, term = *term, entry),
+                None => phrase!(explanation::Lead, nodes, term),
+                Some(entry) => phrase!(explanation::LeadWithout, nodes, term, entry),
             }
         }
-        ([(first, term), others @ ..], without) => {
+        ([(node, term), others @ ..], without) => {
             let count = others.len();
             let others = list(
                 others
                     .iter()
-                    .map(|(node, of)| phrase!(explanation::OtherLeader, node = *node, term = *of)),
+                    .map(|(other, of)| phrase!(explanation::OtherLeader, node = other, term = of)),
             );
             match without {
-                None => phrase!(
-                    explanation::LeadApart,
-                    node = *first,
-                    term = *term,
-                    others,
-                    count
-                ),
+                None => phrase!(explanation::LeadApart, node, term, others, count),
                 Some(entry) => phrase!(
                     explanation::LeadApartWithout,
-                    node = *first,
-                    term = *term,
+                    node,
+                    term,
                     others,
                     entry,
                     count

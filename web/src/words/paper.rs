@@ -40,7 +40,7 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
                     term,
                     ..
                 },
-        }) => Some(phrase!(changes::Leads, node = *node, term = *term)),
+        }) => Some(phrase!(changes::Leads, node, term)),
         // etcd keeps its catalog on its disk.
         Sentence::ClusterStarted { .. }
         | Sentence::Quiet(_)

@@ -67,10 +67,10 @@ pub(super) fn addition(system: SystemKind, situation: &Situation) -> Option<Phra
         Situation::OldLeader { old, new } => match system {
             SystemKind::Redis => servers::old_primary(*old),
             SystemKind::Maelstrom => servers::old_program(*old),
-            _ => phrase!(servers::OldLeader, old = *old, new = *new),
+            _ => phrase!(servers::OldLeader, old, new),
         },
         Situation::Behind { nodes, value: old } => match (&nodes[..], old) {
-            ([node], Some(old)) => phrase!(servers::HasOld, node = *node, value = value(old)),
+            ([node], Some(old)) => phrase!(servers::HasOld, node, value = value(old)),
             ([node], None) => servers::lacks_newest(*node),
             (nodes, Some(old)) => {
                 phrase!(servers::HaveOld, count = nodes.len(), value = value(old))

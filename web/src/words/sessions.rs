@@ -30,7 +30,7 @@ pub(crate) fn error(error: &StorageError) -> Phrase {
         StorageError::Unavailable => texts::sessions::no_storage().into(),
         StorageError::Full => texts::sessions::storage_full().into(),
         StorageError::TooLarge(bytes) => {
-            phrase!(texts::sessions::TooLarge, bytes = *bytes, limit = MAX_BYTES)
+            phrase!(texts::sessions::TooLarge, bytes, limit = MAX_BYTES)
         }
         StorageError::TooMany => texts::sessions::too_many(MAX_NAMED),
         StorageError::ExceedsLimits(error) => texts::sessions::exceeds_limits(error.to_string()),

@@ -28,6 +28,11 @@ pub(super) fn value(value: &[u8]) -> Piece {
     }
 }
 
+/// A name from a student's program, such as the type of a message.
+pub(super) fn code(name: &str) -> Piece {
+    key(name.as_bytes())
+}
+
 pub(super) fn key(key: &[u8]) -> Piece {
     Piece::Code(readable(key, MAX_KEY_CHARS))
 }
@@ -67,13 +72,10 @@ pub(super) fn entry(voice: Voice, subject: &Subject) -> Phrase {
             command = command(),
             key = key(without_lease(of))
         ),
-        Subject::Compaction(revision) => phrase!(
-            entries::Compaction,
-            voice,
-            command = command(),
-            revision = *revision
-        ),
-        Subject::Grant(ttl) => phrase!(entries::Grant, voice, command = command(), seconds = *ttl),
+        Subject::Compaction(revision) => {
+            phrase!(entries::Compaction, voice, command = command(), revision)
+        }
+        Subject::Grant(ttl) => phrase!(entries::Grant, voice, command = command(), seconds = ttl),
         Subject::Revoke(lease) => phrase!(
             entries::Revocation,
             voice,
@@ -84,7 +86,7 @@ pub(super) fn entry(voice: Voice, subject: &Subject) -> Phrase {
             entries::Alarm,
             voice,
             command = command(),
-            disarmed = *is_disarmed
+            disarmed = is_disarmed
         ),
         Subject::Members => entries::membership(voice).into(),
         Subject::Address => entries::address(voice).into(),

@@ -10,32 +10,15 @@ use glassraft_core::world::{ServiceMessage, Staleness};
 use crate::texts::numbers::{decimal, grouped, seconds};
 use crate::texts::{Argument, Phrase, Piece, phrase, workloads};
 
-use super::text::readable;
+use super::shared::code;
 
-/// The longest type, key or value in a sentence.
-const MAX_CHARS: usize = 24;
-
-fn code(text: &str) -> Piece {
-    Piece::Code(readable(text.as_bytes(), MAX_CHARS))
-}
-
-pub(super) fn service(node: NodeId, message: &ServiceMessage) -> Phrase {
-    let line = MessageLine::parse(&message.line);
-    let kind = code(line.as_ref().map_or("", |known| &known.body.kind));
-    if message.is_reply {
-        phrase!(
-            workloads::ServiceAnswers,
-            service = message.service.name(),
-            node,
-            message = kind
-        )
+pub(super) fn service(node: NodeId, call: &ServiceMessage) -> Phrase {
+    let (service, line) = (call.service.name(), MessageLine::parse(&call.line));
+    let message = code(line.as_ref().map_or("", |known| &known.body.kind));
+    if call.is_reply {
+        phrase!(workloads::ServiceAnswers, service, node, message)
     } else {
-        phrase!(
-            workloads::AsksService,
-            node,
-            message = kind,
-            service = message.service.name()
-        )
+        phrase!(workloads::AsksService, node, message, service)
     }
 }
 
@@ -57,7 +40,7 @@ pub(crate) fn slowest_way(broadcast: &Broadcast) -> Option<Phrase> {
     let number = Piece::Strong(broadcast.number.to_string());
     Some(phrase!(
         workloads::SlowestWay,
-        node = *node,
+        node,
         number,
         seconds = seconds(way.took_us, 2),
         first = broadcast.node,

@@ -125,11 +125,8 @@ impl Card {
             what_if::none_known().into()
         };
         let inexact = (!survival.is_exact()).then(what_if::perhaps_more);
-        self.notes = inexact
-            .into_iter()
-            .chain([what_if::assumption()])
-            .map(Phrase::from)
-            .collect();
+        self.notes = Vec::from_iter(inexact.map(Phrase::from));
+        self.notes.push(what_if::assumption().into());
         let example = |cell| (what_if::show_how().to_owned(), Asked::Survival(cell));
         self.examples.extend(answered.last_safe().map(example));
     }

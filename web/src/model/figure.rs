@@ -47,16 +47,23 @@ pub(crate) enum Ring {
     Offending,
 }
 
+impl FigureEntry {
+    /// An entry without marks, in a log with this commitIndex.
+    pub(crate) fn plain(index: u64, term: u64, commit: Option<u64>) -> Self {
+        Self {
+            index,
+            term,
+            is_committed: commit.is_some_and(|last| index <= last),
+            fate: None,
+            ring: None,
+        }
+    }
+}
+
 impl FigureRow {
     /// A node of a practice question with this log.
     pub(crate) fn of_shown(shown: &ShownNode, log: &[u64]) -> Self {
-        let entry = |(index, term): (u64, &u64)| FigureEntry {
-            index,
-            term: *term,
-            is_committed: shown.commit().is_some_and(|commit| index <= commit),
-            fate: None,
-            ring: None,
-        };
+        let entry = |(index, term): (u64, &u64)| FigureEntry::plain(index, *term, shown.commit());
         Self {
             node: shown.node(),
             state: state_of(shown.is_leader(), false),
@@ -101,13 +108,11 @@ impl Figure {
         };
         let row = |(node, row): (NodeId, &Row)| {
             let entry = |(index, term): (u64, &u64)| FigureEntry {
-                index,
-                term: *term,
-                is_committed: row.commit().is_some_and(|commit| index <= commit),
                 fate: answered
                     .fate(Cell { node, index })
                     .filter(|_| shows(TableTopic::Survival)),
                 ring: ring(Cell { node, index }),
+                ..FigureEntry::plain(index, *term, row.commit())
             };
             FigureRow {
                 node,

@@ -126,10 +126,7 @@ pub(super) fn class(status: &ClientStatus) -> &'static str {
 
 /// Where a node has the mark of its clients. The button of its menu is on the other side.
 pub(super) fn corner(node: Point, radius: f64) -> Point {
-    Point {
-        x: node.x - radius * 0.86,
-        y: node.y - radius * 0.86,
-    }
+    Point::new(node.x - radius * 0.86, node.y - radius * 0.86)
 }
 
 /// A speech bubble that points to the node.

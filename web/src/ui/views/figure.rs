@@ -8,7 +8,7 @@ use crate::browser::Size;
 use crate::model::{DisplayState, Figure, FigureEntry, FigureRow, Ring};
 use crate::ui::widgets::px;
 
-use super::geometry::Area;
+use super::geometry::{Area, Point};
 use super::logs::{cell_body, cell_rect};
 use super::shapes::node_shape;
 
@@ -114,12 +114,7 @@ pub(super) fn draw_row(row: &FigureRow, right: f64) -> Html {
 
 pub(super) fn draw_entry((column, entry): (usize, &FigureEntry)) -> Html {
     let x = middle_of(column);
-    let square = |side: f64| Area {
-        x: x - side / 2.0,
-        y: -side / 2.0,
-        width: side,
-        height: side,
-    };
+    let square = |side: f64| Area::around(Point::new(x, 0.0), side, side);
     html! {
         <g class={classes!("chip", entry_classes(entry))}>
             if entry.fate == Some(Fate::Certain) {

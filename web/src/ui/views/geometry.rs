@@ -31,10 +31,7 @@ impl Area {
     }
 
     pub(super) fn middle(&self) -> Point {
-        Point {
-            x: self.x + self.width / 2.0,
-            y: self.y + self.height / 2.0,
-        }
+        Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 }
 
@@ -45,6 +42,10 @@ pub(super) struct Point {
 }
 
 impl Point {
+    pub(super) const fn new(x: f64, y: f64) -> Self {
+        Self { x, y }
+    }
+
     /// The point at this part of the way to another: 0 is here, 1 is there.
     pub(super) fn toward(self, other: Self, part: f64) -> Self {
         Self {

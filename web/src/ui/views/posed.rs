@@ -95,16 +95,7 @@ fn draw_value(field: &Field) -> Html {
     let Some(terms) = terms.ok().filter(|_| field.name() == "entries") else {
         return html! { <text class="given start" dy="0.3em" font-size="23">{ value }</text> };
     };
-    let entry = |(column, term): (usize, u64)| {
-        let cell = FigureEntry {
-            index: 0,
-            term,
-            is_committed: false,
-            fate: None,
-            ring: None,
-        };
-        draw_entry((column, &cell))
-    };
+    let entry = |(column, term)| draw_entry((column, &FigureEntry::plain(0, term, None)));
     html! {
         <g transform={format!("translate(0 2) scale(0.6) translate({} 0)", -LEFT - 4.0)} font-size="30">
             { for terms.into_iter().enumerate().map(entry) }

@@ -168,13 +168,11 @@ fn figure(
             .zip(log.iter().zip(leading))
             .find(|(_, (own, other))| own != other);
         let entry = |(index, term): (u64, &u64)| FigureEntry {
-            index,
-            term: *term,
-            is_committed: false,
             fate: conflict
                 .filter(|(from, _)| index >= *from)
                 .map(|_| Fate::Doomed),
             ring: (named == Some((index, *term))).then_some(Ring::Named),
+            ..FigureEntry::plain(index, *term, None)
         };
         let shown = (1..).zip(log).filter(|(index, _)| *index >= first_index);
         FigureRow {

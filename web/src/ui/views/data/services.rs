@@ -17,14 +17,8 @@ pub(in crate::ui::views) struct Instance {
 }
 
 fn catalog(server: &NodeFrame) -> Option<&Catalog> {
-    Some(
-        &server
-            .contents
-            .as_ref()?
-            .get::<ConsulContents>()?
-            .state
-            .catalog,
-    )
+    let contents = server.contents.as_ref()?.get::<ConsulContents>()?;
+    Some(&contents.state.catalog)
 }
 
 /// The instances that users have registered, as far as any server knows them.

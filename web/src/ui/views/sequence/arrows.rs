@@ -144,15 +144,9 @@ pub(super) struct ToldProps {
 /// An event at a lane. It is seen only while it is selected.
 #[component]
 pub(super) fn Told(props: &ToldProps) -> Html {
-    let ToldProps {
-        event,
-        at,
-        em,
-        usable,
-        is_selected,
-    } = props;
-    let (event, store) = (*event, use_store());
-    let said = sentence(&store, usable.voice, event);
+    let ToldProps { event, at, em, .. } = *props;
+    let (store, is_selected) = (use_store(), props.is_selected);
+    let said = sentence(&store, props.usable.voice, event);
     html! {
         <circle class={classes!("told-event", is_selected.then_some("selected"))} id={element_id(event)} role="option"
             aria-selected={is_selected.to_string()} aria-label={said} cx={px(at.x)} cy={px(at.y)} r={px(em * 0.9)} />

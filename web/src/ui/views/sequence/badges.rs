@@ -31,8 +31,7 @@ pub(super) struct BadgesProps {
 }
 
 #[component]
-pub(super) fn Badges(props: &BadgesProps) -> Html {
-    let BadgesProps { sheet, terms } = props;
+pub(super) fn Badges(BadgesProps { sheet, terms }: &BadgesProps) -> Html {
     let (voice, _) = use_view(|view| (view.voice, view.language));
     let badges = sheet.lanes.iter().filter_map(|party| {
         let (y, key) = (sheet.y(*party)?, format!("{party:?}"));
@@ -44,10 +43,7 @@ pub(super) fn Badges(props: &BadgesProps) -> Html {
         Some(html! { <text {key} class="guest-name" x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}>{ name }</text> })
     });
     let chips = terms.iter().filter_map(|(node, term)| {
-        let at = Point {
-            x: sheet.names.midpoint(sheet.left),
-            y: sheet.y(Party::Node(*node))?,
-        };
+        let at = Point::new(sheet.names.midpoint(sheet.left), sheet.y(Party::Node(*node))?);
         Some(html! { <g key={node.number()} data-node={node.number().to_string()}>{ chip(*term, at, sheet.chip(), sheet.least) }</g> })
     });
     html! { <><g>{ for badges }</g><g class="first-terms" aria-hidden="true">{ for chips }</g>

@@ -76,12 +76,7 @@ struct Drafter<'a> {
 }
 
 pub(super) fn draw(chart: &Chart, sheet: &Sheet, excerpt: &Excerpt) -> Drawing {
-    let Excerpt {
-        inner,
-        outer,
-        origin,
-        ..
-    } = excerpt;
+    let Excerpt { inner, outer, .. } = excerpt;
     let in_em = outer.start / sheet.em..outer.end / sheet.em;
     let points = chart.axis.around(&in_em, excerpt.scale, excerpt.events);
     let (Some(first), Some(last)) = (points.clone().next(), points.clone().next_back()) else {
@@ -92,7 +87,7 @@ pub(super) fn draw(chart: &Chart, sheet: &Sheet, excerpt: &Excerpt) -> Drawing {
         sheet,
         excerpt,
         events: first.first..(last.last + 1).min(excerpt.events),
-        inner: inner.start - origin..inner.end - origin,
+        inner: inner.start - excerpt.origin..inner.end - excerpt.origin,
         drawing: Drawing::default(),
     };
     drafter.lanes();
@@ -150,10 +145,7 @@ impl Drafter<'_> {
             let spans = self.chart.spans(node, self.events.clone());
             let mut first_term = None;
             for (place, span) in spans.iter().enumerate() {
-                let at = Point {
-                    x: self.x(span.since),
-                    y,
-                };
+                let at = Point::new(self.x(span.since), y);
                 // The first span reaches into the margin.
                 let is_first = self
                     .chart
@@ -271,20 +263,11 @@ impl Drafter<'_> {
         // A program may send a message to itself, which goes round below its lane.
         let down = if goal < start { -1.0 } else { 1.0 };
         let mut from = if arrow.from.is_client() {
-            Point {
-                x: x - slant,
-                y: start,
-            }
+            Point::new(x - slant, start)
         } else {
-            Point {
-                x,
-                y: start + down * edge,
-            }
+            Point::new(x, start + down * edge)
         };
-        let mut to = Point {
-            x: to_x,
-            y: goal - down * short,
-        };
+        let mut to = Point::new(to_x, goal - down * short);
         if start == goal {
             to.y = from.y;
         }
@@ -305,10 +288,7 @@ impl Drafter<'_> {
     fn room(&self) -> Room {
         let (em, drawing) = (self.sheet.em, &self.drawing);
         // Of a message under way, only the direction is known.
-        let ahead = |line: &Line| Point {
-            x: line.from.x + em * 3.0,
-            y: line.to.y,
-        };
+        let ahead = |line: &Line| Point::new(line.from.x + em * 3.0, line.to.y);
         let done = drawing.lines.iter().map(|line| (line.from, line.to));
         let flying = drawing.flying.iter().map(|line| (line.from, ahead(line)));
         let bounds = (self.inner.clone(), 0.0..self.sheet.bottom + em * 0.5);
@@ -370,10 +350,7 @@ impl Drafter<'_> {
                 Some(_) => -self.fixed(SLANT_EM),
                 None => 0.0,
             };
-            let at = Point {
-                x: self.x(event) + slant,
-                y,
-            };
+            let at = Point::new(self.x(event) + slant, y);
             if arrow.is_none() {
                 self.mark(event, at, note.party, &note.remark);
             }
@@ -393,10 +370,7 @@ impl Drafter<'_> {
                 carried.filter(|(_, of)| wording::class(&of.remark) == "carried")
             {
                 let x = self.inner.start + self.sheet.em;
-                let at = Point {
-                    x,
-                    y: line.from.toward(line.to, WAITS_BETWEEN.0).y,
-                };
+                let at = Point::new(x, line.from.toward(line.to, WAITS_BETWEEN.0).y);
                 wishes.push((1, event, at, note));
             }
         }
@@ -434,31 +408,20 @@ impl Drafter<'_> {
         };
         let (em, class) = (self.sheet.em, wording::class(&note.remark));
         let rows = self.rows(y, note.party, &note.remark);
-        let texts = wording::naming(
-            self.excerpt.voice,
-            self.excerpt.system,
-            &note.remark,
-            &mention.value,
-        );
+        let Excerpt { voice, system, .. } = *self.excerpt;
+        let texts = wording::naming(voice, system, &note.remark, &mention.value);
         let label = texts.into_iter().find_map(|said| {
             let text = format!("← {said}");
-            let wish = Wish {
+            let wish = |side| Wish {
                 x: self.inner.start + (text_em(&text) * 0.55 + 0.3) * em,
                 rows: &rows,
                 font: em,
                 is_bold: true,
-                side: Side::Right,
+                side,
                 max_crossings: usize::MAX,
             };
-            let at = room
-                .place(
-                    &text,
-                    &Wish {
-                        side: Side::Middle,
-                        ..wish
-                    },
-                )
-                .or_else(|| room.place(&text, &wish))?;
+            let mut sides = [Side::Middle, Side::Right].into_iter();
+            let at = sides.find_map(|side| room.place(&text, &wish(side)))?;
             Some(Label {
                 event,
                 text,

@@ -23,8 +23,7 @@ pub(super) struct LayerProps {
 
 /// The waits and the parts of lanes that have ended.
 #[component]
-pub(super) fn Ground(props: &LayerProps) -> Html {
-    let LayerProps { drawing, sheet } = props;
+pub(super) fn Ground(LayerProps { drawing, sheet }: &LayerProps) -> Html {
     let bands = drawing.bands.iter();
     let ended = bands.filter_map(|each| Some(band(each, each.ended?.1, sheet)));
     html! {
@@ -123,25 +122,16 @@ pub(super) struct SignsProps {
 /// The chips, bars and labels, and the ring of the current step.
 #[component]
 pub(super) fn Signs(props: &SignsProps) -> Html {
-    let SignsProps {
-        drawing,
-        sheet,
-        ahead,
-    } = props;
-    let pale = |event: u64| (event >= *ahead).then_some("ahead");
+    let SignsProps { drawing, sheet, .. } = props;
+    let pale = |event: u64| (event >= props.ahead).then_some("ahead");
     let signs = drawing.signs.iter().map(|each| {
         html! { <g key={each.event} class={pale(each.event)} data-event={each.event.to_string()}>{ sign(each, sheet) }</g> }
     });
     let labels = drawing.labels.iter().map(|label| {
-        let Label {
-            event,
-            text,
-            class,
-            at,
-        } = label;
+        let Label { event, at, .. } = *label;
         html! {
-            <text key={*event} class={classes!("remark", *class, pale(*event))} data-event={event.to_string()}
-                x={px(at.x)} y={px(at.y)} dy="0.36em">{ text }</text>
+            <text key={event} class={classes!("remark", label.class, pale(event))} data-event={event.to_string()}
+                x={px(at.x)} y={px(at.y)} dy="0.36em">{ &label.text }</text>
         }
     });
     html! {

@@ -39,8 +39,7 @@ enum Sample {
 }
 
 #[component]
-pub(super) fn Legend(props: &LayerProps) -> Html {
-    let LayerProps { drawing, sheet } = props;
+pub(super) fn Legend(LayerProps { drawing, sheet }: &LayerProps) -> Html {
     let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let font = sheet.font(LETTERS);
     // The key of the values stands below the badges.
@@ -62,10 +61,7 @@ pub(super) fn Legend(props: &LayerProps) -> Html {
             let width = (SAMPLE_EM + text_em(&text)) * font;
             let mut rows = ends.iter_mut().enumerate();
             let (row, end) = rows.find(|(_, end)| **end + width <= sheet.size.width)?;
-            let at = Point {
-                x: *end,
-                y: sheet.bottom + sheet.em * (1.2 + 1.4 * row as f64),
-            };
+            let at = Point::new(*end, sheet.bottom + sheet.em * (1.2 + 1.4 * row as f64));
             *end += width + GAP_EM * font;
             Some(entry(sample, &text, at, sheet))
         });

@@ -50,10 +50,7 @@ pub(super) fn flying(
         } else {
             exact
         };
-        let to = Point {
-            x: x.max(line.from.x),
-            y: line.from.toward(line.to, part).y,
-        };
+        let to = Point::new(x.max(line.from.x), line.from.toward(line.to, part).y);
         Some(Line { to, ..*line })
     });
     grown.collect()

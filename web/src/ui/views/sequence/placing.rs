@@ -3,10 +3,7 @@
 use std::ops::Range;
 
 use crate::ui::views::geometry::{Area, Point};
-use crate::ui::views::text_width::text_em;
-
-/// Bold letters are this much wider.
-const BOLD: f64 = 1.1;
+use crate::ui::views::text_width::{bold_em, text_em};
 
 /// The height of a label, and the room on each of its sides, in em.
 const HEIGHT_EM: f64 = 1.15;
@@ -53,13 +50,13 @@ impl Room {
     }
 
     pub(super) fn take(&mut self, middle: Point, width: f64, height: f64) {
-        self.taken.push(around(middle, width, height));
+        self.taken.push(Area::around(middle, width, height));
     }
 
     /// Takes the best free place for a text, and returns its middle.
     pub(super) fn place(&mut self, text: &str, wish: &Wish<'_>) -> Option<Point> {
-        let weight = if wish.is_bold { BOLD } else { 1.0 };
-        let width = (text_em(text) * weight + 2.0 * PADDING_EM) * wish.font;
+        let letters_em = if wish.is_bold { bold_em } else { text_em };
+        let width = (letters_em(text) + 2.0 * PADDING_EM) * wish.font;
         let aside = (width / 2.0 - wish.font * 0.5).max(wish.font * 0.5);
         let clear = width / 2.0 + wish.font * 0.3;
         let shifts: &[f64] = match wish.side {
@@ -73,7 +70,7 @@ impl Room {
             wish.rows.iter().map(move |y| Point { x, y: *y })
         });
         let (crossings, best) = places
-            .map(|middle| around(middle, width, HEIGHT_EM * wish.font))
+            .map(|middle| Area::around(middle, width, HEIGHT_EM * wish.font))
             .filter(|area| self.is_free(area))
             .map(|area| (self.crossings(&area), area))
             .min_by_key(|(crossings, _)| *crossings)?;
@@ -109,14 +106,5 @@ impl Room {
             }
         };
         self.arrows.iter().filter(crosses).count()
-    }
-}
-
-fn around(middle: Point, width: f64, height: f64) -> Area {
-    Area {
-        x: middle.x - width / 2.0,
-        y: middle.y - height / 2.0,
-        width,
-        height,
     }
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{Session, use_store, use_view};
 use crate::texts::{self, Phrase};
-use crate::ui::widgets::Button;
+use crate::ui::widgets::{Button, callback};
 use crate::words::explanation as words;
 
 const FILE_NAME: &str = "test.md";
@@ -37,22 +37,19 @@ pub(crate) fn Repeat() -> Html {
     });
     let follows = use_view(|view| view.throttled.cluster.is_some());
     let repetition = use_state(|| Repetition::None);
-    let repeat = {
+    let repeat = callback(&repetition, |repetition, _: MouseEvent| {
         let repetition = repetition.clone();
-        Callback::from(move |_: MouseEvent| {
-            let repetition = repetition.clone();
-            if matches!(*repetition, Repetition::Running) {
-                return;
-            }
-            repetition.set(Repetition::Running);
-            spawn_local(async move {
-                let token = browser::live_token().unwrap_or_default();
-                let answer = browser::post_live("repeat", &token, "text/plain", "").await;
-                let repeated = answer.and_then(|text| browser::from_json(&text).ok_or(text));
-                repetition.set(Repetition::Ended(repeated));
-            });
-        })
-    };
+        if matches!(*repetition, Repetition::Running) {
+            return;
+        }
+        repetition.set(Repetition::Running);
+        spawn_local(async move {
+            let token = browser::live_token().unwrap_or_default();
+            let answer = browser::post_live("repeat", &token, "text/plain", "").await;
+            let repeated = answer.and_then(|text| browser::from_json(&text).ok_or(text));
+            repetition.set(Repetition::Ended(repeated));
+        });
+    });
     let save = {
         let (repetition, store) = (repetition.clone(), store.clone());
         Callback::from(move |_: MouseEvent| {

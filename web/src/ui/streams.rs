@@ -29,7 +29,7 @@ struct Lease {
     timer: Option<LeaseTimer>,
     keys: Vec<String>,
     /// The nodes through which clients keep it alive.
-    kept_alive_at: Vec<NodeId>,
+    kept_alive_at: Vec<String>,
 }
 
 fn leases(frame: &Frame) -> BTreeMap<i64, Lease> {
@@ -51,7 +51,7 @@ fn leases(frame: &Frame) -> BTreeMap<i64, Lease> {
     for (_, stream) in frame.streams.iter() {
         for client_lease in stream.leases.alive(frame.at) {
             let lease = leases.entry(client_lease.lease).or_default();
-            lease.kept_alive_at.push(stream.node);
+            lease.kept_alive_at.push(stream.node.to_string());
         }
     }
     leases
@@ -153,17 +153,12 @@ fn lease_row(id: i64, lease: &Lease, now: Micros) -> Html {
     });
     let more = lease.keys.len().saturating_sub(MAX_KEYS);
     let more = (more > 0).then(|| html! { <div>{ texts::streams::more_keys(more).text() }</div> });
-    let client_lease: Vec<String> = lease
-        .kept_alive_at
-        .iter()
-        .map(ToString::to_string)
-        .collect();
     html! {
         <tr key={id.to_string()} data-testid="lease-row" data-lease={hex.clone()}>
             <th scope="row">{ hex }</th>
             <td class="left">{ left.unwrap_or_else(|| html! { { texts::streams::unknown_time() } }) }</td>
             <td class="lease-keys">{ for lease.keys.iter().take(MAX_KEYS).map(|key| html! { <div title={key.clone()}>{ key }</div> }) }{ more }</td>
-            <td>{ client_lease.join(" ") }</td>
+            <td>{ lease.kept_alive_at.join(" ") }</td>
         </tr>
     }
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::model::Voice;
 use crate::session::{EventDetail, EventRow, SessionCommand, Store, View};
 use crate::texts::{self, numbers::seconds, phrase};
-use crate::ui::widgets::{event_link, phrase_html};
+use crate::ui::widgets::phrase_html;
 use crate::words;
 
 /// The maximum number of listed causes.
@@ -76,8 +76,18 @@ fn value(store: &Store, fact: &EventField) -> Html {
     html! { <button type="button" class="plain" {onclick} title={texts::event_list::go_there()}>{ &fact.value }</button> }
 }
 
-fn link(store: &Store, voice: (Voice, SystemKind), row: &EventRow) -> Html {
-    event_link(voice, row, false, go(store, row.id))
+/// A list item that leads to an event.
+fn link(store: &Store, (voice, system): (Voice, SystemKind), row: &EventRow) -> Html {
+    let (id, at) = (row.id.0.to_string(), seconds(row.at, 6));
+    html! {
+        <li key={row.id.0}>
+            <button type="button" class="event-link" data-event={id.clone()} onclick={go(store, row.id)}
+                title={row.trace_text.clone()}>
+                <span class="id">{ id }</span><span class="when">{ texts::common::seconds(at).text() }</span>
+                <span class="what">{ phrase_html(&row.phrase(voice, system)) }</span>
+            </button>
+        </li>
+    }
 }
 
 fn go(store: &Store, id: EventId) -> Callback<MouseEvent> {

@@ -62,74 +62,56 @@ pub(super) fn filters(
     filter: &EventFilter,
     on_choose: &Callback<EventFilter>,
 ) -> Html {
-    let nodes: Vec<NodeId> = NodeId::first(context.nodes).collect();
-    let names = nodes.iter().map(NodeId::to_string).collect();
-    let node = nodes.iter().position(|node| Some(*node) == filter.node);
+    let nodes = NodeId::first(context.nodes).map(|node| (node, node.to_string()));
     let others = filter.clone();
-    let on_node = on_choose.reform(move |index: Option<usize>| EventFilter {
-        node: index.and_then(|index| nodes.get(index).copied()),
+    let on_node = on_choose.reform(move |node| EventFilter {
+        node,
         ..others.clone()
     });
-    let kinds = CLASSES
-        .map(|class| sign_and_name(class).1.to_owned())
-        .to_vec();
-    let kind = CLASSES
-        .iter()
-        .position(|class| Some(*class) == filter.class);
+    let kinds = CLASSES.map(|class| (class, sign_and_name(class).1.to_owned()));
     let before = filter.clone();
-    let on_kind = on_choose.reform(move |index: Option<usize>| {
-        let class = index.map(|index| CLASSES[index]);
-        // Only messages and faults have a type of message.
-        let message = match class {
-            None | Some(EventClass::Message | EventClass::Fault) => before.message.clone(),
-            Some(_) => None,
-        };
-        EventFilter {
-            class,
-            message,
-            ..before
-        }
+    let on_kind = on_choose.reform(move |class| EventFilter {
+        class,
+        message: before.message.clone().filter(|_| has_types(class)),
+        ..before
     });
-    let offered = match context.system {
+    let offered: Vec<Cow<'static, str>> = match context.system {
         SystemKind::Etcd => TYPES.map(|each| each.name().into()).to_vec(),
         _ => sent.to_vec(),
     };
-    let types = offered.iter().map(Cow::to_string).collect();
-    let message = offered
-        .iter()
-        .position(|each| Some(each) == filter.message.as_ref());
+    let types = offered.iter().map(|name| (name.clone(), name.to_string()));
     let rest = filter.clone();
-    let on_message = on_choose.reform(move |index: Option<usize>| EventFilter {
-        message: index.and_then(|index| offered.get(index).cloned()),
-        ..rest
-    });
-    let has_type = matches!(
-        filter.class,
-        None | Some(EventClass::Message | EventClass::Fault)
-    );
+    let on_message = on_choose.reform(move |message| EventFilter { message, ..rest });
     html! {
         <div class="filters">
-            { choice("filter-node", texts::event_list::node_filter(), texts::event_list::all_nodes(), names, node, on_node, true) }
-            { choice("filter-kind", texts::event_list::kind_filter(), texts::event_list::all_kinds(), kinds, kind, on_kind, true) }
-            { choice("filter-type", texts::event_list::type_filter(), texts::event_list::all_types(), types, message, on_message, has_type) }
+            { choice("filter-node", texts::event_list::node_filter(), texts::event_list::all_nodes(), nodes, filter.node.as_ref(), on_node, true) }
+            { choice("filter-kind", texts::event_list::kind_filter(), texts::event_list::all_kinds(), kinds, filter.class.as_ref(), on_kind, true) }
+            { choice("filter-type", texts::event_list::type_filter(), texts::event_list::all_types(), types, filter.message.as_ref(), on_message, has_types(filter.class)) }
         </div>
     }
 }
 
-/// A menu with the option `all` and the names. `chosen` is the index of a name.
-fn choice(
+/// Only messages and faults have a type of message.
+fn has_types(class: Option<EventClass>) -> bool {
+    matches!(class, None | Some(EventClass::Message | EventClass::Fault))
+}
+
+/// A menu with the option `all` and some named values.
+fn choice<T: Clone + PartialEq + 'static>(
     test_id: &'static str,
     label: &'static str,
     all: &'static str,
-    names: Vec<String>,
-    chosen: Option<usize>,
-    on_choose: Callback<Option<usize>>,
+    named: impl IntoIterator<Item = (T, String)>,
+    current: Option<&T>,
+    on_choose: Callback<Option<T>>,
     enabled: bool,
 ) -> Html {
+    let (values, names): (Vec<T>, Vec<String>) = named.into_iter().unzip();
+    let chosen = values.iter().position(|value| Some(value) == current);
     let onchange = Callback::from(move |event: Event| {
         let select = event.target_dyn_into::<HtmlSelectElement>();
         let index = select.and_then(|select| usize::try_from(select.selected_index()).ok());
-        on_choose.emit(index.and_then(|index| index.checked_sub(1)));
+        on_choose.emit(index.and_then(|index| values.get(index.checked_sub(1)?).cloned()));
     });
     let options = names.into_iter().enumerate().map(|(index, name)| {
         html! { <option key={index} selected={Some(index) == chosen}>{ name }</option> }

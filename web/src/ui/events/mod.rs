@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::session::{EventRow, SessionCommand, use_store, use_view};
 use crate::texts::{self, numbers::seconds, phrase};
 use crate::ui::kept::use_kept_state;
-use crate::ui::widgets::{VisibleRows, phrase_html, use_rows_with};
+use crate::ui::widgets::{VisibleRows, callback, phrase_html, use_rows};
 use crate::words;
 
 use detail::{EventContext, details};
@@ -20,40 +20,32 @@ pub(crate) fn Events() -> Html {
     let filter = use_kept_state("event filter", EventFilter::default());
     let context = use_view(EventContext::of);
     let store = use_store();
-    {
-        // The next run may have fewer nodes.
-        let set = filter.setter();
-        use_effect_with(context.run, move |_| {
-            move || set.set(EventFilter::default())
-        });
-    }
+    // The next run may have fewer nodes.
+    let reset = filter.setter();
+    use_effect_with(context.run, move |_| {
+        move || reset.set(EventFilter::default())
+    });
     let listed = store.query(|session| session.filter_events(&filter));
-    let rows = use_rows_with(listed.total, listed.shown_index);
-    let choose = {
-        let set = filter.setter();
-        use_callback((), move |chosen, ()| set.set(chosen))
-    };
-    let onkeydown = {
-        let store = store.clone();
-        let page = isize::try_from(rows.drawn.len().saturating_sub(3)).unwrap_or(1);
-        Callback::from(move |event: KeyboardEvent| {
-            let steps = match event.key().as_str() {
-                "ArrowDown" => 1,
-                "ArrowUp" => -1,
-                "PageDown" => page.max(1),
-                "PageUp" => -page.max(1),
-                "Home" => isize::MIN,
-                "End" => isize::MAX,
-                "Enter" => 0,
-                _ => return,
-            };
-            event.prevent_default();
-            event.stop_propagation();
-            if let Some(id) = store.query(|session| session.neighbour(steps)) {
-                store.send(SessionCommand::GoTo(id.0 + 1));
-            }
-        })
-    };
+    let rows = use_rows(listed.total, false, listed.shown_index);
+    let choose = use_callback(filter.setter(), |chosen, set| set.set(chosen));
+    let page = isize::try_from(rows.drawn.len().saturating_sub(3)).unwrap_or(1);
+    let onkeydown = callback(&store, move |store, event: KeyboardEvent| {
+        let steps = match event.key().as_str() {
+            "ArrowDown" => 1,
+            "ArrowUp" => -1,
+            "PageDown" => page.max(1),
+            "PageUp" => -page.max(1),
+            "Home" => isize::MIN,
+            "End" => isize::MAX,
+            "Enter" => 0,
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        if let Some(id) = store.query(|session| session.neighbour(steps)) {
+            store.send(SessionCommand::GoTo(id.0 + 1));
+        }
+    });
     let (from, to) = rows.seen;
     let total = listed.total;
     let showing = (total > 0).then(|| phrase!(texts::panel::Showing, from, to, total).text());

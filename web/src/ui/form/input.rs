@@ -53,16 +53,14 @@ impl<'a> FormInput<'a> {
     /// # Errors
     /// The first field with an invalid value.
     pub(super) fn command(&self, store: &Store) -> Result<SessionCommand, FieldProblem> {
-        if let FormSubject::Request(node) = self.subject {
-            return Ok(SessionCommand::SubmitLine(
-                node,
-                self.request(store.view().setup.system_kind())?,
-            ));
-        }
-        if let FormSubject::PeerUrls(_, asked) = self.subject {
-            return Ok(SessionCommand::SubmitLine(asked, self.address(store)?));
-        }
-        Ok(SessionCommand::Act(self.actions(store)?))
+        let system = store.view().setup.system_kind();
+        Ok(match self.subject {
+            FormSubject::Request(node) => SessionCommand::SubmitLine(node, self.request(system)?),
+            FormSubject::PeerUrls(_, node) => {
+                SessionCommand::SubmitLine(node, self.address(store)?)
+            }
+            _ => SessionCommand::Act(self.actions(store)?),
+        })
     }
 
     /// The setup of a new run with the values of the form.
@@ -85,21 +83,15 @@ impl<'a> FormInput<'a> {
     }
 
     fn actions(&self, store: &Store) -> Result<Vec<Action>, FieldProblem> {
+        let parse = |line: &str| store.query(|session| session.parse_actions(line));
         for field in &self.changed {
-            let line = self.probe(*field);
-            let is_read = is_one_word(*field, self.value(*field))
-                && store
-                    .query(|session| session.parse_actions(&line))
-                    .is_some();
-            if !is_read {
+            if !is_one_word(*field, self.value(*field)) || parse(&self.probe(*field)).is_none() {
                 return Err((*field, InputError::Invalid));
             }
         }
         let mut all = Vec::new();
         for (field, line) in self.lines() {
-            let actions = store
-                .query(|session| session.parse_actions(&line))
-                .ok_or((field, InputError::Invalid))?;
+            let actions = parse(&line).ok_or((field, InputError::Invalid))?;
             for action in &actions {
                 if let Some(ActionError::OutOfBounds { what, allowed }) =
                     store.query(|session| session.run().check(action).err())
@@ -170,21 +162,13 @@ impl<'a> FormInput<'a> {
         };
         match self.subject {
             FormSubject::Options(_) | FormSubject::AllOptions => {
-                let settings: Vec<String> = self
-                    .changed
-                    .iter()
-                    .map(|field| self.setting(*field))
-                    .collect();
-                vec![(first, format!("{prefix} {}", settings.join(" ")))]
+                vec![(first, self.with_settings(prefix, &self.changed))]
             }
             FormSubject::Clients => {
                 let fields = self.values.iter().map(|(field, _)| *field);
-                let others: Vec<String> = fields
-                    .filter(|field| *field != FormField::Clients)
-                    .map(|field| self.setting(field))
-                    .collect();
-                let clients = self.value(FormField::Clients);
-                vec![(first, format!("{prefix} {clients} {}", others.join(" ")))]
+                let others = Vec::from_iter(fields.filter(|field| *field != FormField::Clients));
+                let start = format!("{prefix} {}", self.value(FormField::Clients));
+                vec![(first, self.with_settings(start, &others))]
             }
             FormSubject::Membership => {
                 let learners = match self.value(FormField::Learners) {
@@ -198,8 +182,10 @@ impl<'a> FormInput<'a> {
         }
     }
 
-    fn setting(&self, field: FormField) -> String {
-        format!("{} {}", field.name(), self.value(field))
+    fn with_settings(&self, start: String, fields: &[FormField]) -> String {
+        fields.iter().fold(start, |line, field| {
+            format!("{line} {} {}", field.name(), self.value(*field))
+        })
     }
 
     fn one_by_one(&self) -> Vec<(FormField, String)> {

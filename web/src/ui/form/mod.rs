@@ -73,13 +73,10 @@ pub(crate) fn Form(props: &FormProps) -> Html {
             }
         })
     };
-    let onsubmit = {
-        let finish = finish.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            finish.emit(false);
-        })
-    };
+    let onsubmit = finish.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        false
+    });
     let start_run = finish.reform(|_: MouseEvent| true);
     let reset = {
         let (typed, rows, error) = (typed.clone(), rows.clone(), error.clone());

@@ -5,7 +5,7 @@ use glassraft_core::console::{notation, presets};
 use glassraft_core::etcd_api;
 use glassraft_core::systems::raft::Settings;
 use glassraft_core::trace::{Frame, Machine, NodeState};
-use glassraft_core::world::{DiskSetup, NetworkSetup, SystemKind, Workload};
+use glassraft_core::world::{DiskSetup, SystemKind, Workload};
 
 use crate::model::{FormField, FormSubject};
 use crate::session::View;
@@ -93,77 +93,52 @@ pub(crate) fn pairs(frame: &Frame) -> Vec<(NodeId, NodeId)> {
 }
 
 /// The common value; empty if the values differ.
-fn common<T: Copy + PartialEq>(
-    mut values: impl Iterator<Item = T>,
-    text: impl Fn(T) -> String,
-) -> String {
+fn common<T: PartialEq>(mut values: impl Iterator<Item = T>, text: impl Fn(T) -> String) -> String {
     let first = values.next();
     first
         .filter(|first| values.all(|value| value == *first))
         .map_or_else(String::new, text)
 }
 
+/// A setting that each link or node may override.
+fn overridden<T: Copy + PartialEq>(
+    field: FormField,
+    overrides: impl Iterator<Item = Option<T>>,
+    default: T,
+    text: fn(T) -> String,
+) -> FormRow {
+    let values = overrides.map(|own| own.unwrap_or(default));
+    row(field, common(values, text), text(default))
+}
+
 fn network(view: &View, links: &[(NodeId, NodeId)]) -> Vec<FormRow> {
-    let default: &NetworkSetup = &view.setup.network;
-    let each = || {
-        links
-            .iter()
-            .map(|(from, to)| view.frame.links.get(*from, *to))
-    };
-    let latency = || each().map(|link| link.latency.unwrap_or(default.latency));
+    let (default, overrides) = (&view.setup.network, &view.frame.links);
+    let each = || links.iter().map(|(from, to)| overrides.get(*from, *to));
+    let latencies = each().map(|link| link.latency);
+    let shapes = each().map(|link| Some(link.latency?.shape));
+    let loss = each().map(|link| link.loss_ppm);
+    let copies = each().map(|link| link.duplicate_ppm);
+    let reorder = each().map(|link| link.reorder_ppm);
+    let rates = each().map(|link| link.bandwidth_bytes_per_s);
+    let (latency, rate) = (default.latency, default.bandwidth_bytes_per_s);
     let shape = |shape| notation::shape(shape).to_owned();
-    let loss = each().map(|link| link.loss_ppm.unwrap_or(default.loss_ppm));
-    let duplicate = each().map(|link| link.duplicate_ppm.unwrap_or(default.duplicate_ppm));
-    let reorder = each().map(|link| link.reorder_ppm.unwrap_or(default.reorder_ppm));
-    let bandwidth = each().map(|link| {
-        link.bandwidth_bytes_per_s
-            .unwrap_or(default.bandwidth_bytes_per_s)
-    });
     let share = notation::share;
     vec![
-        row(
-            FormField::Latency,
-            common(latency(), notation::latency),
-            notation::latency(default.latency),
-        ),
-        row(
-            FormField::Shape,
-            common(latency().map(|latency| latency.shape), shape),
-            notation::shape(default.latency.shape),
-        ),
-        row(
-            FormField::Loss,
-            common(loss, share),
-            share(default.loss_ppm),
-        ),
-        row(
-            FormField::Duplicate,
-            common(duplicate, share),
-            share(default.duplicate_ppm),
-        ),
-        row(
-            FormField::Reorder,
-            common(reorder, share),
-            share(default.reorder_ppm),
-        ),
-        row(
-            FormField::Bandwidth,
-            common(bandwidth, notation::bandwidth),
-            notation::bandwidth(default.bandwidth_bytes_per_s),
-        ),
+        overridden(FormField::Latency, latencies, latency, notation::latency),
+        overridden(FormField::Shape, shapes, latency.shape, shape),
+        overridden(FormField::Loss, loss, default.loss_ppm, share),
+        overridden(FormField::Duplicate, copies, default.duplicate_ppm, share),
+        overridden(FormField::Reorder, reorder, default.reorder_ppm, share),
+        overridden(FormField::Bandwidth, rates, rate, notation::bandwidth),
     ]
 }
 
 fn disk(machine: Machine, default: &DiskSetup) -> Vec<FormRow> {
-    let sync = machine.sync_latency.unwrap_or(default.sync);
+    let sync = std::iter::once(machine.sync_latency);
     let full = if machine.disk_full { "full" } else { "ok" };
     let lies = if machine.disk_lies { "lies" } else { "honest" };
     vec![
-        row(
-            FormField::Sync,
-            notation::span(sync),
-            notation::span(default.sync),
-        ),
+        overridden(FormField::Sync, sync, default.sync, notation::span),
         row(FormField::Full, full, "ok"),
         row(FormField::Lies, lies, "honest"),
     ]
@@ -172,12 +147,8 @@ fn disk(machine: Machine, default: &DiskSetup) -> Vec<FormRow> {
 fn disks(view: &View) -> Vec<FormRow> {
     let default = view.setup.disk.sync;
     let nodes = view.frame.nodes.iter();
-    let syncs = nodes.map(|node| node.machine.sync_latency.unwrap_or(default));
-    vec![row(
-        FormField::Sync,
-        common(syncs, notation::span),
-        notation::span(default),
-    )]
+    let syncs = nodes.map(|node| node.machine.sync_latency);
+    vec![overridden(FormField::Sync, syncs, default, notation::span)]
 }
 
 fn clock(machine: Machine) -> Vec<FormRow> {
@@ -199,10 +170,8 @@ fn options(view: &View, node: Option<NodeId>) -> Vec<FormRow> {
         .map(|of| of.next_options.as_deref().unwrap_or(default))
         .collect();
     let of = |field: FormField, value: fn(&NodeOptions) -> String| {
-        let mut values = set.iter().map(|options| value(options));
-        let first = values.next();
-        let same = first.filter(|first| values.all(|other| other == *first));
-        row(field, same.unwrap_or_default(), value(default))
+        let values = set.iter().map(|options| value(options));
+        row(field, common(values, |text| text), value(default))
     };
     vec![
         of(FormField::PreVote, |options| switch(options.pre_vote)),

@@ -11,7 +11,7 @@ use crate::browser;
 use crate::model::{Call, HandMade, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, paper};
-use crate::ui::widgets::Select;
+use crate::ui::widgets::{Select, callback};
 
 /// Opens the form for a node that is up, and that does not lead if there is a choice.
 pub(crate) fn ask_for_message(view: &View) -> Option<SessionCommand> {
@@ -73,20 +73,16 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
     let can_time_out = frame.iter().any(|node| {
         node.node == to && matches!(node.state, NodeState::Up(role) if role != Role::Leader)
     });
-    let cancel = {
-        let store = store.clone();
-        Callback::from(move |()| close(&store, SessionCommand::Lecture(LectureCommand::Ask(None))))
-    };
+    let cancel = callback(&store, |store, ()| {
+        close(store, SessionCommand::Lecture(LectureCommand::Ask(None)));
+    });
     // No key in the form reaches the page's shortcuts.
-    let onkeydown = {
-        let cancel = cancel.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            event.stop_propagation();
-            if event.key() == "Escape" {
-                cancel.emit(());
-            }
-        })
-    };
+    let onkeydown = callback(&cancel, |cancel, event: KeyboardEvent| {
+        event.stop_propagation();
+        if event.key() == "Escape" {
+            cancel.emit(());
+        }
+    });
     let blamed = problem.as_ref().and_then(|(field, _)| *field);
     let inputs = (0..request.fields.len()).map(|place| input(&request, place, blamed, &change));
     html! {

@@ -48,14 +48,10 @@ impl SessionActions {
         });
     }
 
-    fn run<F>(&self, action: impl FnOnce(Self) -> F)
-    where
-        F: Future<Output = ActionResult> + 'static,
-    {
+    fn run(&self, action: impl AsyncFnOnce(Self) -> ActionResult + 'static) {
         let this = self.clone();
-        let action = action(self.clone());
         spawn_local(async move {
-            let message = action.await;
+            let message = action(this.clone()).await;
             this.message
                 .set(message.unwrap_or_else(|error| Some(SessionMessage::Failed(error))));
             this.reload();
@@ -64,18 +60,16 @@ impl SessionActions {
 
     /// Saves the current session under a new name.
     pub(super) fn save_as(&self, name: String) {
-        self.run(|this| async move {
-            match this.find_by_name(&name).await? {
-                Some(existing) => Ok(Some(SessionMessage::Exists(existing))),
-                None => this.save(String::new(), name).await,
-            }
+        self.run(async move |this| match this.find_by_name(&name).await? {
+            Some(existing) => Ok(Some(SessionMessage::Exists(existing))),
+            None => this.save(String::new(), name).await,
         });
     }
 
     /// Saves the current session over another one.
     pub(super) fn replace(&self, existing: SessionSummary) {
         let name = existing.name.unwrap_or_default();
-        self.run(|this| async move { this.save(existing.id, name).await });
+        self.run(async move |this| this.save(existing.id, name).await);
     }
 
     async fn save(&self, id: String, name: String) -> ActionResult {
@@ -98,16 +92,15 @@ impl SessionActions {
 
     /// Opens a session in place of the current one.
     pub(super) fn open(&self, summary: SessionSummary) {
-        self.run(|this| async move {
+        self.run(async move |this| {
             let session = this.store.storage().read(&summary.id).await?;
             let session = SessionToOpen {
                 prepared: summary.prepared,
                 // A named session stays as it was saved; changes are saved under a new id.
                 id: summary.name.is_none().then(|| summary.id.clone()),
-                playing: session.shown.is_none(),
-                session,
                 speed: summary.speed(),
                 task: summary.task(),
+                ..session.into()
             };
             this.store
                 .send(SessionCommand::OpenSession(Rc::new(session)));
@@ -122,7 +115,7 @@ impl SessionActions {
     }
 
     pub(super) fn rename(&self, summary: SessionSummary, name: String) {
-        self.run(|this| async move {
+        self.run(async move |this| {
             if summary.name.as_deref() == Some(&*name) {
                 return Ok(None);
             }
@@ -143,7 +136,7 @@ impl SessionActions {
 
     /// Deletes a session. Its text is kept for an undo, if it can be read.
     pub(super) fn delete(&self, summary: SessionSummary) {
-        self.run(|this| async move {
+        self.run(async move |this| {
             let storage = this.store.storage();
             let text = storage.text(&summary.id).await.ok();
             storage.delete(&summary.id).await?;
@@ -152,7 +145,7 @@ impl SessionActions {
     }
 
     pub(super) fn undelete(&self, summary: SessionSummary, text: Rc<str>) {
-        self.run(|this| async move {
+        self.run(async move |this| {
             this.store.storage().save_text(summary, &text).await?;
             Ok(None)
         });
@@ -160,7 +153,7 @@ impl SessionActions {
 
     /// Downloads a session as a file.
     pub(super) fn export(&self, summary: SessionSummary) {
-        self.run(|this| async move {
+        self.run(async move |this| {
             let text = this.store.storage().text(&summary.id).await?;
             let name = file_name(summary.name.as_deref().unwrap_or("session"));
             browser::download(&name, "application/json", text.as_bytes());
@@ -172,7 +165,7 @@ impl SessionActions {
     pub(super) fn import(&self, file: &str, text: Result<String, StorageError>) {
         let stem = file.rsplit_once('.').map_or(file, |(stem, _)| stem);
         let stem = shorten(stem);
-        self.run(|this| async move {
+        self.run(async move |this| {
             let mut session = share::read_session(&text?).map_err(StorageError::File)?;
             if session.name.is_empty() {
                 session.name = stem;

@@ -7,14 +7,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::browser;
+use crate::browser::{self, ReadFile};
 use crate::model::{
-    FileError, MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SessionList,
-    SessionMessage, SessionSummary, StorageError,
+    MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SessionList, SessionMessage,
+    SessionSummary, StorageError,
 };
 use crate::session::use_store;
 use crate::texts::{self, phrase};
-use crate::ui::widgets::{Button, Dialog, FileButton, OnFile};
+use crate::ui::widgets::{Button, Dialog, FileButton, OnFile, callback};
 use crate::words;
 
 use actions::{ListState, SessionActions};
@@ -75,25 +75,20 @@ pub(crate) fn Sessions(props: &SessionsProps) -> Html {
 /// The name and the button for saving the current session.
 fn save(actions: &SessionActions) -> Html {
     const NAME: &str = "session-name";
-    let onclick = {
-        let actions = actions.clone();
-        Callback::from(
-            move |_: MouseEvent| match browser::value_of_named(NAME).trim() {
-                "" => browser::focus_named(NAME),
-                name => actions.save_as(name.to_owned()),
-            },
-        )
-    };
-    let onkeydown = {
-        let actions = actions.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter"
-                && let Some(name) = typed_name(&event)
-            {
-                actions.save_as(name);
-            }
-        })
-    };
+    let onclick = callback(
+        actions,
+        |actions, _: MouseEvent| match browser::value_of_named(NAME).trim() {
+            "" => browser::focus_named(NAME),
+            name => actions.save_as(name.to_owned()),
+        },
+    );
+    let onkeydown = callback(actions, |actions, event: KeyboardEvent| {
+        if event.key() == "Enter"
+            && let Some(name) = typed_name(&event)
+        {
+            actions.save_as(name);
+        }
+    });
     html! {
         <>
             <label class="wide">
@@ -108,8 +103,7 @@ fn save(actions: &SessionActions) -> Html {
 
 /// The button for importing a file.
 fn import(actions: &SessionActions) -> Html {
-    let actions = actions.clone();
-    let on_text = Callback::from(move |(name, text): (String, Result<String, FileError>)| {
+    let on_text = callback(actions, |actions, (name, text): ReadFile<String>| {
         actions.import(&name, text.map_err(StorageError::Unreadable));
     });
     html! {
@@ -122,22 +116,16 @@ fn import(actions: &SessionActions) -> Html {
 fn message_line(message: Option<&SessionMessage>, actions: &SessionActions) -> Html {
     let button = match message.cloned() {
         Some(SessionMessage::Exists(summary)) => {
-            let actions = actions.clone();
-            let onclick = Callback::from(move |_: MouseEvent| actions.replace(summary.clone()));
-            Some(
-                html! { <Button test_id="session-replace" label={texts::sessions::replace()} {onclick} /> },
-            )
+            let onclick = callback(actions, move |actions, _| actions.replace(summary.clone()));
+            html! { <Button test_id="session-replace" label={texts::sessions::replace()} {onclick} /> }
         }
         Some(SessionMessage::Deleted(summary, text)) => {
-            let actions = actions.clone();
-            let onclick = Callback::from(move |_: MouseEvent| {
+            let onclick = callback(actions, move |actions, _| {
                 actions.undelete(summary.clone(), Rc::clone(&text));
             });
-            Some(
-                html! { <Button test_id="session-undo" label={texts::sessions::undo()} {onclick} /> },
-            )
+            html! { <Button test_id="session-undo" label={texts::sessions::undo()} {onclick} /> }
         }
-        _ => None,
+        _ => html! {},
     };
     let has_failed = matches!(message, Some(SessionMessage::Failed(_)));
     let text = message.map(|message| {

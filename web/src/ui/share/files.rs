@@ -6,29 +6,24 @@ use crate::browser;
 use crate::model::ExportFormat;
 use crate::session::{Session, use_store};
 use crate::texts;
-use crate::ui::widgets::{Button, FileButton, OnFile};
+use crate::ui::widgets::{Button, FileButton, OnFile, Section, callback};
 
 /// Saving and opening runs.
 #[component]
 pub(super) fn Files() -> Html {
     let store = use_store();
-    let save = {
-        let store = store.clone();
-        Callback::from(move |_: MouseEvent| {
-            let scenario = store.query(Session::scenario);
-            browser::download("glassraft.json", "application/json", scenario.as_bytes());
-        })
-    };
+    let save = callback(&store, |store, _: MouseEvent| {
+        let scenario = store.query(Session::scenario);
+        browser::download("glassraft.json", "application/json", scenario.as_bytes());
+    });
     html! {
-        <section class="lab-section">
-            <h2>{ texts::share::files() }</h2>
+        <Section title={texts::share::files()} note={texts::share::files_note()}>
             <div class="lab-buttons">
                 <Button test_id="save-file" label={texts::share::save()} onclick={save} />
                 <FileButton test_id="open-file" input_test_id="file" label={texts::share::open()}
                     accept=".json,.txt,.md,.db,application/json" on_file={OnFile::Bytes(store.open_file())} />
             </div>
-            <p class="note">{ texts::share::files_note() }</p>
-        </section>
+        </Section>
     }
 }
 
@@ -37,8 +32,7 @@ pub(super) fn Files() -> Html {
 pub(super) fn Exports() -> Html {
     let store = use_store();
     let button = |format: ExportFormat| {
-        let store = store.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
+        let onclick = callback(&store, move |store, _: MouseEvent| {
             let events = store.query(|session| format.write(session.run()));
             browser::download(format.file_name(), format.media_type(), events.as_bytes());
         });
@@ -53,10 +47,8 @@ pub(super) fn Exports() -> Html {
         }
     };
     html! {
-        <section class="lab-section">
-            <h2>{ texts::share::events() }</h2>
+        <Section title={texts::share::events()} note={texts::share::events_note()}>
             <div class="lab-buttons">{ for ExportFormat::ALL.into_iter().map(button) }</div>
-            <p class="note">{ texts::share::events_note() }</p>
-        </section>
+        </Section>
     }
 }

@@ -17,24 +17,11 @@ pub(super) fn Links() -> Html {
         (view.throttled.actions, (!view.playing).then_some(moment))
     });
     let shows_code = use_state_eq(|| false);
-    let show_code = {
-        let shows_code = shows_code.setter();
-        Callback::from(move |_: MouseEvent| shows_code.set(true))
-    };
-    let on_close = {
-        let shows_code = shows_code.setter();
-        use_callback((), move |(), ()| shows_code.set(false))
-    };
-    let frame_code = {
-        let store = store.clone();
-        use_callback((), move |(), ()| {
-            frame_code(&store.address_of_moment(PageView::Embedded))
-        })
-    };
-    let address = {
-        let store = store.clone();
-        use_callback((), move |(), ()| store.address())
-    };
+    let show_code = use_callback(shows_code.setter(), |is_shown, set| set.set(is_shown));
+    let frame_code = use_callback(store.clone(), |(), store| {
+        frame_code(&store.address_of_moment(PageView::Embedded))
+    });
+    let address = use_callback(store.clone(), |(), store| store.address());
     let chars = store.address().chars().count();
     let note = if store.exceeds_link() {
         texts::share::link_too_long()
@@ -48,12 +35,12 @@ pub(super) fn Links() -> Html {
             <h2>{ texts::share::link() }</h2>
             <div class="lab-buttons">
                 <CopyButton test_id="copy-link" label={texts::share::copy()} text={address} />
-                <Button test_id="show-qr-code" label={texts::share::qr_code()} onclick={show_code} />
+                <Button test_id="show-qr-code" label={texts::share::qr_code()} onclick={show_code.reform(|_| true)} />
                 <CopyButton test_id="copy-frame" label={texts::share::copy_frame()} title={texts::share::copy_frame_hint()} text={frame_code} />
                 <span class="muted">{ texts::share::link_length(chars).text() }</span>
             </div>
             <p class="note" data-testid="link-note">{ note }</p>
-            <Dialog open={*shows_code} {on_close} title={texts::share::qr_code()} test_id="qr-dialog">
+            <Dialog open={*shows_code} on_close={show_code.reform(|()| false)} title={texts::share::qr_code()} test_id="qr-dialog">
                 <QrCode text={store.address()} label={texts::share::qr_code()} />
             </Dialog>
         </section>

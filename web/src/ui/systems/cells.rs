@@ -61,7 +61,7 @@ pub(super) fn cell(
 
 /// The duration, with a bar that is as long as it took.
 fn gap(duration: Micros, longest: Micros) -> Html {
-    let width = 100.0 * seconds(duration) / seconds(longest).max(0.001);
+    let width = 100.0 * duration as f64 / longest.max(1_000) as f64;
     let text = match duration {
         0..1_000_000 => texts::common::milliseconds(duration / 1_000),
         1_000_000..10_000_000 => texts::common::seconds(numbers::seconds(duration, 1)),
@@ -73,14 +73,6 @@ fn gap(duration: Micros, longest: Micros) -> Html {
             <svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true"><rect width={px(width.max(1.0))} height="6" /></svg>
         </>
     }
-}
-
-#[expect(
-    clippy::cast_precision_loss,
-    reason = "a scene takes 10 minutes at most"
-)]
-fn seconds(us: Micros) -> f64 {
-    us as f64 / 1e6
 }
 
 /// Each command with the last line that it has printed.

@@ -15,17 +15,14 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::Item;
-use crate::model::{ClassOrder, PageView};
+use crate::model::{ClassOrder, Item, PageView};
 use crate::session::{
     Lane, LanePlayer, LaneStep, LearnCommand, LectureCommand, SessionCommand, use_store, use_view,
 };
 use crate::texts;
 use crate::ui::class::{SystemsVote, systems_question, votes_on_systems};
 use crate::ui::scenes::text_html;
-use crate::ui::widgets::{
-    Button, PtrEq, fits_height, set_fit, shrink_until, use_fit, use_lost_focus,
-};
+use crate::ui::widgets::{PtrEq, fits_height, set_fit, shrink_until, use_fit, use_lost_focus};
 use crate::words;
 
 use cells::cell;
@@ -61,10 +58,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     });
     let systems = verdicts(&played.lanes);
     let is_voting = class.is_some() && *is_covered;
-    let on_cover = {
-        let set = is_covered.setter();
-        use_callback((), move |covers, ()| set.set(covers))
-    };
+    let on_cover = use_callback(is_covered.setter(), |covers, set| set.set(covers));
     let card = use_fit(fit_table);
     let uncover = use_uncovering(&is_covered);
     let finished = store.clone();
@@ -78,7 +72,6 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     });
     let main = use_lost_focus();
     let columns = columns(&played.lanes);
-    let title = use_memo(source.clone(), |source| words::learn::scene_title(source));
     let intro = played.lanes.first().map(|lane| &lane.intro[..]);
     let answer = columns.last().filter(|_| !*is_covered);
     let (question, notes) = intro.and_then(<[_]>::split_first).unzip();
@@ -98,35 +91,32 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
         }
     };
     html! {
-        <>
-            if is_full { <Head title={title.to_string()} /> }
-            <main ref={main} class={classes!("side-by-side", is_presenting.then_some("projected"))} data-testid="side-by-side" data-done={played.is_done.to_string()} data-covered={is_covered.to_string()}>
-                <h2>{ question.map(text_html) }</h2>
-                if let Some(class) = class.as_ref().filter(|_| is_voting) {
-                    <p class="asked">{ systems_question(class, &systems) }</p>
-                } else {
-                    <p>{ for notes.unwrap_or_default().iter().map(text_html) }</p>
-                }
-                <section class="card scroller" ref={card}>
-                    <table>
-                        <thead><tr><td />{ for (1..).zip(&columns).map(head) }</tr></thead>
-                        <tbody>{ for played.lanes.iter().map(|lane| html! { <Row key={lane.system as u8} lane={PtrEq(Rc::clone(lane))} columns={columns.clone()} /> }) }</tbody>
-                    </table>
-                    if !played.is_done && played.error.is_none() { <p class="plays" role="status">{ texts::side_by_side::computing() }</p> }
-                    if let Some(error) = &played.error { <p class="plays" role="alert">{ error }</p> }
-                </section>
-                if let Some(class) = class {
-                    <SystemsVote {class} source={source.clone()} topic={question.cloned()} {systems} is_covered={*is_covered} on_next={uncover.clone()} {on_cover} />
-                }
-                if is_presenting {
-                    <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
-                        aria-label={texts::header::stop_presenting()} onclick={leave}>{ "✕" }</button>
-                }
-                if is_full {
-                    <Others source={source.clone()} notes={answer.map(|column| column.notes.clone()).unwrap_or_default()} />
-                }
-            </main>
-        </>
+        <main ref={main} class={classes!("side-by-side", is_presenting.then_some("projected"))} data-testid="side-by-side" data-done={played.is_done.to_string()} data-covered={is_covered.to_string()}>
+            <h2>{ question.map(text_html) }</h2>
+            if let Some(class) = class.as_ref().filter(|_| is_voting) {
+                <p class="asked">{ systems_question(class, &systems) }</p>
+            } else {
+                <p>{ for notes.unwrap_or_default().iter().map(text_html) }</p>
+            }
+            <section class="card scroller" ref={card}>
+                <table>
+                    <thead><tr><td />{ for (1..).zip(&columns).map(head) }</tr></thead>
+                    <tbody>{ for played.lanes.iter().map(|lane| html! { <Row key={lane.system as u8} lane={PtrEq(Rc::clone(lane))} columns={columns.clone()} /> }) }</tbody>
+                </table>
+                if !played.is_done && played.error.is_none() { <p class="plays" role="status">{ texts::side_by_side::computing() }</p> }
+                if let Some(error) = &played.error { <p class="plays" role="alert">{ error }</p> }
+            </section>
+            if let Some(class) = class {
+                <SystemsVote {class} source={source.clone()} topic={question.cloned()} {systems} is_covered={*is_covered} on_next={uncover.clone()} {on_cover} />
+            }
+            if is_presenting {
+                <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
+                    aria-label={texts::header::stop_presenting()} onclick={leave}>{ "✕" }</button>
+            }
+            if is_full {
+                <Others source={source.clone()} notes={answer.map(|column| column.notes.clone()).unwrap_or_default()} />
+            }
+        </main>
     }
 }
 
@@ -171,9 +161,7 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
                 return;
             };
             // The space bar presses the button that has the focus.
-            let target = event
-                .target()
-                .and_then(|target| target.dyn_into::<Element>().ok());
+            let target = event.target_dyn_into::<Element>();
             let is_pressed = target.is_some_and(|target| target.tag_name() == "BUTTON");
             let (is_onwards, turn) = match &*event.key() {
                 " " if is_pressed => return,
@@ -229,30 +217,6 @@ pub(super) fn use_played(source: &PtrEq<SceneSource>) -> Played {
         move || drop(interval)
     });
     (*played).clone()
-}
-
-#[derive(PartialEq, Properties)]
-struct HeadProps {
-    title: String,
-}
-
-/// The title of the scene, and how the page is shown.
-#[component]
-fn Head(props: &HeadProps) -> Html {
-    let store = use_store();
-    let may_vote = use_view(|view| view.class.is_some());
-    let present = store.on_click(SessionCommand::ShowPage(PageView::Presenting));
-    html! {
-        <header class="head">
-            <h1><span class="logo" aria-hidden="true">{ "◈" }</span><span class="name">{ texts::header::name() }</span></h1>
-            <p class="subtitle">{ texts::side_by_side::systems() }{ " › " }<strong>{ &props.title }</strong></p>
-            if may_vote {
-                <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()} onclick={store.on_click(SessionCommand::OpenClass)} />
-            }
-            <button type="button" data-testid="present" onclick={present}>{ texts::header::present() }{ " " }<kbd>{ "F" }</kbd></button>
-            <button type="button" data-testid="close-systems" onclick={store.on_click(SessionCommand::CloseSideBySide)}>{ texts::side_by_side::close() }{ " " }<kbd>{ texts::keys::escape() }</kbd></button>
-        </header>
-    }
 }
 
 #[derive(PartialEq, Properties)]

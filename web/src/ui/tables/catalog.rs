@@ -1,5 +1,6 @@
 //! The catalogs of all nodes: each key with its revision on each node.
 
+use std::iter::zip;
 use std::sync::Arc;
 
 use glassraft_core::base::NodeId;
@@ -13,7 +14,7 @@ use crate::model::DisplayState;
 use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::kept::use_kept_state;
-use crate::ui::widgets::{VisibleRows, density_class, use_rows};
+use crate::ui::widgets::{callback, density_class, use_rows};
 use crate::words::{self, ending, readable, shortened};
 
 use super::key_history::history;
@@ -130,27 +131,17 @@ pub(crate) fn CatalogTable() -> Html {
     let shows_background = use_kept_state("background keys", false);
     let keys = if *shows_background { all } else { own };
     let total = keys.len().min(MAX_KEYS);
-    let rows = use_rows(total, false);
-    // The key of the history dialog, and whether the dialog is open.
-    let opened = use_state_eq(|| (None::<Key>, false));
-    let choose = {
-        let set = opened.setter();
-        Callback::from(move |key: Key| set.set((Some(key), true)))
-    };
-    let on_close = {
-        let set = opened.setter();
-        use_callback(opened.0.clone(), move |(), key: &Option<Key>| {
-            set.set((key.clone(), false));
-        })
-    };
+    let rows = use_rows(total, false, None);
+    // The key of the history dialog, while that is open.
+    let opened = use_state_eq(|| None::<Key>);
+    let choose = callback(&opened, |opened, key| opened.set(Some(key)));
+    let on_close = use_callback(opened.setter(), |(), set| set.set(None));
     // A real cluster has no history here.
     let has_history = use_view(|view| view.report().is_none());
     let choose = has_history.then_some(choose);
-    let toggle = {
-        let (shows, is_shown) = (shows_background.setter(), *shows_background);
-        Callback::from(move |_: MouseEvent| shows.set(!is_shown))
-    };
-    let (of, open) = (*opened).clone();
+    let toggle = callback(&shows_background, |shows, _: MouseEvent| {
+        shows.set(!**shows);
+    });
     let (from, to) = rows.seen;
     let revisions = counting(&node_keys).map(|node| node.revision);
     let revision = revisions.max().unwrap_or(1);
@@ -161,6 +152,9 @@ pub(crate) fn CatalogTable() -> Html {
     if more || keys.len() > total {
         facts.push(texts::panel::first_keys(total).text());
     }
+    let later = keys.values().skip(rows.drawn.start);
+    let drawn = zip(rows.drawn.clone(), later)
+        .map(|(index, newest)| row(&node_keys, newest, index, &choose));
     html! {
         <div class="catalog" data-testid="catalog">
             <h2>{ texts::panel::catalogs() }<small>{ facts.join(" · ") }</small></h2>
@@ -175,7 +169,7 @@ pub(crate) fn CatalogTable() -> Html {
                             { for node_keys.iter().map(|node| head(node.node, node.state)) }
                         </tr>
                     </thead>
-                    <tbody>{ body(&node_keys, &keys, &rows, total, &choose) }</tbody>
+                    <tbody>{ rows.above() }{ for drawn }{ rows.below(total) }</tbody>
                 </table>
                 <p class="empty" hidden={total + background > 0}>
                     { texts::panel::no_keys() }{ " " }<code>{ words::systems::example(SystemKind::Etcd) }</code>
@@ -190,25 +184,9 @@ pub(crate) fn CatalogTable() -> Html {
                 </p>
             }
             <p class="note" hidden={total == 0}>{ texts::panel::catalogs_note() }</p>
-            { history(of, open, &on_close) }
+            { history((*opened).clone(), opened.is_some(), &on_close) }
         </div>
     }
-}
-
-fn body(
-    node_keys: &[NodeKeys],
-    keys: &Keyspace,
-    rows: &VisibleRows,
-    total: usize,
-    choose: &Option<Callback<Key>>,
-) -> Html {
-    let drawn = keys
-        .values()
-        .enumerate()
-        .skip(rows.drawn.start)
-        .take(rows.drawn.len())
-        .map(|(index, newest)| row(node_keys, newest, index, choose));
-    html! { <>{ rows.above() }{ for drawn }{ rows.below(total) }</> }
 }
 
 fn row(

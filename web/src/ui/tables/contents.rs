@@ -54,21 +54,19 @@ fn groups(holders: &[Holder]) -> Vec<(String, Rows)> {
         for fact in facts.unwrap_or_default() {
             let [group, name, value] =
                 [fact.group, fact.name, fact.value].map(|it| texts::told(&it));
-            let known_group = groups.iter().position(|(known, _)| *known == group);
-            let index = known_group.unwrap_or_else(|| {
-                groups.push((group, Rows::new()));
-                groups.len() - 1
-            });
-            let rows = &mut groups[index].1;
-            let known_row = rows.iter().position(|(known, _)| *known == name);
-            let row = known_row.unwrap_or_else(|| {
-                rows.push((name, vec![None; holders.len()]));
-                rows.len() - 1
-            });
-            rows[row].1[place] = Some(value);
+            let rows = entry(&mut groups, group, Rows::new());
+            entry(rows, name, vec![None; holders.len()])[place] = Some(value);
         }
     }
     groups
+}
+
+/// The value with this name. A new name is added at the end, with `empty`.
+fn entry<T>(all: &mut Vec<(String, T)>, name: String, empty: T) -> &mut T {
+    let known = all.iter().position(|(other, _)| *other == name);
+    let index = known.unwrap_or(all.len());
+    all.extend(known.is_none().then_some((name, empty)));
+    &mut all[index].1
 }
 
 #[component]

@@ -15,7 +15,7 @@ const MAX_KEY_CHARS: usize = 400;
 
 const MAX_VALUE_CHARS: usize = 2_000;
 
-/// The dialog. While it closes, `of` is still the last key.
+/// The dialog, which shows the key only while it is open.
 pub(crate) fn history(of: Option<Key>, open: bool, on_close: &Callback<()>) -> Html {
     let title = texts::history::title();
     html! {
@@ -33,8 +33,7 @@ struct VersionsProps {
 
 /// The table. It follows the shown moment.
 #[component]
-fn Versions(props: &VersionsProps) -> Html {
-    let VersionsProps { of, on_leave } = props;
+fn Versions(VersionsProps { of, on_leave }: &VersionsProps) -> Html {
     let store = use_store();
     let _events = use_view(|view| {
         (
@@ -108,13 +107,8 @@ fn row(store: &Store, version: &KeyVersion, index: usize, on_leave: &Callback<()
         .filter(|node| node.role().is_some() && node.revision >= revision)
         .map(|node| node.node.to_string())
         .collect();
-    let go = {
-        let (store, on_leave, events) = (store.clone(), on_leave.clone(), event.0 + 1);
-        Callback::from(move |_: MouseEvent| {
-            store.send(SessionCommand::GoTo(events));
-            on_leave.emit(());
-        })
-    };
+    let send = store.on_click(SessionCommand::GoTo(event.0 + 1));
+    let go = on_leave.reform(move |click: MouseEvent| send.emit(click));
     let number = |number: i64| (!version.deleted).then(|| number.to_string());
     let lease = (kv.lease != 0).then(|| format!("{:016x}", kv.lease));
     let value = if version.deleted {

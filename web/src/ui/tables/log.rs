@@ -12,7 +12,7 @@ use crate::model::{DisplayState, Voice};
 use crate::session::{View, use_view};
 use crate::texts::{self, Argument, phrase};
 use crate::ui::entries::{EntryId, EntryStatus, command, copies, is_doomed};
-use crate::ui::widgets::{Meter, VisibleRows, density_class, use_rows};
+use crate::ui::widgets::{Meter, VisibleRows, callback, density_class, use_rows};
 use crate::words;
 
 use super::node_header::head;
@@ -172,13 +172,12 @@ pub(crate) fn LogTable() -> Html {
         Entries::of(&logs.nodes, *system == SystemKind::Maelstrom)
     });
     let total = entries.len();
-    let rows = use_rows(total, true);
+    let rows = use_rows(total, true, None);
     // The entry that the user asks about.
     let asked = use_state_eq(|| None::<EntryId>);
-    let on_ask = {
-        let (set, now) = (asked.setter(), *asked);
-        Callback::from(move |entry| set.set(Some(entry).filter(|entry| now != Some(*entry))))
-    };
+    let on_ask = callback(&asked, |asked, entry: EntryId| {
+        asked.set((**asked != Some(entry)).then_some(entry));
+    });
     let (from, to) = rows.seen;
     let last = logs.nodes.iter().map(|node| node.last_index()).max();
     let index = |row: usize| {
@@ -245,16 +244,12 @@ fn row(
     let is_here = |entry: &&LogEntry| term.is_none_or(|term| entry.term() == term);
     let held = logs.nodes.iter().filter_map(|node| node.entry(index));
     let entry = held.clone().find(is_here);
-    let text = entry.map(command).unwrap_or_default();
     let cells = logs.nodes.iter().map(|node| cell(logs, node, index, entry));
     // A leader has one entry at an index. A student's program can have two leaders in a term.
     let alike = held.filter(|held| entry.is_some_and(|entry| entry.term() == held.term()));
     let mut texts: Vec<String> = alike.map(command).collect();
     texts.dedup();
-    let text = match texts.len() {
-        0 | 1 => text,
-        _ => texts.join(" ≠ "),
-    };
+    let text = texts.join(" ≠ ");
     let what = entry.map(|entry| what(logs, EntryId::of(entry), &text, on_ask));
     html! {
         <tr key={format!("{index} {}", term.unwrap_or(0))} aria-rowindex={(place + 2).to_string()}>
@@ -309,22 +304,11 @@ fn cell(logs: &Logs, node: &NodeFrame, index: u64, shown: Option<&LogEntry>) -> 
     } else {
         "unsynced"
     });
+    let text = command(entry);
     let hint = if is_doomed {
-        phrase!(
-            texts::panel::DoomedEntryHint,
-            index,
-            term,
-            text = command(entry),
-            state
-        )
+        phrase!(texts::panel::DoomedEntryHint, index, term, text, state)
     } else {
-        phrase!(
-            texts::panel::EntryHint,
-            index,
-            term,
-            text = command(entry),
-            state
-        )
+        phrase!(texts::panel::EntryHint, index, term, text, state)
     };
     let down = node.role().is_none().then_some("down");
     html! {

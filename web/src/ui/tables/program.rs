@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::session::{ProgramLine, SessionCommand, use_store, use_view};
 use crate::texts::{self, numbers::seconds};
 use crate::ui::kept::use_kept_state;
+use crate::ui::widgets::callback;
 
 #[component]
 pub(crate) fn ProgramOutput() -> Html {
@@ -21,14 +22,9 @@ pub(crate) fn ProgramOutput() -> Html {
             .collect();
         store.query(|session| session.program_lines(&hidden))
     };
-    let on_hide = {
-        let hidden = hidden.clone();
-        Callback::from(move |event: InputEvent| {
-            if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-                hidden.set(input.value());
-            }
-        })
-    };
+    let on_hide = callback(&hidden, |hidden, event: InputEvent| {
+        hidden.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    });
     let line = |line: &ProgramLine| {
         let onclick = store.on_click(SessionCommand::GoTo(line.event.0 + 1));
         let is_mistake = is_mistake(&line.text);

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::browser::{self, ReadFile};
 
 use super::Button;
+use super::callback::callback;
 
 /// Called with the name and the content of the chosen file.
 #[derive(Clone, PartialEq)]
@@ -34,14 +35,11 @@ pub(crate) struct FileButtonProps {
 pub(crate) fn FileButton(props: &FileButtonProps) -> Html {
     let input = use_node_ref();
     let reader = use_mut_ref(|| None::<FileReader>);
-    let onclick = {
-        let input = input.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some(input) = input.cast::<HtmlInputElement>() {
-                input.click();
-            }
-        })
-    };
+    let onclick = callback(&input, |input, _: MouseEvent| {
+        if let Some(input) = input.cast::<HtmlInputElement>() {
+            input.click();
+        }
+    });
     let on_file = props.on_file.clone();
     let onchange = Callback::from(move |event: Event| match &on_file {
         OnFile::Text(done) => browser::read_chosen_text(&event, &reader, done),

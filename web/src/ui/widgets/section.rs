@@ -13,14 +13,11 @@ pub(crate) struct SectionProps {
 
 #[component]
 pub(crate) fn Section(props: &SectionProps) -> Html {
-    let note = props
-        .note
-        .map(|note| html! { <p class="note">{ note }</p> });
     html! {
         <section class="lab-section">
             <h2>{ props.title }</h2>
             { props.children.clone() }
-            { note }
+            if let Some(note) = props.note { <p class="note">{ note }</p> }
         </section>
     }
 }

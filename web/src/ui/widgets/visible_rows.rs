@@ -44,20 +44,9 @@ fn spacer(key: &'static str, height: f64) -> Html {
 }
 
 /// The visible rows of a table with `total` rows. With `follows` a table that is scrolled to its
-/// end stays there.
+/// end stays there. When `place` changes, the table scrolls to it.
 #[hook]
-pub(crate) fn use_rows(total: usize, follows: bool) -> VisibleRows {
-    use_rows_around(total, follows, None)
-}
-
-/// The visible rows of a table with `total` rows. When `place` changes, the table scrolls to it.
-#[hook]
-pub(crate) fn use_rows_with(total: usize, place: Option<usize>) -> VisibleRows {
-    use_rows_around(total, false, place)
-}
-
-#[hook]
-fn use_rows_around(total: usize, follows: bool, place: Option<usize>) -> VisibleRows {
+pub(crate) fn use_rows(total: usize, follows: bool, place: Option<usize>) -> VisibleRows {
     let scroller = use_node_ref();
     let size = use_size(&scroller);
     let row_px = use_row_height(&scroller, size, total > 0);

@@ -97,12 +97,7 @@ pub(crate) fn connect(
 /// The address of the connection. Older browsers take no relative one.
 fn address_of(path: &str) -> Result<String, JsValue> {
     let address = Url::new_with_base(path, &window().location().href()?)?;
-    let protocol = if address.protocol() == "https:" {
-        "wss:"
-    } else {
-        "ws:"
-    };
-    address.set_protocol(protocol);
+    address.set_protocol(&address.protocol().replace("http", "ws"));
     Ok(address.href())
 }
 

@@ -7,18 +7,15 @@ use yew::prelude::*;
 /// focus inside, and closes the dialog when the user presses Escape.
 #[hook]
 pub(crate) fn use_modal(open: bool) -> NodeRef {
-    let dialog = use_node_ref();
-    {
-        let dialog = dialog.clone();
-        use_effect_with(open, move |open| {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                match (open, dialog.open()) {
-                    (true, false) => drop(dialog.show_modal()),
-                    (false, true) => dialog.close(),
-                    _ => {}
-                }
+    let node = use_node_ref();
+    use_effect_with((open, node.clone()), |(open, node)| {
+        if let Some(dialog) = node.cast::<HtmlDialogElement>() {
+            match (open, dialog.open()) {
+                (true, false) => drop(dialog.show_modal()),
+                (false, true) => dialog.close(),
+                _ => {}
             }
-        });
-    }
-    dialog
+        }
+    });
+    node
 }

@@ -43,16 +43,18 @@ pub(crate) fn svg_file(
     description: &str,
 ) -> Option<String> {
     let drawing = document().query_selector(selector).ok()??;
-    write_svg(&drawing, controls, language, title, description).ok()
+    let file = styled_copy(&drawing, controls).ok()?;
+    // Chinese and Japanese draw some of the same characters differently.
+    file.set_attribute("lang", language).ok()?;
+    for (name, text) in [("desc", description), ("title", title)] {
+        let element = document().create_element_ns(Some(SVG), name).ok()?;
+        element.set_text_content(Some(text));
+        file.prepend_with_node_1(&element).ok()?;
+    }
+    XmlSerializer::new().ok()?.serialize_to_string(&file).ok()
 }
 
-fn write_svg(
-    drawing: &Element,
-    controls: &str,
-    language: &str,
-    title: &str,
-    description: &str,
-) -> Result<String, JsValue> {
+fn styled_copy(drawing: &Element, controls: &str) -> Result<Element, JsValue> {
     let file: Element = drawing.clone_node_with_deep(true)?.unchecked_into();
     // Both lists have the same elements in the same order.
     let (shown, copies) = (descendants(drawing)?, descendants(&file)?);
@@ -72,14 +74,7 @@ fn write_svg(
     background.set_attribute("height", "100%")?;
     background.set_attribute("fill", &background_of(drawing)?)?;
     file.prepend_with_node_1(&background)?;
-    // Chinese and Japanese draw some of the same characters differently.
-    file.set_attribute("lang", language)?;
-    for (name, text) in [("desc", description), ("title", title)] {
-        let element = document().create_element_ns(Some(SVG), name)?;
-        element.set_text_content(Some(text));
-        file.prepend_with_node_1(&element)?;
-    }
-    XmlSerializer::new()?.serialize_to_string(&file)
+    Ok(file)
 }
 
 fn descendants(element: &Element) -> Result<Vec<Element>, JsValue> {

@@ -95,14 +95,10 @@ impl EncodedVideo {
 fn cluster(chunks: &[Chunk]) -> Result<Tag, Box<dyn Error>> {
     let start = chunks[0].at_ms;
     let mut tags = vec![Tag::Timestamp(start.into())];
-    for Chunk {
-        at_ms,
-        is_key,
-        bytes,
-    } in chunks
-    {
-        let later = (at_ms - start).try_into()?;
-        let block = SimpleBlock::new_uncheked(bytes, TRACK, later, false, None, false, *is_key);
+    for chunk in chunks {
+        let later = (chunk.at_ms - start).try_into()?;
+        let block =
+            SimpleBlock::new_uncheked(&chunk.bytes, TRACK, later, false, None, false, chunk.is_key);
         tags.push(block.into());
     }
     Ok(Tag::Cluster(Master::Full(tags)))

@@ -69,16 +69,11 @@ impl BranchTimelines {
         let to = runs[0].now().max(runs[1].now());
         let from = at.saturating_sub((to - at) / 8);
         let spans = |run: &Run, lane: usize| -> Vec<TimelineSpan> {
-            let spans: Vec<_> = run
-                .timeline()
-                .spans
-                .get(lane)
-                .into_iter()
-                .flatten()
-                .copied()
-                .collect();
-            let first = spans.partition_point(|span| span.since <= from);
-            spans[first.saturating_sub(1)..].to_vec()
+            let Some(all) = run.timeline().spans.get(lane) else {
+                return Vec::new();
+            };
+            let first = all.partition_point(|span| span.since <= from);
+            all.range(first.saturating_sub(1)..).copied().collect()
         };
         let count = runs.map(|run| run.timeline().spans.len());
         let nodes = (0_u8..).zip(0..count[0].max(count[1]));

@@ -92,13 +92,9 @@ impl ClientRow {
         // The newest clients have the highest numbers.
         let left_out = rows.len().saturating_sub(MAX_ROWS);
         let typed = usize::from(rows.contains_key(&None));
-        let shown = rows
-            .into_iter()
-            .enumerate()
-            .filter(|(place, _)| *place < typed || *place >= typed + left_out);
+        let row = |(client, requests)| Self { client, requests };
+        let mut shown: Vec<Self> = rows.into_iter().map(row).collect();
+        shown.drain(typed..typed + left_out);
         shown
-            .map(|(_, row)| row)
-            .map(|(client, requests)| Self { client, requests })
-            .collect()
     }
 }

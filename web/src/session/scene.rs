@@ -77,14 +77,9 @@ impl Session {
             self.work = Some(Work::Scene(work));
             return Ok(());
         }
-        let SceneWork {
-            source,
-            player,
-            pictures,
-            opening,
-        } = *work;
-        let focus = player.focus().map(Rc::from);
-        let (mut runs, mut played) = player.into_runs();
+        let (source, opening) = (work.source, work.opening);
+        let focus = work.player.focus().map(Rc::from);
+        let (mut runs, mut played) = work.player.into_runs();
         played.translate(&lessons::translation(Item::of_scene(&source)));
         if let Err(error) = progress {
             // Show the author the moment at which the scene fails.
@@ -120,7 +115,7 @@ impl Session {
             played: Rc::new(played),
             pauses,
             focus,
-            pictures,
+            pictures: work.pictures,
             run: 0,
             other_runs: branches,
             branch: self.branch(),

@@ -81,30 +81,21 @@ impl Lane {
     fn new(system: SystemKind, run: &Run, scene: &PlayedScene) -> Self {
         let mut before = 0;
         // The first leader stays at the same place.
-        let first = scene.steps.first().and_then(|step| {
-            run.frame_after(step.part.end.events)
-                .ok()?
-                .leader()?
-                .node
-                .into()
-        });
+        let first = scene
+            .steps
+            .first()
+            .and_then(|step| Some(run.frame_after(step.part.end.events).ok()?.leader()?.node));
         let steps = scene.steps.iter().map(|step| {
-            let PlayedPart {
-                text,
-                entries,
-                end,
-                key,
-                ..
-            } = &step.part;
+            let PlayedPart { end, key, .. } = &step.part;
+            let entries = step.part.entries.iter();
             let duration = end.at - before;
             before = end.at;
             LaneStep {
                 heading: step.heading.clone(),
-                texts: text.clone(),
+                texts: step.part.text.clone(),
                 nodes: nodes(run, end.events, key.as_deref(), first),
                 has_key: key.is_some(),
                 entries: entries
-                    .iter()
                     .filter(|entry| is_client_line_of(system, &entry.line))
                     .cloned()
                     .collect(),

@@ -31,24 +31,18 @@ pub(super) struct TaskProgress {
 
 impl TaskProgress {
     pub(super) fn new(opened: TaskToOpen, mut task: PreparedTask) -> Self {
-        let fragment = opened.to_fragment();
-        let TaskToOpen {
-            source,
-            variant,
-            owner,
-        } = opened;
-        let translation = lessons::translation(Item::of_task(&source));
+        let translation = lessons::translation(Item::of_task(&opened.source));
         task.translate(&translation);
         let prepared = Rc::new(task);
         Self {
-            fragment,
-            variant,
+            fragment: opened.to_fragment(),
+            variant: opened.variant,
             offered: None,
-            source: Rc::new(source),
+            source: Rc::new(opened.source),
             judge: Judge::new(Rc::clone(&prepared)),
             prepared,
             translation,
-            owner,
+            owner: opened.owner,
             branch: None,
             attempts: Rc::default(),
             branches: 0,
@@ -80,10 +74,7 @@ pub(crate) struct TaskView {
 impl TaskView {
     /// The task on the path; `None` for a task of the user.
     pub(crate) fn item(&self) -> Option<Item> {
-        match *self.source {
-            TaskSource::BuiltIn(task) => Some(Item::Task(task)),
-            TaskSource::Text(_) => None,
-        }
+        Item::of_task(&self.source)
     }
 }
 

@@ -316,7 +316,7 @@ next = zwischen den Ansichten Cluster, Logs und Sequenz wechseln
 rules = Regeln
 
 # acknowledged = { $count } of { $of } acknowledged
-acknowledged = { $count } von { $of } bestätigen
+acknowledged = { $count } von { $of } bestätigt
 
 # committed = committed
 committed = committet

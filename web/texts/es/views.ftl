@@ -325,7 +325,7 @@ next = alternar entre las vistas Clúster, Logs y Secuencia
 rules = Reglas
 
 # acknowledged = { $count } of { $of } acknowledged
-acknowledged = { $count } de { $of } acusan recibo
+acknowledged = { $count } de { $of } acuses
 
 # committed = committed
 committed = confirmada

@@ -328,7 +328,7 @@ next = basculer entre les vues Cluster, Journaux et Séquence
 rules = Règles
 
 # acknowledged = { $count } of { $of } acknowledged
-acknowledged = { $count } sur { $of } ont acquitté
+acknowledged = { $count }/{ $of } acquittements
 
 # committed = committed
 committed = validée
@@ -337,7 +337,7 @@ committed = validée
 votes = { $count } voix sur { $of }
 
 # pre-votes = { $count } of { $of } pre-votes
-pre-votes = { $count } pré-votes sur { $of }
+pre-votes = { $count }/{ $of } pré-votes
 
 # elected = elected
 elected = élu

@@ -325,7 +325,7 @@ next = alternar entre as visões Cluster, Logs e Sequência
 rules = Regras
 
 # acknowledged = { $count } of { $of } acknowledged
-acknowledged = { $count } de { $of } confirmaram
+acknowledged = { $count } de { $of } confirmações
 
 # committed = committed
 committed = efetivada

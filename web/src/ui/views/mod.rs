@@ -133,21 +133,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         let set = entry.setter();
         Callback::from(move |event: PointerEvent| set.set(entry_below(&event)))
     });
-    // The key of the history dialog, and whether the dialog is open.
-    let opened = use_state_eq(|| (None::<Key>, false));
-    let on_key = {
-        let set = opened.setter();
-        use_callback((), move |key: Key, ()| set.set((Some(key), true)))
-    };
-    let has_history = use_view(|view| view.setup.system_kind() == SystemKind::Etcd);
-    let on_key = has_history.then_some(on_key);
-    let on_close = {
-        let set = opened.setter();
-        use_callback(opened.0.clone(), move |(), key: &Option<Key>| {
-            set.set((key.clone(), false));
-        })
-    };
-    let (of, is_open) = (*opened).clone();
+    let (on_key, key_history) = use_history();
     let voted = use_view(Voted::of);
     let is_plain = named::use_named().hides_logs && shown == Picture::Cluster;
     let has_switch = !inert && voted.is_none() && !is_plain;
@@ -160,7 +146,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         <section class="card views" aria-label={texts::views::cluster_view()}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
             if has_switch { <PictureSwitch place={switch} /> }
-            <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}>
+            <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}
+                onpointerleave={on_point.reform(|_| None)}>
                 if let Some(figure) = voted.filter(|_| is_drawn) {
                     { figure.draw(size) }
                 } else if is_drawn && shown == Picture::Logs {
@@ -182,8 +169,31 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
             } else if let Some(entry) = *entry {
                 <div class="inspector-place"><div class="inspector"><EntryStatus {entry} /></div></div>
             }
-            { history(of, is_open, &on_close) }
+            { key_history }
             { props.children.clone() }
         </section>
     }
+}
+
+/// What a click on a key does, and the dialog that it opens. Only etcd keeps the versions of a key.
+#[hook]
+fn use_history() -> (Option<Callback<Key>>, Html) {
+    // The key of the history dialog, and whether the dialog is open.
+    let opened = use_state_eq(|| (None::<Key>, false));
+    let on_key = {
+        let set = opened.setter();
+        use_callback((), move |key: Key, ()| set.set((Some(key), true)))
+    };
+    let has_history = use_view(|view| view.setup.system_kind() == SystemKind::Etcd);
+    let on_close = {
+        let set = opened.setter();
+        use_callback(opened.0.clone(), move |(), key: &Option<Key>| {
+            set.set((key.clone(), false));
+        })
+    };
+    let (of, is_open) = (*opened).clone();
+    (
+        has_history.then_some(on_key),
+        history(of, is_open, &on_close),
+    )
 }

@@ -21,7 +21,7 @@ use super::content::lift;
 use super::layout::Layout;
 
 /// A pointer that moves less than this has clicked.
-const SLACK_PX: f64 = 10.0;
+const SLACK_PX: f64 = 8.0;
 
 /// A node is away from the others once it is so many radii from each of them, and from its own place.
 const AWAY: f64 = 1.8;
@@ -144,7 +144,7 @@ fn advance(gesture: Gesture, event: &Event, picture: &Element) -> Gesture {
             Gesture::Dragging(node, point())
         }
         // The page must not scroll under the finger.
-        ("touchmove", Gesture::Pressed(..) | Gesture::Dragging(..)) => swallow(gesture),
+        ("touchmove", Gesture::Dragging(..)) => swallow(gesture),
         ("keydown", Gesture::Dragging(..)) if is_escape() => swallow(Gesture::Ended),
         ("pointerup" | "pointercancel" | "contextmenu", Gesture::Dragging(..)) => Gesture::Ended,
         ("pointerup" | "pointercancel" | "contextmenu", Gesture::Pressed(..)) => Gesture::Idle,

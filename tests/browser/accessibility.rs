@@ -58,7 +58,8 @@ fn axe_finds_nothing_in_any_tab() -> Result<()> {
         page.leader_after(0)?;
         page.command(1, "etcdctl put /shelf/4 dune")?;
         crate::pause(page)?;
-        for tab in ["write", "lab", "tables", "streams", "events", "scenes"] {
+        check_everywhere(page).context("the console")?;
+        for tab in ["lab", "tables", "streams", "events", "time"] {
             page.show_tab(&format!("tab-{tab}"))?;
             check_everywhere(page).context(tab)?;
         }

@@ -3,13 +3,12 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use crate::keyboard::{press, tab_to};
+use crate::keyboard::press;
 use crate::page::{Page, with_page};
 
 /// The lines of the output that are visible, each with its text.
 const VISIBLE: &str = r#"(() => {
     const output = document.querySelector('[data-testid="console-output"]');
-    if (getComputedStyle(output).visibility === 'hidden') return '';
     const room = output.getBoundingClientRect();
     const isInside = line => {
         const place = line.getBoundingClientRect();
@@ -31,6 +30,7 @@ fn the_console_grows_with_its_output_and_shrinks_again() -> Result<()> {
     with_page("console-height", "#nodes=5&seed=7", |page| {
         page.leader_after(0)?;
         page.command(1, "etcdctl put /shelf/4 dune")?;
+        wait_for_visible(page, &["put /shelf/4 dune", "OK"])?;
         page.command(2, "etcdctl get /shelf/4")?;
         wait_for_visible(page, &["put /shelf/4 dune", "OK", "get /shelf/4"])?;
 
@@ -45,8 +45,11 @@ fn the_console_grows_with_its_output_and_shrinks_again() -> Result<()> {
         );
 
         page.session().run("document.activeElement.blur()", &[])?;
-        page.wait_for("a console of one line", &format!("{VISIBLE} === ''"))
-            .map(drop)
+        page.wait_for(
+            "a console of two lines",
+            &format!("{VISIBLE}.split('\\n').length <= 2"),
+        )
+        .map(drop)
     })
 }
 
@@ -55,7 +58,7 @@ fn the_console_grows_with_its_output_and_shrinks_again() -> Result<()> {
 fn a_pasted_text_keeps_its_lines() -> Result<()> {
     with_page("paste", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
-        tab_to(page, "console-input")?;
+        press(page, "/")?;
         let text = "etcdctl put /shelf/4 dune\n\netcdctl put /shelf/4 emma\netcdctl get /shelf/4";
         page.session()
             .developer_tools("Input.insertText", &json!({ "text": text }))?;

@@ -4,20 +4,20 @@ use anyhow::{Result, ensure};
 use glassraft_webdriver::VIEWS;
 use serde_json::json;
 
-use crate::keyboard;
 use crate::page::{Page, with_page};
+use crate::{keyboard, wait_until_event};
 use crate::{pause, wait_until_playing};
 
 const START: &str = "#nodes=5&seed=7";
 
 /// The menus and the buttons that open a dialog, with the dialogs.
 const DIALOGS: [(Option<&str>, &str, &str); 6] = [
-    (Some("time-menu"), "until", "until-dialog"),
-    (Some("time-menu"), "go-to", "place-dialog"),
-    (Some("time-menu"), "branches", "branches-dialog"),
+    (None, "until", "until-dialog"),
+    (None, "go-to", "place-dialog"),
+    (None, "branches", "branches-dialog"),
     (None, "share", "share-dialog"),
-    (Some("run-menu"), "sessions", "sessions-dialog"),
-    (None, "help", "help-dialog"),
+    (Some("app-menu"), "sessions", "sessions-dialog"),
+    (Some("app-menu"), "help", "help-dialog"),
 ];
 
 /// Presses a key, and waits until the page has reacted.
@@ -46,6 +46,7 @@ fn focus(page: &Page, name: &str) -> Result<()> {
 fn dialogs_close_with_escape_and_return_the_focus() -> Result<()> {
     with_page("dialogs", START, |page| {
         page.leader_after(0)?;
+        page.show_tab("tab-time")?;
         let seen = "[...document.querySelectorAll('dialog')].filter(it => it.getBoundingClientRect().height > 0).map(it => it.dataset.testid).join()";
         for (menu, opener, dialog) in DIALOGS {
             let closed = page.session().eval(seen)?;
@@ -64,17 +65,14 @@ fn dialogs_close_with_escape_and_return_the_focus() -> Result<()> {
     })
 }
 
-/// The event numbers of the shown chain of causes, with a star at the selected one.
-const CHAIN: &str = "[...document.querySelectorAll('[data-testid=\"why-list\"] [data-event]')].map(it => it.dataset.event + (it.ariaCurrent ? '*' : '')).join(' ')";
-
 #[test]
-fn why_shows_a_chain_of_causes_that_can_be_navigated() -> Result<()> {
+fn a_response_has_a_chain_of_causes_that_can_be_navigated() -> Result<()> {
     with_page("why", START, |page| {
         let leader = page.leader_after(0)?;
         pause(page)?;
         type_line(page, leader.id, "etcdctl put /shelf/4 dune")?;
         page.session().run("document.activeElement.blur()", &[])?;
-        page.click_in_menu("time-menu", "until")?;
+        page.click_in_tool("tab-time", "until")?;
         page.session().run(
             "document.querySelector('[data-testid=\"until-line\"]').select()",
             &[],
@@ -85,42 +83,20 @@ fn why_shows_a_chain_of_causes_that_can_be_navigated() -> Result<()> {
         press(page, "Enter")?;
         page.wait_for(
             "the sentence about the response",
-            "document.querySelector('[data-testid=\"sentence\"]').textContent.includes('receives OK')",
+            "document.querySelector('[data-testid=\"sentence\"]').textContent.includes('responds to the client')",
         )?;
         wait_until_playing(page, false)?;
-        page.click("why")?;
-        page.wait_for("a chain", &format!("({CHAIN}).split(' ').length > 2"))?;
-        let text = page
-            .session()
-            .eval(CHAIN)?
-            .as_str()
-            .unwrap_or_default()
-            .replace('*', "");
-        let chain: Vec<&str> = text.split(' ').collect();
-        let first = "document.querySelector('[data-testid=\"why-list\"] [data-event]').textContent";
-        let first = page.session().eval(first)?.to_string();
-        ensure!(first.contains("receives OK"), "the first cause is {first}");
+        page.show_tab("tab-events")?;
+        let causes = "[data-testid=event-detail] .event-links button";
+        page.wait_for(
+            "a chain",
+            &format!("document.querySelectorAll('{causes}').length > 1"),
+        )?;
         // The narrator uses the frame, so it says more about a cause than the event alone.
-        let narrated =
-            "document.querySelector('[data-testid=\"why-list\"]').textContent.includes('disk')";
-        ensure!(
-            page.session().eval(narrated)? == true,
-            "no cause is narrated"
-        );
-
-        // The chain stays the same during the navigation.
-        let second = "[data-testid=\"why-list\"] li:nth-child(2) button";
-        page.session().click(second)?;
-        let mut selected = chain.clone();
-        let shown = format!("{}*", chain[1]);
-        selected[1] = &shown;
-        let expected = selected.join(" ");
-        page.wait_for(&expected, &format!("({CHAIN}) === '{expected}'"))?;
-
-        press(page, "Escape")?;
-        page.wait_for("no chain", &format!("({CHAIN}) === ''"))?;
-        page.wait_for("focus on the button", &has_focus("why"))
-            .map(drop)
+        page.wait_for_text("event-detail", "disk")?;
+        let response = page.event()?;
+        page.session().click(causes)?;
+        wait_until_event(page, &format!("< {response}"))
     })
 }
 

@@ -8,7 +8,7 @@ use crate::scenes::{skip_to, wait_for_pause};
 use crate::systems::wait_for_lanes;
 
 /// The button of the first lesson.
-const BEGIN: &str = "continue";
+const BEGIN: &str = "start-here";
 
 /// Waits until the focus is on the panel, or on something in it that can be used.
 fn wait_for_focus_in_panel(page: &Page) -> Result<()> {
@@ -17,9 +17,8 @@ fn wait_for_focus_in_panel(page: &Page) -> Result<()> {
 }
 
 #[test]
-fn the_first_lesson_is_three_stops_away() -> Result<()> {
+fn the_first_lesson_is_two_stops_away() -> Result<()> {
     with_page("focus-skip", "", |page| {
-        page.show_tab("tab-scenes")?;
         page.open("#nodes=5&seed=7")?;
         page.two_frames()?;
         ensure!(
@@ -29,16 +28,19 @@ fn the_first_lesson_is_three_stops_away() -> Result<()> {
         press(page, "Tab")?;
         wait_for_focus(page, "to-panel")?;
         check_focus_ring(page, "the link to the panel")?;
-        for key in ["Enter", "Tab", "Tab"] {
+        for key in ["Enter", "Tab"] {
             press(page, key)?;
         }
         wait_for_focus(page, BEGIN)?;
         press(page, "Enter")?;
         wait_for_pause(page, 1)?;
         wait_for_focus_in_panel(page)?;
-        tab_to(page, "leave-scene")?;
+        tab_to(page, "app-menu")?;
         press(page, "Enter")?;
-        wait_for_focus_in_panel(page)
+        press_until(page, "Tab", "leave-scene")?;
+        press(page, "Enter")?;
+        page.wait_for_attribute("app", "data-scene", "false")?;
+        wait_for_focus(page, "app-menu")
     })
 }
 
@@ -58,8 +60,7 @@ fn the_focus_stays_in_the_panel_after_an_answer() -> Result<()> {
         }
         wait_for_focus(page, "scene")?;
         press(page, "Escape")?;
-        // The tabs are back. Which one is shown depends on how fast the scene had loaded.
-        page.attribute("tab-scenes", "aria-selected")?;
+        page.wait_for_attribute("app", "data-scene", "false")?;
         wait_for_focus_in_panel(page)
     })
 }
@@ -72,7 +73,7 @@ fn the_focus_follows_to_the_systems_and_back() -> Result<()> {
         press(page, "Enter")?;
         wait_for_focus(page, "side-by-side")?;
         press(page, "Escape")?;
-        wait_for_focus(page, "up-next")
+        wait_for_focus_in_panel(page)
     })
 }
 

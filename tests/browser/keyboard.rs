@@ -138,19 +138,19 @@ fn the_history_of_a_key_can_be_used_by_keyboard() -> Result<()> {
 fn a_watch_can_be_found_and_stopped_by_keyboard() -> Result<()> {
     with_page("keyboard-watch", "#nodes=5&seed=7", |page| {
         page.leader_after(0)?;
-        tab_to(page, "console-input")?;
+        press(page, "/")?;
         retype(page, "etcdctl watch --prefix /shelf &")?;
         press(page, "Enter")?;
         let running = "document.querySelectorAll('[data-testid=\"console-running\"]').length";
         page.wait_for("a watch", &format!("{running} === 1"))?;
 
-        press_until(page, "Tab", "tab-tables")?;
-        press(page, "ArrowRight")?;
-        wait_for_focus(page, "tab-streams")?;
+        press_until(page, "Tab", "tab-streams")?;
+        press(page, "Enter")?;
         page.wait_for(
             "the row of the watch",
             "document.querySelector('[data-testid=\"watch-row\"]') !== null",
         )?;
+        press_until(page, "Tab", "try-own")?;
         press(page, "Tab")?;
         let region = "document.activeElement.querySelector('[data-testid=\"watches\"]') !== null";
         page.wait_for("the focus on the scrollable list", region)?;
@@ -170,10 +170,7 @@ fn the_consoles_files_can_be_reached_by_keyboard() -> Result<()> {
         page.leader_after(0)?;
         let saved = page.command(1, "etcdctl snapshot save backup.db")?;
         ensure!(saved.exit == 0, "{saved:?}");
-        press_until(page, "Tab", "tab-details")?;
-        press(page, "ArrowRight")?;
-        wait_for_focus(page, "tab-lab")?;
-        press_until(page, "Tab", "lab-more")?;
+        press_until(page, "Tab", "tab-lab")?;
         press(page, "Enter")?;
         for part in ["take-file", "put-file"] {
             press_until(page, "Tab", part)?;

@@ -7,11 +7,13 @@
 
 mod accessibility;
 mod assignments;
+mod calm;
 mod changes;
 mod class;
 mod cluster;
 mod console;
 mod dialogs;
+mod dragging;
 mod etcd;
 mod focus;
 mod hand_ins;
@@ -26,6 +28,7 @@ mod legibility;
 mod live;
 mod loading;
 mod logs;
+mod navigation;
 mod one_file;
 mod opening;
 mod page;
@@ -40,8 +43,10 @@ mod sessions;
 mod settings;
 mod share;
 mod speaker;
+mod stepping;
 mod systems;
 mod tasks;
+mod teach;
 mod time;
 mod undisturbed;
 mod video;
@@ -212,12 +217,12 @@ fn a_reload_reproduces_the_run() -> Result<()> {
 }
 
 #[test]
-fn one_click_is_a_clean_start() -> Result<()> {
+fn a_new_run_is_a_clean_start() -> Result<()> {
     with_page("clean-start", "#nodes=3&seed=7", |page| {
         let leader = page.leader_after(0)?;
         page.click(&format!("node-{}", leader.id))?;
         page.wait_until_crashed(leader.id, true)?;
-        page.click("home")?;
+        page.click("new-run")?;
         page.wait_until_crashed(leader.id, false)?;
         page.leader_after(0).map(drop)
     })

@@ -72,7 +72,7 @@ fn a_backup_is_listed_and_starts_a_cluster() -> Result<()> {
 fn the_page_reads_a_backup_by_itself() -> Result<()> {
     with_backup("chosen", |file| {
         with_page("chosen-backup", "#nodes=3&seed=7", |page| {
-            page.open_topic("own")?;
+            page.go_to("teach")?;
             page.session()
                 .type_into("[data-testid=\"scene-file\"]", file)?;
             check_backup(page)
@@ -91,7 +91,7 @@ fn a_session_opens_with_all_its_branches() -> Result<()> {
         &["open", file.to_str().context("the name is text")?],
         |url| {
             with_page_at(url, "opened-session", |page| {
-                page.click_in_menu("time-menu", "branches")?;
+                page.click_in_tool("tab-time", "branches")?;
                 let rows = "document.querySelectorAll('[data-testid=\"branch-row\"]').length";
                 page.wait_for("all branches", &format!("{rows} === {branches}"))
                     .map(drop)

@@ -88,7 +88,6 @@ pub(crate) fn with_page_in(
 ) -> Result<()> {
     run(Some(folder), test, |page| {
         page.open(fragment)?;
-        page.show_details()?;
         body(page)
     })
 }
@@ -134,30 +133,51 @@ impl Page {
         &self.browser.session
     }
 
-    /// Shows the tables of logs and catalogs, if the page has any. A first visit begins with the scenes.
-    fn show_details(&self) -> Result<()> {
-        let script = "document.querySelector('[data-testid=\"tab-details\"]')?.click()";
-        self.session().run(script, &[]).map(drop)
+    /// Goes to a destination in the header.
+    pub(crate) fn go_to(&self, destination: &str) -> Result<()> {
+        let name = format!("to-{destination}");
+        self.click(&name)?;
+        self.wait_for_attribute(&name, "aria-current", "page")
     }
 
-    /// Shows a tab of the panel, which may be below the details.
-    pub(crate) fn show_tab(&self, name: &str) -> Result<()> {
-        let exists = format!("document.querySelector('[data-testid=\"{name}\"]') !== null");
-        if self.session().eval(&exists)? == false {
-            self.click("tab-details")?;
-        }
-        self.wait_for(name, &exists)?;
-        self.click(name)
+    /// Opens the drawer, if the page has a closed one.
+    pub(crate) fn open_console(&self) -> Result<()> {
+        self.set_drawer(true)
     }
 
-    /// Shows the lab with all that is below *More*.
-    pub(crate) fn show_whole_lab(&self) -> Result<()> {
-        self.show_tab("tab-lab")?;
-        let is_open = "document.querySelector('[data-testid=\"lab-more\"]')?.parentElement.open";
-        if self.wait_for("the lab", &format!("{is_open}?.toString()"))? == "false" {
-            self.click("lab-more")?;
+    pub(crate) fn close_drawer(&self) -> Result<()> {
+        self.set_drawer(false)
+    }
+
+    fn set_drawer(&self, open: bool) -> Result<()> {
+        let state = self
+            .session()
+            .eval(&attribute_of("drawer-toggle", "aria-expanded"))?;
+        if state == json!((!open).to_string()) {
+            let is_lesson = self.count("lesson-tools")? > 0;
+            self.click(if is_lesson {
+                "lesson-tools"
+            } else {
+                "drawer-toggle"
+            })?;
+            self.two_frames()?;
         }
         Ok(())
+    }
+
+    /// Shows a tool of the drawer.
+    pub(crate) fn show_tab(&self, name: &str) -> Result<()> {
+        if self.attribute(name, "aria-pressed")? == "false" {
+            self.click(name)?;
+            self.two_frames()?;
+        }
+        Ok(())
+    }
+
+    /// Clicks a button in a tool of the drawer.
+    pub(crate) fn click_in_tool(&self, tab: &str, name: &str) -> Result<()> {
+        self.show_tab(tab)?;
+        self.click(name)
     }
 
     /// Waits until the text of the element with this `data-testid` contains a part.
@@ -170,18 +190,13 @@ impl Page {
 
     /// Opens a scene from a topic of the path.
     pub(crate) fn open_scene(&self, topic: &str, name: &str) -> Result<()> {
-        self.open_topic(topic)?;
-        self.click(&format!("scene-{name}"))
-    }
-
-    /// Shows the lessons and tasks of a topic.
-    pub(crate) fn open_topic(&self, topic: &str) -> Result<()> {
-        self.show_tab("tab-scenes")?;
-        let name = format!("topic-{topic}");
-        if self.attribute(&name, "aria-expanded")? == "false" {
-            self.click(&name)?;
+        if topic == "rules" {
+            self.go_to("exam")?;
+            self.click("all-changes")?;
+        } else {
+            self.go_to("learn")?;
         }
-        self.wait_for_attribute(&name, "aria-expanded", "true")
+        self.click(&format!("scene-{name}"))
     }
 
     /// Waits for the element with this `data-testid`, and returns an attribute of it.
@@ -217,8 +232,7 @@ impl Page {
     /// Loads the page of another program, and waits until it is ready.
     pub(crate) fn go(&self, url: &str) -> Result<()> {
         self.session().go(url)?;
-        self.wait_until_ready()?;
-        self.show_details()
+        self.wait_until_ready()
     }
 
     /// Reloads the page from its current URL.
@@ -265,12 +279,25 @@ impl Page {
 
     /// Chooses the kind of event that a step goes to.
     pub(crate) fn step_by(&self, kind: &str) -> Result<()> {
-        self.choose_in_menu("time-menu", "step-kind", kind)
+        self.click(&format!("step-by-{kind}"))
     }
 
-    /// Clicks the element with this `data-testid`.
+    /// Clicks the element with this `data-testid`, after opening the drawer or the menu that holds it.
     pub(crate) fn click(&self, name: &str) -> Result<()> {
-        self.session().click(&format!("[data-testid=\"{name}\"]"))
+        let selector = format!("[data-testid=\"{name}\"]");
+        let script = "const element = document.querySelector(arguments[0]);
+            // WebDriver would click on the bars at the bottom of a narrow window.
+            if (innerWidth <= 1000 && element?.getBoundingClientRect().bottom > innerHeight - 130) element.scrollIntoView({ block: 'nearest' });
+            return [!!element?.closest('.drawer[hidden], .playback.folded'),
+                element?.closest('.dropdown-panel[hidden]')?.previousElementSibling.dataset.testid]";
+        let holders = self.session().run(script, &[json!(selector)])?;
+        if holders[0] == true {
+            self.open_console()?;
+        }
+        if let Some(menu) = holders[1].as_str() {
+            self.open_menu(menu)?;
+        }
+        self.session().click(&selector)
     }
 
     /// Opens a menu of buttons, and clicks one of them.
@@ -316,6 +343,9 @@ impl Page {
 
     /// Chooses an option of the selection with this `data-testid`.
     pub(crate) fn choose(&self, name: &str, value: u64) -> Result<()> {
+        if name == "console-node" {
+            self.open_console()?;
+        }
         self.session().click(&format!(
             "[data-testid=\"{name}\"] option[value=\"{value}\"]"
         ))
@@ -388,6 +418,9 @@ impl Page {
     /// Waits until all these nodes have the key at the same mod revision, greater than `after`.
     /// Returns the revision.
     pub(crate) fn wait_for_key(&self, key: &str, nodes: &[u64], after: u64) -> Result<u64> {
+        if self.count("tab-tables")? > 0 {
+            self.show_tab("tab-tables")?;
+        }
         let condition = format!(
             "(() => {{
                 const cells = {nodes:?}.map(node => document.querySelector(

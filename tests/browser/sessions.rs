@@ -103,7 +103,7 @@ fn check_page_state(page: &Page, expected: &PageState) -> Result<()> {
 }
 
 fn open_sessions(page: &Page) -> Result<()> {
-    page.click_in_menu("run-menu", "sessions")?;
+    page.click_in_menu("app-menu", "sessions")?;
     page.wait_for(
         "the dialog",
         "document.querySelector('[data-testid=\"sessions-dialog\"]').open",
@@ -386,7 +386,7 @@ fn the_page_works_without_a_database() -> Result<()> {
         page.open("#nodes=3&seed=7")?;
         page.leader_after(0)?;
         ensure!(page.text("notice")?.is_none());
-        page.click_in_menu("run-menu", "sessions")?;
+        page.click_in_menu("app-menu", "sessions")?;
         page.wait_for(
             "the reason",
             "document.querySelector('[data-testid=\"sessions-problem\"]')?.textContent.includes('private')",

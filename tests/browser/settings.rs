@@ -243,13 +243,13 @@ fn the_election_timeout_can_be_set_in_a_nodes_menu() -> Result<()> {
 fn a_new_run_uses_the_options_of_the_lab() -> Result<()> {
     with_page("begin", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
-        page.show_whole_lab()?;
+        page.show_tab("tab-lab")?;
         page.session()
             .click("[data-testid=\"all-options-pre-vote\"] option[value=\"on\"]")?;
         page.click("all-options-start-run")?;
         page.wait_for("a link with the setup", "location.hash.startsWith('#run=')")?;
         page.reload()?;
-        page.show_whole_lab()?;
+        page.show_tab("tab-lab")?;
         page.wait_for(
             "PreVote in the reloaded run",
             &format!("{} === 'on'", value("all-options-pre-vote")),
@@ -274,7 +274,7 @@ fn wait_for_output(page: &Page, text: &str) -> Result<()> {
 fn a_members_address_can_be_changed_in_the_lab() -> Result<()> {
     with_page("address", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
-        page.show_whole_lab()?;
+        page.show_tab("tab-lab")?;
         let urls = value("address-peer-urls");
         let wait_for_url = |url: &str| {
             let condition = format!("{urls} === '{url}'");
@@ -311,7 +311,7 @@ fn a_members_address_can_be_changed_in_the_lab() -> Result<()> {
         page.wait_for("a link", "location.hash.startsWith('#run=')")?;
         page.reload()?;
         page.to_live()?;
-        page.show_whole_lab()?;
+        page.show_tab("tab-lab")?;
         page.choose("address-of", 2)?;
         wait_for_url("http://10.0.0.2:2380")
     })

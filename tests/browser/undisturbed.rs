@@ -21,6 +21,8 @@ fn the_run_that_lessons_replace_comes_back() -> Result<()> {
         page.leader_after(0)?;
         page.click("node-2")?;
         page.open_scene("elections", "an-election")?;
+        page.wait_for_attribute("app", "data-scene", "true")?;
+        page.click("leave-scene")?;
         page.wait_for_text("notice", "set aside")?;
         page.click("back-to-run")?;
         page.wait_until_crashed(2, true)?;
@@ -37,17 +39,6 @@ fn the_run_that_lessons_replace_comes_back() -> Result<()> {
         page.wait_until_crashed(2, true)?;
         ensure!(page.nodes()?.len() == 3);
         Ok(())
-    })
-}
-
-#[test]
-fn the_list_of_causes_makes_way_for_the_panel() -> Result<()> {
-    with_page("why-closes", "#nodes=3&seed=7", |page| {
-        page.leader_after(0)?;
-        page.click("why")?;
-        page.wait_for_attribute("why", "aria-expanded", "true")?;
-        page.click("tab-details")?;
-        page.wait_for_attribute("why", "aria-expanded", "false")
     })
 }
 
@@ -95,7 +86,6 @@ fn the_console_leaves_the_buttons_of_a_task_free() -> Result<()> {
 #[test]
 fn the_line_below_the_picture_fits_an_old_projector_in_every_language() -> Result<()> {
     with_page("old-projector", "#nodes=5&seed=7", |page| {
-        page.show_tab("tab-scenes")?;
         let fits = "(line => line && line.scrollWidth <= line.clientWidth && [...line.children].every(it => it.offsetHeight <= 44))
             (document.querySelector('[data-testid=try-put]')?.parentElement)";
         for tag in languages(page)? {

@@ -133,11 +133,16 @@ pub(crate) fn with_own_language(fragment: &str) -> String {
 }
 
 /// Replaces the fragment of the address, without a new entry in the history. Its language stays.
-pub(crate) fn set_fragment(fragment: &str) {
+pub(crate) fn set_fragment(fragment: &str, state: &str) {
     if let Ok(history) = window().history() {
         let address = with_own_language(fragment);
-        let _refused = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
+        let _refused = history.replace_state_with_url(&state.into(), "", Some(&address));
     }
+}
+
+/// What [`set_fragment`] has noted in this entry of the history. `None` after a link or a typed address.
+pub(crate) fn history_state() -> Option<String> {
+    window().history().ok()?.state().ok()?.as_string()
 }
 
 /// Adds an entry with the same address to the history, so that *Back* returns to it after the fragment has changed.
@@ -220,7 +225,7 @@ fn copy_selected(text: &str) -> Option<()> {
 
 /// Loads the page again, without the run in its address.
 pub(crate) fn reload() {
-    set_fragment("");
+    set_fragment("", "");
     let _refused = window().location().reload();
 }
 
@@ -263,11 +268,6 @@ pub(crate) fn prefers_reduced_motion() -> bool {
 
 pub(crate) fn prefers_dark() -> bool {
     matches_media("(prefers-color-scheme: dark)")
-}
-
-/// Whether the window is as narrow as a phone that is held upright.
-pub(crate) fn is_phone() -> bool {
-    matches_media("(max-width: 639px)")
 }
 
 /// Whether the editor for a table stands above its answers, as `what-if.css` decides.

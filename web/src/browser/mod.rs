@@ -26,12 +26,13 @@ pub(crate) use detached::{draw_at_once, xml};
 pub(crate) use documents::{OpenError, open_documents};
 pub(crate) use dom::{
     blur, clicked_key, focus_in_place, focus_named, is_selection_empty, press,
-    scroll_to_named_once_drawn, scroll_to_top, set_root_attribute, set_style, value_of_named,
+    scroll_to_named_once_drawn, scroll_to_top, set_root_attribute, set_style, show_what_opens,
+    value_of_named,
 };
 pub(crate) use encoder::{Encoder, can_write};
 pub(crate) use environment::{
-    address_with, copy, epoch_ms, error_text, format_date, fragment, is_file, is_hidden,
-    is_low_window, is_phone, is_single_column, keep_storage, ms_until, next_task, now_ms,
+    address_with, copy, epoch_ms, error_text, format_date, fragment, history_state, is_file,
+    is_hidden, is_low_window, is_single_column, keep_storage, ms_until, next_task, now_ms,
     picture_in_address, prefers_dark, prefers_reduced_motion, print, public_address, random,
     random_seed, reload, repeat_in_history, set_fragment, sleep, store, store_in_tab, stored,
     stored_in_tab, today, whole_fragment, with_own_language,

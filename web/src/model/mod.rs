@@ -27,6 +27,7 @@ mod progress;
 mod progress_file;
 mod quiz;
 mod saved_session;
+mod screen;
 mod settings;
 mod table_draft;
 mod task;
@@ -62,7 +63,8 @@ pub(crate) use saved_session::{
     MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SavedAt, SessionList,
     SessionMessage, SessionSummary, SessionToOpen, StorageError,
 };
+pub(crate) use screen::{Destination, Screen};
 pub(crate) use settings::{Speed, Theme, Voice};
-pub(crate) use table_draft::{Answered, Asked, FIRST_TABLE, TableDraft, TableMode, TableTopic};
+pub(crate) use table_draft::{Answered, Asked, FIRST_TABLE, TableDraft, TableTopic};
 pub(crate) use task::{TaskOwner, TaskToOpen};
 pub(crate) use video::{StepName, VideoFormat, VideoSubject};

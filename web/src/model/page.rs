@@ -58,18 +58,13 @@ pub(crate) enum PageDialog {
     Share,
 }
 
-/// A tab of the side panel.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// A tool in the drawer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tab {
-    /// The path through lessons and tasks.
-    #[default]
-    Learn,
-    /// How the newest value spreads.
-    Write,
-    /// The rules of Raft at the current step.
-    Rules,
-    /// What can happen from a table of logs. It comes with the editor for the table, and is never remembered.
-    WhatIf,
+    /// Only the console, which stays beside every other tool.
+    Console,
+    /// Branches, and ways to reach a moment.
+    Time,
     /// The logs and catalogs of all nodes.
     Tables,
     /// Watches and leases.
@@ -82,27 +77,20 @@ pub(crate) enum Tab {
 
 impl Tab {
     /// In the order of the page.
-    pub(crate) const ALL: [Self; 8] = [
-        Self::Learn,
-        Self::Write,
-        Self::Rules,
-        Self::WhatIf,
-        Self::Tables,
-        Self::Streams,
-        Self::Events,
+    pub(crate) const ALL: [Self; 6] = [
+        Self::Console,
         Self::Lab,
+        Self::Tables,
+        Self::Events,
+        Self::Streams,
+        Self::Time,
     ];
-
-    /// The tabs inside of *Details*.
-    pub(crate) const DETAILS: [Self; 3] = [Self::Tables, Self::Streams, Self::Events];
 
     /// The name for tests and in local storage.
     pub(crate) fn test_id(self) -> &'static str {
         match self {
-            Self::Learn => "tab-scenes",
-            Self::Write => "tab-write",
-            Self::Rules => "tab-rules",
-            Self::WhatIf => "tab-what-if",
+            Self::Console => "tab-console",
+            Self::Time => "tab-time",
             Self::Tables => "tab-tables",
             Self::Streams => "tab-streams",
             Self::Events => "tab-events",

@@ -9,37 +9,11 @@ use glassraft_core::logs::{
 use glassraft_core::scene::Repair;
 use glassraft_core::systems::raft::Settings;
 
-use super::mistake::Mistake;
-
 /// The maximum number of changes that can be undone.
 const MAX_UNDONE: usize = 100;
 
 /// The table with which the editor opens for the first time.
 pub(crate) const FIRST_TABLE: &str = "1122224 1113 11222 1 112222";
-
-/// What the page shows of the table, or of a changed rule.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum TableMode {
-    /// Nothing: it shows the run.
-    #[default]
-    Closed,
-    /// The editor, which covers the run.
-    Editing,
-    /// A lesson that plays an example.
-    Example,
-    /// A lesson that asks the class about the table.
-    Vote,
-    /// The page about a changed rule, which covers the run.
-    Change(Mistake),
-    /// A lesson that leads back to that page.
-    ChangeLesson(Mistake),
-}
-
-impl TableMode {
-    pub(crate) fn is_lesson(self) -> bool {
-        matches!(self, Self::Example | Self::Vote | Self::ChangeLesson(_))
-    }
-}
 
 /// One of the three questions about a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

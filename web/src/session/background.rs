@@ -1,6 +1,6 @@
 //! Running work in the background.
 
-use glassraft_core::trace::{Branches, ReplayProgress, SearchProgress, StepKind};
+use glassraft_core::trace::{Branches, ReplayProgress, SearchProgress};
 
 use crate::browser;
 use crate::model::CommandError;
@@ -48,13 +48,7 @@ impl Session {
                     self.work = Some(Work::LookAhead(copy, by));
                     return Ok(());
                 }
-                let next = copy.run().next_step_end(by, self.playback.frame().events);
-                self.playback.keep_copy(copy);
-                if next != Ok(None) {
-                    return self.search(by);
-                }
-                let kind = by.kind().unwrap_or(StepKind::Change);
-                self.playback.wait_mut().report_nothing_follows(kind);
+                return self.finish_look_ahead(copy, by);
             }
             Work::Search(mut search, by) => {
                 match search.advance(self.branches.run_mut(), &mut over_budget) {
@@ -110,11 +104,11 @@ impl Session {
             Deferred::Nothing => Ok(()),
             Deferred::GoTo(events) => self.go_to(events),
             Deferred::Act(actions) => {
-                self.announce_branch();
+                self.announce_branch(&actions, "");
                 self.act_now(actions)
             }
             Deferred::Submit(node, line) => {
-                self.announce_branch();
+                self.announce_branch(&[], &line);
                 self.submit_now(node, &line);
                 Ok(())
             }

@@ -1,9 +1,17 @@
 //! Branches: starting, switching, comparing and hashing them.
 
+use std::iter::once;
+
+use glassraft_core::base::shorten;
+use glassraft_core::console::parse_actions;
 use glassraft_core::narration::{Narrator, describe};
-use glassraft_core::trace::{BranchId, ComparisonProgress, DivergedRun, compare_nodes, text};
+use glassraft_core::trace::{
+    BranchId, ComparisonProgress, DivergedRun, MAX_BRANCHES, MAX_NAME_CHARS, compare_nodes, text,
+};
+use glassraft_core::world::Action;
 
 use crate::model::{CommandError, Notice};
+use crate::words;
 
 use super::comparison::{BranchComparison, BranchDivergence, BranchTimelines};
 use super::state::Session;
@@ -15,8 +23,18 @@ impl Session {
         self.fork_at(self.playback.frame().events, deferred)
     }
 
-    /// Tells the user that the last action has started a branch.
-    pub(super) fn announce_branch(&mut self) {
+    /// Names the new branch after the action or the line that has started it, and tells the user.
+    pub(super) fn announce_branch(&mut self, actions: &[Action], line: &str) {
+        let typed = parse_actions(self.run(), line).unwrap_or_default();
+        let first = actions.first().or(typed.first());
+        let deed = first.map_or_else(|| line.replace('\n', "; "), words::playback::deed);
+        let name = shorten(&deed, MAX_NAME_CHARS - " (99)".len() - 1);
+        let numbered = (2..=MAX_BRANCHES).map(|number| format!("{name} ({number})"));
+        for candidate in once(name.clone()).chain(numbered) {
+            if self.branches.rename(self.branch(), &candidate).is_ok() {
+                break;
+            }
+        }
         // The panels of scenes and tasks have their own way back.
         if self.lesson.is_open() {
             return;

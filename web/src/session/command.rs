@@ -16,8 +16,8 @@ use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
 
 use crate::model::{
-    Asked, Draft, Inspection, Item, Mistake, Notice, PageView, Prompt, QuizKind, SessionToOpen,
-    Speed, Tab, TableTopic, TaskToOpen, Theme, Voice,
+    Asked, Destination, Draft, Inspection, Item, Mistake, Notice, PageView, Prompt, QuizKind,
+    SessionToOpen, Speed, Tab, TableTopic, TaskToOpen, Theme, Voice,
 };
 
 /// A command of the user.
@@ -80,8 +80,6 @@ pub(crate) enum SessionCommand {
     /// Choose an answer to the question of the scene.
     Guess(usize),
     LeaveScene,
-    /// Return from the systems side by side to the run.
-    CloseSideBySide,
     /// Show a moment of a recorded run, and go on from there.
     GoOnFrom(Rc<Recording>, Position),
 
@@ -139,10 +137,12 @@ pub(crate) enum SessionCommand {
     // The console.
     /// Run a line at the prompt of a node.
     SubmitLine(NodeId, String),
-    /// The same, and let the run play.
+    /// The same, and close the form that has made the line.
     RunLine(NodeId, String),
     /// The same, but pause, and show the step that it causes with its rules.
     ExplainLine(NodeId, String),
+    /// Pause, send this write, and show its first step.
+    StepThrough(NodeId, String),
     /// Send a line to a command that reads input; `None` is the end of input.
     TypeInput(EntryId, Option<String>),
     /// Interrupt a command, as Ctrl-C does.
@@ -154,8 +154,13 @@ pub(crate) enum SessionCommand {
     ShowNotice(Notice),
     DismissNotice,
     ShowPage(PageView),
-    /// Show a tab of the panel.
+    Go(Destination),
+    /// Leave the screen that covers the run, for the one from which the user came.
+    Close,
+    /// Open the drawer with this tool.
     ShowTab(Tab),
+    ToggleDrawer,
+    ToggleRoutineMessages,
     /// Blank the screen, or show it again.
     ToggleBlank,
     SetVoice(Voice),
@@ -181,8 +186,6 @@ pub(crate) enum LearnCommand {
     ShowHint,
     /// Leave the task, or return to its assignment.
     LeaveTask,
-    /// Leave the scene or the task, and show the path.
-    ShowPath,
     /// Judge the run by the task that was left.
     ReturnToTask(TaskToOpen),
 }
@@ -197,8 +200,6 @@ pub(crate) enum AssignmentCommand {
     /// Ask for the student's name again.
     ChangeStudent,
     OpenTask(TaskToOpen),
-    /// Return to the run.
-    Close,
 }
 
 /// A command in the practice, or one that leads there.
@@ -213,8 +214,6 @@ pub(crate) enum PracticeCommand {
     Check,
     /// Open the lesson in which real nodes answer the question.
     Play(LessonForm),
-    /// Return to the run.
-    Close,
 }
 
 /// A command in the editor for a table of logs, or one that leads there.
@@ -223,8 +222,6 @@ pub(crate) enum TableCommand {
     Open,
     /// Open the editor with the logs that the run shows.
     EditLogs,
-    /// Return to the run.
-    Close,
     /// The text of the field after a keystroke.
     Type(String),
     /// A whole new text.
@@ -250,6 +247,7 @@ pub(crate) enum TableCommand {
 /// A command on the page about a changed rule, or one that leads there.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum ChangeCommand {
+    ShowAll,
     Show(Mistake),
     /// Open the lesson that plays the storyboard on real nodes.
     Play(RuleChange),
@@ -306,6 +304,7 @@ impl SessionCommand {
                 | Self::SubmitLine(..)
                 | Self::RunLine(..)
                 | Self::ExplainLine(..)
+                | Self::StepThrough(..)
                 | Self::TypeInput(..)
         )
     }
@@ -322,6 +321,7 @@ impl SessionCommand {
                 | Self::ShowMoment(_)
                 | Self::ShowBranchAt(..)
                 | Self::ExplainLine(..)
+                | Self::StepThrough(..)
                 | Self::Lecture(LectureCommand::Ask(Some(Prompt::Hand(_))))
                 | Self::HashBranches
                 | Self::CompareBranches(_)

@@ -1,16 +1,19 @@
 //! Whether something else is shown in place of the run, which waits meanwhile.
 
-use glassraft_core::assignment::Work;
+use std::rc::Rc;
 
-use crate::model::{Mistake, TableMode};
+use glassraft_core::assignment::Work;
+use glassraft_core::scene::SceneSource;
+
+use crate::model::{Destination, Exercise, Mistake, Screen};
 
 use super::view::View;
 
 impl View {
     /// The changed rule whose page covers the run.
     pub(crate) fn shown_change(&self) -> Option<Mistake> {
-        match self.table_mode {
-            TableMode::Change(mistake) => Some(mistake),
+        match self.screen {
+            Screen::Change(mistake) => Some(mistake),
             _ => None,
         }
     }
@@ -21,11 +24,35 @@ impl View {
             .work_with(self.throttled.task.as_ref()?.variant?)
     }
 
-    /// Whether the editor for a table, a practice question, an assignment or the page about a changed rule covers the run.
+    pub(crate) fn side_by_side(&self) -> Option<&Rc<SceneSource>> {
+        match &self.screen {
+            Screen::SideBySide(source) => Some(source),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn exercise(&self) -> Option<&Rc<Exercise>> {
+        match &self.screen {
+            Screen::Practice(exercise) => Some(exercise),
+            _ => None,
+        }
+    }
+
+    /// Whether the run is covered by something other than a lesson.
     pub(crate) fn is_covered(&self) -> bool {
-        self.edited_table().is_some()
-            || self.open_exercise().is_some()
-            || self.assignment.is_some()
-            || self.shown_change().is_some()
+        !self.screen.shows_run() && self.side_by_side().is_none()
+    }
+
+    /// The place in the header to which the screen belongs.
+    pub(crate) fn destination(&self) -> Destination {
+        let run = &self.throttled;
+        match self.screen {
+            Screen::Run if run.scene.is_none() && run.task.is_none() => Destination::Cluster,
+            Screen::Run | Screen::Learn | Screen::SideBySide(_) | Screen::Assignment(_) => {
+                Destination::Learn
+            }
+            Screen::Teach => Destination::Teach,
+            _ => Destination::Exam,
+        }
     }
 }

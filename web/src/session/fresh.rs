@@ -1,4 +1,4 @@
-//! The first run of a visitor. Two books are in its catalogs already, so that there is something to see.
+//! The first run of a visitor. A book is in its catalogs already, so that there is something to see.
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::Console;
@@ -20,10 +20,9 @@ impl Session {
         // The user's own console stays empty.
         let mut console = Console::new();
         let run = session.branches.run_mut();
-        let [second, first] = words::systems::first_keys(system);
-        let write = |key, value| words::systems::write_line(system, key, value, true);
-        let (first, second) = (write(first, "ubik"), write(second, "dune"));
-        for line in ["until leader", &first, &second, "until quiet", "sleep 1"] {
+        let key = words::systems::first_keys(system)[0];
+        let write = words::systems::write_line(system, key, "dune", true);
+        for line in ["until leader", &write, "until quiet", "sleep 1"] {
             let leader = run.frame().leader().map(|node| node.node);
             let Some(node) = leader.or(NodeId::new(1)) else {
                 continue;

@@ -39,7 +39,7 @@ impl View {
     /// Whether a lecture is open, but something else is shown.
     pub(crate) fn is_improvising(&self) -> bool {
         let has_left = self.throttled.scene.as_ref().is_some_and(|it| it.left);
-        let shows_run = !self.shows_slide() && self.side_by_side.is_none();
+        let shows_run = !self.shows_slide() && self.side_by_side().is_none();
         self.talk.plan.is_some() && (self.followed_plan().is_none() || shows_run && has_left)
     }
 
@@ -60,7 +60,7 @@ impl View {
             return None;
         }
         let scene = self.throttled.scene.as_ref();
-        if !self.shows_slide() && self.side_by_side.is_none() {
+        if !self.shows_slide() && self.side_by_side().is_none() {
             let ended = scene.filter(|it| it.has_ended())?;
             if ended.played.remember.is_some() {
                 return Some(Turn::Takeaway);
@@ -83,7 +83,8 @@ impl View {
         }
         let scene = self.throttled.scene.as_ref();
         let is_at_start = scene.is_some_and(|it| it.current == 0 && !it.left);
-        if !self.can_turn() || !(is_at_start || self.shows_slide() || self.side_by_side.is_some()) {
+        if !self.can_turn() || !(is_at_start || self.shows_slide() || self.side_by_side().is_some())
+        {
             return None;
         }
         match self.followed_plan() {
@@ -98,7 +99,7 @@ impl View {
     }
 
     fn can_turn(&self) -> bool {
-        let is_in_course = self.question().is_none() && self.side_by_side.is_none();
+        let is_in_course = self.question().is_none() && self.side_by_side().is_none();
         self.followed_plan().is_some() || self.page == PageView::Presenting && is_in_course
     }
 
@@ -109,10 +110,11 @@ impl View {
         let is_covered = self.is_covered();
         self.talk.shows_takeaway &= is_presented
             && !is_covered
-            && self.side_by_side.is_none()
+            && self.side_by_side().is_none()
             && scene.is_some_and(SceneView::has_ended);
+        let systems = self.side_by_side().cloned();
         if let Some(plan) = &mut self.talk.plan {
-            let pause = match (&plan.part().content, self.side_by_side.as_deref()) {
+            let pause = match (&plan.part().content, systems.as_deref()) {
                 (Content::Lesson(own), Some(shown)) if own == shown => Some(0),
                 (_, Some(_)) => None,
                 (Content::Slide(_), None) => is_presented.then_some(0),

@@ -10,7 +10,7 @@ use glassraft_core::console::{ConsoleEntry, EntryId};
 use glassraft_core::narration::{Sentence, Situation};
 use glassraft_core::practice;
 use glassraft_core::promises::Promise;
-use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene, SceneSource};
+use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene};
 use glassraft_core::share::RunStart;
 use glassraft_core::trace::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
@@ -21,14 +21,14 @@ use glassraft_lessons::scene::Named;
 
 use crate::browser;
 use crate::model::{
-    ClassReport, Day, Draft, Exercise, Inspection, Notice, OpenAssignment, PageView, PictureChoice,
-    Progress, Prompt, Question, Quiz, Speed, Tab, TableDraft, TableMode, TableTopic, Talk, Theme,
-    UntilResult, Voice,
+    ClassReport, Day, Draft, Exercise, Inspection, Notice, PageView, PictureChoice, Progress,
+    Prompt, Question, Quiz, Screen, Speed, Tab, TableDraft, TableTopic, Talk, Theme, UntilResult,
+    Voice,
 };
 
 use super::captions::Caption;
 use super::comparison::BranchFindings;
-use super::object_requests::ObjectRequest;
+use super::insight::Insight;
 use super::task_progress::TaskView;
 use super::timeline::TimelineWindow;
 
@@ -41,19 +41,19 @@ pub(crate) struct View {
     pub(crate) picture: Picture,
     /// Who wants to see which view.
     pub(crate) picture_choice: PictureChoice,
-    /// The scene that is shown on several systems side by side, in place of the run.
-    pub(crate) side_by_side: Option<Rc<SceneSource>>,
-    /// Whether the verdicts on these systems are shown. The class guesses first.
+    pub(crate) screen: Screen,
+    /// Where closing that screen leads.
+    pub(super) came_from: Screen,
+    /// Whether the verdicts on systems side by side are shown. The class guesses first.
     pub(crate) shows_verdicts: bool,
     /// The table of logs, once its editor has been opened.
     pub(crate) table: Option<Rc<TableDraft>>,
-    pub(crate) table_mode: TableMode,
-    /// The practice question, which covers the run.
-    pub(crate) exercise: Option<Rc<Exercise>>,
-    /// The assignment, which covers the run.
-    pub(crate) assignment: Option<OpenAssignment>,
-    /// The tab that the panel shows.
-    pub(crate) tab: Tab,
+    /// The chosen tool, while the drawer is open.
+    pub(crate) drawer: Option<Tab>,
+    /// Whether routine messages are drawn, too.
+    pub(crate) shows_all: bool,
+    /// Whether the user steps through a write, so that the arrow keys do not return to a lesson.
+    pub(crate) steps_through: bool,
     /// Whether the screen is blank, so that a class looks elsewhere.
     pub(crate) blank: bool,
     /// The class that can vote; `None` unless `glassraft class` serves the page.
@@ -147,8 +147,8 @@ pub(crate) struct ThrottledView {
     pub(crate) undecided: Vec<Promise>,
     /// Why a student's program has broken a promise, before or after the shown moment.
     pub(crate) explanation: Option<Rc<Explanation>>,
-    /// The requests of kube-apiserver to write objects for its users, oldest first.
-    pub(crate) object_requests: Rc<VecDeque<ObjectRequest>>,
+    /// What explains the shown moment.
+    pub(crate) insight: Rc<Insight>,
     /// The client operations that were judged up to the shown moment.
     pub(crate) judged: JudgedOperations,
     /// Whether some events left the record before they were checked.
@@ -219,9 +219,7 @@ impl View {
 
     /// The table of logs, while its editor covers the run.
     pub(crate) fn edited_table(&self) -> Option<Rc<TableDraft>> {
-        self.table
-            .clone()
-            .filter(|_| self.table_mode == TableMode::Editing)
+        self.table.clone().filter(|_| self.screen == Screen::Table)
     }
 
     /// The table that a lesson asks about at its present step, and the topic if the answer is known by now.
@@ -229,7 +227,7 @@ impl View {
         let draft = self
             .table
             .as_ref()
-            .filter(|_| self.table_mode == TableMode::Vote)?;
+            .filter(|_| self.screen == Screen::TableVote)?;
         // The run must not show through while the lesson is still being prepared.
         let scene = self.throttled.scene.as_ref();
         let pause = scene.map(|scene| scene.pauses[scene.current]);
@@ -242,18 +240,14 @@ impl View {
 
     /// The practice question, unless a lesson has its place.
     pub(crate) fn open_exercise(&self) -> Option<Rc<Exercise>> {
-        let is_shown = !self.has_practice_lesson() && self.side_by_side.is_none();
-        self.exercise.clone().filter(|_| is_shown)
-    }
-
-    /// Whether the lesson is about a practice question, and leads back to it.
-    pub(crate) fn has_practice_lesson(&self) -> bool {
-        self.exercise.as_ref().is_some_and(|it| it.lesson.is_some())
+        self.exercise()
+            .filter(|_| !self.screen.is_lesson())
+            .cloned()
     }
 
     /// The practice question that is drawn in place of the run: on its own, or at the first pause of its lesson.
     pub(crate) fn posed_question(&self) -> Option<Rc<practice::Question>> {
-        let exercise = self.exercise.as_ref()?;
+        let exercise = self.exercise()?;
         let scene = self.throttled.scene.as_ref();
         let is_posed =
             exercise.lesson.is_none() || scene.is_none_or(|it| it.current == 0 && !it.left);
@@ -479,6 +473,13 @@ pub(crate) struct SceneView {
 }
 
 impl SceneView {
+    /// Whether the lesson has yet to explain roles, so that the app shows as little as it can.
+    pub(crate) fn is_plain(&self) -> bool {
+        self.focus
+            .as_ref()
+            .is_some_and(|focus| focus[self.current].hides_roles)
+    }
+
     /// Whether the scene has asked a question, and not yet answered it.
     pub(crate) fn waits_for_answer(&self) -> bool {
         let pause = self.pauses[self.current];

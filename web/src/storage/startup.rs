@@ -12,16 +12,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{RunStart, TableStart, link};
+use glassraft_core::share::{RunStart, link};
 use glassraft_core::task::TaskSource;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
 use crate::model::{
-    Mistake, Notice, OpenAssignment, PageView, PracticeLink, SessionSummary, SessionToOpen,
-    StorageError, TaskToOpen,
+    Notice, PageView, Screen, SessionSummary, SessionToOpen, StorageError, TaskToOpen,
 };
 
 use super::database::Database;
@@ -100,12 +98,7 @@ async fn find_session(
     };
     let summary = selected.summary;
     let mut session = storage.read(&summary.id).await?;
-    let is_covered = SceneSource::from_fragment(fragment)
-        .is_some_and(|scene| scene.is_ok_and(|(scene, _)| scene.is_for_several()))
-        || TableStart::text_in(fragment).is_some()
-        || OpenAssignment::from_fragment(fragment).is_some()
-        || PracticeLink::read(fragment).is_some()
-        || Mistake::from_fragment(fragment).is_some();
+    let is_covered = Screen::is_cover(fragment);
     if context.has_link && fragment != summary.fragment && !is_covered {
         // The address and the session are not saved at the same time. Either can have more actions, or they are two
         // different runs.

@@ -10,25 +10,29 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Notice, PageDialog, PageView};
+use crate::model::{Notice, PageDialog, PageView, Screen, Tab};
 use crate::session::{
-    LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
+    LearnCommand, LectureCommand, SceneView, SessionCommand, Store, View, use_store, use_view,
 };
 use crate::texts;
 use crate::ui::assignment::AssignmentPage;
-use crate::ui::changes::{ChangeAlone, ChangePage};
+use crate::ui::changes::{AllChanges, ChangeAlone, ChangePage};
 use crate::ui::class::{ForPhones, Join};
-use crate::ui::console::Console;
+use crate::ui::drawer::Drawer;
+use crate::ui::exam::ExamPage;
+use crate::ui::learn::LearnPage;
 use crate::ui::lecture::write_draft;
 use crate::ui::playback::Playback;
 use crate::ui::practice::Practice;
 use crate::ui::quick_actions::ViewsWithActions;
+use crate::ui::rules::Catalogue;
 use crate::ui::sessions::Sessions;
 use crate::ui::share::Share;
 use crate::ui::speaker::Speaker;
 use crate::ui::systems::SideBySide;
+use crate::ui::teach::TeachPage;
 use crate::ui::views::is_mesh;
-use crate::ui::what_if::{TableEditor, TableWithAnswers};
+use crate::ui::what_if::{AnswersPanel, TableEditor, TableWithAnswers};
 use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
 use crate::words;
 
@@ -36,7 +40,7 @@ use super::attached::Attached;
 use super::embedded::Embedded;
 use super::header::Header;
 use super::help::Help;
-use super::keys::{KeyAction, key_action};
+use super::keys::{KeyAction, key_action, shown_notice};
 use super::language::InLanguage;
 use super::outline::Outline;
 use super::presenting::{Blank, Presenting};
@@ -63,18 +67,19 @@ fn Page() -> Html {
     // The page renders again when the language changes, because it makes some labels itself.
     let _language = use_view(|view| view.language);
     let is_real = use_view(|view| view.report().is_some());
-    let has_scene = use_view(|view| view.throttled.scene.is_some());
-    let has_task = use_view(|view| view.throttled.task.is_some() && view.assignment.is_none());
+    let screen = use_view(|view| view.screen.clone());
+    let has_scene = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
+    let has_task = use_view(|view| view.throttled.task.is_some()) && screen.shows_run();
+    let is_plain = use_view(|view| {
+        view.throttled
+            .scene
+            .as_ref()
+            .is_some_and(SceneView::is_plain)
+    });
     let dialog = use_state_eq(|| None::<PageDialog>);
     let store = use_store();
-    let on_dialog = {
-        let set = dialog.setter();
-        Callback::from(move |opened| set.set(Some(opened)))
-    };
-    let on_close = {
-        let set = dialog.setter();
-        Callback::from(move |()| set.set(None))
-    };
+    let on_dialog = use_callback(dialog.setter(), |opened, set| set.set(Some(opened)));
+    let on_close = use_callback(dialog.setter(), |(), set| set.set(None));
     {
         let (store, on_dialog) = (store.clone(), on_dialog.clone());
         use_effect_with((), move |()| {
@@ -82,6 +87,7 @@ fn Page() -> Html {
                 listen_to_keys(store, on_dialog),
                 listen_to_clicks(),
                 browser::follow_focus(),
+                browser::show_what_opens(),
             ];
             move || drop(listeners)
         });
@@ -95,90 +101,66 @@ fn Page() -> Html {
     let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
     // The panel of a network has no column for each node.
     let is_network = use_view(is_mesh);
-    let side_by_side = use_view(|view| view.side_by_side.clone().map(PtrEq));
     let sends_to_phones = use_view(|view| {
         let is_open = view
             .class
             .as_ref()
             .is_some_and(|class| class.address.is_some());
-        is_open
-            && view.side_by_side.is_none()
-            && (view.throttled.scene.is_some() || view.shows_slide())
+        is_open && view.screen.shows_run() && (view.throttled.scene.is_some() || view.shows_slide())
     });
     let joining = use_view(|view| {
         let class = view.presented_class()?;
         (view.shows_code || !class.has_started).then_some(class)
     })
     .and_then(|class| Some((class.address.clone()?, class)));
-    let change = use_view(View::shown_change);
     let table = use_view(View::edited_table);
-    let is_practising = use_view(|view| view.open_exercise().is_some());
-    let assignment = use_view(|view| view.assignment.clone());
     let has_lecture = use_view(|view| view.talk.plan.is_some());
     let outline = has_lecture.then(|| html! {
         <Dialog open={*dialog == Some(PageDialog::Outline)} on_close={on_close.clone()} title={texts::plan::outline()} test_id="outline-dialog">
             <Outline on_done={on_close.clone()} />
         </Dialog>
     });
-    let content = match page {
-        _ if joining.is_some() => {
-            html! { { for joining.map(|(address, class)| html! { <Join {class} {address} /> }) } }
+    let is_full = page == PageView::Full || screen.name().is_some() || is_real;
+    let main = match (screen, table) {
+        _ if is_real => html! { <Attached /> },
+        (Screen::Learn, _) => html! { <LearnPage /> },
+        (Screen::Exam, _) => html! { <ExamPage /> },
+        (Screen::Teach, _) => html! { <TeachPage /> },
+        (Screen::Changes, _) => html! { <AllChanges /> },
+        (Screen::SideBySide(source), _) => {
+            html! { <><SideBySide key={Rc::as_ptr(&source) as usize} source={PtrEq(Rc::clone(&source))} /></> }
         }
-        _ if side_by_side.is_some() => {
-            let systems = side_by_side.map(|source| {
-                let key = Rc::as_ptr(&source.0) as usize;
-                html! { <SideBySide {key} {source} /> }
-            });
-            html! { <><NoticeBar />{ for systems }</> }
+        (Screen::Assignment(open), _) => html! { <AssignmentPage {open} /> },
+        (Screen::Practice(exercise), _) if exercise.lesson.is_none() => html! { <Practice /> },
+        (Screen::Change(mistake), _) if is_full => with_panel(
+            html! { <ChangePage {mistake} /> },
+            html! { <div class="rules" data-testid="rules"><Catalogue /></div> },
+        ),
+        (Screen::Change(mistake), _) => html! { <ChangeAlone {mistake} /> },
+        (_, Some(draft)) if is_full => with_panel(
+            html! { <TableEditor {draft} /> },
+            html! { <AnswersPanel /> },
+        ),
+        (_, Some(draft)) => html! { <TableWithAnswers {draft} /> },
+        _ if is_full => {
+            html! { <main class={classes!("whole", is_plain.then_some("plain-lesson"))}><ViewsWithActions /><Playback /><Drawer /><Panel /></main> }
         }
-        _ if is_real => html! { <><Header {on_dialog} /><NoticeBar /><Attached /></> },
-        PageView::Embedded | PageView::Presenting if change.is_some() => {
-            html! { <><NoticeBar />{ for change.map(|mistake| html! { <ChangeAlone {mistake} /> }) }</> }
-        }
-        PageView::Embedded | PageView::Presenting if table.is_some() => {
-            html! { <><NoticeBar />{ for table.map(|draft| html! { <TableWithAnswers {draft} /> }) }</> }
-        }
-        PageView::Embedded | PageView::Presenting if is_practising => {
-            html! { <><NoticeBar /><Practice /></> }
-        }
-        PageView::Embedded => html! { <><NoticeBar /><Embedded /></> },
-        PageView::Presenting => html! {
-            <>
-                <NoticeBar />
-                <Presenting />
-                <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />
-            </>
-        },
-        PageView::Full => html! {
-            <>
-                { skip_link() }
-                <Header {on_dialog} />
-                <NoticeBar />
-                if let Some(open) = assignment {
-                    <AssignmentPage {open} />
-                } else if is_practising {
-                    <Practice />
-                } else {
-                    <main class={if table.is_some() || change.is_some() { "tabled" } else { "whole" }}>
-                        if let Some(draft) = table {
-                            <TableEditor {draft} />
-                        } else if let Some(mistake) = change {
-                            <ChangePage {mistake} />
-                        } else {
-                            <ViewsWithActions />
-                            <Playback />
-                            <Console />
-                        }
-                        <Panel />
-                    </main>
-                }
-                <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />
+        _ if page == PageView::Embedded => html! { <Embedded /> },
+        _ => html! { <Presenting /> },
+    };
+    let content = html! {
+        if let Some((address, class)) = joining {
+            <Join {class} {address} />
+        } else {
+            if is_full { { skip_link() }<Header {on_dialog} /> }
+            <NoticeBar />
+            { main }
+            <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />
+            if is_full {
                 <Sessions open={*dialog == Some(PageDialog::Sessions)} on_close={on_close.clone()} />
-                <Dialog open={*dialog == Some(PageDialog::Share)} {on_close} title={texts::header::share()} test_id="share-dialog">
-                    <Share />
-                </Dialog>
-            </>
-        },
+                <Dialog open={*dialog == Some(PageDialog::Share)} {on_close} title={texts::header::share()} test_id="share-dialog"><Share /></Dialog>
+            }
+        }
     };
     html! {
         <div class="app" data-testid="app" data-ready="true" data-seed={start.seed.to_string()}
@@ -189,6 +171,15 @@ fn Page() -> Html {
             <Speaker />
             if sends_to_phones { <ForPhones /> }
         </div>
+    }
+}
+
+fn with_panel(content: Html, panel: Html) -> Html {
+    html! {
+        <main class="tabled">
+            { content }
+            <section class="card panel" data-testid="panel" tabindex="-1"><div class="tab-content">{ panel }</div></section>
+        </main>
     }
 }
 
@@ -217,6 +208,13 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
         match meaning {
             KeyAction::Send(command) => store.send(command),
             KeyAction::FocusConsole | KeyAction::TypeInConsole => {
+                store.send(SessionCommand::ShowTab(
+                    store.view().drawer.unwrap_or(Tab::Console),
+                ));
+                // Yew may draw the open drawer only after the character has been typed.
+                if let Ok(Some(drawer)) = document().query_selector(".drawer") {
+                    let _never_fails = drawer.remove_attribute("hidden");
+                }
                 browser::focus_named("console-input");
             }
             KeyAction::TypeValue => browser::focus_named("own-value"),
@@ -233,7 +231,8 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
 /// Elements that lose the focus after a click with the pointer, so that keys and slide remotes keep their meaning.
 const WITHOUT_FOCUS: &str = ".quick-actions button, .buttons button, .node, .answer, \
     .scene-buttons button, .scene-text, .story, .broken-promise button, .key-line button, \
-    .tabs button, .timeline, .home, .program-output button, .headline .broken, .keys-note button";
+    .tools button, .drawer-toggle, .destinations button, .timeline, \
+    .lab-buttons button, .time-tools button, .program-output button, .headline .broken, .keys-note button";
 
 fn listen_to_clicks() -> EventListener {
     EventListener::new(&window(), "click", |event| {
@@ -262,50 +261,25 @@ fn listen_to_clicks() -> EventListener {
 /// The current notice.
 #[component]
 fn NoticeBar() -> Html {
-    let notice = use_view(|view| {
-        let notice = view.notice.clone();
-        notice.filter(|notice| {
-            // A class needs none of these, and they would cover the keys.
-            let is_minor = matches!(
-                &**notice,
-                Notice::BranchStarted { .. } | Notice::Restored(_) | Notice::RunReplaced
-            );
-            view.page != PageView::Presenting || !is_minor
-        })
-    });
+    let notice = use_view(shown_notice);
     let store = use_store();
     let alert = notice.map(|notice: Rc<Notice>| {
-        let button = match &*notice {
-            Notice::Restored(_) => {
-                let onclick = store.on_click(SessionCommand::StartFresh);
-                html! { <Button test_id="new-session" label={texts::sessions::start_new_run()} {onclick} /> }
-            }
-            Notice::BranchStarted { parent: (id, name), .. } => {
-                let onclick = store.on_click(SessionCommand::SwitchBranch(*id));
-                let label = texts::branches::back_to(name).text();
-                html! { <button type="button" data-testid="back-to-branch" {onclick}>{ label }</button> }
-            }
-            Notice::RunReplaced => {
-                let onclick = store.on_click(SessionCommand::Lecture(LectureCommand::SwapRuns));
-                html! { <Button test_id="back-to-run" label={texts::header::run_before()} {onclick} /> }
-            }
-            Notice::TaskLeft(task) => {
-                let onclick = store.on_click(SessionCommand::Learn(LearnCommand::ReturnToTask(task.clone())));
-                html! { <Button test_id="back-to-task" label={texts::tasks::back()} {onclick} /> }
-            }
-            Notice::PromiseBroken { at, .. } => {
-                let onclick = store.on_click(SessionCommand::GoTo(at.0 + 1));
-                html! { <Button test_id="to-broken" label={texts::event_list::go_there()} {onclick} /> }
-            }
-            _ => html! {},
+        let offer = match &*notice {
+            Notice::Restored(_) => Some(("new-session", texts::sessions::start_new_run().into(), SessionCommand::StartFresh)),
+            Notice::BranchStarted { parent: (id, name), .. } => Some(("back-to-branch", texts::branches::back_to(name).text(), SessionCommand::SwitchBranch(*id))),
+            Notice::RunReplaced => Some(("back-to-run", texts::header::run_before().into(), LectureCommand::SwapRuns.into())),
+            Notice::TaskLeft(task) => Some(("back-to-task", texts::tasks::back().into(), SessionCommand::Learn(LearnCommand::ReturnToTask(task.clone())))),
+            Notice::PromiseBroken { at, .. } => Some(("to-broken", texts::event_list::go_there().into(), SessionCommand::GoTo(at.0 + 1))),
+            _ => None,
         };
         html! {
             <div class="notice" role="alert">
                 <p data-testid="notice">{ phrase_html(&words::notice(&notice)) }</p>
-                { button }
+                if let Some((test_id, label, command)) = offer { <button type="button" data-testid={test_id} onclick={store.on_click(command)}>{ label }</button> }
                 <button type="button" onclick={store.on_click(SessionCommand::DismissNotice)}>{ texts::common::dismiss() }</button>
             </div>
         }
     });
-    html! { <>{ alert }</> }
+    // Yew fails to insert a component before an empty one whose next sibling has just gone.
+    html! { <div>{ alert }</div> }
 }

@@ -1,4 +1,4 @@
-//! The header: the run, and how it is shown.
+//! The header: the four destinations, what is open, and the menus.
 
 use glassraft_core::share::RunStart;
 use glassraft_core::systems;
@@ -7,10 +7,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Notice, PageDialog, PageView, TableMode, Theme, Voice};
+use crate::model::{Destination, Notice, PageDialog, PageView, Screen, Theme, Voice};
 use crate::session::{
-    AssignmentCommand, FollowedCluster, LearnCommand, LectureCommand, PracticeCommand,
-    SessionCommand, Store, TableCommand, View, use_store, use_view,
+    FollowedCluster, LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
 };
 use crate::texts::{self, Piece, phrase};
 use crate::ui::widgets::{Button, Dropdown, Select, phrase_html};
@@ -28,222 +27,166 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let store = use_store();
     let (system, nodes) = use_view(|view| (view.start.system, view.nodes()));
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
+    let (screen, destination) = use_view(|view| (view.screen.clone(), view.destination()));
     let subject = use_view(Subject::of);
-    let cluster = use_view(|view| view.throttled.cluster.clone());
-    let is_real = cluster
-        .as_ref()
-        .is_some_and(|cluster| cluster.report.is_some());
+    let (cluster, is_real) =
+        use_view(|view| (view.throttled.cluster.clone(), view.report().is_some()));
     let has_left_cluster = cluster.is_none() && browser::is_served_live();
     let back = if browser::is_saved_run() {
         texts::header::back_to_saved_run()
     } else {
         texts::header::back_to_live_cluster()
     };
-    let has_scene = use_view(|view| {
-        view.throttled.scene.is_some() && view.question().is_none() && !view.is_covered()
-    });
+    let has_scene = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
     let has_lecture = use_view(|view| view.talk.plan.is_some());
-    // A student would take the link under *Share* for the one to hand in.
-    let has_assignment = use_view(|view| view.assignment.is_some());
-    let may_vote = use_view(|view| view.class.is_some());
+    let may_vote = use_view(|view| view.class.is_some() && view.question().is_none());
+    let (voice, theme) = use_view(|view| (view.voice, view.theme));
+    let opens = |dialog: PageDialog| props.on_dialog.reform(move |_: MouseEvent| dialog);
+    // In an assignment, a student would take the link under *Share* for the one to hand in.
+    let may_share = !is_real && screen.name().is_none() && !matches!(screen, Screen::Assignment(_));
+    let has_systems = matches!(screen, Screen::SideBySide(_));
+    let buttons = html! {
+        if may_share {
+            if !has_systems { <Button test_id="share" title={texts::header::share_hint()} label={texts::header::share()} onclick={opens(PageDialog::Share)} /> }
+            <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()} onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
+            if may_vote && (has_scene || has_systems) {
+                <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()} onclick={store.on_click(SessionCommand::OpenClass)} />
+            }
+        }
+    };
+    let leave = subject.clone().map(|open| html! {
+        <button type="button" data-testid={open.test_id} onclick={store.on_click(open.leave)}>{ open.label }<kbd>{ texts::keys::escape() }</kbd></button>
+    });
+    // A lesson of the course keeps everything but its own buttons in the menu.
+    let is_folded = has_scene && screen == Screen::Run;
     html! {
         <header class="head">
-            <h1>{ home(&store, cluster.is_some() || has_left_cluster) }</h1>
+            <h1><span class="logo" aria-hidden="true">{ "◈" }</span><span class="name">{ texts::header::name() }</span></h1>
+            if !is_real { { destinations(&store, destination) } }
             <p class="subtitle">
                 if let Some(subject) = &subject {
-                    <span class="where">{ subject.kind }{ " › " }</span><strong>{ &subject.title }</strong>
+                    <strong>{ &subject.title }</strong>
                     if let Some(place) = &subject.place { <span class="step">{ " · " }{ place }</span> }
                 } else if let Some(cluster) = &cluster {
                     <span data-testid="cluster" data-confirmed={cluster.confirmed.to_string()}>{ subtitle(cluster, nodes, has_kubernetes) }</span>
-                } else {
-                    { words::systems::subtitle(system, nodes).text() }
                 }
             </p>
             if has_lecture {
                 <button type="button" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}>{ texts::plan::lecture() }<kbd>{ "0" }</kbd></button>
             }
             if has_left_cluster {
-                <Button test_id="to-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
+                <Button test_id="to-live-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
             }
-            if subject.is_none() {
-                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()}>
-                    <RunMenu is_followed={cluster.is_some()} on_dialog={props.on_dialog.clone()} />
-                </Dropdown>
+            if destination == Destination::Cluster && cluster.is_none() {
+                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()}><RunMenu /></Dropdown>
             }
-            if !is_real && !has_assignment {
-                { buttons(&store, &props.on_dialog, subject.is_none()) }
-            }
-            if has_scene && may_vote {
-                <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()} onclick={store.on_click(SessionCommand::OpenClass)} />
-            }
-            if let Some(Subject { leave, .. }) = subject {
-                <button type="button" data-testid={leave.test_id} title={leave.hint}
-                    onclick={store.on_click(leave.command)}>{ leave.label }<kbd>{ texts::keys::escape() }</kbd></button>
-            }
+            if !is_folded { { buttons.clone() }{ leave.clone() } }
+            <Dropdown test_id="app-menu" label="☰" title={texts::header::menu()}>
+                if is_folded { { buttons }{ leave } }
+                if has_scene { <Button test_id="lesson-tools" label={texts::panel::drawer()} onclick={store.on_click(SessionCommand::ToggleDrawer)} /> }
+                <LanguageField test_id="language" focused="app-menu" />
+                { themes(&store, theme) }
+                if system == SystemKind::Etcd { { voices(&store, voice) } }
+                if cluster.is_none() {
+                    <Button test_id="sessions" title={texts::sessions::open_dialog_hint()} label={texts::sessions::open_dialog()} onclick={opens(PageDialog::Sessions)} />
+                }
+                if !is_real { <Button test_id="help" label={texts::header::help()} onclick={opens(PageDialog::Help)} /> }
+            </Dropdown>
         </header>
     }
+}
+
+fn destinations(store: &Store, current: Destination) -> Html {
+    let all = [
+        (Destination::Cluster, "to-cluster", texts::header::cluster()),
+        (Destination::Learn, "to-learn", texts::header::learn()),
+        (Destination::Exam, "to-exam", texts::header::exam()),
+        (Destination::Teach, "to-teach", texts::header::teach()),
+    ];
+    let buttons = all.map(|(destination, test_id, label)| html! {
+        <button type="button" data-testid={test_id} data-label={label} aria-current={(destination == current).then_some("page")}
+            onclick={store.on_click(SessionCommand::Go(destination))}>{ label }</button>
+    });
+    html! { <nav class="destinations" aria-label={texts::header::name()}>{ for buttons }</nav> }
 }
 
 /// The quiz, scene, task, table or practice that is open.
 #[derive(Clone, PartialEq)]
 struct Subject {
-    kind: &'static str,
     title: String,
     /// How far it has come.
     place: Option<String>,
-    leave: Leave,
-}
-
-/// The button that ends it.
-#[derive(Clone, PartialEq)]
-struct Leave {
+    /// The button that ends it.
     test_id: &'static str,
     label: &'static str,
-    hint: Option<&'static str>,
-    command: SessionCommand,
+    leave: SessionCommand,
 }
 
 impl Subject {
     fn of(view: &View) -> Option<Self> {
-        Self::of_assignment(view).or_else(|| Self::of_other(view))
-    }
-
-    /// An assignment, or one of its tasks.
-    fn of_assignment(view: &View) -> Option<Self> {
-        let (title, test_id, label, command) = match &view.assignment {
-            Some(open) => (
-                open.assignment.title.as_str(),
-                "leave-assignment",
-                texts::assignment::leave(),
-                SessionCommand::Assignment(AssignmentCommand::Close),
-            ),
-            None if view.is_covered() => return None,
-            None => (
-                view.work_of_task()?.title(),
-                "leave-task",
-                texts::assignment::back(),
-                SessionCommand::Learn(LearnCommand::LeaveTask),
-            ),
+        let (title, test_id) = match &view.screen {
+            screen if screen.shows_run() => {
+                return Self::of_task(view).or_else(|| Self::of_scene(view));
+            }
+            Screen::Table => (texts::what_if::title().to_owned(), "leave-table"),
+            Screen::Change(_) | Screen::Changes => {
+                (texts::changes::title().to_owned(), "leave-table")
+            }
+            Screen::Practice(_) => (texts::practice::title().to_owned(), "leave-practice"),
+            Screen::Assignment(open) => (open.assignment.title.clone(), "leave-assignment"),
+            Screen::SideBySide(source) => (words::learn::scene_title(source), "close-systems"),
+            _ => return None,
         };
         Some(Self {
-            kind: texts::assignment::assignments(),
-            title: title.to_owned(),
+            title,
             place: None,
-            leave: Leave {
-                test_id,
-                label,
-                hint: None,
-                command,
-            },
+            test_id,
+            label: texts::common::close(),
+            leave: SessionCommand::Close,
         })
     }
 
-    fn of_other(view: &View) -> Option<Self> {
-        let cover = match view.table_mode {
-            TableMode::Editing => Some((texts::what_if::tab(), texts::what_if::title())),
-            TableMode::Change(_) => Some((texts::views::rules(), texts::changes::title())),
-            _ => None,
+    fn of_task(view: &View) -> Option<Self> {
+        let task = view.throttled.task.as_ref()?;
+        let (title, label) = match view.work_of_task() {
+            Some(work) => (work.title().to_owned(), texts::assignment::back()),
+            None => (task.prepared.title.to_string(), texts::tasks::leave()),
         };
-        if let Some((kind, title)) = cover {
-            return Some(Self {
-                kind,
-                title: title.to_owned(),
-                place: None,
-                leave: Leave {
-                    test_id: "leave-table",
-                    label: texts::what_if::leave(),
-                    hint: None,
-                    command: SessionCommand::Table(TableCommand::Close),
-                },
-            });
-        }
-        if view.open_exercise().is_some() {
-            return Some(Self {
-                kind: texts::panel::learn(),
-                title: texts::practice::title().to_owned(),
-                place: None,
-                leave: Leave {
-                    test_id: "leave-practice",
-                    label: texts::practice::leave(),
-                    hint: None,
-                    command: SessionCommand::Practice(PracticeCommand::Close),
-                },
-            });
-        }
-        if let Some(task) = &view.throttled.task {
-            return Some(Self {
-                kind: texts::tasks::tasks(),
-                title: task.prepared.title.to_string(),
-                place: None,
-                leave: Leave {
-                    test_id: "leave-task",
-                    label: texts::tasks::leave(),
-                    hint: Some(texts::tasks::leave_hint()),
-                    command: SessionCommand::Learn(LearnCommand::LeaveTask),
-                },
-            });
-        }
+        Some(Self {
+            title,
+            place: None,
+            test_id: "leave-task",
+            label,
+            leave: LearnCommand::LeaveTask.into(),
+        })
+    }
+
+    fn of_scene(view: &View) -> Option<Self> {
         let scene = view.throttled.scene.as_ref()?;
-        let title = scene.played.title.to_string();
-        let leave = |label, hint| Leave {
+        let step = scene.pauses[scene.current].step + 1;
+        let asked = view
+            .quiz
+            .as_ref()
+            .and_then(|quiz| Some((quiz.present? + 1, quiz.questions.len())));
+        let place = match asked {
+            Some((number, questions)) => phrase!(texts::quiz::Number, number, questions),
+            None => phrase!(texts::header::Step, step, steps = scene.played.steps.len()),
+        };
+        let label = match view.screen {
+            Screen::ChangeLesson(_) => texts::changes::back(),
+            Screen::TableExample | Screen::TableVote => texts::what_if::back(),
+            Screen::Practice(_) => texts::practice::back(),
+            _ if asked.is_some() => texts::quiz::leave(),
+            _ => texts::scenes::leave(),
+        };
+        Some(Self {
+            title: scene.played.title.to_string(),
+            place: Some(place.text()),
             test_id: "leave-scene",
             label,
-            hint,
-            command: SessionCommand::LeaveScene,
-        };
-        let quiz = view.quiz.as_ref();
-        if let Some((quiz, present)) = quiz.and_then(|quiz| Some((quiz, quiz.present?))) {
-            return Some(Self {
-                kind: words::learn::quiz(quiz.kind),
-                title,
-                place: Some(
-                    phrase!(
-                        texts::quiz::Number,
-                        number = present + 1,
-                        questions = quiz.questions.len()
-                    )
-                    .text(),
-                ),
-                leave: leave(texts::quiz::leave(), None),
-            });
-        }
-        let step = scene.pauses[scene.current].step + 1;
-        let (kind, leave) = if let TableMode::ChangeLesson(_) = view.table_mode {
-            (texts::changes::title(), leave(texts::changes::back(), None))
-        } else if view.table_mode.is_lesson() {
-            (texts::what_if::tab(), leave(texts::what_if::back(), None))
-        } else if view.has_practice_lesson() {
-            (
-                texts::practice::title(),
-                leave(texts::practice::back(), None),
-            )
-        } else {
-            (
-                texts::header::scenes(),
-                leave(texts::scenes::leave(), Some(texts::scenes::leave_hint())),
-            )
-        };
-        Some(Self {
-            kind,
-            title,
-            place: Some(
-                phrase!(texts::header::Step, step, steps = scene.played.steps.len()).text(),
-            ),
-            leave,
+            leave: SessionCommand::LeaveScene,
         })
     }
-}
-
-/// The name of the page. A click starts a new run, unless a process serves the page with its cluster.
-fn home(store: &Store, is_live: bool) -> Html {
-    let name = html! {
-        <><span class="logo" aria-hidden="true">{ "◈" }</span><span class="name">{ texts::header::name() }</span></>
-    };
-    if is_live {
-        return name;
-    }
-    let onclick = store.on_click(SessionCommand::StartFresh);
-    html! { <button type="button" class="home" data-testid="home" title={texts::header::new_run_hint()} {onclick}>{ name }</button> }
 }
 
 /// What the page follows.
@@ -272,53 +215,23 @@ fn subtitle(cluster: &FollowedCluster, nodes: u8, has_kubernetes: bool) -> Html 
     text.into()
 }
 
-/// The buttons for a simulated run.
-fn buttons(store: &Store, on_dialog: &Callback<PageDialog>, has_help: bool) -> Html {
-    let opens = |dialog: PageDialog| on_dialog.reform(move |_: MouseEvent| dialog);
-    html! {
-        <>
-            <Button test_id="share" title={texts::header::share_hint()} label={texts::header::share()} onclick={opens(PageDialog::Share)} />
-            <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()} onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
-            if has_help {
-                <button type="button" class="help-button" data-testid="help" title={texts::header::help()}
-                    aria-label={texts::header::help()} onclick={opens(PageDialog::Help)}>{ "?" }</button>
-            }
-        </>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct RunMenuProps {
-    /// Whether the page follows a cluster of another process.
-    is_followed: bool,
-    on_dialog: Callback<PageDialog>,
-}
-
-/// The menu of the run: its system, its size and its seed, and how the page looks.
+/// The one place for starting over: with another system, size or seed, or with the same.
 #[component]
-fn RunMenu(props: &RunMenuProps) -> Html {
+fn RunMenu() -> Html {
     let store = use_store();
-    let (start, voice, theme) = use_view(|view| (next_start(view), view.voice, view.theme));
-    let has_former = use_view(|view| view.has_former);
-    let open_sessions = props.on_dialog.reform(|_: MouseEvent| PageDialog::Sessions);
+    let (start, has_former) = use_view(|view| (next_start(view), view.has_former));
     html! {
         <>
-            if !props.is_followed {
-                if !browser::is_served_live() { <div class="systems">{ system_choices(&store, start.system) }</div> }
-                // Without its programs, a run cannot begin anew.
-                if start.system != SystemKind::Maelstrom {
-                    { nodes(&store, start) }
-                    { seed(&store, start.seed) }
-                }
-                if has_former {
-                    <Button test_id="run-before" title={texts::header::run_before_hint()} label={texts::header::run_before()}
-                        onclick={store.on_click(SessionCommand::Lecture(LectureCommand::SwapRuns))} />
-                }
-                <Button test_id="sessions" title={texts::sessions::open_dialog_hint()} label={texts::sessions::open_dialog()} onclick={open_sessions} />
+            if !browser::is_served_live() { <div class="systems">{ system_choices(&store, start.system) }</div> }
+            // Without its programs, a run cannot begin anew.
+            if start.system != SystemKind::Maelstrom {
+                { nodes(&store, start) }
+                { seed(&store, start.seed) }
             }
-            if start.system == SystemKind::Etcd { { voices(&store, voice) } }
-            { themes(&store, theme) }
-            <LanguageField test_id="language" focused="run-menu" />
+            if has_former {
+                <Button test_id="run-before" title={texts::header::run_before_hint()} label={texts::header::run_before()}
+                    onclick={store.on_click(LectureCommand::SwapRuns)} />
+            }
         </>
     }
 }
@@ -343,24 +256,28 @@ fn next_start(view: &View) -> RunStart {
     }
 }
 
+/// A labelled list, in which each option has a value, a text and a command.
+fn field(
+    store: &Store,
+    test_id: &'static str,
+    label: &'static str,
+    chosen: &str,
+    all: impl IntoIterator<Item = (impl Into<String>, impl Into<String>, SessionCommand)>,
+) -> Html {
+    let (options, commands): (Vec<(String, String)>, Vec<_>) = all
+        .into_iter()
+        .map(|(value, text, command)| ((value.into(), text.into()), command))
+        .unzip();
+    let selected = options.iter().position(|(value, _)| value == chosen);
+    let on_select = store.on(move |index: usize| commands[index].clone());
+    html! { <label class="field"><span>{ label }</span><Select {test_id} {options} {selected} {on_select} /></label> }
+}
+
 fn nodes(store: &Store, start: RunStart) -> Html {
-    let store = store.clone();
-    let all = (1..=MAX_NODES).map(|nodes| (nodes.to_string(), nodes.to_string()));
-    let on_choose = Callback::from(move |index: usize| {
-        if let Some(nodes) = (1..=MAX_NODES).nth(index) {
-            store.send(SessionCommand::StartRun(RunStart {
-                nodes,
-                ..store.view().start
-            }));
-        }
-    });
-    let chosen = usize::from(start.nodes).checked_sub(1);
-    html! {
-        <label class="field">
-            <span>{ texts::header::nodes() }</span>
-            <Select test_id="nodes" options={all.collect::<Vec<_>>()} selected={chosen} on_select={on_choose} />
-        </label>
-    }
+    let command = |nodes| SessionCommand::StartRun(RunStart { nodes, ..start });
+    let all = (1..=MAX_NODES).map(|nodes| (nodes.to_string(), nodes.to_string(), command(nodes)));
+    let chosen = start.nodes.to_string();
+    field(store, "nodes", texts::header::nodes(), &chosen, all)
 }
 
 fn seed(store: &Store, seed: u64) -> Html {
@@ -402,48 +319,24 @@ fn begin_typed(store: &Store, input: &HtmlInputElement) {
 }
 
 fn voices(store: &Store, shown: Voice) -> Html {
-    let store = store.clone();
-    let name = |voice: Voice| {
+    let all = Voice::ALL.map(|voice| {
         let label = match voice {
             Voice::Technical => texts::header::technical_voice(),
             Voice::Library => texts::header::library_voice(),
         };
-        (voice.name().to_owned(), label.to_owned())
-    };
-    let on_choose = Callback::from(move |index: usize| {
-        if let Some(voice) = Voice::ALL.get(index) {
-            store.send(SessionCommand::SetVoice(*voice));
-        }
+        (voice.name(), label, SessionCommand::SetVoice(voice))
     });
-    let chosen = Voice::ALL.iter().position(|voice| *voice == shown);
-    html! {
-        <label class="field">
-            <span>{ texts::header::voice() }</span>
-            <Select test_id="voice" options={Voice::ALL.map(name).to_vec()} selected={chosen} on_select={on_choose} />
-        </label>
-    }
+    field(store, "voice", texts::header::voice(), shown.name(), all)
 }
 
 fn themes(store: &Store, shown: Theme) -> Html {
-    let store = store.clone();
-    let name = |theme: Theme| {
+    let all = Theme::ALL.map(|theme| {
         let label = match theme {
             Theme::Auto => texts::header::auto_theme(),
             Theme::Light => texts::header::light_theme(),
             Theme::Dark => texts::header::dark_theme(),
         };
-        (theme.name().to_owned(), label.to_owned())
-    };
-    let on_choose = Callback::from(move |index: usize| {
-        if let Some(theme) = Theme::ALL.get(index) {
-            store.send(SessionCommand::SetTheme(*theme));
-        }
+        (theme.name(), label, SessionCommand::SetTheme(theme))
     });
-    let chosen = Theme::ALL.iter().position(|theme| *theme == shown);
-    html! {
-        <label class="field">
-            <span>{ texts::header::theme() }</span>
-            <Select test_id="theme" options={Theme::ALL.map(name).to_vec()} selected={chosen} on_select={on_choose} />
-        </label>
-    }
+    field(store, "theme", texts::header::theme(), shown.name(), all)
 }

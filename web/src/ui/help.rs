@@ -72,7 +72,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 23] = [
+    let all: [(&[&'static str], &'static str); 24] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
@@ -81,6 +81,7 @@ fn keys() -> Html {
         (&[","], texts::views::next()),
         (&["A", "…", "D"], texts::help::answer()),
         (&["W", "C"], texts::help::write_or_cut()),
+        (&["E"], texts::quick_actions::step_through()),
         (&["L", "R", "B"], texts::help::crash_or_restart_presenting()),
         (&["T", "I"], texts::help::type_or_ask()),
         (&["P"], texts::help::pause_leader()),

@@ -3,19 +3,25 @@
 //! Letters belong to the console: typing one anywhere begins a line there. The presenter mode has no console, so
 //! there letters act. In a step with a question, they are answers.
 
+use std::rc::Rc;
+
 use glassraft_core::base::NodeId;
 use glassraft_core::world::SystemKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use crate::browser;
-use crate::model::{Inspection, PageDialog, PageView, Prompt, WhatIf, next_picture};
+use crate::model::{
+    Inspection, Notice, PageDialog, PageView, Prompt, Screen, WhatIf, next_picture,
+};
 use crate::session::{
-    AssignmentCommand, LearnCommand, LectureCommand, PlanCommand, PracticeCommand, SceneView,
-    SessionCommand, Store, TableCommand, View, WaitStatus,
+    LearnCommand, LectureCommand, PlanCommand, SceneView, SessionCommand, Store, View, WaitStatus,
 };
 
-use super::actions::{ask_for_value, cut_or_heal, pause_or_wake, try_what_if, write_value};
+use super::actions::{
+    ask_for_value, cut_or_heal, kill_leader, pause_or_wake, step_through_write, try_what_if,
+    write_value,
+};
 
 /// Elements that handle all keys themselves.
 const TYPING: &str = "input, select, textarea, dialog, [contenteditable]";
@@ -58,7 +64,7 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     let key = event.key();
     // Unlike `0`, this key also returns to a lecture from the console or a form.
     if key == "F2" && !is_in("dialog") && store.view().is_improvising() {
-        return Some(KeyAction::Send(SessionCommand::Plan(PlanCommand::Return)));
+        return Some(KeyAction::Send(PlanCommand::Return.into()));
     }
     let plays = key == " " && is_in(PACE);
     if has_modifier || event.default_prevented() || (is_in(TYPING) && !plays) {
@@ -88,6 +94,16 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     Some(meaning)
 }
 
+/// The notice, unless a class does not need it.
+pub(super) fn shown_notice(view: &View) -> Option<Rc<Notice>> {
+    let notice = view.notice.clone()?;
+    let is_minor = matches!(
+        *notice,
+        Notice::BranchStarted { .. } | Notice::Restored(_) | Notice::RunReplaced
+    );
+    (view.page != PageView::Presenting || !is_minor).then_some(notice)
+}
+
 fn is_modifier(key: &str) -> bool {
     ["Shift", "Control", "Alt", "Meta", "AltGraph", "CapsLock"].contains(&key)
 }
@@ -99,14 +115,15 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     }
     Some(match key {
         "w" | "W" => write_value(view)?,
+        "e" | "E" => step_through_write(view)?,
         "t" | "T" => ask_for_value(view),
         "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
         "p" | "P" => pause_or_wake(view)?,
         // The page of a process shows its cluster, and no other.
         "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,
-        "z" | "Z" if view.has_former => SessionCommand::Lecture(LectureCommand::SwapRuns),
+        "z" | "Z" if view.has_former => LectureCommand::SwapRuns.into(),
         "c" | "C" => cut_or_heal(view)?,
-        "l" | "L" => SessionCommand::ToggleNode(view.frame.leader()?.node),
+        "l" | "L" => kill_leader(view)?,
         "r" | "R" => {
             let mut nodes = view.frame.nodes.iter();
             SessionCommand::ToggleNode(nodes.find(|node| node.role().is_none())?.node)
@@ -169,8 +186,7 @@ fn is_waiting(view: &View) -> bool {
 fn answer(key: &str, scene: &SceneView) -> Option<SessionCommand> {
     let pause = scene.pauses[scene.current];
     let asked = scene.played.steps[pause.step].question.as_ref();
-    let is_open = scene.arrived && !scene.left && !pause.answered;
-    let question = asked.filter(|_| is_open)?;
+    let question = asked.filter(|_| scene.waits_for_answer())?;
     let index = ["a", "b", "c", "d", "e", "f", "g", "h"]
         .iter()
         .position(|letter| key.eq_ignore_ascii_case(letter))?;
@@ -179,7 +195,7 @@ fn answer(key: &str, scene: &SceneView) -> Option<SessionCommand> {
 
 /// Whether a letter begins a line in the console. In a step with a question it does not: an answer that comes late would
 /// land there, and so would the keys that go on with the scene.
-pub(super) fn letters_type(view: &View) -> bool {
+fn letters_type(view: &View) -> bool {
     let asks = |scene: &SceneView| {
         let step = &scene.played.steps[scene.pauses[scene.current].step];
         step.question.is_some() && !scene.left
@@ -191,6 +207,9 @@ pub(super) fn letters_type(view: &View) -> bool {
 fn scene_key(key: &str, view: &View) -> Option<SessionCommand> {
     let scene = view.throttled.scene.as_ref()?;
     Some(match key {
+        "ArrowRight" | "PageDown" | "ArrowLeft" | "PageUp" if scene.left && view.steps_through => {
+            return None;
+        }
         "ArrowRight" | "PageDown" => SessionCommand::NextPause,
         "ArrowLeft" | "PageUp" => SessionCommand::PreviousPause,
         "Escape" if view.page == PageView::Full && !is_waiting(view) => SessionCommand::LeaveScene,
@@ -210,21 +229,16 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
         "f" | "F" if view.page == PageView::Full => SessionCommand::ShowPage(PageView::Presenting),
         "f" | "F" => SessionCommand::ShowPage(PageView::Full),
         "Escape" if view.page == PageView::Presenting => SessionCommand::ShowPage(PageView::Full),
-        "Escape" => SessionCommand::CloseSideBySide,
+        "Escape" => SessionCommand::Close,
         _ => return None,
     })
 }
 
-/// The run waits behind the editor for a table, a practice question or an assignment, so no key acts on it.
+/// The run waits behind the other screens, so no key acts on it.
 fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
     match (key, view.page) {
-        ("Escape", _) if view.assignment.is_some() => {
-            Some(SessionCommand::Assignment(AssignmentCommand::Close))
-        }
-        ("Escape", PageView::Full) if view.exercise.is_some() => {
-            Some(SessionCommand::Practice(PracticeCommand::Close))
-        }
-        ("Escape", PageView::Full) => Some(SessionCommand::Table(TableCommand::Close)),
+        _ if matches!(view.screen, Screen::Learn | Screen::Exam | Screen::Teach) => None,
+        ("Escape", PageView::Full) => Some(SessionCommand::Close),
         ("Escape", PageView::Presenting) => Some(SessionCommand::ShowPage(PageView::Full)),
         _ => None,
     }
@@ -234,9 +248,7 @@ fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
 fn plan_key(key: &str, view: &View) -> Option<KeyAction> {
     let is_presented = view.talk.plan.is_some() && view.page == PageView::Presenting;
     match key {
-        "0" if view.is_improvising() => {
-            Some(KeyAction::Send(SessionCommand::Plan(PlanCommand::Return)))
-        }
+        "0" if view.is_improvising() => Some(KeyAction::Send(PlanCommand::Return.into())),
         "o" | "O" if is_presented => Some(KeyAction::OpenDialog(PageDialog::Outline)),
         _ => None,
     }
@@ -259,6 +271,12 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     if let Some(action) = prompt_key(key, &view).or_else(|| plan_key(key, &view)) {
         return Some(action);
     }
+    if key == "Escape" && shown_notice(&view).is_some() {
+        return Some(KeyAction::Send(SessionCommand::DismissNotice));
+    }
+    if key == "?" && view.page != PageView::Embedded && view.report().is_none() {
+        return Some(KeyAction::OpenDialog(PageDialog::Help));
+    }
     if view.is_covered() {
         let command = class_key(key, &view).or_else(|| cover_key(key, &view));
         return command.map(KeyAction::Send);
@@ -272,11 +290,11 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     if class.is_some_and(|open| view.shows_code || !open.has_started) && !matches!(key, "+" | "-") {
         return class_key(key, &view).map(KeyAction::Send);
     }
-    if view.side_by_side.is_some() {
+    if view.side_by_side().is_some() {
         let command = class_key(key, &view).or_else(|| side_by_side_key(key, &view));
         return command.map(KeyAction::Send);
     }
-    if (view.shows_slide() || view.asks_without_picture()) && key != "?" {
+    if view.shows_slide() || view.asks_without_picture() {
         let command = class_key(key, &view).or_else(|| slide_key(key, &view));
         return command.map(KeyAction::Send);
     }
@@ -310,12 +328,7 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
             SessionCommand::Inspect(Inspection::Views)
         }
         "Escape" if is_waiting(&view) => SessionCommand::Cancel,
-        "Escape" if has_console && view.throttled.task.is_some() => {
-            SessionCommand::Learn(LearnCommand::LeaveTask)
-        }
-        "?" if view.page != PageView::Embedded => {
-            return Some(KeyAction::OpenDialog(PageDialog::Help));
-        }
+        "Escape" if has_console && view.throttled.task.is_some() => LearnCommand::LeaveTask.into(),
         key => {
             let Ok(number) = key.parse() else {
                 // Keys without a character have names of several letters.

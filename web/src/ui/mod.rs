@@ -17,9 +17,12 @@ mod branches;
 mod changes;
 mod class;
 mod console;
+mod drawer;
 mod embedded;
 mod entries;
 mod events;
+mod exam;
+mod explain;
 mod explanation;
 mod form;
 mod header;
@@ -53,13 +56,13 @@ mod streams;
 mod systems;
 mod tables;
 mod tasks;
+mod teach;
 mod time_dialogs;
 mod video;
 pub(crate) mod views;
 mod what_if;
 mod widgets;
 mod workloads;
-mod write_story;
 
 pub(crate) use app::{App, AppProps};
 #[cfg(all(test, not(target_family = "wasm")))]

@@ -35,7 +35,7 @@ pub(crate) fn notice(notice: &Notice) -> Phrase {
             if *only_watches {
                 phrase!(texts::notice::WatchedOnly, parent, branch = name)
             } else {
-                phrase!(texts::notice::PastChanged, branch = name, parent)
+                texts::notice::past_changed(name)
             }
         }
         Notice::PromiseBroken {

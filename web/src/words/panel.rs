@@ -4,25 +4,22 @@ use glassraft_core::etcd_api::lock_name;
 use glassraft_core::kubernetes::name_of;
 use glassraft_core::narration::Subject;
 use glassraft_core::promises::Promise;
-use glassraft_core::world::SystemKind;
 
 use crate::model::Tab;
 use crate::texts;
+use crate::words::kubernetes;
 use crate::words::text::{ending, readable};
-use crate::words::{kubernetes, systems};
 
 /// The maximum length of a key in a table.
 const MAX_KEY_CHARS: usize = 32;
 
-pub(crate) fn tab(system: SystemKind, tab: Tab) -> &'static str {
+pub(crate) fn tab(tab: Tab) -> &'static str {
     match tab {
-        Tab::Learn => texts::panel::learn(),
-        Tab::Write => texts::panel::write(),
-        Tab::Tables => systems::tables(system),
+        Tab::Console => texts::console::label(),
+        Tab::Time => texts::panel::time(),
+        Tab::Tables => texts::panel::details(),
         Tab::Streams => texts::panel::watches(),
         Tab::Events => texts::panel::events(),
-        Tab::Rules => texts::views::rules(),
-        Tab::WhatIf => texts::what_if::tab(),
         Tab::Lab => texts::panel::lab(),
     }
 }

@@ -3,15 +3,16 @@
 use glassraft_base::markers::PROGRAM_SUCCESS;
 use glassraft_core::base::{Micros, RequestId};
 use glassraft_core::check::ClientOperation;
+use glassraft_core::console::notation;
 use glassraft_core::etcd_api::Request;
 use glassraft_core::trace::StepKind;
-use glassraft_core::world::{Outcome, Output};
+use glassraft_core::world::{Action, Outcome, Output};
 
-use crate::model::Speed;
+use crate::model::{Speed, Voice};
 use crate::texts::numbers::seconds;
 use crate::texts::{self, phrase};
-use crate::words::explanation;
 use crate::words::text::readable;
+use crate::words::{actions, explanation};
 
 /// The maximum length of a key or value.
 const MAX_KEY_CHARS: usize = 32;
@@ -36,6 +37,19 @@ pub(crate) fn speed_name(speed: Speed) -> &'static str {
         Speed::Fastest => texts::playback::fastest_pace(),
         Speed::Max => texts::playback::full_pace(),
     }
+}
+
+/// An action in a few words, as the name of the branch that it starts.
+pub(crate) fn deed(action: &Action) -> String {
+    let name = match action {
+        Action::Crash { node } => texts::branches::crashed(*node),
+        Action::Restart { node } => texts::branches::restarted(*node),
+        Action::Pause { node } => texts::branches::paused(*node),
+        Action::Partition { groups } => return format!("✂ {}", notation::groups(groups)),
+        Action::Heal => texts::playback::healed().into(),
+        _ => actions::acted(Voice::Technical, action),
+    };
+    name.text()
 }
 
 /// A moment of a chart.

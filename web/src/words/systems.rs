@@ -17,17 +17,6 @@ const MAX_CHARS: usize = 160;
 /// The maximum length of what a client hears. Consul answers with long JSON.
 const MAX_OUTPUT_CHARS: usize = 64;
 
-/// The line beside the name of the page.
-pub(crate) fn subtitle(system: SystemKind, nodes: u8) -> Phrase {
-    match system {
-        SystemKind::Etcd => systems::subtitle_etcd(nodes),
-        SystemKind::Redis | SystemKind::ZooKeeper | SystemKind::Consul | SystemKind::Raft => {
-            phrase!(systems::Subtitle, system = system.name(), nodes)
-        }
-        SystemKind::Maelstrom => systems::subtitle_program(nodes),
-    }
-}
-
 /// The name of a system in its menu. “Raft” alone would not tell it from etcd, which runs Raft too.
 pub(crate) fn name(system: SystemKind) -> &'static str {
     match system {
@@ -54,17 +43,6 @@ pub(crate) fn kind(system: SystemKind) -> &'static str {
         SystemKind::Redis => systems::sentinel(),
         SystemKind::ZooKeeper => systems::zab(),
         SystemKind::Maelstrom => systems::its_own(),
-    }
-}
-
-/// The tab with the logs and what the nodes hold.
-pub(super) fn tables(system: SystemKind) -> &'static str {
-    match system {
-        SystemKind::Etcd | SystemKind::Raft => systems::logs_and_catalog(),
-        SystemKind::Redis => systems::keys_and_roles(),
-        SystemKind::ZooKeeper => systems::znodes(),
-        SystemKind::Consul => systems::keys_and_services(),
-        SystemKind::Maelstrom => systems::what_it_reports(),
     }
 }
 

@@ -108,3 +108,12 @@ copy-hash = Hash kopieren
 
 # hash-note = The hash identifies the current branch up to its latest event, and it is the same on every machine. To compute it from the saved file, run:
 hash-note = Der Hash kennzeichnet den aktuellen Zweig bis zu seinem letzten Ereignis und ist auf jedem Rechner gleich. Aus der gespeicherten Datei berechnest du ihn so:
+
+# crashed = { $node } crashed
+crashed = { $node } abgestürzt
+
+# restarted = { $node } restarted
+restarted = { $node } neu gestartet
+
+# paused = { $node } paused
+paused = { $node } pausiert

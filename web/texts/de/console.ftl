@@ -7,12 +7,6 @@ node = Knoten, auf dem der Befehl läuft
 # input = Command
 input = Befehl
 
-# or-type = or type
-or-type = oder tippe
-
-# then-type = then type
-then-type = und dann
-
 # help-hint = List all commands
 help-hint = Alle Befehle auflisten
 

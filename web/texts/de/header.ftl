@@ -1,11 +1,8 @@
 # name = Glassraft
 name = Glassraft
 
-# to-panel = Skip to lessons and details
-to-panel = Zu Lektionen und Details springen
-
-# scenes = Lessons
-scenes = Lektionen
+# to-panel = Skip to the panel
+to-panel = Zum Seitenbereich springen
 
 # step = step { $step } of { $steps }
 step = Schritt { $step }/{ $steps }
@@ -120,3 +117,18 @@ language = Sprache
 
 # page-title = Glassraft: watch Raft at work
 page-title = Glassraft: Raft bei der Arbeit zusehen
+
+# cluster = Cluster
+cluster = Cluster
+
+# learn = Learn
+learn = Lernen
+
+# exam = Exam practice
+exam = Klausurtraining
+
+# teach = Teach
+teach = Lehren
+
+# menu = Menu
+menu = Menü

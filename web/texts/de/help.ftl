@@ -34,8 +34,8 @@ write-or-cut = Vortrag: Wert schreiben / Netz partitionieren
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = Vortrag: Leader abstürzen lassen / Knoten neu starten / Bild aus
 
-# type-or-ask = presenting: type a value / ask “What if…”
-type-or-ask = Vortrag: Wert eingeben / „Was, wenn …“ fragen
+# type-or-ask = presenting: type a value / more faults
+type-or-ask = im Vortrag: Wert eingeben / weitere Fehler
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = Vortrag: Leader pausieren oder weiterlaufen lassen
@@ -126,9 +126,6 @@ outdated = Leader eines veralteten Terms
 
 # votes = votes received; the bar marks a majority
 votes = erhaltene Stimmen; der Strich markiert die Mehrheit
-
-# replicas = voters that hold the named entry
-replicas = stimmberechtigte Knoten mit dem genannten Eintrag
 
 # term = entry from term 4, in that term's colour
 term = Eintrag aus Term 4, in dessen Farbe

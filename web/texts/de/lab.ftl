@@ -19,9 +19,6 @@ three-groups = Drei Gruppen
 # heal = Heal all
 heal = Reparieren
 
-# more = More
-more = Mehr
-
 # links = All links
 links = Alle Verbindungen
 

@@ -34,8 +34,8 @@ not-restored = Deine letzte Sitzung ließ sich nicht wiederherstellen. { $reason
 # not-saved = This session cannot be saved automatically. { $reason }
 not-saved = Diese Sitzung lässt sich nicht automatisch speichern. { $reason }
 
-# past-changed = You changed the past, which started { $branch }. You can still return to { $parent }.
-past-changed = Du hast die Vergangenheit geändert und damit { $branch } begonnen. Zu { $parent } kannst du weiterhin zurück.
+# past-changed = You changed the past, which started the branch “{ $branch }”.
+past-changed = Du hast die Vergangenheit geändert und damit den Zweig „{ $branch }“ begonnen.
 
 # watched-only = You can only watch { $parent }, so your action started { $branch } in this tab.
 watched-only = Bei { $parent } kannst du nur zusehen, deshalb hat deine Aktion in diesem Tab { $branch } begonnen.

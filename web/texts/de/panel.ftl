@@ -1,9 +1,3 @@
-# learn = Learn
-learn = Lernen
-
-# write = This write
-write = Der Write
-
 # details = Details
 details = Details
 
@@ -13,14 +7,11 @@ watches = Watches
 # events = Events
 events = Ereignisse
 
-# lab = Lab
-lab = Labor
+# lab = Faults
+lab = Fehler
 
 # spreads = How { $value } is replicated
 spreads = Wie { $value } repliziert wird
-
-# write-note = An entry waits in the log until it is committed. Each node then applies it to its catalog.
-write-note = Ein Eintrag wartet im Log, bis er committet ist. Dann wendet ihn jeder Knoten auf seinen Katalog an.
 
 # next-step = Next step
 next-step = Schritt vor
@@ -145,3 +136,9 @@ printed-times = ×{ GROUPED($count) }
 
 # printed-times-hint = printed several times in a row, most recently at the time shown
 printed-times-hint = mehrmals hintereinander ausgegeben, zuletzt zur angezeigten Zeit
+
+# drawer = Console and tools
+drawer = Konsole und Tools
+
+# time = Time travel
+time = Zeitreise

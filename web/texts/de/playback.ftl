@@ -28,29 +28,26 @@ cancel = Stopp
 # branch = Branch
 branch = Zweig
 
-# more = More playback options
-more = Weitere Wiedergabeoptionen
+# step-by = Step size
+step-by = Schrittweite
 
-# step-by = Step by
-step-by = Schritt
+# change = by change
+change = je Änderung
 
-# change = change
-change = Änderung
+# event = by event
+event = je Ereignis
 
-# event = event
-event = Ereignis
+# message = by message
+message = je Nachricht
 
-# message = message
-message = Nachricht
+# role = by role
+role = je Rolle
 
-# role = role
-role = Rolle
+# commit = by commit
+commit = je Commit
 
-# commit = commit
-commit = Commit
-
-# request = request
-request = Anfrage
+# request = by request
+request = je Anfrage
 
 # pace = Speed: how long a message takes to cross the screen
 pace = Tempo: wie lange eine Nachricht über den Bildschirm braucht
@@ -165,3 +162,9 @@ conflict = Keine gültige Reihenfolge erklärt diese Antworten
 
 # story = The nodes and their messages around the numbered moments
 story = Die Knoten und ihre Nachrichten um die nummerierten Momente
+
+# speed = Speed
+speed = Tempo
+
+# routine = Show routine messages
+routine = Routinenachrichten zeigen

@@ -7,38 +7,17 @@ write = Wert schreiben
 # crash-leader = Crash leader
 crash-leader = Leader killen
 
-# cut = Partition network
-cut = Netz trennen
-
 # heal = Heal network
 heal = Netz reparieren
 
 # own-value = Custom write…
 own-value = Eingeben …
 
-# note = Feel free to break things: you can always rewind.
-note = Mach ruhig etwas kaputt: Du kannst immer zurückspulen.
+# note = Drag nodes apart to partition.
+note = Ziehe Knoten weg, um sie abzutrennen.
 
 # live-note = These actions also affect the cluster's real clients.
 live-note = Diese Aktionen treffen auch die echten Clients des Clusters.
-
-# hidden = { $count ->
-#     [one] 1 routine message is hidden.
-#    *[other] { $count } routine messages are hidden.
-# }
-hidden = { $count ->
-    [one] 1 Routinenachricht ist verborgen.
-   *[other] { $count } Routinenachrichten sind verborgen.
-}
-
-# show = Show all
-show = Zeigen
-
-# all-shown = All messages are shown.
-all-shown = Alle Nachrichten sichtbar.
-
-# hide = Hide routine ones
-hide = Routine ausblenden
 
 # resume = Continue
 resume = Weiter
@@ -63,3 +42,6 @@ cut-key = trennen
 
 # more = more
 more = mehr
+
+# step-through = Step through a write
+step-through = Schrittweise schreiben

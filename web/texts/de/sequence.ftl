@@ -138,6 +138,3 @@ forgotten = Dieser Teil des Laufs ist nicht mehr aufgezeichnet.
 
 # save = Save as SVG
 save = Als SVG speichern
-
-# hidden = Idle heartbeats are hidden.
-hidden = Heartbeats im Leerlauf sind ausgeblendet.

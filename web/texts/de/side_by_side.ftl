@@ -1,9 +1,3 @@
-# systems = Systems
-systems = Systeme
-
-# close = Close
-close = Schließen
-
 # computing = Simulating each system…
 computing = Die Systeme werden simuliert …
 

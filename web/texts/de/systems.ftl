@@ -1,30 +1,3 @@
-# subtitle = { $nodes ->
-#     [one] One { $system } server, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } { $system } servers, simulated in this tab
-# }
-subtitle = { $nodes ->
-    [one] Ein { $system }-Server, in diesem Tab simuliert
-   *[other] { SPELL($nodes, case: "upper") } { $system }-Server, in diesem Tab simuliert
-}
-
-# subtitle-etcd = { $nodes ->
-#     [one] One Raft node, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } Raft nodes, simulated in this tab
-# }
-subtitle-etcd = { $nodes ->
-    [one] Ein Raft-Knoten, in diesem Tab simuliert
-   *[other] { SPELL($nodes, case: "upper") } Raft-Knoten, in diesem Tab simuliert
-}
-
-# subtitle-program = { $nodes ->
-#     [one] One node running your program
-#    *[other] { SPELL($nodes, case: "upper") } nodes running your program
-# }
-subtitle-program = { $nodes ->
-    [one] Ein Knoten mit deinem Programm
-   *[other] { SPELL($nodes, case: "upper") } Knoten mit deinem Programm
-}
-
 # about-raft = Raft: writes wait for a majority
 about-raft = Raft: Writes warten auf eine Mehrheit
 
@@ -49,21 +22,6 @@ zab = Zab
 # its-own = custom
 its-own = eigenes
 
-# logs-and-catalog = Logs & catalog
-logs-and-catalog = Logs & Katalog
-
-# keys-and-roles = Keys & roles
-keys-and-roles = Daten & Rollen
-
-# znodes = Znodes
-znodes = Znodes
-
-# keys-and-services = Keys & services
-keys-and-services = Daten & Dienste
-
-# what-it-reports = Reported state
-what-it-reports = Gemeldeter Zustand
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = Zahl = Epoche · gestrichelt = nicht committet · schraffiert = nicht auf Platte
 
@@ -78,9 +36,6 @@ click-primary = Primary anklicken
 
 # it-crashes = to crash it.
 it-crashes = und er stürzt ab.
-
-# who-takes-over = Who takes over?
-who-takes-over = Wer übernimmt?
 
 # first-click = { $system ->
 #     [redis] Click the primary to crash it. Who takes over?

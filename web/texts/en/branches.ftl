@@ -44,3 +44,8 @@ compute-hash = Compute hash
 hash-of-events = of { GROUPED($events) } events:
 copy-hash = Copy hash
 hash-note = The hash identifies the current branch up to its latest event, and it is the same on every machine. To compute it from the saved file, run:
+
+# A branch is named after the action that started it.
+crashed = { $node } crashed
+restarted = { $node } restarted
+paused = { $node } paused

@@ -4,9 +4,6 @@ label = Console
 node = Node to run the command on
 input = Command
 
-# Between the key that focuses the console and the command that lists the others.
-or-type = or type
-then-type = then type
 help-hint = List all commands
 running = running…
 paused = paused: press Play to continue

@@ -3,10 +3,9 @@
 name = Glassraft
 
 # The first stop of the Tab key.
-to-panel = Skip to lessons and details
+to-panel = Skip to the panel
 
-# “Lessons” precedes the title of a lesson. The step follows the title in a short window.
-scenes = Lessons
+# The step follows the title of a lesson in a short window.
 step = step { $step } of { $steps }
 
 # What the app is connected to, if the cluster runs outside the browser.
@@ -56,3 +55,10 @@ language = Language
 
 # The title of the browser's tab.
 page-title = Glassraft: watch Raft at work
+
+# The four destinations, which share the width of a phone, and the name of ☰.
+cluster = Cluster
+learn = Learn
+exam = Exam practice
+teach = Teach
+menu = Menu

@@ -8,8 +8,6 @@ bridge = Two bridged groups
 three-groups = Three groups
 heal = Heal all
 
-# Expands the sections below.
-more = More
 links = All links
 links-note = To change a single link, use the ⋯ menu of one of its nodes.
 disks = All disks

@@ -19,7 +19,7 @@ not-restored = Your last session could not be restored. { $reason }
 not-saved = This session cannot be saved automatically. { $reason }
 
 # During a run
-past-changed = You changed the past, which started { $branch }. You can still return to { $parent }.
+past-changed = You changed the past, which started the branch “{ $branch }”.
 watched-only = You can only watch { $parent }, so your action started { $branch } in this tab.
 # $promise is the name of a property, such as Election Safety.
 promise-broken = { $promise } was violated: { $evidence }.

@@ -1,17 +1,15 @@
 # The panel beside the cluster view, with its tables.
 
-# Tabs
-learn = Learn
-write = This write
-# The tab with the tables, the watches and the events.
+# The drawer and its tools
+drawer = Console and tools
+time = Time travel
 details = Details
 watches = Watches
 events = Events
-lab = Lab
+lab = Faults
 
 # How a written value reaches every catalog
 spreads = How { $value } is replicated
-write-note = An entry waits in the log until it is committed. Each node then applies it to its catalog.
 next-step = Next step
 
 # The rows of a table that are in sight.

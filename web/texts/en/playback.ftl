@@ -10,19 +10,21 @@ go-to-newest = Go to the latest moment
 newest = Now
 cancel = Stop
 branch = Branch
-more = More playback options
+# Routine messages, which change nothing, are hidden by default.
+routine = Show routine messages
 
 # What a step goes to
-step-by = Step by
-change = change
-event = event
-message = message
-role = role
-commit = commit
-request = request
+step-by = Step size
+change = by change
+event = by event
+message = by message
+role = by role
+commit = by commit
+request = by request
 
 # The speed slider. Each setting says how long a message takes to cross the screen.
 pace = Speed: how long a message takes to cross the screen
+speed = Speed
 slow = slow
 fast = fast
 slowest-pace = 8 seconds

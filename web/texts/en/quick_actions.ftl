@@ -2,22 +2,13 @@
 
 label = Try it yourself
 write = Write a value
+step-through = Step through a write
 crash-leader = Crash leader
-cut = Partition network
 heal = Heal network
 # Opens a form for writing a key and value of your choice.
 own-value = Custom write…
-note = Feel free to break things: you can always rewind.
+note = Drag nodes apart to partition.
 live-note = These actions also affect the cluster's real clients.
-
-# Routine messages, which change nothing, are hidden by default.
-hidden = { $count ->
-    [one] 1 routine message is hidden.
-   *[other] { $count } routine messages are hidden.
-}
-show = Show all
-all-shown = All messages are shown.
-hide = Hide routine ones
 
 # The keys of the presenter mode, with what they do
 resume = Continue

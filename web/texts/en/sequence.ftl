@@ -65,4 +65,3 @@ forgotten = This part of the run is no longer recorded.
 
 # Below the diagram.
 save = Save as SVG
-hidden = Idle heartbeats are hidden.

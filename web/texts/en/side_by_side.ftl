@@ -1,7 +1,5 @@
 # Systems side by side.
 
-systems = Systems
-close = Close
 computing = Simulating each system…
 # Opens this system's run in the cluster view.
 open-run = Explore run

@@ -1,19 +1,5 @@
 # What differs between the systems, and sentences about systems other than etcd.
 
-# The line beside the app's name.
-subtitle = { $nodes ->
-    [one] One { $system } server, simulated in this tab
-   *[other] { SPELL($nodes, case: "upper") } { $system } servers, simulated in this tab
-}
-subtitle-etcd = { $nodes ->
-    [one] One Raft node, simulated in this tab
-   *[other] { SPELL($nodes, case: "upper") } Raft nodes, simulated in this tab
-}
-subtitle-program = { $nodes ->
-    [one] One node running your program
-   *[other] { SPELL($nodes, case: "upper") } nodes running your program
-}
-
 # How a system replicates, in the menu of systems.
 about-raft = Raft: writes wait for a majority
 about-sentinel = Sentinel: writes wait for no replica
@@ -26,22 +12,14 @@ sentinel = Sentinel
 zab = Zab
 its-own = custom
 
-# The tab with the logs and what the nodes hold.
-logs-and-catalog = Logs & catalog
-keys-and-roles = Keys & roles
-znodes = Znodes
-keys-and-services = Keys & services
-what-it-reports = Reported state
-
 # The key to the table of logs.
 log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-redis = number = epoch of the primary that sent the command
 
-# The hint beside the leader on a first visit, in three lines: “Click the leader / to crash it. / Who takes over?”
+# The hint beside the leader on a first visit, in two lines: “Click the leader / to crash it.”
 click-leader = Click the leader
 click-primary = Click the primary
 it-crashes = to crash it.
-who-takes-over = Who takes over?
 # The same in one line, where there is less room.
 first-click = { $system ->
     [redis] Click the primary to crash it. Who takes over?

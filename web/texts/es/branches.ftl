@@ -108,3 +108,12 @@ copy-hash = Copiar hash
 
 # hash-note = The hash identifies the current branch up to its latest event, and it is the same on every machine. To compute it from the saved file, run:
 hash-note = El hash identifica la rama actual hasta su último evento y es el mismo en cualquier máquina. Para calcularlo a partir del archivo guardado, ejecuta:
+
+# crashed = { $node } crashed
+crashed = { $node } caído
+
+# restarted = { $node } restarted
+restarted = { $node } reiniciado
+
+# paused = { $node } paused
+paused = { $node } en pausa

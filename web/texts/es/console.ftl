@@ -7,12 +7,6 @@ node = Nodo en el que se ejecuta el comando
 # input = Command
 input = Comando
 
-# or-type = or type
-or-type = o escribe
-
-# then-type = then type
-then-type = y escribe
-
 # help-hint = List all commands
 help-hint = Ver todos los comandos
 

@@ -1,11 +1,8 @@
 # name = Glassraft
 name = Glassraft
 
-# to-panel = Skip to lessons and details
-to-panel = Saltar a lecciones y detalles
-
-# scenes = Lessons
-scenes = Lecciones
+# to-panel = Skip to the panel
+to-panel = Saltar al panel
 
 # step = step { $step } of { $steps }
 step = paso { $step } de { $steps }
@@ -123,3 +120,18 @@ language = Idioma
 
 # page-title = Glassraft: watch Raft at work
 page-title = Glassraft: mira cómo funciona Raft
+
+# cluster = Cluster
+cluster = Clúster
+
+# learn = Learn
+learn = Aprender
+
+# exam = Exam practice
+exam = Preparar examen
+
+# teach = Teach
+teach = Enseñar
+
+# menu = Menu
+menu = Menú

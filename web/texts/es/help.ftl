@@ -34,8 +34,8 @@ write-or-cut = al presentar: escribir un valor / particionar la red
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = al presentar: tumbar al líder / reiniciar un nodo / apagar la pantalla
 
-# type-or-ask = presenting: type a value / ask “What if…”
-type-or-ask = al presentar: teclear un valor / preguntar «¿Y si…?»
+# type-or-ask = presenting: type a value / more faults
+type-or-ask = al presentar: escribir un valor / más fallos
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = al presentar: pausar o reanudar al líder
@@ -126,9 +126,6 @@ outdated = líder de un mandato ya superado
 
 # votes = votes received; the bar marks a majority
 votes = votos recibidos; la barra marca la mayoría
-
-# replicas = voters that hold the named entry
-replicas = votantes que tienen la entrada indicada
 
 # term = entry from term 4, in that term's colour
 term = entrada del mandato 4, con su color

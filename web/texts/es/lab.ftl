@@ -19,9 +19,6 @@ three-groups = Tres grupos
 # heal = Heal all
 heal = Reparar todo
 
-# more = More
-more = Más
-
 # links = All links
 links = Todos los enlaces
 

@@ -34,8 +34,8 @@ not-restored = No se pudo restaurar tu última sesión. { $reason }
 # not-saved = This session cannot be saved automatically. { $reason }
 not-saved = Esta sesión no se puede guardar automáticamente. { $reason }
 
-# past-changed = You changed the past, which started { $branch }. You can still return to { $parent }.
-past-changed = Al cambiar el pasado has creado { $branch }. Aún puedes volver a { $parent }.
+# past-changed = You changed the past, which started the branch “{ $branch }”.
+past-changed = Has cambiado el pasado, lo que ha creado la rama «{ $branch }».
 
 # watched-only = You can only watch { $parent }, so your action started { $branch } in this tab.
 watched-only = Solo puedes observar { $parent }, así que tu acción ha creado { $branch } en esta pestaña.

@@ -1,9 +1,3 @@
-# learn = Learn
-learn = Aprende
-
-# write = This write
-write = Escritura
-
 # details = Details
 details = Detalles
 
@@ -13,14 +7,11 @@ watches = Watches
 # events = Events
 events = Eventos
 
-# lab = Lab
-lab = Lab
+# lab = Faults
+lab = Fallos
 
 # spreads = How { $value } is replicated
 spreads = Cómo se replica { $value }
-
-# write-note = An entry waits in the log until it is committed. Each node then applies it to its catalog.
-write-note = Una entrada espera en el log hasta que se confirma. Entonces cada nodo la aplica a su catálogo.
 
 # next-step = Next step
 next-step = Avanzar
@@ -145,3 +136,9 @@ printed-times = ×{ GROUPED($count) }
 
 # printed-times-hint = printed several times in a row, most recently at the time shown
 printed-times-hint = se imprimió varias veces seguidas, la última en el momento indicado
+
+# drawer = Console and tools
+drawer = Consola y herramientas
+
+# time = Time travel
+time = Tiempo y ramas

@@ -28,29 +28,26 @@ cancel = Parar
 # branch = Branch
 branch = Rama
 
-# more = More playback options
-more = Más opciones de reproducción
+# step-by = Step size
+step-by = Tamaño del paso
 
-# step-by = Step by
-step-by = Paso
+# change = by change
+change = por cambio
 
-# change = change
-change = cambio
+# event = by event
+event = por evento
 
-# event = event
-event = evento
+# message = by message
+message = por mensaje
 
-# message = message
-message = mensaje
+# role = by role
+role = por rol
 
-# role = role
-role = rol
+# commit = by commit
+commit = por commit
 
-# commit = commit
-commit = commit
-
-# request = request
-request = petición
+# request = by request
+request = por petición
 
 # pace = Speed: how long a message takes to cross the screen
 pace = Velocidad: cuánto tarda un mensaje en cruzar la pantalla
@@ -165,3 +162,9 @@ conflict = Ningún orden válido explica estas respuestas
 
 # story = The nodes and their messages around the numbered moments
 story = Los nodos y sus mensajes en torno a los momentos numerados
+
+# speed = Speed
+speed = Velocidad
+
+# routine = Show routine messages
+routine = Mostrar mensajes rutinarios

@@ -138,6 +138,3 @@ forgotten = Esta parte de la ejecución ya no está registrada.
 
 # save = Save as SVG
 save = Guardar como SVG
-
-# hidden = Idle heartbeats are hidden.
-hidden = Se ocultan los latidos sin novedades.

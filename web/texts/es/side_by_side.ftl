@@ -1,9 +1,3 @@
-# systems = Systems
-systems = Sistemas
-
-# close = Close
-close = Cerrar
-
 # computing = Simulating each system…
 computing = Simulando cada sistema…
 

@@ -1,30 +1,3 @@
-# subtitle = { $nodes ->
-#     [one] One { $system } server, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } { $system } servers, simulated in this tab
-# }
-subtitle = { $nodes ->
-    [one] Un servidor { $system }, simulado en esta pestaña
-   *[other] { SPELL($nodes, case: "upper") } servidores { $system }, simulados en esta pestaña
-}
-
-# subtitle-etcd = { $nodes ->
-#     [one] One Raft node, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } Raft nodes, simulated in this tab
-# }
-subtitle-etcd = { $nodes ->
-    [one] Un nodo Raft, simulado en esta pestaña
-   *[other] { SPELL($nodes, case: "upper") } nodos Raft, simulados en esta pestaña
-}
-
-# subtitle-program = { $nodes ->
-#     [one] One node running your program
-#    *[other] { SPELL($nodes, case: "upper") } nodes running your program
-# }
-subtitle-program = { $nodes ->
-    [one] Un nodo ejecuta tu programa
-   *[other] { SPELL($nodes, case: "upper") } nodos ejecutan tu programa
-}
-
 # about-raft = Raft: writes wait for a majority
 about-raft = Raft: escribe con la mayoría
 
@@ -49,21 +22,6 @@ zab = Zab
 # its-own = custom
 its-own = propio
 
-# logs-and-catalog = Logs & catalog
-logs-and-catalog = Logs y catálogo
-
-# keys-and-roles = Keys & roles
-keys-and-roles = Claves y roles
-
-# znodes = Znodes
-znodes = Znodes
-
-# keys-and-services = Keys & services
-keys-and-services = Claves y servicios
-
-# what-it-reports = Reported state
-what-it-reports = Estado informado
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = número = época · a trazos = sin confirmar · rayado = solo en memoria
 
@@ -78,9 +36,6 @@ click-primary = Clic en el primario
 
 # it-crashes = to crash it.
 it-crashes = para tumbarlo.
-
-# who-takes-over = Who takes over?
-who-takes-over = ¿Quién lo releva?
 
 # first-click = { $system ->
 #     [redis] Click the primary to crash it. Who takes over?

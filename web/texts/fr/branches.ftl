@@ -108,3 +108,12 @@ copy-hash = Copier l’empreinte
 
 # hash-note = The hash identifies the current branch up to its latest event, and it is the same on every machine. To compute it from the saved file, run:
 hash-note = L’empreinte identifie la branche actuelle jusqu’à son dernier événement, et elle est la même sur toutes les machines. Pour la calculer à partir du fichier enregistré, lancez :
+
+# crashed = { $node } crashed
+crashed = { $node } en panne
+
+# restarted = { $node } restarted
+restarted = { $node } redémarré
+
+# paused = { $node } paused
+paused = { $node } en pause

@@ -7,12 +7,6 @@ node = Nœud sur lequel lancer la commande
 # input = Command
 input = Commande
 
-# or-type = or type
-or-type = ou tapez
-
-# then-type = then type
-then-type = puis tapez
-
 # help-hint = List all commands
 help-hint = Lister les commandes
 

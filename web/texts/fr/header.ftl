@@ -1,11 +1,8 @@
 # name = Glassraft
 name = Glassraft
 
-# to-panel = Skip to lessons and details
-to-panel = Aller aux leçons et aux détails
-
-# scenes = Lessons
-scenes = Leçons
+# to-panel = Skip to the panel
+to-panel = Aller au panneau
 
 # step = step { $step } of { $steps }
 step = étape { $step } sur { $steps }
@@ -123,3 +120,18 @@ language = Langue
 
 # page-title = Glassraft: watch Raft at work
 page-title = Glassraft : voir Raft à l’œuvre
+
+# cluster = Cluster
+cluster = Cluster
+
+# learn = Learn
+learn = Apprendre
+
+# exam = Exam practice
+exam = Révisions
+
+# teach = Teach
+teach = Enseigner
+
+# menu = Menu
+menu = Menu

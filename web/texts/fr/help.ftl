@@ -34,8 +34,8 @@ write-or-cut = projection : écrire une valeur / partitionner le réseau
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = projection : tuer le leader / redémarrer un nœud / écran noir
 
-# type-or-ask = presenting: type a value / ask “What if…”
-type-or-ask = projection : saisir une valeur / demander « Et si… »
+# type-or-ask = presenting: type a value / more faults
+type-or-ask = en présentation : saisir une valeur / autres pannes
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = projection : suspendre ou relancer le leader
@@ -126,9 +126,6 @@ outdated = leader d’un mandat dépassé
 
 # votes = votes received; the bar marks a majority
 votes = votes reçus ; le trait marque la majorité
-
-# replicas = voters that hold the named entry
-replicas = votants qui ont l’entrée indiquée
 
 # term = entry from term 4, in that term's colour
 term = entrée du mandat 4, dans sa couleur

@@ -19,9 +19,6 @@ three-groups = Trois groupes
 # heal = Heal all
 heal = Tout rétablir
 
-# more = More
-more = Plus
-
 # links = All links
 links = Tous les liens
 

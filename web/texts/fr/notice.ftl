@@ -34,8 +34,8 @@ not-restored = Votre dernière session n’a pas pu être restaurée. { $reason 
 # not-saved = This session cannot be saved automatically. { $reason }
 not-saved = Enregistrement automatique de la session impossible. { $reason }
 
-# past-changed = You changed the past, which started { $branch }. You can still return to { $parent }.
-past-changed = Vous avez modifié le passé, ce qui a créé { $branch }. Vous pouvez toujours revenir à { $parent }.
+# past-changed = You changed the past, which started the branch “{ $branch }”.
+past-changed = Vous avez modifié le passé, ce qui a créé la branche « { $branch } ».
 
 # watched-only = You can only watch { $parent }, so your action started { $branch } in this tab.
 watched-only = Vous ne pouvez qu’observer { $parent } ; votre action a donc créé { $branch } dans cet onglet.

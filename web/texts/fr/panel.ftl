@@ -1,9 +1,3 @@
-# learn = Learn
-learn = Cours
-
-# write = This write
-write = Écriture
-
 # details = Details
 details = Détails
 
@@ -13,14 +7,11 @@ watches = Watches
 # events = Events
 events = Événements
 
-# lab = Lab
-lab = Labo
+# lab = Faults
+lab = Pannes
 
 # spreads = How { $value } is replicated
 spreads = La réplication de { $value }
-
-# write-note = An entry waits in the log until it is committed. Each node then applies it to its catalog.
-write-note = Une entrée attend dans le journal d’être validée. Chaque nœud l’applique ensuite à son catalogue.
 
 # next-step = Next step
 next-step = Étape suivante
@@ -145,3 +136,9 @@ printed-times = ×{ GROUPED($count) }
 
 # printed-times-hint = printed several times in a row, most recently at the time shown
 printed-times-hint = affichée plusieurs fois de suite, la dernière à l’instant indiqué
+
+# drawer = Console and tools
+drawer = Console et outils
+
+# time = Time travel
+time = Temps et branches

@@ -28,29 +28,26 @@ cancel = Arrêter
 # branch = Branch
 branch = Branche
 
-# more = More playback options
-more = Autres options de lecture
+# step-by = Step size
+step-by = Taille du pas
 
-# step-by = Step by
-step-by = Pas
+# change = by change
+change = par changement
 
-# change = change
-change = changement
+# event = by event
+event = par événement
 
-# event = event
-event = événement
+# message = by message
+message = par message
 
-# message = message
-message = message
+# role = by role
+role = par rôle
 
-# role = role
-role = rôle
+# commit = by commit
+commit = par commit
 
-# commit = commit
-commit = commit
-
-# request = request
-request = requête
+# request = by request
+request = par requête
 
 # pace = Speed: how long a message takes to cross the screen
 pace = Vitesse : le temps que met un message à traverser l’écran
@@ -165,3 +162,9 @@ conflict = Aucun ordre valide n’explique ces réponses
 
 # story = The nodes and their messages around the numbered moments
 story = Les nœuds et leurs messages autour des moments numérotés
+
+# speed = Speed
+speed = Vitesse
+
+# routine = Show routine messages
+routine = Afficher les messages de routine

@@ -138,6 +138,3 @@ forgotten = Cette partie de l’exécution n’est plus enregistrée.
 
 # save = Save as SVG
 save = Enregistrer en SVG
-
-# hidden = Idle heartbeats are hidden.
-hidden = Les heartbeats de routine sont masqués.

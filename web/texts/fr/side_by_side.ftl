@@ -1,9 +1,3 @@
-# systems = Systems
-systems = Systèmes
-
-# close = Close
-close = Fermer
-
 # computing = Simulating each system…
 computing = Simulation de chaque système…
 

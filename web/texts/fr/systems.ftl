@@ -1,30 +1,3 @@
-# subtitle = { $nodes ->
-#     [one] One { $system } server, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } { $system } servers, simulated in this tab
-# }
-subtitle = { $nodes ->
-    [one] Un serveur { $system } simulé dans cet onglet
-   *[other] { SPELL($nodes, case: "upper") } serveurs { $system } simulés dans cet onglet
-}
-
-# subtitle-etcd = { $nodes ->
-#     [one] One Raft node, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } Raft nodes, simulated in this tab
-# }
-subtitle-etcd = { $nodes ->
-    [one] Un nœud Raft simulé dans cet onglet
-   *[other] { SPELL($nodes, case: "upper") } nœuds Raft simulés dans cet onglet
-}
-
-# subtitle-program = { $nodes ->
-#     [one] One node running your program
-#    *[other] { SPELL($nodes, case: "upper") } nodes running your program
-# }
-subtitle-program = { $nodes ->
-    [one] Un nœud exécute votre programme
-   *[other] { SPELL($nodes, case: "upper") } nœuds exécutent votre programme
-}
-
 # about-raft = Raft: writes wait for a majority
 about-raft = Raft : l’écriture attend une majorité
 
@@ -49,21 +22,6 @@ zab = Zab
 # its-own = custom
 its-own = le vôtre
 
-# logs-and-catalog = Logs & catalog
-logs-and-catalog = Données
-
-# keys-and-roles = Keys & roles
-keys-and-roles = Clés et rôles
-
-# znodes = Znodes
-znodes = Znodes
-
-# keys-and-services = Keys & services
-keys-and-services = Clés et services
-
-# what-it-reports = Reported state
-what-it-reports = État déclaré
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = nombre = époque · pointillés = non validée · hachures = pas sur disque
 
@@ -78,9 +36,6 @@ click-primary = Cliquez dessus
 
 # it-crashes = to crash it.
 it-crashes = pour le tuer.
-
-# who-takes-over = Who takes over?
-who-takes-over = Qui le remplace ?
 
 # first-click = { $system ->
 #     [redis] Click the primary to crash it. Who takes over?

@@ -108,3 +108,12 @@ copy-hash = ハッシュをコピー
 
 # hash-note = The hash identifies the current branch up to its latest event, and it is the same on every machine. To compute it from the saved file, run:
 hash-note = ハッシュは現在の分岐を最新のイベントまで識別する値で、どのマシンでも同じになります。保存したファイルから計算するには、次を実行します：
+
+# crashed = { $node } crashed
+crashed = { $node } がクラッシュ
+
+# restarted = { $node } restarted
+restarted = { $node } が再起動
+
+# paused = { $node } paused
+paused = { $node } が一時停止

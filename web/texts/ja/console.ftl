@@ -7,12 +7,6 @@ node = コマンドを実行するノード
 # input = Command
 input = コマンド
 
-# or-type = or type
-or-type = または
-
-# then-type = then type
-then-type = に続けて
-
 # help-hint = List all commands
 help-hint = 全コマンドを表示
 

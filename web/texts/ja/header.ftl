@@ -1,11 +1,8 @@
 # name = Glassraft
 name = Glassraft
 
-# to-panel = Skip to lessons and details
-to-panel = レッスンと詳細へ移動
-
-# scenes = Lessons
-scenes = レッスン
+# to-panel = Skip to the panel
+to-panel = パネルへ移動
 
 # step = step { $step } of { $steps }
 step = ステップ{ $step }/{ $steps }
@@ -117,3 +114,18 @@ language = 言語
 
 # page-title = Glassraft: watch Raft at work
 page-title = Glassraft：Raftの動きを見る
+
+# cluster = Cluster
+cluster = クラスタ
+
+# learn = Learn
+learn = 学ぶ
+
+# exam = Exam practice
+exam = 試験対策
+
+# teach = Teach
+teach = 教える
+
+# menu = Menu
+menu = メニュー

@@ -34,8 +34,8 @@ write-or-cut = 発表中：値を書く／ネットワークを分断
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = 発表中：リーダーを落とす／ノードを再起動／暗転
 
-# type-or-ask = presenting: type a value / ask “What if…”
-type-or-ask = 発表中：値を入力／「もしも…」を試す
+# type-or-ask = presenting: type a value / more faults
+type-or-ask = 発表中：値を入力 / その他の障害
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = 発表中：リーダーを一時停止または再開
@@ -126,9 +126,6 @@ outdated = 古い任期のリーダー
 
 # votes = votes received; the bar marks a majority
 votes = 得票（縦線は過半数）
-
-# replicas = voters that hold the named entry
-replicas = 表示中のエントリを持つ投票ノード
 
 # term = entry from term 4, in that term's colour
 term = 任期4のエントリ（色は任期を表す）

@@ -19,9 +19,6 @@ three-groups = 3グループ
 # heal = Heal all
 heal = すべて復旧
 
-# more = More
-more = その他
-
 # links = All links
 links = 全リンク
 

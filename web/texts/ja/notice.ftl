@@ -34,8 +34,8 @@ not-restored = 前回のセッションを復元できませんでした。{ $re
 # not-saved = This session cannot be saved automatically. { $reason }
 not-saved = このセッションは自動保存できません。{ $reason }
 
-# past-changed = You changed the past, which started { $branch }. You can still return to { $parent }.
-past-changed = 過去を変えたので、{ $branch }ができました。{ $parent }にも戻れます。
+# past-changed = You changed the past, which started the branch “{ $branch }”.
+past-changed = 過去を変更したため、ブランチ「{ $branch }」が始まりました。
 
 # watched-only = You can only watch { $parent }, so your action started { $branch } in this tab.
 watched-only = { $parent }は閲覧専用なので、この操作でタブ内に{ $branch }ができました。

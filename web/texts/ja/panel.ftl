@@ -1,9 +1,3 @@
-# learn = Learn
-learn = 学ぶ
-
-# write = This write
-write = 書き込み
-
 # details = Details
 details = 詳細
 
@@ -13,14 +7,11 @@ watches = ウォッチ
 # events = Events
 events = イベント
 
-# lab = Lab
-lab = 実験
+# lab = Faults
+lab = 障害
 
 # spreads = How { $value } is replicated
 spreads = { $value }が複製されるまで
-
-# write-note = An entry waits in the log until it is committed. Each node then applies it to its catalog.
-write-note = エントリはコミットされるまでログで待機します。その後、各ノードがカタログに適用します。
 
 # next-step = Next step
 next-step = 次へ
@@ -145,3 +136,9 @@ printed-times = ×{ GROUPED($count) }
 
 # printed-times-hint = printed several times in a row, most recently at the time shown
 printed-times-hint = 続けて複数回出力されました（時刻は最後の出力のもの）
+
+# drawer = Console and tools
+drawer = コンソールとツール
+
+# time = Time travel
+time = 時間の移動

@@ -28,29 +28,26 @@ cancel = 停止
 # branch = Branch
 branch = 分岐
 
-# more = More playback options
-more = その他の再生オプション
+# step-by = Step size
+step-by = ステップの単位
 
-# step-by = Step by
-step-by = 単位
+# change = by change
+change = 変化ごと
 
-# change = change
-change = 変化
+# event = by event
+event = イベントごと
 
-# event = event
-event = イベント
+# message = by message
+message = メッセージごと
 
-# message = message
-message = メッセージ
+# role = by role
+role = 役割ごと
 
-# role = role
-role = 役割
+# commit = by commit
+commit = コミットごと
 
-# commit = commit
-commit = コミット
-
-# request = request
-request = 要求
+# request = by request
+request = リクエストごと
 
 # pace = Speed: how long a message takes to cross the screen
 pace = 速さ：メッセージが画面を横切るのにかかる時間
@@ -165,3 +162,9 @@ conflict = これらの応答を説明できる正しい順序はありません
 
 # story = The nodes and their messages around the numbered moments
 story = 番号の付いた時点の前後のノードとメッセージ
+
+# speed = Speed
+speed = 速度
+
+# routine = Show routine messages
+routine = 定常メッセージを表示

@@ -135,6 +135,3 @@ forgotten = 実行のこの部分は、もう記録に残っていません。
 
 # save = Save as SVG
 save = SVGで保存
-
-# hidden = Idle heartbeats are hidden.
-hidden = アイドル時のハートビートは非表示です。

@@ -1,9 +1,3 @@
-# systems = Systems
-systems = システム
-
-# close = Close
-close = 閉じる
-
 # computing = Simulating each system…
 computing = 各システムを実行中…
 

@@ -1,21 +1,3 @@
-# subtitle = { $nodes ->
-#     [one] One { $system } server, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } { $system } servers, simulated in this tab
-# }
-subtitle = { $system }サーバー{ $nodes }台をこのタブでシミュレーション
-
-# subtitle-etcd = { $nodes ->
-#     [one] One Raft node, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } Raft nodes, simulated in this tab
-# }
-subtitle-etcd = Raftノード{ $nodes }台をこのタブでシミュレーション
-
-# subtitle-program = { $nodes ->
-#     [one] One node running your program
-#    *[other] { SPELL($nodes, case: "upper") } nodes running your program
-# }
-subtitle-program = 自作プログラムをノード{ $nodes }台で実行中
-
 # about-raft = Raft: writes wait for a majority
 about-raft = Raft：書き込みは過半数を待つ
 
@@ -40,21 +22,6 @@ zab = Zab
 # its-own = custom
 its-own = 独自
 
-# logs-and-catalog = Logs & catalog
-logs-and-catalog = ログとカタログ
-
-# keys-and-roles = Keys & roles
-keys-and-roles = キーと役割
-
-# znodes = Znodes
-znodes = znode
-
-# keys-and-services = Keys & services
-keys-and-services = キーとサービス
-
-# what-it-reports = Reported state
-what-it-reports = 報告された状態
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = 数字＝エポック · 破線＝未コミット · 斜線＝ディスク未保存
 
@@ -69,9 +36,6 @@ click-primary = プライマリを押すと
 
 # it-crashes = to crash it.
 it-crashes = クラッシュします。
-
-# who-takes-over = Who takes over?
-who-takes-over = 後任は誰？
 
 # first-click = { $system ->
 #     [redis] Click the primary to crash it. Who takes over?

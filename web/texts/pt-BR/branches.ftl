@@ -108,3 +108,12 @@ copy-hash = Copiar hash
 
 # hash-note = The hash identifies the current branch up to its latest event, and it is the same on every machine. To compute it from the saved file, run:
 hash-note = O hash identifica o ramo atual até o último evento e é o mesmo em qualquer máquina. Para calculá-lo a partir do arquivo salvo, execute:
+
+# crashed = { $node } crashed
+crashed = { $node } caiu
+
+# restarted = { $node } restarted
+restarted = { $node } reiniciado
+
+# paused = { $node } paused
+paused = { $node } pausado

@@ -7,12 +7,6 @@ node = Nó em que o comando será executado
 # input = Command
 input = Comando
 
-# or-type = or type
-or-type = ou digite
-
-# then-type = then type
-then-type = e digite
-
 # help-hint = List all commands
 help-hint = Listar os comandos
 

@@ -1,11 +1,8 @@
 # name = Glassraft
 name = Glassraft
 
-# to-panel = Skip to lessons and details
-to-panel = Pular para lições e detalhes
-
-# scenes = Lessons
-scenes = Lições
+# to-panel = Skip to the panel
+to-panel = Pular para o painel
 
 # step = step { $step } of { $steps }
 step = passo { $step } de { $steps }
@@ -123,3 +120,18 @@ language = Idioma
 
 # page-title = Glassraft: watch Raft at work
 page-title = Glassraft: veja o Raft em ação
+
+# cluster = Cluster
+cluster = Cluster
+
+# learn = Learn
+learn = Aprender
+
+# exam = Exam practice
+exam = Treino de prova
+
+# teach = Teach
+teach = Ensinar
+
+# menu = Menu
+menu = Menu

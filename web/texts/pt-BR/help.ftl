@@ -34,8 +34,8 @@ write-or-cut = apresentação: escrever um valor / particionar a rede
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = apresentação: derrubar o líder / reiniciar um nó / apagar a tela
 
-# type-or-ask = presenting: type a value / ask “What if…”
-type-or-ask = apresentação: digitar um valor / perguntar “E se…”
+# type-or-ask = presenting: type a value / more faults
+type-or-ask = ao apresentar: digitar um valor / mais falhas
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = apresentação: pausar ou retomar o líder
@@ -126,9 +126,6 @@ outdated = líder de um mandato já superado
 
 # votes = votes received; the bar marks a majority
 votes = votos recebidos; a barra marca a maioria
-
-# replicas = voters that hold the named entry
-replicas = votantes que têm a entrada indicada
 
 # term = entry from term 4, in that term's colour
 term = entrada do mandato 4, na cor dele

@@ -19,9 +19,6 @@ three-groups = Três grupos
 # heal = Heal all
 heal = Religar tudo
 
-# more = More
-more = Mais
-
 # links = All links
 links = Todos os enlaces
 

@@ -34,8 +34,8 @@ not-restored = Não foi possível restaurar sua última sessão. { $reason }
 # not-saved = This session cannot be saved automatically. { $reason }
 not-saved = Esta sessão não pode ser salva automaticamente. { $reason }
 
-# past-changed = You changed the past, which started { $branch }. You can still return to { $parent }.
-past-changed = Você mudou o passado, o que criou { $branch }. Ainda dá para voltar a { $parent }.
+# past-changed = You changed the past, which started the branch “{ $branch }”.
+past-changed = Você mudou o passado, o que criou o ramo “{ $branch }”.
 
 # watched-only = You can only watch { $parent }, so your action started { $branch } in this tab.
 watched-only = Como você só pode assistir a { $parent }, sua ação criou { $branch } nesta aba.

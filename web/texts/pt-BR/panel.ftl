@@ -1,9 +1,3 @@
-# learn = Learn
-learn = Aprender
-
-# write = This write
-write = Escrita
-
 # details = Details
 details = Detalhes
 
@@ -13,14 +7,11 @@ watches = Watches
 # events = Events
 events = Eventos
 
-# lab = Lab
-lab = Lab
+# lab = Faults
+lab = Falhas
 
 # spreads = How { $value } is replicated
 spreads = Como se replica { $value }
-
-# write-note = An entry waits in the log until it is committed. Each node then applies it to its catalog.
-write-note = Uma entrada espera no log até ser efetivada. Depois, cada nó a aplica ao seu catálogo.
 
 # next-step = Next step
 next-step = Próximo passo
@@ -145,3 +136,9 @@ printed-times = ×{ GROUPED($count) }
 
 # printed-times-hint = printed several times in a row, most recently at the time shown
 printed-times-hint = impressa várias vezes seguidas, a última no instante indicado
+
+# drawer = Console and tools
+drawer = Console e ferramentas
+
+# time = Time travel
+time = Tempo e ramos

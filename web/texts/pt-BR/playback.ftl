@@ -28,29 +28,26 @@ cancel = Parar
 # branch = Branch
 branch = Ramo
 
-# more = More playback options
-more = Mais opções de reprodução
+# step-by = Step size
+step-by = Tamanho do passo
 
-# step-by = Step by
-step-by = Passo
+# change = by change
+change = por mudança
 
-# change = change
-change = mudança
+# event = by event
+event = por evento
 
-# event = event
-event = evento
+# message = by message
+message = por mensagem
 
-# message = message
-message = mensagem
+# role = by role
+role = por papel
 
-# role = role
-role = papel
+# commit = by commit
+commit = por commit
 
-# commit = commit
-commit = commit
-
-# request = request
-request = requisição
+# request = by request
+request = por requisição
 
 # pace = Speed: how long a message takes to cross the screen
 pace = Ritmo: quanto tempo uma mensagem leva para cruzar a tela
@@ -165,3 +162,9 @@ conflict = Nenhuma ordem válida explica estas respostas
 
 # story = The nodes and their messages around the numbered moments
 story = Os nós e suas mensagens em torno dos momentos numerados
+
+# speed = Speed
+speed = Velocidade
+
+# routine = Show routine messages
+routine = Mostrar mensagens de rotina

@@ -7,38 +7,17 @@ write = Escrever valor
 # crash-leader = Crash leader
 crash-leader = Derrubar o líder
 
-# cut = Partition network
-cut = Dividir a rede
-
 # heal = Heal network
 heal = Religar a rede
 
 # own-value = Custom write…
 own-value = Seu valor…
 
-# note = Feel free to break things: you can always rewind.
-note = Quebre à vontade: sempre dá para voltar.
+# note = Drag nodes apart to partition.
+note = Arraste um nó para isolá-lo.
 
 # live-note = These actions also affect the cluster's real clients.
 live-note = Isso afeta os clientes reais do cluster.
-
-# hidden = { $count ->
-#     [one] 1 routine message is hidden.
-#    *[other] { $count } routine messages are hidden.
-# }
-hidden = { $count ->
-    [1] 1 mensagem de rotina está oculta.
-   *[other] { $count } mensagens de rotina estão ocultas.
-}
-
-# show = Show all
-show = Mostrar
-
-# all-shown = All messages are shown.
-all-shown = Exibindo todas as mensagens.
-
-# hide = Hide routine ones
-hide = Ocultar rotina
 
 # resume = Continue
 resume = Avançar
@@ -63,3 +42,6 @@ cut-key = dividir
 
 # more = more
 more = mais
+
+# step-through = Step through a write
+step-through = Escrever passo a passo

@@ -138,6 +138,3 @@ forgotten = Esta parte da execução não está mais registrada.
 
 # save = Save as SVG
 save = Salvar como SVG
-
-# hidden = Idle heartbeats are hidden.
-hidden = Heartbeats sem novidades ficam ocultos.

@@ -1,9 +1,3 @@
-# systems = Systems
-systems = Sistemas
-
-# close = Close
-close = Fechar
-
 # computing = Simulating each system…
 computing = Simulando cada sistema…
 

@@ -1,30 +1,3 @@
-# subtitle = { $nodes ->
-#     [one] One { $system } server, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } { $system } servers, simulated in this tab
-# }
-subtitle = { $nodes ->
-    [1] Um servidor { $system }, simulado nesta aba
-   *[other] { SPELL($nodes, case: "upper") } servidores { $system }, simulados nesta aba
-}
-
-# subtitle-etcd = { $nodes ->
-#     [one] One Raft node, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } Raft nodes, simulated in this tab
-# }
-subtitle-etcd = { $nodes ->
-    [1] Um nó Raft, simulado nesta aba
-   *[other] { SPELL($nodes, case: "upper") } nós Raft, simulados nesta aba
-}
-
-# subtitle-program = { $nodes ->
-#     [one] One node running your program
-#    *[other] { SPELL($nodes, case: "upper") } nodes running your program
-# }
-subtitle-program = { $nodes ->
-    [1] Um nó rodando o seu programa
-   *[other] { SPELL($nodes, case: "upper") } nós rodando o seu programa
-}
-
 # about-raft = Raft: writes wait for a majority
 about-raft = Raft: escritas esperam a maioria
 
@@ -49,21 +22,6 @@ zab = Zab
 # its-own = custom
 its-own = próprio
 
-# logs-and-catalog = Logs & catalog
-logs-and-catalog = Logs e catálogo
-
-# keys-and-roles = Keys & roles
-keys-and-roles = Chaves e papéis
-
-# znodes = Znodes
-znodes = Znodes
-
-# keys-and-services = Keys & services
-keys-and-services = Chaves e serviços
-
-# what-it-reports = Reported state
-what-it-reports = Estado informado
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = número = época · tracejada = não efetivada · hachurada = não gravada
 
@@ -78,9 +36,6 @@ click-primary = Clique no primário
 
 # it-crashes = to crash it.
 it-crashes = para derrubá-lo.
-
-# who-takes-over = Who takes over?
-who-takes-over = Quem assume?
 
 # first-click = { $system ->
 #     [redis] Click the primary to crash it. Who takes over?

@@ -108,3 +108,12 @@ copy-hash = 复制哈希
 
 # hash-note = The hash identifies the current branch up to its latest event, and it is the same on every machine. To compute it from the saved file, run:
 hash-note = 哈希唯一标识当前分支截至最新事件的内容，在任何机器上算出来都一样。要从保存的文件计算哈希，请运行：
+
+# crashed = { $node } crashed
+crashed = { $node } 崩溃
+
+# restarted = { $node } restarted
+restarted = { $node } 重启
+
+# paused = { $node } paused
+paused = { $node } 暂停

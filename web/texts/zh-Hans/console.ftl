@@ -7,12 +7,6 @@ node = 执行命令的节点
 # input = Command
 input = 命令
 
-# or-type = or type
-or-type = 或输入
-
-# then-type = then type
-then-type = 再输入
-
 # help-hint = List all commands
 help-hint = 列出所有命令
 

@@ -1,11 +1,8 @@
 # name = Glassraft
 name = Glassraft
 
-# to-panel = Skip to lessons and details
-to-panel = 跳到课程与详情
-
-# scenes = Lessons
-scenes = 课程
+# to-panel = Skip to the panel
+to-panel = 跳到面板
 
 # step = step { $step } of { $steps }
 step = 第 { $step }/{ $steps } 步
@@ -117,3 +114,18 @@ language = 语言
 
 # page-title = Glassraft: watch Raft at work
 page-title = Glassraft：看 Raft 如何运转
+
+# cluster = Cluster
+cluster = 集群
+
+# learn = Learn
+learn = 学习
+
+# exam = Exam practice
+exam = 备考练习
+
+# teach = Teach
+teach = 教学
+
+# menu = Menu
+menu = 菜单

@@ -34,8 +34,8 @@ write-or-cut = 演示时：写入一个值 / 制造网络分区
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = 演示时：让领导者崩溃 / 重启节点 / 黑屏
 
-# type-or-ask = presenting: type a value / ask “What if…”
-type-or-ask = 演示时：输入一个值 / 问“如果……”
+# type-or-ask = presenting: type a value / more faults
+type-or-ask = 演示时：输入值 / 更多故障
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = 演示时：暂停或恢复领导者
@@ -126,9 +126,6 @@ outdated = 旧任期的领导者
 
 # votes = votes received; the bar marks a majority
 votes = 已获得的选票，竖线表示过半
-
-# replicas = voters that hold the named entry
-replicas = 持有所示条目的投票成员
 
 # term = entry from term 4, in that term's colour
 term = 任期 4 的条目，颜色表示任期

@@ -19,9 +19,6 @@ three-groups = 分成三组
 # heal = Heal all
 heal = 全部恢复
 
-# more = More
-more = 更多
-
 # links = All links
 links = 所有链路
 

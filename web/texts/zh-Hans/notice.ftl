@@ -34,8 +34,8 @@ not-restored = 无法恢复你上次的会话。{ $reason }
 # not-saved = This session cannot be saved automatically. { $reason }
 not-saved = 无法自动保存本次会话。{ $reason }
 
-# past-changed = You changed the past, which started { $branch }. You can still return to { $parent }.
-past-changed = 你改变了过去，由此产生了 { $branch }。你仍可以回到 { $parent }。
+# past-changed = You changed the past, which started the branch “{ $branch }”.
+past-changed = 你改变了过去，因此产生了分支“{ $branch }”。
 
 # watched-only = You can only watch { $parent }, so your action started { $branch } in this tab.
 watched-only = { $parent } 只能查看，所以你的操作在本页面中产生了 { $branch }。

@@ -1,9 +1,3 @@
-# learn = Learn
-learn = 学习
-
-# write = This write
-write = 本次写入
-
 # details = Details
 details = 详情
 
@@ -13,14 +7,11 @@ watches = 监听
 # events = Events
 events = 事件
 
-# lab = Lab
-lab = 实验
+# lab = Faults
+lab = 故障
 
 # spreads = How { $value } is replicated
 spreads = { $value } 的复制过程
-
-# write-note = An entry waits in the log until it is committed. Each node then applies it to its catalog.
-write-note = 条目先在日志中等待提交，之后各节点再把它应用到自己的目录。
 
 # next-step = Next step
 next-step = 下一步
@@ -145,3 +136,9 @@ printed-times = ×{ GROUPED($count) }
 
 # printed-times-hint = printed several times in a row, most recently at the time shown
 printed-times-hint = 连续输出了多次，显示的是最近一次的时间
+
+# drawer = Console and tools
+drawer = 控制台和工具
+
+# time = Time travel
+time = 时间旅行

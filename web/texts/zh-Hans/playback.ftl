@@ -28,29 +28,26 @@ cancel = 停止
 # branch = Branch
 branch = 分支
 
-# more = More playback options
-more = 更多播放选项
-
-# step-by = Step by
+# step-by = Step size
 step-by = 步长
 
-# change = change
-change = 变化
+# change = by change
+change = 按变化
 
-# event = event
-event = 事件
+# event = by event
+event = 按事件
 
-# message = message
-message = 消息
+# message = by message
+message = 按消息
 
-# role = role
-role = 角色
+# role = by role
+role = 按角色
 
-# commit = commit
-commit = 提交
+# commit = by commit
+commit = 按提交
 
-# request = request
-request = 请求
+# request = by request
+request = 按请求
 
 # pace = Speed: how long a message takes to cross the screen
 pace = 速度：一条消息穿过屏幕需要多久
@@ -165,3 +162,9 @@ conflict = 没有合法的顺序能解释这些响应
 
 # story = The nodes and their messages around the numbered moments
 story = 各编号时刻前后的节点及其消息
+
+# speed = Speed
+speed = 速度
+
+# routine = Show routine messages
+routine = 显示例行消息

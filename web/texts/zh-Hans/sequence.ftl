@@ -135,6 +135,3 @@ forgotten = 这段运行的记录已不再保留。
 
 # save = Save as SVG
 save = 保存为 SVG
-
-# hidden = Idle heartbeats are hidden.
-hidden = 已隐藏空闲时的心跳。

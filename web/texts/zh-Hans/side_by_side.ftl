@@ -1,9 +1,3 @@
-# systems = Systems
-systems = 系统
-
-# close = Close
-close = 关闭
-
 # computing = Simulating each system…
 computing = 正在模拟各个系统…
 

@@ -1,21 +1,3 @@
-# subtitle = { $nodes ->
-#     [one] One { $system } server, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } { $system } servers, simulated in this tab
-# }
-subtitle = { SPELL($nodes) }台 { $system } 服务器，在本页模拟运行
-
-# subtitle-etcd = { $nodes ->
-#     [one] One Raft node, simulated in this tab
-#    *[other] { SPELL($nodes, case: "upper") } Raft nodes, simulated in this tab
-# }
-subtitle-etcd = { SPELL($nodes) }个 Raft 节点，在本页模拟运行
-
-# subtitle-program = { $nodes ->
-#     [one] One node running your program
-#    *[other] { SPELL($nodes, case: "upper") } nodes running your program
-# }
-subtitle-program = { SPELL($nodes) }个节点在运行你的程序
-
 # about-raft = Raft: writes wait for a majority
 about-raft = Raft：写入要等多数派
 
@@ -40,21 +22,6 @@ zab = Zab
 # its-own = custom
 its-own = 自定义
 
-# logs-and-catalog = Logs & catalog
-logs-and-catalog = 日志与目录
-
-# keys-and-roles = Keys & roles
-keys-and-roles = 键与角色
-
-# znodes = Znodes
-znodes = znode
-
-# keys-and-services = Keys & services
-keys-and-services = 键与服务
-
-# what-it-reports = Reported state
-what-it-reports = 报告的状态
-
 # log-signs-zookeeper = number = epoch · dashed = not committed · hatched = not on disk
 log-signs-zookeeper = 数字 = 纪元 · 虚线 = 未提交 · 斜纹 = 未落盘
 
@@ -69,9 +36,6 @@ click-primary = 点击主节点
 
 # it-crashes = to crash it.
 it-crashes = 让它崩溃。
-
-# who-takes-over = Who takes over?
-who-takes-over = 谁来接替？
 
 # first-click = { $system ->
 #     [redis] Click the primary to crash it. Who takes over?

@@ -19,6 +19,8 @@ struct Inner {
     newest: RefCell<String>,
     /// What the address shows, until the user changes it.
     written: RefCell<String>,
+    /// What the entry of the history notes about the run, which its fragment cannot tell from a copy.
+    state: RefCell<String>,
     /// The earliest time of the next change, in ms of the browser's clock.
     next_change_ms: Cell<f64>,
     /// Starts the next change.
@@ -31,6 +33,7 @@ impl AddressBar {
         Self(Rc::new(Inner {
             newest: RefCell::new(fragment.clone()),
             written: RefCell::new(fragment),
+            state: RefCell::default(),
             next_change_ms: Cell::default(),
             timer: RefCell::default(),
         }))
@@ -76,17 +79,28 @@ impl AddressBar {
     /// Shows the newest fragment at once.
     pub(super) fn write(&self) {
         *self.0.timer.borrow_mut() = None;
-        browser::set_fragment(&self.fragment());
+        browser::set_fragment(&self.fragment(), &self.0.state.borrow());
         // The browser may write some characters in another way.
         *self.0.written.borrow_mut() = browser::fragment();
         let next_change_ms = browser::now_ms() + MIN_INTERVAL_MS;
         self.0.next_change_ms.set(next_change_ms);
     }
 
-    /// Keeps the newest fragment in the browser's history. The next one follows at once, or *Back* would change nothing.
+    pub(super) fn set_state(&self, state: String) {
+        self.0.state.replace(state);
+    }
+
+    /// Takes the fragment that the user has opened as the newest one.
+    pub(super) fn accept(&self) {
+        self.0.newest.replace(browser::fragment());
+    }
+
+    /// Keeps the newest fragment in the browser's history. The new entry is empty until the next one is set.
     pub(super) fn keep_in_history(&self) {
         self.write();
         browser::repeat_in_history();
+        self.0.newest.borrow_mut().clear();
+        self.write();
         self.0.next_change_ms.set(0.0);
     }
 

@@ -7,8 +7,7 @@ use glassraft_core::share::{RunStart, link};
 
 use crate::browser;
 use crate::model::{
-    Advance, Author, CommandError, Notice, OpenAssignment, PageView, Tab, TableMode, TaskOwner,
-    TaskToOpen,
+    Advance, Author, CommandError, Notice, OpenAssignment, PageView, Screen, TaskOwner, TaskToOpen,
 };
 use crate::session::command::AssignmentCommand;
 use crate::session::state::Session;
@@ -27,17 +26,11 @@ impl Store {
             AssignmentCommand::Resume(work) => self.resume_work(&work, view)?,
             AssignmentCommand::Save(work) => record(&Advance::Worked(work), view),
             AssignmentCommand::ChangeStudent => {
-                if let Some(open) = &mut view.assignment {
+                if let Screen::Assignment(open) = &mut view.screen {
                     open.author = Author::Unknown;
                 }
             }
             AssignmentCommand::OpenTask(task) => self.open_own_task(task, view)?,
-            AssignmentCommand::Close => {
-                if view.work_of_task().is_some() {
-                    self.0.session.borrow_mut().lesson.leave_task();
-                }
-                (view.assignment, view.tab) = (None, Tab::Learn);
-            }
         }
         Ok(())
     }
@@ -107,22 +100,17 @@ impl Store {
             open.author = Author::User(renewed.student().to_owned());
             record(&Advance::Worked(Rc::new(renewed)), view);
         }
-        self.uncover_run(view);
-        (view.side_by_side, view.prompt, view.notice, view.exercise) = (None, None, None, None);
-        (view.table_mode, view.page) = (TableMode::Closed, PageView::Full);
-        view.assignment = Some(open);
+        self.show_screen(Screen::Assignment(open), view);
+        view.page = PageView::Full;
     }
 
     /// Returns to the task behind the assignment, or else opens the best attempt so far.
     fn open_own_task(&self, task: TaskToOpen, view: &mut View) -> Result<(), CommandError> {
-        // The browser's Back then leads to the assignment.
-        self.0.address_bar.keep_in_history();
-        browser::scroll_to_top();
         let behind = view.throttled.task.as_ref();
         if behind.is_some_and(|it| {
             (&*it.source, it.variant, it.owner) == (&task.source, task.variant, TaskOwner::User)
         }) {
-            view.assignment = None;
+            view.screen = Screen::Run;
             return Ok(());
         }
         let best = task.variant.and_then(|variant| {
@@ -134,7 +122,6 @@ impl Store {
             return self.open_task(task, view);
         };
         self.open_guided(session, view);
-        view.picture_choice.choose(None);
         Ok(())
     }
 }

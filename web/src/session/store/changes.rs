@@ -8,9 +8,10 @@ use glassraft_core::task::TaskSource;
 use glassraft_core::world::SystemKind;
 
 use crate::browser;
-use crate::model::{CommandError, Mistake, Tab, TableMode};
+use crate::model::{CommandError, Mistake, Screen, Tab};
 use crate::session::command::{ChangeCommand, TableCommand};
 use crate::session::view::View;
+use crate::session::work::SceneOpening;
 use crate::words::changes::{harm_lesson, harm_task, vote_lesson};
 
 use super::Store;
@@ -22,16 +23,23 @@ impl Store {
         view: &mut View,
     ) -> Result<(), CommandError> {
         match command {
-            ChangeCommand::Show(mistake) => self.show_change(mistake, view),
+            ChangeCommand::Show(mistake) => self.show_screen(Screen::Change(mistake), view),
+            ChangeCommand::ShowAll => self.show_screen(Screen::Changes, view),
             ChangeCommand::Play(change) => {
                 if let Some(lesson) = harm_lesson(change) {
-                    self.open_table_lesson(lesson, TableMode::ChangeLesson(change.into()), view)?;
+                    self.open_lesson_as(
+                        lesson,
+                        Screen::ChangeLesson(change.into()),
+                        SceneOpening::Start,
+                        view,
+                    )?;
                 }
             }
             ChangeCommand::AskClass(change) => {
-                self.open_table_lesson(
+                self.open_lesson_as(
                     vote_lesson(change),
-                    TableMode::ChangeLesson(change.into()),
+                    Screen::ChangeLesson(change.into()),
+                    SceneOpening::Start,
                     view,
                 )?;
                 self.open_class_if_possible(view);
@@ -43,25 +51,11 @@ impl Store {
             }
             ChangeCommand::UseInTable(change) => {
                 self.table(TableCommand::Vary(Setting::Break(change)), view)?;
-                self.open_editor(view);
+                self.show_screen(Screen::Table, view);
             }
             ChangeCommand::Switch(mistake, is_on) => self.switch(mistake, is_on, view)?,
         }
         Ok(())
-    }
-
-    pub(super) fn show_change(&self, mistake: Mistake, view: &mut View) {
-        self.uncover_run(view);
-        view.table_mode = TableMode::Change(mistake);
-        (view.side_by_side, view.prompt, view.exercise) = (None, None, None);
-    }
-
-    /// Shows the mistake in the page's address, and returns whether there is one.
-    pub(super) fn show_change_in_address(&self, view: &mut View) -> bool {
-        let named = Mistake::from_fragment(&browser::fragment());
-        named
-            .map(|mistake| self.show_change(mistake, view))
-            .is_some()
     }
 
     /// Lets the nodes of the run make a mistake, or those of a new run if they cannot.
@@ -72,7 +66,7 @@ impl Store {
             self.start_default_run(RunStart { seed, ..start }, view)?;
             view.picture_choice.choose(Some(Picture::Logs));
         }
-        (view.table_mode, view.tab) = (TableMode::Closed, Tab::Rules);
+        (view.screen, view.drawer) = (Screen::Run, view.drawer.and(Some(Tab::Console)));
         let mut session = self.0.session.borrow_mut();
         session.finish_opening()?;
         match mistake

@@ -5,22 +5,39 @@ use std::rc::Rc;
 use glassraft_core::base::NodeId;
 use glassraft_core::scene::Picture;
 use glassraft_core::scene::SceneSource;
+use glassraft_core::trace::StepKind;
 
 use crate::browser;
-use crate::model::{CommandError, Notice, PageView, Tab, TableMode, Theme, Voice};
+use crate::model::{CommandError, Notice, PageView, Tab, Theme, Voice};
 use crate::session::command::SessionCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
 use crate::session::work::SceneOpening;
 
 use super::Store;
-use super::initial::{TAB_KEY, THEME_KEY, VOICE_KEY};
+use super::initial::{DRAWER_KEY, THEME_KEY, VOICE_KEY};
 
 impl Store {
     /// Executes a command. If it fails, a notice says why.
     pub(crate) fn send(&self, command: SessionCommand) {
         let mut view = (*self.view()).clone();
-        if let Err(error) = self.execute(command, &mut view) {
+        let (before, notice) = ((self.visit(&view), view.page), view.notice.clone());
+        let follows_address = command == SessionCommand::OpenAddress;
+        let result = self.execute(command, &mut view);
+        let has_moved = (self.visit(&view), view.page) != before;
+        if has_moved {
+            view.notice
+                .take_if(|shown| notice.is_some_and(|old| Rc::ptr_eq(shown, &old)));
+            view.blank = false;
+            browser::scroll_to_top();
+        }
+        // A frame shares its history with the page around it, so it adds no entries.
+        if follows_address {
+            self.0.address_bar.accept();
+        } else if has_moved && view.page != PageView::Embedded {
+            self.0.address_bar.keep_in_history();
+        }
+        if let Err(error) = result {
             view.notice = Some(Rc::new(Notice::CommandFailed(error)));
         }
         self.send_remote_requests();
@@ -101,7 +118,6 @@ impl Store {
             SessionCommand::OpenSession(saved) => self.open_session(&saved, view)?,
 
             SessionCommand::OpenScene(source) => self.start_scene(&source, view)?,
-            SessionCommand::CloseSideBySide => close_side_by_side(view),
             SessionCommand::GoOnFrom(recording, at) => self.go_on_from(&recording, at, view)?,
             SessionCommand::NextPause => view.playing = session().next_pause()?,
             SessionCommand::PreviousPause => session().previous_pause()?,
@@ -134,20 +150,18 @@ impl Store {
             SessionCommand::HashBranches => session().hash_branches()?,
             SessionCommand::CompareBranches(pair) => session().compare_branches(pair)?,
 
-            SessionCommand::ToggleNode(node) => {
-                session().toggle_node(node)?;
-                view.playing |= session().lesson.scene().is_some();
-            }
+            SessionCommand::ToggleNode(node) => session().toggle_node(node)?,
             SessionCommand::Act(actions) => session().act(actions)?,
 
-            SessionCommand::SubmitLine(node, line) => {
-                session().submit(node, line)?;
-                view.playing |= session().lesson.scene().is_some();
-            }
+            SessionCommand::SubmitLine(node, line) => session().submit(node, line)?,
             SessionCommand::RunLine(node, line) => {
                 view.prompt = None;
                 session().submit(node, line)?;
-                view.playing = true;
+            }
+            SessionCommand::StepThrough(node, line) => {
+                uncover_panel(view);
+                (view.step_kind, view.steps_through) = (StepKind::Change, true);
+                session().step_through(node, &line)?;
             }
             SessionCommand::ExplainLine(node, line) => explain(&mut session(), node, line, view)?,
             SessionCommand::TypeInput(id, line) => session().type_input(id, line.as_deref()),
@@ -156,10 +170,13 @@ impl Store {
 
             SessionCommand::ShowNotice(notice) => view.notice = Some(Rc::new(notice)),
             SessionCommand::DismissNotice => view.notice = None,
-            SessionCommand::ShowPage(page) => show_page(page, view),
+            SessionCommand::ShowPage(page) => self.show_page(page, view),
             SessionCommand::ToggleBlank => view.blank = !view.blank,
-            SessionCommand::ShowTab(Tab::WhatIf) => self.open_editor(view),
-            SessionCommand::ShowTab(tab) => show_tab(tab, view),
+            SessionCommand::Go(destination) => self.go(destination, view),
+            SessionCommand::Close => self.close_screen(view),
+            SessionCommand::ShowTab(tab) => set_drawer(Some(tab), view),
+            SessionCommand::ToggleDrawer => set_drawer(view.drawer.xor(Some(Tab::Console)), view),
+            SessionCommand::ToggleRoutineMessages => view.shows_all = !view.shows_all,
             SessionCommand::SetVoice(voice) => set_voice(voice, view),
             SessionCommand::SetTheme(theme) => set_theme(theme, view),
         }
@@ -168,6 +185,7 @@ impl Store {
 }
 
 fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandError> {
+    view.steps_through = false;
     if view.playing {
         view.playing = false;
     } else if session.scene_waits() {
@@ -186,7 +204,7 @@ fn explain(
     line: String,
     view: &mut View,
 ) -> Result<(), CommandError> {
-    (view.prompt, view.tab) = (None, Tab::Rules);
+    uncover_panel(view);
     view.picture_choice.choose(Some(Picture::Logs));
     session.submit(node, line)
 }
@@ -197,21 +215,21 @@ fn quiz_waits(view: &View) -> bool {
     state.is_some_and(|state| state != QuestionState::Playing)
 }
 
-fn close_side_by_side(view: &mut View) {
-    view.side_by_side = None;
-    view.leave_presentation();
+fn set_drawer(drawer: Option<Tab>, view: &mut View) {
+    if drawer != view.drawer && browser::is_single_column() {
+        match drawer {
+            Some(Tab::Console) => browser::scroll_to_named_once_drawn("drawer"),
+            Some(_) => browser::scroll_to_named_once_drawn("panel"),
+            None => browser::scroll_to_top(),
+        }
+    }
+    view.drawer = drawer;
+    browser::store(DRAWER_KEY, drawer.map_or("", Tab::test_id));
 }
 
-fn show_page(page: PageView, view: &mut View) {
-    view.page = page;
-    view.blank = false;
-    view.prompt = None;
-}
-
-fn show_tab(tab: Tab, view: &mut View) {
-    view.tab = tab;
-    view.table_mode = TableMode::Closed;
-    browser::store(TAB_KEY, tab.test_id());
+/// Puts away the form and the tool that would hide the explanation of a step.
+fn uncover_panel(view: &mut View) {
+    (view.prompt, view.drawer) = (None, view.drawer.and(Some(Tab::Console)));
 }
 
 fn set_voice(voice: Voice, view: &mut View) {

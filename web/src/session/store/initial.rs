@@ -1,26 +1,25 @@
 //! The session that a new page shows.
 
-use std::rc::Rc;
-
 use glassraft_core::base::Behaviour;
 use glassraft_core::lecture::LectureSource;
 use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{self, LinkError, RunStart, TableStart, link};
+use glassraft_core::share::{self, LinkError, RunStart, link};
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::Recording;
 use glassraft_core::world::{Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{
-    CommandError, Mistake, Notice, OpenAssignment, PageView, PracticeLink, SessionToOpen, Speed,
-    Tab, TaskOwner, TaskToOpen, Theme, Voice,
+    CommandError, Notice, PageView, Screen, SessionToOpen, Speed, Tab, TaskOwner, TaskToOpen,
+    Theme, Voice,
 };
 use crate::session::state::Session;
 use crate::session::work::SceneOpening;
 
-pub(super) struct InitialSession {
-    pub(super) page: PageView,
-    pub(super) side_by_side: Option<Rc<SceneSource>>,
+use super::shelf::OWN_TASK;
+
+/// A session that is about to be shown.
+pub(super) struct Opened {
     pub(super) session: Session,
     pub(super) notice: Option<Notice>,
     /// The id under which it is saved; `None` for a new one.
@@ -29,21 +28,25 @@ pub(super) struct InitialSession {
     pub(super) speed: Option<Speed>,
 }
 
+impl Opened {
+    pub(super) fn new(session: Session, playing: bool, notice: Option<Notice>) -> Self {
+        Self {
+            session,
+            playing,
+            notice,
+            id: None,
+            speed: None,
+        }
+    }
+}
+
 /// Restores a saved session. Without one, or if that fails, opens the run of the address.
-pub(super) fn initial_session(
-    saved: Option<SessionToOpen>,
-    notice: Option<Notice>,
-) -> InitialSession {
+pub(super) fn initial_session(saved: Option<SessionToOpen>, notice: Option<Notice>) -> Opened {
     let mut notice = notice;
     let address = browser::fragment();
-    let (fragment, page) = PageView::split(&address);
-    let side_by_side = side_by_side(fragment);
-    let is_covered = TableStart::text_in(fragment).is_some()
-        || LectureSource::from_fragment(fragment).is_some()
-        || OpenAssignment::from_fragment(fragment).is_some()
-        || PracticeLink::read(fragment).is_some()
-        || Mistake::from_fragment(fragment).is_some();
-    let fragment = if side_by_side.is_some() || served_file().is_some() || is_covered {
+    let (fragment, _) = PageView::split(&address);
+    let is_covered = Screen::is_cover(fragment) || LectureSource::from_fragment(fragment).is_some();
+    let fragment = if served_file().is_some() || is_covered {
         ""
     } else {
         fragment
@@ -54,9 +57,7 @@ pub(super) fn initial_session(
         }
         match Session::restore(&saved) {
             Ok(session) => {
-                return InitialSession {
-                    page,
-                    side_by_side,
+                return Opened {
                     session,
                     notice,
                     id: saved.id,
@@ -67,27 +68,15 @@ pub(super) fn initial_session(
             Err(error) => notice = Some(Notice::CommandFailed(error)),
         }
     }
-    let default = default_start();
-    let fresh = || Opened {
-        session: fresh_session(default),
-        playing: true,
-        notice: None,
-    };
-    let opened = match fragment {
-        "" => fresh(),
-        fragment => open_fragment(fragment, default).unwrap_or_else(|error| {
-            notice.get_or_insert(error.on_start());
-            fresh()
-        }),
-    };
-    InitialSession {
-        page,
-        side_by_side,
-        session: opened.session,
-        notice: notice.or(opened.notice),
-        id: None,
-        playing: opened.playing,
-        speed: None,
+    if fragment.is_empty() {
+        return new_session(notice);
+    }
+    match open_fragment(fragment) {
+        Ok(opened) => Opened {
+            notice: notice.or(opened.notice),
+            ..opened
+        },
+        Err(error) => new_session(notice.or(Some(error.on_start()))),
     }
 }
 
@@ -99,24 +88,8 @@ pub(super) fn served_file() -> Option<String> {
 }
 
 /// A new run with the default setup, whatever the address says.
-pub(super) fn new_session(notice: Option<Notice>) -> InitialSession {
-    InitialSession {
-        page: PageView::Full,
-        side_by_side: None,
-        session: fresh_session(default_start()),
-        notice,
-        id: None,
-        playing: true,
-        speed: None,
-    }
-}
-
-/// A session from the page's address.
-pub(super) struct Opened {
-    pub(super) session: Session,
-    /// Whether it plays. A link to a moment opens paused.
-    pub(super) playing: bool,
-    pub(super) notice: Option<Notice>,
+pub(super) fn new_session(notice: Option<Notice>) -> Opened {
+    Opened::new(fresh_session(), true, notice)
 }
 
 /// Why the page's address cannot be opened.
@@ -143,14 +116,8 @@ impl AddressError {
     }
 }
 
-/// The scene of a fragment, if it plays on several systems.
-pub(super) fn side_by_side(fragment: &str) -> Option<Rc<SceneSource>> {
-    let (source, _) = SceneSource::from_fragment(link::split_moment(fragment).0)?.ok()?;
-    source.is_for_several().then(|| Rc::new(source))
-}
-
 /// Opens the run, the scene or the task that a fragment names. The fragment no longer contains the page's view.
-pub(super) fn open_fragment(fragment: &str, default: RunStart) -> Result<Opened, AddressError> {
+pub(super) fn open_fragment(fragment: &str) -> Result<Opened, AddressError> {
     let (run, shown) = link::split_moment(fragment);
     if let Some(scene) = SceneSource::from_fragment(run) {
         let opened = scene
@@ -158,16 +125,16 @@ pub(super) fn open_fragment(fragment: &str, default: RunStart) -> Result<Opened,
             .and_then(|(source, pause)| {
                 let opening =
                     pause.map_or(SceneOpening::Start, |at| SceneOpening::Pause(at, shown));
-                Ok(Opened {
-                    session: Session::open_scene(source, opening)?,
-                    playing: pause.is_none(),
-                    notice: None,
-                })
+                Ok(Opened::new(
+                    Session::open_scene(source, opening)?,
+                    pause.is_none(),
+                    None,
+                ))
             });
         return opened.map_err(AddressError::Command);
     }
     let Some(task) = TaskSource::from_fragment(fragment) else {
-        return open_run(fragment, default, None);
+        return open_run(fragment, None);
     };
     let variant = TaskSource::variant_in(fragment);
     let linked = |source, owner| TaskToOpen {
@@ -177,38 +144,41 @@ pub(super) fn open_fragment(fragment: &str, default: RunStart) -> Result<Opened,
     };
     match task.map_err(|error| AddressError::Command(CommandError::Line(error)))? {
         (source, Some(attempt)) => {
-            open_run(attempt, default, Some(linked(source, TaskOwner::Other)))
+            let is_own = browser::history_state().is_some_and(|state| state.ends_with(OWN_TASK))
+                && browser::fragment() == fragment;
+            let owner = if is_own {
+                TaskOwner::User
+            } else {
+                TaskOwner::Other
+            };
+            open_run(attempt, Some(linked(source, owner)))
         }
-        (source, None) => Ok(Opened {
-            session: Session::open_task(linked(source, TaskOwner::User))
-                .map_err(AddressError::Command)?,
-            playing: true,
-            notice: None,
-        }),
+        (source, None) => Ok(Opened::new(
+            Session::open_task(linked(source, TaskOwner::User)).map_err(AddressError::Command)?,
+            true,
+            None,
+        )),
     }
 }
 
 /// Opens the run of a fragment, which may be an attempt at a task.
-fn open_run(
-    fragment: &str,
-    default: RunStart,
-    task: Option<TaskToOpen>,
-) -> Result<Opened, AddressError> {
+fn open_run(fragment: &str, task: Option<TaskToOpen>) -> Result<Opened, AddressError> {
     let (_, moment) = link::split_moment(fragment);
-    let recording = link::decode_with(fragment, default).map_err(AddressError::Link)?;
+    let recording = link::decode_with(fragment, default_start()).map_err(AddressError::Link)?;
     let is_older = share::may_differ(recording.setup.behaviour, &recording.actions);
     let session = match task {
         Some(linked) => Session::open_attempt(linked, recording, moment, is_older),
         None => Session::open_recorded(recording, moment, is_older),
     };
-    Ok(Opened {
-        session: session.map_err(AddressError::Command)?,
-        playing: moment.is_none(),
-        notice: is_older.then_some(Notice::OlderRun),
-    })
+    Ok(Opened::new(
+        session.map_err(AddressError::Command)?,
+        moment.is_none(),
+        is_older.then_some(Notice::OlderRun),
+    ))
 }
 
-fn fresh_session(start: RunStart) -> Session {
+pub(super) fn fresh_session() -> Session {
+    let start = default_start();
     Session::fresh(start, setup_of(start)).expect("the default setup is valid")
 }
 
@@ -221,7 +191,7 @@ pub(super) fn setup_of(start: RunStart) -> Setup {
 }
 
 /// A run with the default number of nodes and a new seed.
-pub(super) fn default_start() -> RunStart {
+fn default_start() -> RunStart {
     RunStart {
         seed: browser::random_seed(),
         ..RunStart::default()
@@ -249,22 +219,18 @@ pub(super) fn empty_recording(start: RunStart, setup: &Setup) -> Recording {
 /// The keys of the user's settings in local storage.
 pub(super) const VOICE_KEY: &str = "glassraft.voice";
 pub(super) const THEME_KEY: &str = "glassraft.theme";
-pub(super) const TAB_KEY: &str = "glassraft.tab";
+pub(super) const DRAWER_KEY: &str = "glassraft.drawer";
 
-/// The tab that the user chose last. A first visit begins with the path.
-fn stored_tab() -> Tab {
-    let stored = browser::stored(TAB_KEY);
-    let mut tabs = Tab::ALL.into_iter();
-    let tab = tabs.find(|tab| stored.as_deref() == Some(tab.test_id()));
-    tab.filter(|tab| *tab != Tab::Write).unwrap_or_default()
-}
-
-/// The tab with which a page begins. There are no scenes for a student's program.
-pub(super) fn first_tab(system: SystemKind) -> Tab {
-    match system {
-        SystemKind::Maelstrom => Tab::Tables,
-        _ => stored_tab(),
+/// The drawer is as the user left it, except that a task needs the console, and a lesson nothing.
+pub(super) fn first_drawer(session: &Session) -> Option<Tab> {
+    if session.is_guided() {
+        return session.lesson.task().map(|_| Tab::Console);
     }
+    if session.origin.start().system == SystemKind::Maelstrom {
+        return Some(Tab::Tables);
+    }
+    let stored = browser::stored(DRAWER_KEY)?;
+    Tab::ALL.into_iter().find(|tab| tab.test_id() == stored)
 }
 
 /// The voice that the user has chosen. The library is a story about etcd.

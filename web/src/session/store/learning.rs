@@ -8,7 +8,7 @@ use glassraft_core::scene::SceneSource;
 use glassraft_core::task::TaskSource;
 
 use crate::browser;
-use crate::model::{Advance, CommandError, Item, Notice, Quiz, QuizKind, Tab, TableMode};
+use crate::model::{Advance, CommandError, Item, Notice, Quiz, QuizKind, Screen};
 use crate::session::command::LearnCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
@@ -22,7 +22,7 @@ impl Store {
         match command {
             LearnCommand::Open(item) => self.open_item(item, view)?,
             LearnCommand::FinishSideBySide => {
-                if let Some(&SceneSource::BuiltIn(lesson)) = view.side_by_side.as_deref() {
+                if let Some(&SceneSource::BuiltIn(lesson)) = view.side_by_side().map(Rc::as_ref) {
                     record(&Advance::Finished(lesson), view);
                 }
             }
@@ -35,8 +35,8 @@ impl Store {
                     if task.deeds.is_empty() && task.attempts.is_empty() {
                         self.open_guided(solution, view);
                     } else {
-                        self.keep_and_replace(solution, None, view);
-                        view.notice = view.has_former.then(|| Rc::new(Notice::RunReplaced));
+                        self.keep_and_replace(solution, view);
+                        view.notice = Some(Rc::new(Notice::RunReplaced));
                     }
                 }
             }
@@ -52,13 +52,11 @@ impl Store {
             }
             LearnCommand::LeaveTask => match view.work_of_task().cloned() {
                 Some(work) => self.resume_work(&work, view)?,
-                None => self.0.session.borrow_mut().leave_task(),
+                None => {
+                    self.0.session.borrow_mut().leave_task();
+                    self.take_over_run(view);
+                }
             },
-            LearnCommand::ShowPath => {
-                view.tab = Tab::Learn;
-                self.0.session.borrow_mut().leave_task();
-                self.leave_scene(view)?;
-            }
             LearnCommand::ReturnToTask(task) => {
                 let mut session = self.0.session.borrow_mut();
                 let recording = session.recording().clone();
@@ -126,25 +124,22 @@ impl Store {
 
     /// Ends the scene. The result of a quiz is shown in its place.
     pub(super) fn leave_scene(&self, view: &mut View) -> Result<(), CommandError> {
-        if let TableMode::ChangeLesson(mistake) = view.table_mode {
-            self.show_change(mistake, view);
-            return Ok(());
-        }
-        if view.table_mode.is_lesson() {
-            self.open_editor(view);
-            return Ok(());
-        }
-        if view.has_practice_lesson() {
-            self.return_to_exercise(view);
-            return Ok(());
-        }
-        if view.question().is_some() {
-            view.tab = Tab::Learn;
-            view.end_quiz();
-        }
-        view.playing = false;
-        self.0.session.borrow_mut().leave_scene()?;
-        self.note_left_lesson(view);
+        let screen = match view.screen.clone() {
+            Screen::ChangeLesson(mistake) => Screen::Change(mistake),
+            Screen::TableExample | Screen::TableVote => Screen::Table,
+            Screen::Practice(mut exercise) => {
+                Rc::make_mut(&mut exercise).lesson = None;
+                Screen::Practice(exercise)
+            }
+            _ if view.question().is_some() => Screen::Learn,
+            _ => {
+                view.playing = false;
+                self.0.session.borrow_mut().leave_scene()?;
+                self.take_over_run(view);
+                return Ok(());
+            }
+        };
+        self.show_screen(screen, view);
         Ok(())
     }
 
@@ -152,7 +147,6 @@ impl Store {
         if let Some(question) = quiz.question() {
             let session = Session::open_question(question, browser::random())?;
             self.open_guided(session, view);
-            view.picture_choice.choose(None);
             view.quiz = Some(Rc::new(quiz));
         }
         Ok(())

@@ -49,25 +49,17 @@ impl Store {
             // The key was pressed twice, and the run before both is the one to keep.
             self.replace_session(session, None, view);
         } else {
-            self.keep_and_replace(session, None, view);
+            self.keep_and_replace(session, view);
         }
         view.fresh_run = Some(view.runs);
         Ok(())
     }
 
     fn swap_runs(&self, view: &mut View) {
-        if let Some((session, id)) = self.0.former.take() {
-            self.keep_and_replace(session, id, view);
+        let current = self.shelf().current;
+        let former = self.shelf().former.replace(current);
+        if self.return_to(former, view) {
             view.playing = false;
         }
-    }
-
-    pub(super) fn keep_and_replace(&self, session: Session, id: Option<String>, view: &mut View) {
-        self.save_now();
-        let former_id = self.0.autosave.own_id();
-        let former = self.replace_session(session, id, view);
-        // A cluster of a process has gone on meanwhile.
-        view.has_former = former.remote.is_none();
-        *self.0.former.borrow_mut() = view.has_former.then_some((former, former_id));
     }
 }

@@ -6,21 +6,23 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
-use crate::model::{Notice, PageView};
+use crate::model::{Notice, PageView, Screen};
 use crate::session::command::SessionCommand;
 use crate::session::remote::RemoteRequest;
 use crate::session::state::Session;
 use crate::storage::SessionStorage;
 
 use super::Store;
-use super::initial::{InitialSession, new_session};
+use super::initial::{Opened, new_session};
 
 impl Store {
     /// Whether the page follows the cluster of the process that serves it. An address with a run opens that
     /// run instead.
     pub(crate) fn is_live() -> bool {
         let address = browser::fragment();
-        browser::is_served_live() && PageView::split(&address).0.is_empty()
+        let (fragment, _) = PageView::split(&address);
+        let is_revisited = browser::history_state().is_some() && Screen::is_cover(fragment);
+        browser::is_served_live() && (fragment.is_empty() || is_revisited)
     }
 
     /// Connects to the process. `done` gets the store when the run has arrived.
@@ -91,18 +93,9 @@ impl Store {
 }
 
 /// The session that follows a cluster from its first message; a new one if the message is invalid.
-fn followed_session(text: &str, may_act: bool) -> InitialSession {
-    let address = browser::fragment();
+fn followed_session(text: &str, may_act: bool) -> Opened {
     match Session::follow(text, may_act) {
-        Ok(session) => InitialSession {
-            side_by_side: None,
-            page: PageView::split(&address).1,
-            session,
-            notice: None,
-            id: None,
-            playing: true,
-            speed: None,
-        },
+        Ok(session) => Opened::new(session, true, None),
         Err(error) => new_session(Some(Notice::CommandFailed(error))),
     }
 }

@@ -5,8 +5,6 @@ mod assignment;
 mod changes;
 mod class;
 mod commands;
-mod covered_run;
-mod covering;
 mod frames;
 mod hooks;
 mod initial;
@@ -14,12 +12,14 @@ mod language;
 mod learning;
 mod lecture;
 mod live;
+mod navigation;
 mod opening;
 mod plan;
 mod practice;
 mod progress;
 mod saving;
 mod setting_aside;
+mod shelf;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod still;
 mod studio;
@@ -40,7 +40,7 @@ use gloo::render::AnimationFrame;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
-use crate::model::{Day, PageView, PictureChoice, Speed, Tab, TableMode, Talk, Theme, Voice};
+use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Talk, Theme, Voice};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts;
 
@@ -48,8 +48,8 @@ use super::command::SessionCommand;
 use super::state::Session;
 use super::view::{ThrottledView, View};
 use address_bar::AddressBar;
-use covered_run::CoveredRun;
-use initial::{InitialSession, initial_session};
+use initial::{Opened, initial_session};
+use shelf::{Shelf, key_in_history};
 
 /// How often the [`ThrottledView`] is renewed at most, in ms.
 const THROTTLE_MS: f64 = 100.0;
@@ -88,9 +88,9 @@ struct Inner {
     class: RefCell<Option<Connection>>,
     /// The number of the run in which a lesson was last left, and how many actions it had then.
     left_lesson: Cell<Option<(u64, usize)>>,
-    /// The session before the last clean start or lesson, and the id under which it is saved.
-    former: RefCell<Option<(Session, Option<String>)>>,
-    covered_run: RefCell<Option<CoveredRun>>,
+    shelf: RefCell<Shelf>,
+    /// The name under which `glassraft open` serves the backup that was opened last.
+    served_file: RefCell<Option<String>>,
 }
 
 /// The link to a run.
@@ -107,18 +107,24 @@ impl Store {
         let initial = initial_session(startup.session, startup.notice);
         let store = Self::with_session(initial, startup.storage);
         store.resume_plan();
+        if store.is_guided(&store.view()) && store.view().page != PageView::Embedded {
+            let recovering = store.clone();
+            spawn_local(async move {
+                recovering.recover_own_run().await;
+            });
+        }
         store
     }
 
-    fn with_session(initial: InitialSession, storage: SessionStorage) -> Self {
+    fn with_session(initial: Opened, storage: SessionStorage) -> Self {
         let mut session = initial.session;
         session.judge_task();
         let autosave = Autosave::new(storage);
+        let key = initial.id.as_ref().and(key_in_history());
         autosave.start_session(initial.id);
         let mut view = View {
-            page: initial.page,
-            side_by_side: initial.side_by_side,
-            tab: initial::first_tab(session.origin.start().system),
+            page: PageView::split(&browser::fragment()).1,
+            drawer: initial::first_drawer(&session),
             playing: initial.playing,
             speed: initial.speed.unwrap_or_default(),
             notice: initial.notice.map(Rc::new),
@@ -138,14 +144,12 @@ impl Store {
             AddressBar::new(browser::fragment()),
             autosave,
         );
-        store.open_table_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
-        store.open_practice_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
-        store.open_linked_assignment(
-            &browser::fragment(),
-            Rc::make_mut(&mut store.0.view.borrow_mut()),
-        );
+        store.shelf().current = key.unwrap_or_else(browser::random);
+        let mut opened = (*store.view()).clone();
+        store.open_cover(PageView::split(&browser::fragment()).0, &mut opened);
+        store.0.view.replace(Rc::new(opened));
+        store.note_run_in_history(&store.0.session.borrow());
         store.listen_to_page();
-        store.show_change_in_address(Rc::make_mut(&mut store.0.view.borrow_mut()));
         store.connect_class();
         store.schedule_frame();
         store
@@ -167,8 +171,8 @@ impl Store {
             page_listeners: RefCell::default(),
             class: RefCell::default(),
             left_lesson: Cell::default(),
-            former: RefCell::default(),
-            covered_run: RefCell::default(),
+            shelf: RefCell::default(),
+            served_file: RefCell::default(),
         }))
     }
 
@@ -216,6 +220,8 @@ impl Store {
                 session.playback.pause();
             }
             update(&mut view, &mut session, renew_throttled);
+            let former = self.shelf().former;
+            view.has_former = self.shelf().get(former).is_some();
             if renew_throttled {
                 view.follow_talk();
                 self.remember_plan(&view);
@@ -294,13 +300,13 @@ fn first_view(session: &Session) -> View {
         page: PageView::default(),
         picture: Picture::default(),
         picture_choice: PictureChoice::default(),
-        side_by_side: None,
+        screen: Screen::Run,
+        came_from: Screen::Run,
         shows_verdicts: false,
         table: None,
-        table_mode: TableMode::default(),
-        exercise: None,
-        assignment: None,
-        tab: Tab::default(),
+        drawer: None,
+        shows_all: false,
+        steps_through: false,
         blank: false,
         class: None,
         shows_code: false,

@@ -1,5 +1,6 @@
 //! Opening another run in place of the present one.
 
+use std::mem::replace;
 use std::rc::Rc;
 
 use glassraft_core::assignment::is_assignment;
@@ -15,7 +16,7 @@ use glassraft_core::world::Setup;
 use crate::browser;
 use crate::model::{
     Advance, CommandError, FileError, Inspection, Notice, OpenAssignment, PageView, ProgressFile,
-    SessionToOpen, Tab, TableMode, TaskToOpen,
+    Screen, SessionToOpen, Tab, TaskToOpen,
 };
 use crate::session::command::{PlanCommand, SessionCommand};
 use crate::session::state::Session;
@@ -23,11 +24,10 @@ use crate::session::view::View;
 use crate::session::work::SceneOpening;
 
 use super::Store;
-use super::initial::{
-    Opened, default_start, empty_recording, open_fragment, served_file, setup_of, side_by_side,
-    stored_voice,
-};
+use super::initial::{Opened, empty_recording, open_fragment, served_file, setup_of};
+use super::navigation::reconnect;
 use super::progress::record;
+use super::shelf::key_in_history;
 
 impl Store {
     /// Opens a scene: on its system, or on several side by side.
@@ -38,18 +38,24 @@ impl Store {
         view: &mut View,
     ) -> Result<(), CommandError> {
         if source.is_for_several() {
-            view.side_by_side = Some(Rc::new(source));
-            (view.prompt, view.assignment) = (None, None);
+            self.show_screen(Screen::SideBySide(Rc::new(source)), view);
             return Ok(());
         }
         self.open_guided(Session::open_scene(source, opening)?, view);
-        view.picture_choice.choose(None);
         Ok(())
     }
 
+    /// Opens a task, or returns to the unfinished attempt that the user has left.
     pub(super) fn open_task(&self, task: TaskToOpen, view: &mut View) -> Result<(), CommandError> {
-        self.open_guided(Session::open_task(task)?, view);
-        view.picture_choice.choose(None);
+        let begun = self.shelf().latest_task().and_then(|run| {
+            let left = run.session.lesson.task()?;
+            let is_same = (&*left.source, left.variant, left.owner)
+                == (&task.source, task.variant, task.owner);
+            (is_same && left.judge.solved().is_none()).then_some(run.key)
+        });
+        if !self.return_to(begun, view) {
+            self.open_guided(Session::open_task(task)?, view);
+        }
         Ok(())
     }
 
@@ -74,7 +80,9 @@ impl Store {
             let last = actions.iter().position(is_load);
             last.map_or(Vec::new(), |last| actions[..=last].to_vec())
         });
+        let playing = view.playing;
         self.replace_session(Session::open(recording, None)?, None, view);
+        view.playing = playing;
         Ok(())
     }
 
@@ -87,11 +95,8 @@ impl Store {
         Ok(())
     }
 
-    /// Opens the run of the page's address. If that is invalid, the current run continues.
+    /// Opens what the address names. If that is invalid, the current run continues.
     pub(super) fn open_address(&self, view: &mut View) {
-        if served_file().is_some() {
-            return browser::reload();
-        }
         let address = browser::fragment();
         let (fragment, page) = PageView::split(&address);
         if let Some(opened) = self.open_linked_plan(fragment, view) {
@@ -101,29 +106,38 @@ impl Store {
                 .map(|error| Rc::new(Notice::CommandFailed(error)));
             return;
         }
-        if self.open_linked_assignment(fragment, view) {
+        let page_before = replace(&mut view.page, page);
+        if self.open_cover(fragment, view) || self.return_to(key_in_history(), view) {
             return;
         }
-        view.side_by_side = side_by_side(fragment);
-        if view.side_by_side.is_some()
-            || self.open_table_in_address(view)
-            || self.open_practice_in_address(view)
-            || self.show_change_in_address(view)
-        {
-            (view.page, view.assignment) = (page, None);
-            return;
+        if served_file().is_some() {
+            return browser::reload();
         }
-        match open_fragment(fragment, default_start()) {
+        if Self::is_live() {
+            return reconnect();
+        }
+        match open_fragment(fragment) {
             Ok(opened) => {
                 self.show_opened(opened, fragment, view);
                 view.picture_choice.choose(browser::picture_in_address());
-                view.page = page;
             }
             Err(error) => {
+                view.page = page_before;
                 self.0.address_bar.write();
                 view.notice = Some(Rc::new(error.ignored()));
             }
         }
+    }
+
+    /// Opens the screen that covers the run, and returns whether the address names one.
+    pub(super) fn open_cover(&self, fragment: &str, view: &mut View) -> bool {
+        let Some(screen) = Screen::from_fragment(fragment) else {
+            return self.open_linked_assignment(fragment, view)
+                || self.open_table_in_address(view)
+                || self.open_practice_in_address(view);
+        };
+        self.show_screen(screen, view);
+        true
     }
 
     fn show_opened(&self, opened: Opened, fragment: &str, view: &mut View) {
@@ -149,11 +163,8 @@ impl Store {
         session.origin.begin_with(backup);
         self.replace_session(session, None, view);
         view.leave_presentation();
-        (view.inspection, view.tab) = (Some(Inspection::Backup), Tab::Tables);
-        // The address of a served file opens it again.
-        if served_file().is_none() {
-            self.0.address_bar.set(String::new());
-        }
+        (view.inspection, view.drawer) = (Some(Inspection::Backup), Some(Tab::Tables));
+        self.0.served_file.replace(served_file());
         Ok(())
     }
 
@@ -198,7 +209,7 @@ impl Store {
             if self.open_linked_assignment(&fragment, view) {
                 return Ok(());
             }
-            match open_fragment(&fragment, default_start()) {
+            match open_fragment(&fragment) {
                 Ok(opened) => self.show_opened(opened, &fragment, view),
                 Err(error) => view.notice = Some(Rc::new(error.ignored())),
             }
@@ -218,44 +229,14 @@ impl Store {
     ) -> Result<(), CommandError> {
         self.replace_session(Session::restore(saved)?, saved.id.clone(), view);
         // The kept copy of this session would overwrite what the user does to it now.
-        let mut former = self.0.former.borrow_mut();
-        former.take_if(|(_, id)| id.is_some() && *id == saved.id);
-        view.has_former = former.is_some();
+        self.shelf()
+            .take(|run| run.id.is_some() && run.id == saved.id);
         view.playing = saved.playing;
         view.speed = saved.speed.unwrap_or(view.speed);
         if saved.session.may_differ() {
             view.notice = Some(Rc::new(Notice::OlderRun));
         }
         Ok(())
-    }
-
-    /// Saves the current session, and shows another one. That is saved under `id`, or under a
-    /// new id. Returns the one before.
-    pub(super) fn replace_session(
-        &self,
-        session: Session,
-        id: Option<String>,
-        view: &mut View,
-    ) -> Session {
-        self.save_now();
-        self.0.autosave.start_session(id);
-        view.start = session.origin.start();
-        view.setup = Rc::new(session.setup().clone());
-        view.voice = stored_voice(view.setup.system_kind());
-        *self.0.linked.borrow_mut() = None;
-        view.end_quiz();
-        view.runs += 1;
-        (view.talk.shows_takeaway, view.talk.earlier) = (false, Vec::new());
-        view.side_by_side = None;
-        view.table_mode = TableMode::Closed;
-        (view.exercise, view.assignment) = (None, None);
-        *self.0.covered_run.borrow_mut() = None;
-        view.playing = true;
-        view.notice = None;
-        view.picture_choice.forget_lesson();
-        view.inspection = None;
-        view.prompt = None;
-        self.0.session.replace(session)
     }
 }
 

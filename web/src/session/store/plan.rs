@@ -6,7 +6,7 @@ use glassraft_core::lecture::{Content, LecturePlace, LectureSource};
 use glassraft_core::scene::SceneSource;
 
 use crate::browser;
-use crate::model::{CommandError, PageView, Plan};
+use crate::model::{CommandError, Destination, PageView, Plan, Screen};
 use crate::session::command::{PlanCommand, SessionCommand};
 use crate::session::state::Session;
 use crate::session::talk::Turn;
@@ -15,7 +15,7 @@ use crate::session::work::SceneOpening;
 use crate::words::plan::{Staging, part};
 
 use super::Store;
-use super::initial::{default_start, setup_of};
+use super::initial::fresh_session;
 
 /// The keys in the tab's storage for the lecture with its place, and for its clock. While the lecturer improvises, the
 /// address holds the run, so only these let the lecture survive a reload.
@@ -37,8 +37,8 @@ impl Store {
                 }
             }
             PlanCommand::End => {
+                self.go(Destination::Teach, view);
                 view.talk.plan = None;
-                view.leave_presentation();
             }
         }
         Ok(())
@@ -157,13 +157,14 @@ impl Store {
             Some(staging) if !staging.lesson.is_for_several() => {
                 self.show_lesson(staging.lesson, opening, view)?;
                 view.table = staging.table.or(view.table.take());
-                view.table_mode = staging.table_mode;
+                view.screen = staging.screen;
             }
             other => {
                 // A new cluster waits behind a slide or a table of systems, ready for improvising.
-                let start = default_start();
-                self.present(Session::fresh(start, setup_of(start))?, view);
-                view.side_by_side = other.map(|staging| Rc::new(staging.lesson));
+                self.open_guided(fresh_session(), view);
+                view.screen = other.map_or(Screen::Run, |staging| {
+                    Screen::SideBySide(Rc::new(staging.lesson))
+                });
                 view.shows_verdicts = false;
             }
         }
@@ -173,13 +174,6 @@ impl Store {
         }
         (view.talk.plan, view.page) = (Some(plan), PageView::Presenting);
         Ok(())
-    }
-
-    /// Keeps an improvised run for `Z`, without a notice in front of the class.
-    fn present(&self, session: Session, view: &mut View) {
-        self.open_guided(session, view);
-        view.picture_choice.choose(None);
-        view.notice = None;
     }
 
     /// Opens a lesson at once, so that the projector shows no empty cluster in between, and no key is lost.
@@ -194,7 +188,7 @@ impl Store {
         let scene = session
             .scene_view()
             .filter(|it| it.played.remember.is_some());
-        self.present(session, view);
+        self.open_guided(session, view);
         view.talk.shows_takeaway = scene.is_some_and(
             |it| matches!(opening, SceneOpening::Pause(pause, _) if pause >= it.pauses.len()),
         );

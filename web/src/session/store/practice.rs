@@ -5,9 +5,7 @@ use std::rc::Rc;
 use glassraft_core::practice::{Kind, LessonForm, QuestionId};
 
 use crate::browser;
-use crate::model::{
-    Advance, CommandError, Exercise, Notice, PageView, PracticeLink, Tab, TableMode,
-};
+use crate::model::{Advance, CommandError, Exercise, Notice, PageView, PracticeLink, Screen};
 use crate::session::command::PracticeCommand;
 use crate::session::view::View;
 use crate::session::work::SceneOpening;
@@ -25,20 +23,19 @@ impl Store {
         match command {
             PracticeCommand::Next(kind) => self.ask_next(kind, view),
             PracticeCommand::AnotherLikeThis => {
-                if let Some(asked) = view.exercise.clone() {
+                if let Some(asked) = view.exercise().cloned() {
                     let done = &view.progress.practice;
                     let id = done.another_like(asked.question.id(), browser::random());
                     self.open_exercise(id, asked.keeps_kind, view);
                 }
             }
             PracticeCommand::Enter(part, value) => {
-                if let Some(exercise) = &mut view.exercise {
+                if let Screen::Practice(exercise) = &mut view.screen {
                     Rc::make_mut(exercise).enter(part, value);
                 }
             }
             PracticeCommand::Check => check(view),
             PracticeCommand::Play(form) => self.play_exercise(form, view)?,
-            PracticeCommand::Close => (view.exercise, view.tab) = (None, Tab::Learn),
         }
         Ok(())
     }
@@ -50,10 +47,11 @@ impl Store {
     }
 
     fn open_exercise(&self, id: QuestionId, keeps_kind: bool, view: &mut View) {
-        self.uncover_run(view);
-        view.exercise = Some(Rc::new(Exercise::new(id, keeps_kind)));
-        view.table_mode = TableMode::Closed;
-        (view.side_by_side, view.prompt, view.notice) = (None, None, None);
+        self.show_screen(
+            Screen::Practice(Rc::new(Exercise::new(id, keeps_kind))),
+            view,
+        );
+        view.notice = None;
     }
 
     /// Opens the practice if the page's address asks for it, and returns whether it does.
@@ -61,6 +59,14 @@ impl Store {
         match PracticeLink::read(&browser::fragment()) {
             None => return false,
             Some(Ok(PracticeLink::Next(kind))) => self.ask_next(kind, view),
+            // *Back* from its lesson shows the question as the student left it.
+            Some(Ok(PracticeLink::Question { id, .. }))
+                if view
+                    .exercise()
+                    .is_some_and(|open| open.lesson.is_some() && open.question.id() == id) =>
+            {
+                return self.leave_scene(view).is_ok();
+            }
             Some(Ok(PracticeLink::Question { id, keeps_kind })) => {
                 self.open_exercise(id, keeps_kind, view);
             }
@@ -73,7 +79,7 @@ impl Store {
     }
 
     fn play_exercise(&self, form: LessonForm, view: &mut View) -> Result<(), CommandError> {
-        let Some(mut exercise) = view.exercise.clone() else {
+        let Some(mut exercise) = view.exercise().cloned() else {
             return Ok(());
         };
         let opening = match form {
@@ -81,30 +87,21 @@ impl Store {
             // The first step repeats the question, which the student has just answered.
             LessonForm::Watch => SceneOpening::SecondPause,
         };
-        self.cover_run(exercise.question.lesson(form, told), opening, view)?;
+        let lesson = exercise.question.lesson(form, told);
+        Rc::make_mut(&mut exercise).lesson = Some(form);
+        self.open_lesson_as(lesson, Screen::Practice(exercise), opening, view)?;
         if form == LessonForm::AskFirst {
             self.open_class_if_possible(view);
         }
-        Rc::make_mut(&mut exercise).lesson = Some(form);
-        view.exercise = Some(exercise);
         Ok(())
-    }
-
-    /// Ends the lesson about a question, and shows the question as the student left it.
-    pub(super) fn return_to_exercise(&self, view: &mut View) {
-        let exercise = view.exercise.clone();
-        self.uncover_run(view);
-        view.exercise = exercise;
-        if let Some(shown) = &mut view.exercise {
-            Rc::make_mut(shown).lesson = None;
-        }
     }
 }
 
 fn check(view: &mut View) {
-    let Some(exercise) = view.exercise.as_mut().map(Rc::make_mut) else {
+    let Screen::Practice(shown) = &mut view.screen else {
         return;
     };
+    let exercise = Rc::make_mut(shown);
     let Some(answer) = exercise.answer().filter(|_| exercise.feedback.is_none()) else {
         return;
     };
@@ -115,10 +112,4 @@ fn check(view: &mut View) {
     if view.page != PageView::Presenting {
         record(&advance, view);
     }
-}
-
-/// The fragment of the address while the page shows a question, or a vote on it.
-pub(super) fn practice_fragment(view: &View) -> Option<String> {
-    let exercise = view.exercise.as_ref()?;
-    (exercise.lesson != Some(LessonForm::Watch)).then(|| exercise.to_fragment())
 }

@@ -1,55 +1,73 @@
 //! Keeping the run in the address and in the browser's database.
 
+use glassraft_core::practice::LessonForm;
 use glassraft_core::share::{self, link};
 use gloo::timers::callback::Timeout;
 
 use crate::browser;
-use crate::model::{Notice, PageView, SavedAt, SessionSummary};
+use crate::model::{Notice, PageView, SavedAt, Screen, SessionSummary, TaskOwner};
 use crate::session::command::SessionCommand;
 use crate::session::state::Session;
 use crate::session::view::View;
+use crate::session::work::Work;
 use crate::storage::Fingerprint;
 
-use super::practice::practice_fragment;
+use super::shelf::OWN_TASK;
 use super::tables::table_fragment;
 use super::{RunLink, Store};
 
 impl Session {
+    /// Whether a lesson or a task is open, or being prepared.
+    pub(super) fn is_guided(&self) -> bool {
+        self.lesson.is_open() || matches!(self.work, Some(Work::Scene(_)))
+    }
+
     /// Whether address and database get the run by themselves.
-    fn is_kept(&self) -> bool {
+    pub(super) fn is_kept(&self) -> bool {
         self.remote.is_none() && !self.origin.has_real_data()
     }
 }
 
-/// The fragment of the table, the practice question or the assignment that the page shows in place of the run.
+/// The fragment of the screen, unless that of the run stands for it.
 pub(super) fn cover_fragment(view: &View) -> Option<String> {
-    table_fragment(view)
-        .or_else(|| practice_fragment(view))
-        .or_else(|| view.assignment.as_ref()?.to_fragment())
+    match &view.screen {
+        Screen::Table | Screen::TableVote => table_fragment(view),
+        Screen::Change(mistake) => Some(mistake.to_fragment()),
+        Screen::Practice(exercise) if exercise.lesson != Some(LessonForm::Watch) => {
+            Some(exercise.to_fragment())
+        }
+        Screen::Assignment(open) => open.to_fragment(),
+        Screen::SideBySide(source) => source.to_fragment(),
+        other => other.name().map(str::to_owned),
+    }
 }
 
 impl Store {
     /// Writes what is shown to the address: the run, or the scene. While it is paused, the link
     /// holds the moment.
     pub(super) fn update_address(&self, session: &Session, view: &View) {
+        self.note_run_in_history(session);
         if let Some(plan) = view.followed_plan() {
             let place = plan.place.add_to(&plan.fragment);
             return self.0.address_bar.set(view.address_of(&place, view.page));
         }
-        if let Some(cover) =
-            cover_fragment(view).filter(|_| session.remote.is_none() && view.side_by_side.is_none())
-        {
+        if let Some(cover) = cover_fragment(view) {
             self.0.exceeds_link.set(false);
             return self.0.address_bar.set(view.page.add_to(&cover));
         }
-        // The address of a live page opens the cluster again.
-        let scene = view.side_by_side.as_ref();
-        if (session.is_busy() && scene.is_none()) || session.remote.is_some() {
+        // The address of a live page opens the cluster again, and that of a served file the file.
+        if session.remote.is_some() || session.origin.backup().is_some() {
+            let file = self.0.served_file.borrow();
+            let address = file.as_ref().map_or_else(
+                || view.page.add_to("").replace('&', ""),
+                |name| format!("file={name}"),
+            );
+            self.0.address_bar.set(address);
+        }
+        if session.is_busy() || session.remote.is_some() {
             return;
         }
-        let fragment = if let Some(scene) = scene {
-            scene.to_fragment()
-        } else if view.playing {
+        let fragment = if view.playing {
             session
                 .scene_fragment()
                 .or_else(|| session.with_task(self.run_fragment(session)?))
@@ -57,13 +75,20 @@ impl Store {
             self.moment_fragment(session)
         };
         self.0.exceeds_link.set(fragment.is_none());
-        if let Some(fragment) =
-            fragment.filter(|_| !session.origin.has_real_data() || scene.is_some())
-        {
+        if let Some(fragment) = fragment.filter(|_| !session.origin.has_real_data()) {
             self.0
                 .address_bar
                 .set(view.address_of(&fragment, view.page));
         }
+    }
+
+    pub(super) fn note_run_in_history(&self, session: &Session) {
+        let task = session
+            .lesson
+            .task()
+            .filter(|task| task.owner == TaskOwner::User);
+        let state = format!("{}{}", self.shelf().current, task.map_or("", |_| OWN_TASK));
+        self.0.address_bar.set_state(state);
     }
 
     /// The address that opens the run.
@@ -99,7 +124,7 @@ impl Store {
 
     /// The scene at its present pause, or the run at the shown moment; `None` if it is too long for
     /// a link.
-    fn moment_fragment(&self, session: &Session) -> Option<String> {
+    pub(super) fn moment_fragment(&self, session: &Session) -> Option<String> {
         session.scene_fragment().or_else(|| {
             let run = self.run_fragment(session)?;
             session.with_task(link::with_moment(&run, session.shown()))
@@ -125,9 +150,8 @@ impl Store {
     pub(crate) fn to_saved(&self, name: &str) -> (SessionSummary, share::Session) {
         let session = self.0.session.borrow().to_saved(name.to_owned());
         let view = self.view();
-        // Systems side by side, a table of logs, a practice question and a lecture have an address of their own.
-        let is_covered =
-            view.side_by_side.is_some() || view.is_covered() || view.followed_plan().is_some();
+        // Other screens and a lecture have an address of their own.
+        let is_covered = !view.screen.shows_run() || view.followed_plan().is_some();
         let run = is_covered
             .then(|| self.moment_fragment(&self.0.session.borrow()))
             .flatten();

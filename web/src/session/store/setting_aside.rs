@@ -1,32 +1,154 @@
-//! A lesson or a task sets the user's own run aside, so that the user can return to it.
+//! Exchanging the run for another, and returning to it.
 
-use std::rc::Rc;
+use std::cell::RefMut;
 
-use crate::model::Notice;
+use glassraft_core::scene::SceneSource;
+
+use crate::browser;
+use crate::model::{CommandError, PageView, PictureChoice, Screen, SessionToOpen};
 use crate::session::state::Session;
 use crate::session::view::View;
+use crate::session::work::SceneOpening;
 
 use super::Store;
+use super::initial::{first_drawer, open_fragment, stored_voice};
+use super::shelf::{KeptRun, RunKey, Shelf};
+
+/// Where the tab notes how to find the user's run, so that it survives a reload during a lesson.
+const OWN_RUN_KEY: &str = "glassraft.own-run";
 
 impl Store {
-    /// Opens a lesson or a task. After several of them in a row, the run that is kept is still the one before the first.
-    pub(super) fn open_guided(&self, session: Session, view: &mut View) {
-        let run = &view.throttled;
-        let is_guided = run.scene.is_some()
-            || run.task.is_some()
-            || self.0.left_lesson.get() == Some((view.runs, run.actions));
-        let is_changed = run.actions > run.prepared || run.branches.len() > 1;
-        if is_guided || view.has_former && !is_changed {
-            self.replace_session(session, None, view);
-        } else {
-            self.keep_and_replace(session, None, view);
-            view.notice = (is_changed && view.has_former).then(|| Rc::new(Notice::RunReplaced));
-        }
+    pub(super) fn shelf(&self) -> RefMut<'_, Shelf> {
+        self.0.shelf.borrow_mut()
     }
 
-    /// Notes that the run so far is a lesson's, and not the user's own.
-    pub(super) fn note_left_lesson(&self, view: &View) {
-        let actions = self.query(|session| session.recording().actions.len());
-        self.0.left_lesson.set(Some((view.runs, actions)));
+    /// Whether the run belongs to a lesson, a task or a lecture rather than to the user.
+    pub(super) fn is_guided(&self, view: &View) -> bool {
+        let plan = view.talk.plan.as_ref();
+        self.query(Session::is_guided) || plan.is_some_and(|open| open.run == Some(view.runs))
+    }
+
+    /// Sets the current session aside, and shows another one. That is saved under `id`, or under a new id.
+    pub(super) fn replace_session(&self, session: Session, id: Option<String>, view: &mut View) {
+        self.save_now();
+        let mut shelf = self.shelf();
+        let (key, saved_as) = (shelf.current, self.0.autosave.own_id());
+        if !self.is_guided(view) {
+            shelf.own = Some(key);
+            // A run that no component has shown, such as the one before a linked lecture, is not the user's.
+            if view.page != PageView::Embedded
+                && self.query(Session::is_kept)
+                && !self.0.listeners.borrow().is_empty()
+            {
+                let link = self
+                    .query(|own| self.moment_fragment(own))
+                    .unwrap_or_default();
+                let prepared = view.throttled.prepared;
+                let name = saved_as.as_deref().unwrap_or_default();
+                browser::store_in_tab(OWN_RUN_KEY, &format!("{key} {prepared} {name} {link}"));
+            }
+        }
+        (shelf.current, shelf.covered) = (browser::random(), view.is_covered().then_some(key));
+        self.0.autosave.start_session(id);
+        view.start = session.origin.start();
+        view.setup = session.setup().clone().into();
+        view.voice = stored_voice(view.start.system);
+        view.drawer = first_drawer(&session);
+        shelf.put(KeptRun {
+            key,
+            session: self.0.session.replace(session),
+            id: saved_as,
+            playing: view.playing,
+            picture_choice: view.picture_choice,
+            screen: Some(view.screen.clone())
+                .filter(Screen::is_lesson)
+                .unwrap_or(Screen::Run),
+            quiz: view.question().and(view.quiz.clone()),
+        });
+        *self.0.linked.borrow_mut() = None;
+        view.end_quiz();
+        view.runs += 1;
+        (view.talk.shows_takeaway, view.talk.earlier) = (false, Vec::new());
+        (view.screen, view.playing, view.steps_through) = (Screen::Run, true, false);
+        (view.notice, view.inspection, view.prompt) = (None, None, None);
+        view.picture_choice.forget_lesson();
+    }
+
+    /// The same for a new session, after which *Previous run* brings the current one back.
+    pub(super) fn keep_and_replace(&self, session: Session, view: &mut View) {
+        let key = self.shelf().current;
+        self.shelf().former = Some(key);
+        self.replace_session(session, None, view);
+    }
+
+    /// Shows a run as the user left it. Returns whether it is still there.
+    pub(super) fn return_to(&self, key: Option<RunKey>, view: &mut View) -> bool {
+        if key == Some(self.shelf().current) {
+            if !view.screen.shows_run() {
+                view.screen = Screen::Run;
+            }
+            return true;
+        }
+        let Some(run) = self.shelf().take(|run| Some(run.key) == key) else {
+            return false;
+        };
+        self.replace_session(run.session, run.id, view);
+        self.shelf().current = run.key;
+        (view.playing, view.picture_choice) = (run.playing, run.picture_choice);
+        (view.screen, view.quiz) = (run.screen, run.quiz.or(view.quiz.take()));
+        true
+    }
+
+    /// Opens a lesson or a task. After several of them in a row, the previous run is still the one before the first.
+    pub(super) fn open_guided(&self, session: Session, view: &mut View) {
+        let run = &view.throttled;
+        let is_left_over = self.0.left_lesson.get() == Some((view.runs, run.actions));
+        let is_changed = run.actions > run.prepared || run.branches.len() > 1;
+        if self.is_guided(view) || is_left_over || view.has_former && !is_changed {
+            self.replace_session(session, None, view);
+        } else {
+            self.keep_and_replace(session, view);
+        }
+        view.picture_choice.choose(None);
+    }
+
+    /// Opens a generated lesson as the screen that leads back to its table, rule or question.
+    pub(super) fn open_lesson_as(
+        &self,
+        lesson: String,
+        screen: Screen,
+        opening: SceneOpening,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        let session = Session::open_scene(SceneSource::Text(lesson), opening)?;
+        self.replace_session(session, None, view);
+        view.picture_choice.choose(None);
+        view.screen = screen;
+        Ok(())
+    }
+
+    /// Puts the run that the user had before a reload back on the shelf.
+    pub(super) async fn recover_own_run(&self) -> Option<()> {
+        let stored = browser::stored_in_tab(OWN_RUN_KEY)?;
+        let mut parts = stored.split(' ');
+        let (key, prepared) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
+        let (id, link) = (parts.next()?, parts.next()?);
+        let mut session = match self.storage().read(id).await {
+            Ok(saved) => Session::restore(&SessionToOpen::from(saved)).ok()?,
+            Err(_) => open_fragment(link).ok()?.session,
+        };
+        session.origin.hand_over_after(prepared);
+        let mut shelf = self.shelf();
+        (shelf.own, shelf.former) = (Some(key), Some(key));
+        shelf.put(KeptRun {
+            key,
+            session,
+            id: (!id.is_empty()).then(|| id.to_owned()),
+            playing: false,
+            picture_choice: PictureChoice::default(),
+            screen: Screen::Run,
+            quiz: None,
+        });
+        Some(())
     }
 }

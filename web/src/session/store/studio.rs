@@ -57,8 +57,7 @@ impl Studio {
             let store = projected(scene, page, original.picture_choice.chosen());
             // While the lesson asks about a table or a generated question, that is drawn in place of the run.
             store.adjust(|view| {
-                (view.table, view.table_mode) = (original.table.clone(), original.table_mode);
-                view.exercise = original.exercise.clone();
+                (view.table, view.screen) = (original.table.clone(), original.screen.clone());
             });
             lesson = Some(store);
         }
@@ -75,7 +74,7 @@ impl Studio {
         scene.finish_opening()?;
         let videos = Vec::from_iter(video::of_lesson(&mut scene).map(Rc::new));
         let store = projected(scene, page, None);
-        store.adjust(|view| (view.table, view.table_mode) = (staging.table, staging.table_mode));
+        store.adjust(|view| (view.table, view.screen) = (staging.table, staging.screen));
         Ok(Self {
             videos,
             run: store.clone(),

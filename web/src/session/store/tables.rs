@@ -8,7 +8,7 @@ use glassraft_core::share::{Position, RunStart, TableStart};
 use glassraft_core::systems::raft::{Setting, Settings};
 
 use crate::browser;
-use crate::model::{CommandError, FIRST_TABLE, Notice, Tab, TableDraft, TableMode, TableTopic};
+use crate::model::{CommandError, FIRST_TABLE, Notice, Screen, Tab, TableDraft, TableTopic};
 use crate::session::command::TableCommand;
 use crate::session::state::Session;
 use crate::session::view::View;
@@ -27,11 +27,10 @@ const COVERED: &str = "&answers=covered";
 impl Store {
     pub(super) fn table(&self, command: TableCommand, view: &mut View) -> Result<(), CommandError> {
         match command {
-            TableCommand::Open => self.open_editor(view),
-            TableCommand::Close => view.table_mode = TableMode::Closed,
+            TableCommand::Open => self.show_screen(Screen::Table, view),
             TableCommand::EditLogs => match current_table(view.setup.system_kind(), &view.frame) {
                 Ok(table) => {
-                    self.open_editor(view);
+                    self.show_screen(Screen::Table, view);
                     change(view, |draft| draft.edit(Ok(table)));
                     draft_mut(view).variants = variants_of(view.frame.raft_settings());
                 }
@@ -51,28 +50,20 @@ impl Store {
                 let draft = draft_mut(view);
                 if let Some((asked, example)) = draft.example() {
                     let lesson = example_lesson(&draft.answered, asked, &example);
-                    self.open_table_lesson(lesson, TableMode::Example, view)?;
+                    self.open_lesson_as(lesson, Screen::TableExample, SceneOpening::Start, view)?;
                 }
             }
             TableCommand::PlayRepair => {
                 let draft = draft_mut(view);
                 if let Some(lesson) = repair_lesson(&draft.answered, draft.variants.fast_back_up())
                 {
-                    self.open_table_lesson(lesson, TableMode::Example, view)?;
+                    self.open_lesson_as(lesson, Screen::TableExample, SceneOpening::Start, view)?;
                 }
             }
             TableCommand::AskClass => self.ask_class(view)?,
             TableCommand::Start => self.start_from_table(view)?,
         }
         Ok(())
-    }
-
-    /// Shows the editor. If a lesson about the table has the place of the run, the run returns behind it.
-    pub(super) fn open_editor(&self, view: &mut View) {
-        self.uncover_run(view);
-        draft_mut(view);
-        view.table_mode = TableMode::Editing;
-        (view.side_by_side, view.prompt, view.exercise) = (None, None, None);
     }
 
     /// Opens the editor if the page's address has a table, and returns whether it has.
@@ -82,7 +73,7 @@ impl Store {
         let Some(text) = TableStart::text_in(&address) else {
             return false;
         };
-        self.open_editor(view);
+        self.show_screen(Screen::Table, view);
         let draft = draft_mut(view);
         let start = TableStart::from_address(&address).and_then(Result::ok);
         // After a reload, the text stays as it was typed.
@@ -103,31 +94,12 @@ impl Store {
         true
     }
 
-    /// Lets the browser's *Back* return to the editor. The address of a live page never holds the table.
-    fn keep_editor_in_history(&self) {
-        if self.0.session.borrow().remote.is_none() {
-            self.0.address_bar.keep_in_history();
-        }
-    }
-
     fn ask_class(&self, view: &mut View) -> Result<(), CommandError> {
         let draft = draft_mut(view);
         draft.voted = vote_topics(&draft.answered);
         let lesson = vote_lesson(&draft.answered, &draft.voted);
-        self.open_table_lesson(lesson, TableMode::Vote, view)?;
+        self.open_lesson_as(lesson, Screen::TableVote, SceneOpening::Start, view)?;
         self.open_class_if_possible(view);
-        Ok(())
-    }
-
-    pub(super) fn open_table_lesson(
-        &self,
-        lesson: String,
-        mode: TableMode,
-        view: &mut View,
-    ) -> Result<(), CommandError> {
-        self.keep_editor_in_history();
-        self.cover_run(lesson, SceneOpening::Start, view)?;
-        view.table_mode = mode;
         Ok(())
     }
 
@@ -140,16 +112,15 @@ impl Store {
             at: run.now(),
         };
         let session = Session::open(run.recording().clone(), Some(loaded))?;
-        self.keep_editor_in_history();
-        self.keep_and_replace(session, None, view);
+        self.keep_and_replace(session, view);
         view.picture_choice.choose(Some(Picture::Logs));
-        (view.playing, view.tab) = (false, Tab::Rules);
+        (view.playing, view.drawer) = (false, view.drawer.and(Some(Tab::Console)));
         Ok(())
     }
 }
 
 /// The draft, which begins as the user left it on an earlier visit.
-fn draft_mut(view: &mut View) -> &mut TableDraft {
+pub(super) fn draft_mut(view: &mut View) -> &mut TableDraft {
     Rc::make_mut(view.table.get_or_insert_with(|| {
         let stored = browser::stored(TEXT_KEY).filter(|text| !text.trim().is_empty());
         Rc::new(TableDraft::new(
@@ -177,14 +148,8 @@ fn start_of(draft: &TableDraft) -> TableStart {
     TableStart::new(draft.table().clone(), draft.seed).with_settings(draft.variants)
 }
 
-/// The fragment of the address while the page shows the table or a changed rule. A vote is shared as its table with
-/// covered answers.
+/// The address of the table. A vote is shared as its table with covered answers.
 pub(super) fn table_fragment(view: &View) -> Option<String> {
-    let is_covered = match view.table_mode {
-        TableMode::Closed | TableMode::Example | TableMode::ChangeLesson(_) => return None,
-        TableMode::Change(mistake) => return Some(mistake.to_fragment()),
-        TableMode::Editing => !view.table.as_ref()?.covered.is_empty(),
-        TableMode::Vote => true,
-    };
+    let is_covered = view.screen == Screen::TableVote || !view.table.as_ref()?.covered.is_empty();
     Some(start_of(view.table.as_ref()?).to_fragment() + if is_covered { COVERED } else { "" })
 }

@@ -11,9 +11,10 @@ use glassraft_core::kubernetes::is_own_key;
 use glassraft_core::narration::{Subject, recent_keys};
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use glassraft_core::world::SystemKind;
+use yew::{Callback, MouseEvent};
 
 use crate::model::{Draft, DraftError, Prompt, WhatIf};
-use crate::session::{LectureCommand, SessionCommand, View};
+use crate::session::{LectureCommand, SessionCommand, Store, View};
 use crate::words;
 
 /// The values that are written, one after the other.
@@ -49,6 +50,28 @@ fn book_line(view: &View, node: &NodeFrame) -> String {
 pub(crate) fn write_value(view: &View) -> Option<SessionCommand> {
     let node = writer(&view.frame)?;
     Some(SessionCommand::RunLine(node.node, book_line(view, node)))
+}
+
+/// Writes the next book, one step at a time.
+pub(crate) fn step_through_write(view: &View) -> Option<SessionCommand> {
+    let node = writer(&view.frame)?;
+    Some(SessionCommand::StepThrough(
+        node.node,
+        book_line(view, node),
+    ))
+}
+
+/// A click handler that sends the command that fits the moment of the click, if there is one.
+pub(crate) fn on_click(
+    store: &Store,
+    choose: impl Fn(&View) -> Option<SessionCommand> + 'static,
+) -> Callback<MouseEvent> {
+    let store = store.clone();
+    Callback::from(move |_| {
+        if let Some(command) = choose(&store.view()) {
+            store.send(command);
+        }
+    })
 }
 
 /// Asks for a value of the user.

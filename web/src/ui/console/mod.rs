@@ -1,7 +1,6 @@
 //! The console: a prompt for every node, and above it the output of commands.
 //!
-//! It is one line high until it gets the focus. Then its output covers the timeline and a part of the
-//! view.
+//! While it has the focus, a long output covers a part of the view.
 
 mod prompt;
 mod status;
@@ -21,7 +20,7 @@ use crate::ui::widgets::PtrEq;
 use crate::words::{self, clipped};
 
 use prompt::Prompt;
-use status::Status;
+pub(crate) use status::Status;
 
 /// The maximum length of an output line.
 const MAX_LINE_CHARS: usize = 2_000;
@@ -30,7 +29,7 @@ const MAX_LINE_CHARS: usize = 2_000;
 const MARGIN_PX: i32 = 8;
 
 /// The number of output lines for which the console has its usual height.
-const FEW_LINES: usize = 6;
+const FEW_LINES: usize = 1;
 
 /// The newest command, as far as it decides how the output is shown.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -53,11 +52,13 @@ impl Newest {
 #[component]
 pub(crate) fn Console() -> Html {
     let newest = use_view(|view| Newest::of(&view.entries));
+    let is_shown = use_view(|view| view.drawer.is_some() || view.report().is_some());
     let output = use_node_ref();
     {
         let output = output.clone();
-        use_effect_with(newest, move |newest| {
+        use_effect_with((newest, is_shown), move |(newest, _)| {
             if let Some(element) = output.cast::<HtmlElement>() {
+                browser::set_style(&output, "--lines", &newest.lines.to_string());
                 show_newest(&element, newest.has_ended);
             }
         });
@@ -81,7 +82,7 @@ pub(crate) fn Console() -> Html {
             <div class="output" data-testid="console-output" ref={output} {onclick} tabindex="0" role="log">
                 <Entries />
             </div>
-            <div class="prompt-line" {onmousedown}><Prompt /><Status /></div>
+            <div class="prompt-line" {onmousedown}><Prompt />if is_shown { <Status /> }</div>
         </section>
     }
 }

@@ -9,7 +9,6 @@ use crate::model::UntilResult;
 use crate::session::{SessionCommand, Store, WaitStatus, use_store, use_view};
 use crate::texts::numbers::seconds;
 use crate::texts::{self, Phrase, phrase};
-use crate::ui::keys::letters_type;
 use crate::ui::widgets::Button;
 
 use super::prompt::INPUT;
@@ -22,11 +21,11 @@ const MAX_LINE_CHARS: usize = 48;
 #[component]
 pub(crate) fn Status() -> Html {
     let (waiting, playing) = use_view(|view| (view.throttled.wait_status.clone(), view.playing));
-    let is_typing = use_view(|view| letters_type(view) || view.report().is_some());
     let store = use_store();
     let stop = html! {
         <button type="button" data-testid="stop" onclick={store.on_click(SessionCommand::Cancel)}>{ texts::waiting::stop() }<kbd>{ texts::keys::escape() }</kbd></button>
     };
+    let dismiss = html! { <Button test_id="read" label={texts::common::dismiss()} onclick={store.on_click(SessionCommand::DismissResult)} /> };
     let (state, text, button) = match &waiting {
         WaitStatus::Until {
             condition,
@@ -46,19 +45,15 @@ pub(crate) fn Status() -> Html {
             ("until", text, html! { <>{ progress }{ stop }</> })
         }
         WaitStatus::Ended(ended) if !playing => {
-            let dismiss = store.on_click(SessionCommand::DismissResult);
             let state = if ended.timed_out.is_some() {
                 "timed-out"
             } else {
                 "met"
             };
-            let button = html! { <Button test_id="read" label={texts::common::dismiss()} onclick={dismiss} /> };
-            (state, until_result(ended).text(), button)
+            (state, until_result(ended).text(), dismiss)
         }
         WaitStatus::NothingFollows(kind) if !playing => {
-            let dismiss = store.on_click(SessionCommand::DismissResult);
-            let button = html! { <Button test_id="read" label={texts::common::dismiss()} onclick={dismiss} /> };
-            ("nothing-follows", nothing_follows(*kind).text(), button)
+            ("nothing-follows", nothing_follows(*kind).text(), dismiss)
         }
         WaitStatus::Command {
             node,
@@ -95,7 +90,7 @@ pub(crate) fn Status() -> Html {
         WaitStatus::Idle
         | WaitStatus::Ended(_)
         | WaitStatus::NothingFollows(_)
-        | WaitStatus::Command { .. } => return hint(&store, is_typing),
+        | WaitStatus::Command { .. } => return hint(&store),
     };
     html! {
         <div class={classes!("wait-status", state)} data-testid="wait-status" data-state={state}>
@@ -132,9 +127,8 @@ fn nothing_follows(kind: StepKind) -> Phrase {
     }
 }
 
-/// How to begin: the key that focuses the console, and the command that lists the others.
-/// `is_typing` is whether letters reach the console from anywhere.
-fn hint(store: &Store, is_typing: bool) -> Html {
+/// The command that lists the others.
+fn hint(store: &Store) -> Html {
     let store = store.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(node) = NodeId::new(1) {
@@ -144,7 +138,6 @@ fn hint(store: &Store, is_typing: bool) -> Html {
     });
     html! {
         <div class="console-hint">
-            <kbd>{ "/" }</kbd>{ if is_typing { texts::console::or_type() } else { texts::console::then_type() } }
             <button type="button" data-testid="console-help" title={texts::console::help_hint()} {onclick}><kbd>{ "help" }</kbd></button>
         </div>
     }

@@ -15,15 +15,12 @@ use crate::ui::widgets::{FileButton, OnFile, Section};
 pub(super) fn ConsoleFiles() -> Html {
     let store = use_store();
     let files = use_view(|view| Rc::clone(&view.files));
-    let put = {
-        let store = store.clone();
-        Callback::from(move |(name, bytes): (String, Result<Vec<u8>, FileError>)| {
-            store.send(match bytes {
-                Ok(bytes) => SessionCommand::AddFile(name, Rc::new(bytes)),
-                Err(error) => SessionCommand::ShowNotice(Notice::UnreadableFile(error)),
-            });
-        })
-    };
+    let put = store.on(
+        |(name, bytes): (String, Result<Vec<u8>, FileError>)| match bytes {
+            Ok(bytes) => SessionCommand::AddFile(name, Rc::new(bytes)),
+            Err(error) => SessionCommand::ShowNotice(Notice::UnreadableFile(error)),
+        },
+    );
     let row = |(name, bytes): &(String, usize)| {
         let onclick = {
             let (store, name) = (store.clone(), name.clone());

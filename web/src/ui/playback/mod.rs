@@ -17,9 +17,10 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::model::Speed;
-use crate::session::{SessionCommand, Store, use_branches, use_store, use_view};
-use crate::texts;
+use crate::session::{SessionCommand, WaitStatus, use_branches, use_store, use_view};
+use crate::texts::{self, branches, time_dialogs};
 use crate::ui::branches::BranchList;
+use crate::ui::console::Status;
 use crate::ui::time_dialogs::{GoTo, RunUntil};
 use crate::ui::widgets::{Button, Dialog, Dropdown, Select};
 use crate::words;
@@ -41,8 +42,28 @@ const KINDS: [StepKind; 6] = [
 
 #[component]
 pub(crate) fn Playback() -> Html {
+    let is_open = use_view(|view| view.drawer.is_some());
+    let onclick = use_store().on_click(SessionCommand::ToggleDrawer);
+    // A lesson has buttons of its own, until the user leaves its script.
+    let is_scripted = use_view(|view| {
+        view.throttled
+            .scene
+            .as_ref()
+            .is_some_and(|scene| !scene.left)
+    });
+    let is_untouched =
+        use_view(|view| view.playing && view.throttled.actions == view.throttled.prepared);
+    let has_status = use_view(|view| match view.throttled.wait_status {
+        WaitStatus::Until { .. } => true,
+        WaitStatus::Idle
+        | WaitStatus::Command {
+            advances_time: false,
+            ..
+        } => false,
+        _ => !view.playing,
+    });
     html! {
-        <section class="card playback" aria-label={texts::playback::label()}>
+        <section class={classes!("card", "playback", is_untouched.then_some("untouched"), (is_scripted && !is_open).then_some("folded"))} aria-label={texts::playback::label()}>
             <Conflict />
             <Story />
             <Buttons />
@@ -51,8 +72,9 @@ pub(crate) fn Playback() -> Html {
                 <Timeline />
                 <Requests />
             </div>
+            if has_status && !is_open { <Status /> }
             <Place />
-            <More />
+            <button type="button" class="drawer-toggle" data-testid="drawer-toggle" aria-expanded={is_open.to_string()} {onclick}>{ texts::panel::drawer() }</button>
         </section>
     }
 }
@@ -84,11 +106,21 @@ fn Buttons() -> Html {
     }
 }
 
-/// The slider for how long a message flies. Full speed is in the menu.
+/// The size of a step and the speed. The button names the size while the run is paused.
 #[component]
 fn Pace() -> Html {
     let store = use_store();
-    let speed = use_view(|view| view.speed);
+    let (speed, chosen, playing) = use_view(|view| (view.speed, view.step_kind, view.playing));
+    let label = if playing {
+        texts::playback::speed()
+    } else {
+        words::playback::step_name(chosen)
+    };
+    let sizes = KINDS.map(|kind| html! {
+        <button type="button" data-testid={format!("step-by-{kind:?}").to_lowercase()} aria-pressed={(kind == chosen).to_string()}
+            onclick={store.on_click(SessionCommand::SetStepKind(kind))}>{ words::playback::step_name(kind) }</button>
+    });
+    let full_speed = store.on_click(SessionCommand::SetSpeed(Speed::Max));
     let oninput = Callback::from(move |event: InputEvent| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let place = input.and_then(|input| input.value().parse::<usize>().ok());
@@ -99,33 +131,17 @@ fn Pace() -> Html {
     // The last speed is no pace.
     let last = Speed::ALL.len() - 2;
     html! {
-        <label class="pace" title={texts::playback::pace()}>
-            <span aria-hidden="true">{ texts::playback::slow() }</span>
-            <input type="range" min="0" max={last.to_string()} step="1" data-testid="speed" data-speed={speed.name()}
-                value={speed.place().min(last).to_string()} aria-label={texts::playback::pace()} aria-valuetext={words::playback::speed_name(speed)} {oninput} />
-            <span aria-hidden="true">{ texts::playback::fast() }</span>
-        </label>
-    }
-}
-
-/// The menu for the kind of event that a step goes to.
-fn step_kinds(store: &Store, present: StepKind) -> Html {
-    let store = store.clone();
-    let name = |each: StepKind| {
-        let name = words::playback::step_name(each);
-        (name.to_owned(), name.to_owned())
-    };
-    let on_choose = Callback::from(move |index: usize| {
-        if let Some(kind) = KINDS.get(index) {
-            store.send(SessionCommand::SetStepKind(*kind));
-        }
-    });
-    let chosen = KINDS.iter().position(|kind| *kind == present);
-    html! {
-        <label class="field">
-            <span>{ texts::playback::step_by() }</span>
-            <Select test_id="step-kind" options={KINDS.map(name).to_vec()} selected={chosen} on_select={on_choose} />
-        </label>
+        <Dropdown test_id="time-menu" {label}>
+            <fieldset><legend>{ texts::playback::step_by() }</legend>{ for sizes }</fieldset>
+            <label class="pace" title={texts::playback::pace()}>
+                <span aria-hidden="true">{ texts::playback::slow() }</span>
+                <input type="range" min="0" max={last.to_string()} step="1" data-testid="speed" data-speed={speed.name()}
+                    value={speed.place().min(last).to_string()} aria-label={texts::playback::pace()} aria-valuetext={words::playback::speed_name(speed)} {oninput} />
+                <span aria-hidden="true">{ texts::playback::fast() }</span>
+            </label>
+            <Button test_id="full-speed" title={texts::playback::full_speed_hint()} label={texts::playback::full_speed()} onclick={full_speed} />
+            <RoutineSwitch />
+        </Dropdown>
     }
 }
 
@@ -138,14 +154,7 @@ fn Place() -> Html {
     let (busy, live) = use_view(|view| (view.busy, view.live));
     let has_scene = use_view(|view| view.throttled.scene.is_some());
     let ids: Vec<BranchId> = branches.iter().map(|branch| branch.id).collect();
-    let on_choose = {
-        let store = store.clone();
-        Callback::from(move |index: usize| {
-            if let Some(branch) = ids.get(index) {
-                store.send(SessionCommand::SwitchBranch(*branch));
-            }
-        })
-    };
+    let on_choose = store.on(move |index: usize| SessionCommand::SwitchBranch(ids[index]));
     let cancel = store.on_click(SessionCommand::Cancel);
     let names = branches
         .iter()
@@ -169,65 +178,40 @@ fn Place() -> Html {
     html! { <div class="place">{ switch }{ end }</div> }
 }
 
-/// The dialogs for time and branches.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Opened {
-    Until,
-    Place,
-    Branches,
-}
-
-/// The menu for what is needed less often.
+/// The tool for reaching a moment, and for branches.
 #[component]
-fn More() -> Html {
-    // The content of the dialog, which stays while it closes, and whether it is open.
-    let opened = use_state_eq(|| (Opened::Until, false));
-    let store = use_store();
-    let kind = use_view(|view| view.step_kind);
+pub(crate) fn TimeTools() -> Html {
+    let opened = use_state_eq(|| None);
+    let show = use_callback(opened.setter(), |dialog, set| set.set(dialog));
+    let done = show.reform(|()| None);
+    let to_start = use_store().on_click(SessionCommand::GoTo(0));
     // The programs of students cannot go back.
     let has_branches = use_view(|view| view.setup.system_kind() != SystemKind::Maelstrom);
-    let opens = |which: Opened, test_id: &'static str, name: &'static str, title: &'static str| {
-        let opened = opened.setter();
-        let onclick = Callback::from(move |_: MouseEvent| opened.set((which, true)));
-        html! { <Button {test_id} {title} label={name} {onclick} /> }
+    let tool = |[test_id, dialog, label, hint, title]: [&'static str; 5], content: Html| {
+        html! {
+            <div>
+                <Button {test_id} {label} onclick={show.reform(move |_| Some(dialog))} /><p class="note">{ hint }</p>
+                <Dialog open={*opened == Some(dialog)} on_close={&done} {title} test_id={dialog}>{ content }</Dialog>
+            </div>
+        }
     };
-    let (which, open) = *opened;
-    let on_close = {
-        let opened = opened.setter();
-        use_callback(which, move |(), which| opened.set((*which, false)))
-    };
-    let on_done = on_close.clone();
-    let (title, test_id, content) = match which {
-        Opened::Until => (
-            texts::time_dialogs::run_until_title(),
-            "until-dialog",
-            html! { <RunUntil {on_done} /> },
-        ),
-        Opened::Place => (
-            texts::time_dialogs::go_to_title(),
-            "place-dialog",
-            html! { <GoTo {on_done} /> },
-        ),
-        Opened::Branches => (
-            texts::branches::title(),
-            "branches-dialog",
-            html! { <BranchList {on_done} /> },
-        ),
-    };
-    let full_speed = store.on_click(SessionCommand::SetSpeed(Speed::Max));
     html! {
-        <div class="more">
-            <Dropdown test_id="time-menu" label="⋯" title={texts::playback::more()}>
-                { step_kinds(&store, kind) }
-                <Button test_id="to-start" label={texts::playback::go_to_start()} onclick={store.on_click(SessionCommand::GoTo(0))} />
-                { opens(Opened::Place, "go-to", texts::time_dialogs::go_to(), texts::time_dialogs::go_to_hint()) }
-                { opens(Opened::Until, "until", texts::time_dialogs::run_until(), texts::time_dialogs::run_until_hint()) }
-                if has_branches { { opens(Opened::Branches, "branches", texts::branches::open(), texts::branches::open_hint()) } }
-                <Button test_id="full-speed" title={texts::playback::full_speed_hint()} label={texts::playback::full_speed()} onclick={full_speed} />
-            </Dropdown>
-            <Dialog {open} {on_close} {title} {test_id}>{ content }</Dialog>
+        <div class="time-tools">
+            <Button test_id="to-start" label={texts::playback::go_to_start()} onclick={to_start} />
+            { tool(["go-to", "place-dialog", time_dialogs::go_to(), time_dialogs::go_to_hint(), time_dialogs::go_to_title()], html! { <GoTo on_done={&done} /> }) }
+            { tool(["until", "until-dialog", time_dialogs::run_until(), time_dialogs::run_until_hint(), time_dialogs::run_until_title()], html! { <RunUntil on_done={&done} /> }) }
+            if has_branches {
+                { tool(["branches", "branches-dialog", branches::open(), branches::open_hint(), branches::title()], html! { <BranchList on_done={&done} /> }) }
+            }
         </div>
     }
+}
+
+#[component]
+pub(crate) fn RoutineSwitch() -> Html {
+    let shows_all = use_view(|view| view.shows_all);
+    let onclick = use_store().on_click(SessionCommand::ToggleRoutineMessages);
+    html! { <button type="button" data-testid="show-messages" aria-pressed={shows_all.to_string()} {onclick}>{ texts::playback::routine() }</button> }
 }
 
 fn icon(d: &'static str) -> Html {

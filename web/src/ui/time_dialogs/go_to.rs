@@ -14,9 +14,10 @@ pub(crate) fn GoTo(props: &DialogContentProps) -> Html {
     let store = use_store();
     let input = use_node_ref();
     let problem = use_state_eq(|| None::<String>);
-    let go = {
+    let onsubmit = {
         let (input, problem, done) = (input.clone(), problem.clone(), props.on_done.clone());
-        Callback::from(move |()| {
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
             let Some(input) = input.cast::<HtmlInputElement>() else {
                 return;
             };
@@ -29,25 +30,16 @@ pub(crate) fn GoTo(props: &DialogContentProps) -> Html {
             problem.set(error);
         })
     };
-    let onkeydown = {
-        let go = go.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" {
-                event.prevent_default();
-                go.emit(());
-            }
-        })
-    };
     html! {
         <>
-            <div class="ask-row">
+            <form class="ask-row" {onsubmit}>
                 <label class="wide"><span>{ texts::time_dialogs::place() }</span>
-                    <input ref={input} type="text" data-testid="place" placeholder={texts::time_dialogs::place_example()} {onkeydown}
+                    <input ref={input} type="text" data-testid="place" placeholder={texts::time_dialogs::place_example()}
                         autocomplete="off" spellcheck="false" autofocus=true aria-describedby="place-problem"
                         aria-invalid={problem.is_some().to_string()} />
                 </label>
-                <button type="button" class="primary" data-testid="place-go" onclick={go.reform(|_: MouseEvent| ())}>{ texts::time_dialogs::go() }</button>
-            </div>
+                <button type="submit" class="primary" data-testid="place-go">{ texts::time_dialogs::go() }</button>
+            </form>
             <p class="problem" id="place-problem" role="alert" data-testid="place-problem">{ (*problem).clone() }</p>
             <p class="note">{ texts::time_dialogs::place_note() }</p>
         </>

@@ -83,15 +83,16 @@ fn default_number(preset: ConditionPreset, view: &View) -> u64 {
 #[component]
 pub(crate) fn RunUntil(props: &DialogContentProps) -> Html {
     let store = use_store();
-    let nodes = use_view(|view| u8::try_from(view.frame.nodes.len()).unwrap_or(u8::MAX));
+    let nodes = use_view(View::nodes);
     let form = use_reducer_eq(|| {
         let preset = ConditionPreset::LeaderChanges;
         let number = default_number(preset, &store.view());
         ConditionForm::new(preset, None, number.to_string())
     });
-    let run = {
+    let onsubmit = {
         let (form, store, on_done) = (form.clone(), store.clone(), props.on_done.clone());
-        Callback::from(move |()| {
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
             let line = form.line.clone();
             match store.query(|session| session.condition_error(&line)) {
                 Some(error) => form.dispatch(Edit::Error(error)),
@@ -103,22 +104,17 @@ pub(crate) fn RunUntil(props: &DialogContentProps) -> Html {
         })
     };
     html! {
-        <>
-            { preset_row(&store, &form, nodes, &run) }
-            { line_row(&store, &form, &run) }
+        <form {onsubmit}>
+            { preset_row(&store, &form, nodes) }
+            { line_row(&store, &form) }
             <p class="problem" id="until-problem" role="alert" data-testid="until-problem">{ form.error.clone() }</p>
             <p class="note">{ texts::time_dialogs::condition_note() }</p>
-        </>
+        </form>
     }
 }
 
 /// The fields from which the line follows.
-fn preset_row(
-    store: &Store,
-    form: &UseReducerHandle<ConditionForm>,
-    nodes: u8,
-    run: &Callback<()>,
-) -> Html {
+fn preset_row(store: &Store, form: &UseReducerHandle<ConditionForm>, nodes: u8) -> Html {
     let edit = edits(form);
     let on_preset = {
         let (store, edit) = (store.clone(), edit.clone());
@@ -132,14 +128,6 @@ fn preset_row(
     let on_node =
         edit.reform(|index: usize| Edit::Node(u8::try_from(index).ok().and_then(NodeId::new)));
     let oninput = edit.reform(|event: InputEvent| Edit::Number(typed(&event)));
-    let onkeydown = {
-        let run = run.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" {
-                run.emit(());
-            }
-        })
-    };
     let option = |name: &str| (name.to_owned(), name.to_owned());
     let presets = ConditionPreset::ALL.map(|preset| option(preset_name(preset)));
     let preset = ConditionPreset::ALL
@@ -159,29 +147,25 @@ fn preset_row(
             </label>
             <label hidden={!form.preset.has_number()}><span>{ texts::time_dialogs::preset_number() }</span>
                 <input type="text" inputmode="decimal" size="6" data-testid="until-number" value={form.number.clone()}
-                    {oninput} {onkeydown} />
+                    {oninput} />
             </label>
         </div>
     }
 }
 
 /// The condition as text, and the button that runs.
-fn line_row(store: &Store, form: &UseReducerHandle<ConditionForm>, run: &Callback<()>) -> Html {
+fn line_row(store: &Store, form: &UseReducerHandle<ConditionForm>) -> Html {
     let oninput = edits(form).reform(|event: InputEvent| Edit::Line(typed(&event)));
     let onkeydown = {
-        let (store, form, run) = (store.clone(), form.clone(), run.clone());
-        Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-            "Enter" if !event.is_composing() => {
+        let (store, form) = (store.clone(), form.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Tab"
+                && !event.shift_key()
+                && let Some(line) = complete(&store, &form.line)
+            {
                 event.prevent_default();
-                run.emit(());
+                form.dispatch(Edit::Line(line));
             }
-            "Tab" if !event.shift_key() => {
-                if let Some(line) = complete(&store, &form.line) {
-                    event.prevent_default();
-                    form.dispatch(Edit::Line(line));
-                }
-            }
-            _ => {}
         })
     };
     html! {
@@ -191,7 +175,7 @@ fn line_row(store: &Store, form: &UseReducerHandle<ConditionForm>, run: &Callbac
                     autocomplete="off" autocapitalize="off" spellcheck="false" autofocus=true
                     aria-invalid={form.error.is_some().to_string()} aria-describedby="until-problem" />
             </label>
-            <button type="button" class="primary" data-testid="until-run" onclick={run.reform(|_: MouseEvent| ())}>{ texts::time_dialogs::run() }</button>
+            <button type="submit" class="primary" data-testid="until-run">{ texts::time_dialogs::run() }</button>
         </div>
     }
 }

@@ -280,3 +280,15 @@ fn an_unfinished_lecture_is_read_or_refused_within_its_lines() {
         }
     }
 }
+
+#[test]
+fn a_lesson_is_still_found_by_its_former_title() {
+    for (title, name) in [
+        ("A split vote", "a-split-vote"),
+        ("two majorities", "break-change-at-once"),
+    ] {
+        let [former, current] =
+            [title, name].map(|lesson| contents(&titled(&format!("## Lesson: {lesson}"))));
+        assert_eq!(former, current);
+    }
+}

@@ -21,7 +21,11 @@ fn play(source: &str) -> Result<ScenePlayer, SceneError> {
 #[test]
 fn each_pause_has_what_its_own_lines_declare() {
     let lines = "focus topic {book}; values dune emma, dune; keys /a\nfocus entries 7, 3 to 5; terms {term}";
-    let player = play(&lesson(lines, "focus variables votedFor; catalogs")).unwrap();
+    let player = play(&lesson(
+        lines,
+        "focus variables votedFor; catalogs; without logs",
+    ))
+    .unwrap();
     let [first, question, answer] = player.focus().unwrap() else {
         panic!("the lesson has three pauses");
     };
@@ -32,6 +36,7 @@ fn each_pause_has_what_its_own_lines_declare() {
     assert_eq!(first.terms, [player.run().frame().leader().unwrap().term]);
     assert!(question.values.is_empty() && question.indexes.is_empty());
     assert_eq!(answer.variables, ["votedFor"]);
+    assert!(answer.hides_logs && !answer.hides_roles && !first.hides_logs);
     assert!(answer.has_catalogs && !first.has_catalogs);
 }
 
@@ -52,6 +57,7 @@ fn a_mistake_is_reported_with_its_line() {
         ("focus entries 6 to 3", "lower index"),
         ("focus entries 1 to 18446744073709551615", "at most 12"),
         ("focus variables log", "not one of"),
+        ("focus without nodes", "not one of"),
         ("focus keys {shelf}", "not defined"),
     ] {
         let error = play(&lesson(line, "")).unwrap_err();

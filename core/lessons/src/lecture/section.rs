@@ -26,6 +26,22 @@ const CHANGE_MINUTES: u32 = 3;
 const TABLE_MINUTES: u32 = 5;
 const LESSON_MINUTES: u32 = 4;
 
+/// Titles that lessons had in earlier releases, by which a lecture may still name them.
+const FORMER_TITLES: [(&str, &str); 12] = [
+    ("A lock outlives its holder", "a-lock-outlives-its-holder"),
+    ("A read settles nothing", "a-read-settles-nothing"),
+    ("A split vote", "a-split-vote"),
+    ("A stale read", "a-stale-read"),
+    ("A timeout is not a no", "a-timeout-is-not-a-no"),
+    ("A watch survives a crash", "a-watch-survives-a-crash"),
+    ("An entry is overwritten", "an-entry-is-overwritten"),
+    ("Two majorities", "break-change-at-once"),
+    ("A watcher misses a change", "break-drop-watch-event"),
+    ("A minority cannot write", "minority-cannot-write"),
+    ("WAIT is no guarantee", "redis-wait-is-no-promise"),
+    ("A session expires", "zookeeper-a-session-expires"),
+];
+
 /// A part while its blocks are being read.
 pub(super) struct Section {
     line: usize,
@@ -259,7 +275,11 @@ fn find_lesson(name: &str) -> Result<SceneSource, String> {
             .find(|it| has_title(it.source))
             .map(SceneSource::BuiltIn)
     };
-    let found = SceneSource::built_in(&name.to_lowercase()).or_else(by_title);
+    let renamed = FORMER_TITLES
+        .iter()
+        .find(|(title, _)| title.eq_ignore_ascii_case(name));
+    let current = renamed.map_or(name, |(_, lesson)| lesson);
+    let found = SceneSource::built_in(&current.to_lowercase()).or_else(by_title);
     found
         .ok_or_else(|| format!("there is no lesson `{name}'; `glassraft lesson --list' lists them"))
 }

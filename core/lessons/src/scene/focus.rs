@@ -13,7 +13,7 @@ const MAX_ITEMS: usize = 12;
 /// The variables that the Logs view leaves out when it lacks room.
 const VARIABLES: [&str; 3] = ["votedFor", "commitIndex", "lastApplied"];
 
-const USAGE: &str = "`focus' takes `values', `topic', `keys', `entries', `terms' or `variables' with a list, \
+const USAGE: &str = "`focus' takes `values', `topic', `keys', `entries', `terms', `variables' or `without' with a list, \
     or `catalogs' or `nothing' alone, as in `focus values dune, emma; entries 3 to 6'";
 
 /// What the views keep in sight. Each list begins with its most important item.
@@ -31,6 +31,10 @@ pub struct Named {
     pub variables: Vec<&'static str>,
     /// Whether the catalogs are drawn even while they are empty.
     pub has_catalogs: bool,
+    /// Whether roles and terms are left out, because the lesson has yet to explain them.
+    pub hides_roles: bool,
+    /// The same for the logs.
+    pub hides_logs: bool,
 }
 
 impl Named {
@@ -89,6 +93,14 @@ impl Named {
                 Some(variable) => add(&mut self.variables, variable),
                 None => Err(format!("`{item}' is not one of {}", VARIABLES.join(", "))),
             },
+            "without" => {
+                match item {
+                    "roles" => self.hides_roles = true,
+                    "logs" => self.hides_logs = true,
+                    _ => return Err(format!("`{item}' is not one of roles, logs")),
+                }
+                Ok(())
+            }
             _ => Err(USAGE.to_owned()),
         }
     }

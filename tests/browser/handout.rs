@@ -82,6 +82,7 @@ fn a_lesson_is_one_sheet_whose_code_opens_its_question() -> Result<()> {
             let address = open_handout(page)?;
             ensure!(address == "https://example.org/raft/#scene=minority-cannot-write&pause=3");
             page.check_accessibility()?;
+            page.wait_for_text("handout", "Two of five are not a quorum")?;
             // Each question precedes the steps that answer it.
             let order = page.session().eval(
                 "[...document.querySelectorAll('.printed .pictures > li')]

@@ -101,10 +101,10 @@ fn the_whole_page_has_buttons_for_the_same() -> Result<()> {
         retype(page, "pizza")?;
         press(page, "Enter")?;
         wait_for_catalogs(page, "pizza", 5)?;
-        page.click("try-what-if")?;
-        page.click("what-if-1")?;
+        page.show_tab("tab-lab")?;
+        page.click("fault-1")?;
         page.wait_for_attribute(&format!("node-{}", leader.id), "data-role", "paused")?;
-        page.click("home")?;
+        page.click("new-run")?;
         page.click_in_menu("run-menu", "run-before")?;
         wait_for_catalogs(page, "pizza", 5)
     })

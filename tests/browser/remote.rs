@@ -17,12 +17,13 @@ use crate::video::output;
 
 const SHORTEST: &str = "raft-in-15-minutes";
 
-/// What the projector shows: the part, the pause, and the slide or the heading. It is `null` on the way to a pause.
+/// What the projector shows: the part, the pause, and the slide or the heading with its text. It is `null` on the way to a pause.
 const SHOWN: &str = "(() => {
     const { part, pause } = document.querySelector('.presenting')?.dataset ?? {};
     const slide = document.querySelector('.slide');
-    const point = slide ?? document.querySelector('.step-heading, .sentence, .question h3');
-    return slide || pause ? `${part} ${slide ? 'slide' : pause}: ${point.textContent}` : null;
+    const parts = slide ? [slide] : document.querySelectorAll('.step-heading, .sentence, .alone h3, .alone > p');
+    const point = [...parts].map(it => it.textContent).join('').replace(/\\n/g, ' ');
+    return slide || pause ? `${part} ${slide ? 'slide' : pause}: ${point}` : null;
 })()";
 
 fn shown(page: &Page) -> Result<String> {
@@ -82,8 +83,16 @@ fn points(part: usize, lesson: &SceneSource) -> Result<Vec<String>> {
     player.advance(|| false)?;
     let (_, played) = player.into_played();
     let pauses = (1..).zip(played.pauses());
-    let headings = pauses
-        .map(|(number, pause)| format!("{part} {number}: {}", played.steps[pause.step].heading));
+    let headings = pauses.map(|(number, pause)| {
+        let step = &played.steps[pause.step];
+        let paragraphs = match &step.question {
+            Some(question) if pause.answered => question.reveal.text.clone(),
+            _ if number == 1 => [&played.intro[..], &step.part.text].concat(),
+            _ => step.part.text.clone(),
+        };
+        let text = Vec::from_iter(paragraphs.iter().map(ToString::to_string)).join(" ");
+        format!("{part} {number}: {}{text}", step.heading)
+    });
     let takeaway = played
         .remember
         .iter()
@@ -95,8 +104,8 @@ fn give(name: &str) -> Result<()> {
     let lecture = Lecture::parse(LectureSource::built_in(name).context("the lecture")?.text())?;
     with_page(name, "", |page| {
         page.click("play")?;
-        page.click_in_menu("time-menu", "full-speed")?;
-        page.open_topic("lectures")?;
+        page.click_in_tool("tab-time", "full-speed")?;
+        page.go_to("teach")?;
         page.click(&format!("lecture-{name}"))?;
         let mut seen = vec![shown(page)?];
         for (number, part) in (1..).zip(lecture.parts()).skip(1) {
@@ -105,7 +114,7 @@ fn give(name: &str) -> Result<()> {
                 Content::Slide(slide) => vec![format!("{number} slide: {}", slide.title)],
                 Content::Vote(vote) => vec![
                     format!("{number} 1: {}", vote.question),
-                    format!("{number} 2: {}", vote.question),
+                    format!("{number} 2: {}{}", vote.question, vote.explanation[0]),
                     format!("{number} slide: Takeaway{}", vote.explanation[0]),
                 ],
                 _ => {
@@ -194,7 +203,7 @@ fn one_key_returns_from_any_improvisation() -> Result<()> {
             page.wait_for_text("slide", "Raft in three sentences")?;
             open_outline(page)?;
             page.click("end-lecture")?;
-            page.attribute("present", "type")?;
+            page.wait_for_attribute("to-teach", "aria-current", "page")?;
             ensure!(page.count("back-to-lecture")? == 0);
             Ok(())
         },
@@ -236,7 +245,7 @@ fn a_dropped_lecture_is_checked_first_and_can_compare_systems() -> Result<()> {
 #[test]
 fn the_speaker_sees_the_notes_what_comes_next_and_the_delay() -> Result<()> {
     with_page("remote-speaker", "", |page| {
-        page.open_topic("lectures")?;
+        page.go_to("teach")?;
         page.click(&format!("lecture-{SHORTEST}"))?;
         turn_to(page, "PageDown", "Replicated state machines")?;
         ensure!(!shown(page)?.contains("never lie"));
@@ -324,5 +333,46 @@ fn the_projector_shows_what_a_question_refers_to() -> Result<()> {
         "remote-context",
         "#scene=figure-6&pause=2&view=present",
         |page| page.wait_for_text("sentence", "round of heartbeats"),
+    )
+}
+
+#[test]
+fn a_vote_on_a_table_marks_the_winners_and_a_change_says_what_went_wrong() -> Result<()> {
+    let text = "# Week 6\n## Vote: Wer kann Leader werden?\n```\n1113 111 1122\n```\n\
+        - [ ] n1\n- [x] n1 und n3\n\nn2 is behind both.\n## Change: forget-vote\n";
+    with_page("remote-generated", "", |page| {
+        drop_lecture(page, text)?;
+        page.wait_for_text("slide", "Week 6")?;
+        turn_to(page, "PageDown", "2 1: The next election")?;
+        let ticks = "document.querySelectorAll('.verdict.wins').length";
+        ensure!(page.session().eval(ticks)? == 0, "the answer is given away");
+        turn_to(page, "PageDown", "n2 is behind both. A tick")?;
+        page.wait_for("two winners", &format!("{ticks} === 2"))?;
+        for words in [
+            "Takeaway",
+            "n2 has voted for n1",
+            "3 2:",
+            "3 3:",
+            "n2 has now voted twice",
+        ] {
+            turn_to(page, "PageDown", words)?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn the_key_hints_fade_and_an_unknown_key_brings_them_back() -> Result<()> {
+    with_page(
+        "remote-hints",
+        "#scene=an-election&pause=1&view=present",
+        |page| {
+            let state = "getComputedStyle(document.querySelector('.key-line')).visibility";
+            shown(page)?;
+            page.wait_for("no hints", &format!("{state} === 'hidden'"))?;
+            press(page, "x")?;
+            page.wait_for("the hints", &format!("{state} === 'visible'"))
+                .map(drop)
+        },
     )
 }

@@ -76,7 +76,7 @@ fn the_address_holds_a_scene_from_a_file() -> Result<()> {
     let file = std::env::temp_dir().join(format!("glassraft-scene-{}.md", std::process::id()));
     std::fs::write(&file, text)?;
     let result = with_page("own-scene", "", |page| {
-        page.open_topic("own")?;
+        page.go_to("teach")?;
         let input = "[data-testid=\"scene-file\"]";
         page.session()
             .type_into(input, &file.display().to_string())?;
@@ -208,6 +208,31 @@ fn a_link_opens_paused_at_its_moment() -> Result<()> {
         page.wait_for("the moment", &format!("{EVENT} === '{event}'"))?;
         page.two_frames()?;
         ensure!(page.event()? == event, "the run plays");
+        Ok(())
+    })
+}
+
+#[test]
+fn the_first_step_of_the_course_has_few_controls_and_no_unexplained_terms() -> Result<()> {
+    with_page("first-step", "#scene=one-value-then-five-copies", |page| {
+        wait_for_pause(page, 1)?;
+        let controls = page.session().eval(
+            "[...document.querySelectorAll('button, a[href], input, select, textarea, summary, [role=button], [role=slider]')]
+                .filter(it => it.checkVisibility({ visibilityProperty: true }) && !it.closest('.skip'))
+                .map(it => it.textContent)",
+        )?;
+        ensure!(
+            controls.as_array().context("a list")?.len() <= 10,
+            "{controls}"
+        );
+        let drawn = page.session().eval("[...document.querySelectorAll('.picture text, .sentence')].map(it => it.textContent).join(' ')")?.to_string();
+        ensure!(drawn.contains("dune"), "{drawn}");
+        ensure!(
+            !["leader", "term", "Log"]
+                .iter()
+                .any(|word| drawn.contains(word)),
+            "{drawn}"
+        );
         Ok(())
     })
 }

@@ -144,7 +144,7 @@ fn a_long_video_can_be_cancelled_and_its_steps_looked_at() -> Result<()> {
             open_video(page)?;
             ensure!(page.count("film-as-mp4")? + page.count("film-as-webm")? == 0);
             page.click("film-of-lesson")?;
-            page.wait_for_text("film", "A minority cannot write")?;
+            page.wait_for_text("film", "A leader in the minority")?;
             page.click("cancel-film")?;
             page.wait_for_attribute("film-saving", "data-state", "cancelled")?;
 

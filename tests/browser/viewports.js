@@ -41,8 +41,8 @@ function unsettled(height) {
 function headline() {
   const sentence = one('sentence');
   const isAbove = box(sentence).bottom <= box(one('picture')).top + 1;
-  // The label of the button begins 10 px inside of it.
-  const isBeside = !one('why')?.offsetWidth || box(sentence).right <= box(one('why')).left + 10;
+  const button = [...document.querySelectorAll('.picture-switch, .next-picture')].find(it => it.offsetWidth);
+  const isBeside = !button || box(sentence).right <= box(button).left + 10;
   return [
     ...unless(!sentence.textContent || (isAbove && isInSight(sentence)), 'the sentence is cut'),
     ...unless(isBeside, 'a button covers the sentence'),
@@ -57,12 +57,14 @@ function pause(mayScroll) {
     ? heightInSight(text) >= Math.min(text.scrollHeight, 35)
     : !explanation.textContent || isInSight(explanation);
   const question = id('question');
-  const parts = [`${question} h3`, `${question} li`, id('remember'), id('scene-back'), id('scene-next')];
-  const isFree = all(`${question} li, ${id('remember')}`).every(it => !overlap(box(it), box(one('scene-next'))));
+  const buttons = all('.scene-buttons button');
+  const next = one('scene-next') ?? one('scene-reveal');
+  const parts = [`${question} h3`, `${question} li`, id('remember'), ...buttons.map(it => id(it.dataset.testid))];
+  const isFree = all(`${question} li, ${id('remember')}`).every(it => !overlap(box(it), box(next)));
   return [
     ...outOfSight(parts),
     ...unless(isFree, 'a button covers a text'),
-    ...unless(one('scene-next').scrollWidth <= one('scene-next').clientWidth + 1, 'a label is cut'),
+    ...unless(next.scrollWidth <= next.clientWidth + 1, 'a label is cut'),
     ...unless(isRead, 'the explanation is cut'),
     ...headline(),
   ];
@@ -71,10 +73,10 @@ function pause(mayScroll) {
 // A picture of at least this height stands beside the panel, and a finger hits every button.
 function low(height) {
   const picture = box(one('picture'));
-  const buttons = all(`${id('scene')} button:enabled, [data-testid^="try-"], ${id('leave-scene')}`);
+  const buttons = all(`${id('scene')} button:enabled, [data-testid^="try-"], ${id('app-menu')}`);
   const isLarge = it => box(it).height === 0 || box(it).height >= 44;
   return [
-    ...outOfSight([id('picture'), NAMES, id('leave-scene')]),
+    ...outOfSight([id('picture'), NAMES, id('app-menu')]),
     ...unless(picture.height >= height && picture.width >= 350, `the picture has ${picture.width}×${picture.height}`),
     ...unless(picture.right <= box(one('panel')).left, 'the picture is not beside the panel'),
     ...unless(buttons.every(isLarge), 'a button is too low'),
@@ -86,7 +88,7 @@ function firstView() {
   const begin = one('continue');
   return [
     ...unless(isInSight(begin) && isUncovered(begin), 'the first lesson is out of sight'),
-    ...outOfSight([id('try-put'), id('try-cut')]),
+    ...outOfSight([id('try-put'), id('step-write')]),
     ...headline(),
   ];
 }

@@ -261,7 +261,6 @@ fn systems_side_by_side_fit_a_low_window_and_a_phone() -> Result<()> {
 fn the_first_view_fits_a_low_window() -> Result<()> {
     with_page("room-first", "#nodes=5&seed=7", |page| {
         page.leader_after(0)?;
-        page.show_tab("tab-scenes")?;
         for view in LOW {
             let found = faults_in_languages(page, view, "[...firstView(), ...low(210)]")?;
             ensure!(found.is_none(), "{found:?}");

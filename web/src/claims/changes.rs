@@ -56,6 +56,13 @@ fn each_change_plays_as_a_lesson_and_as_a_vote() {
                 vote.ends_with(&text[text.find("\n## ").unwrap()..]),
                 "{change}"
             );
+            let harmful = &played.steps[played.steps.len() - 2].part.text[0];
+            assert!(
+                harmful
+                    .to_string()
+                    .contains(&change.description().to_string()),
+                "{harmful}"
+            );
             parse(&text);
         }
     }
@@ -107,6 +114,7 @@ fn each_story_tells_every_step_and_a_difference() {
 fn a_story_tells_what_its_tables_cannot_show() {
     for (change, words) in [
         (RuleChange::ForgetVote, "n2 forgets its vote"),
+        (RuleChange::ForgetVote, "n2 has now voted twice in term 1"),
         (RuleChange::FilterOnArrival, "sends the same request again"),
         (
             RuleChange::CountOldVotes,

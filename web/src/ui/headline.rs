@@ -1,6 +1,7 @@
 //! The sentence about what is shown: above the view, and as the title of its pictures.
 
 use glassraft_core::base::Micros;
+use glassraft_core::scene::{Pause, PlayedScene, Text};
 
 use crate::session::{SceneView, View};
 use crate::ui::rules;
@@ -13,32 +14,35 @@ pub(crate) const BROKEN_SHOWN_US: Micros = 1_000_000;
 pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
     let scene = view.throttled.scene.as_ref().filter(|it| !it.left)?;
     let heading = &scene.played.steps[scene.pauses[scene.current].step].heading;
-    // The sentence above a table or a generated question is part of the question.
-    let is_about_run = view.voted_table().is_none() && view.posed_question().is_none();
+    // The sentence above a generated question is part of the question.
+    let is_about_run = view.posed_question().is_none();
     is_about_run.then(|| words::video::phrase(heading))
 }
 
-/// The text that leads up to the open question, which often makes no sense without it.
-pub(crate) fn question_context(view: &View) -> Option<Phrase> {
+/// What the lesson says at the pause that is shown. The projector has no panel, so this replaces the latest event.
+pub(crate) fn step_text(view: &View) -> Option<Phrase> {
     let scene = view
         .throttled
         .scene
         .as_ref()
-        .filter(|it| it.waits_for_answer())?;
-    let paragraphs = &scene.played.steps[scene.pauses[scene.current].step]
-        .part
-        .text;
-    step_heading(view).and(
-        paragraphs
-            .iter()
-            .map(words::video::phrase)
-            .reduce(Phrase::then),
-    )
+        .filter(|scene| scene.arrived)?;
+    step_heading(view).and(pause_text(&scene.played, scene.pauses[scene.current]))
 }
 
-/// What stands above a question on which the class votes.
-pub(crate) fn above_vote(view: &View) -> Option<Phrase> {
-    step_heading(view).or_else(|| headline(view))
+/// The text of a step, which follows the introduction in the first one, or the explanation of its answer. `None` for a
+/// step that has only a heading.
+pub(crate) fn pause_text(lesson: &PlayedScene, pause: Pause) -> Option<Phrase> {
+    let step = &lesson.steps[pause.step];
+    let answered = step.question.as_ref().filter(|_| pause.answered);
+    let part = answered.map_or(&step.part, |question| &question.reveal);
+    let joined = |texts: &[Text]| texts.iter().map(words::video::phrase).reduce(Phrase::then);
+    let intro = joined(&lesson.intro).filter(|_| pause.step == 0 && !pause.answered);
+    // Even without an explanation, an answer does not stand under an unrelated event.
+    let text = joined(&part.text).or(step.question.as_ref().map(|_| Phrase::default()));
+    intro
+        .into_iter()
+        .chain(text)
+        .reduce(|first, second| first.and("\n").and(second))
 }
 
 /// What has happened, and what follows from it.
@@ -94,4 +98,39 @@ fn explained(view: &View) -> Option<Phrase> {
     let mut moments = explanation.moments.iter();
     let shown = moments.find(|moment| moment.when.event.0 + 1 == events)?;
     words::explanation::moment(&shown.what)
+}
+
+#[cfg(all(test, not(target_family = "wasm")))]
+mod tests {
+    use glassraft_core::lecture::{Lecture, built_in_lectures};
+
+    use crate::session::Store;
+    use crate::words::plan::Staging;
+
+    #[test]
+    fn no_pause_of_a_lecture_is_captioned_by_the_latest_event() {
+        for known in built_in_lectures() {
+            let lecture = Lecture::parse(known.source).unwrap();
+            for staging in lecture
+                .parts()
+                .iter()
+                .filter_map(|part| Staging::of(part).unwrap())
+            {
+                let store = Store::still_lesson(staging.lesson);
+                let scene = store.view().throttled.scene.clone().unwrap();
+                for (index, pause) in scene.pauses.iter().enumerate() {
+                    store.show_still_pause(index);
+                    let step = &scene.played.steps[pause.step];
+                    let point = match &step.question {
+                        Some(question) if pause.answered => &question.reveal.text[0],
+                        // A vote fills the screen with its question.
+                        Some(_) if step.part.text.is_empty() => continue,
+                        _ => &step.part.text[0],
+                    };
+                    let told = super::step_text(&store.view()).unwrap_or_default().text();
+                    assert!(told.contains(&point.to_string()), "{point}: {told}");
+                }
+            }
+        }
+    }
 }

@@ -3,7 +3,7 @@
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
-use web_sys::HtmlElement;
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::browser;
@@ -11,13 +11,13 @@ use crate::model::Prompt;
 use crate::session::{SessionCommand, Store, Turn, View, use_store, use_view};
 use crate::texts::{self, keys, lecture, quick_actions};
 use crate::ui::actions::paused_node;
-use crate::ui::widgets::{key_button, key_hint, shrink_until, use_fit};
+use crate::ui::widgets::{key_button, key_hint};
 use crate::words;
 
-/// How long the keys stay after the pointer has moved while the run plays, in ms.
+/// How long the keys stay after the pointer has moved, in ms.
 const KEYS_SHOWN_MS: u32 = 3_000;
 
-/// Whether the pointer has just moved, or an unknown key was pressed.
+/// Whether the presentation has just begun, the pointer has just moved, or an unknown key was pressed.
 #[hook]
 fn use_is_asked() -> bool {
     let is_asked = use_state_eq(|| false);
@@ -29,12 +29,17 @@ fn use_is_asked() -> bool {
             let set = set.clone();
             *timer.borrow_mut() = Some(Timeout::new(KEYS_SHOWN_MS, move || set.set(false)));
         };
+        ask();
         let on_key = ask.clone();
         let listeners = [
             EventListener::new(&window(), "pointermove", move |_| ask()),
-            // The page takes the keys that it knows.
+            // The page takes the keys that it knows, but it may hear those of a slide remote after this listener.
             EventListener::new(&window(), "keydown", move |event| {
-                if !event.default_prevented() {
+                let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
+                let turns = key.is_some_and(|name| {
+                    name == " " || name.starts_with("Page") || name.starts_with("Arrow")
+                });
+                if !turns && !event.default_prevented() {
                     on_key();
                 }
             }),
@@ -44,17 +49,9 @@ fn use_is_asked() -> bool {
     *is_asked
 }
 
-/// Some languages need smaller letters than English for all keys to fit on the line.
-fn fit(line: &HtmlElement) {
-    shrink_until(line, &["1", "0.93", "0.86", "0.8"], |line| {
-        line.scroll_width() <= line.client_width()
-    });
-}
-
-/// The keys are shown at every pause, after a clean start, and for a while when they are asked for.
+/// The keys fade, unless they are asked for or the lecturer needs one to begin or to get back.
 #[component]
 pub(super) fn KeyLine() -> Html {
-    let line = use_fit(fit);
     let store = use_store();
     let (playing, has_scene, nodes) = use_view(|view| {
         let has_scene = view.throttled.scene.is_some();
@@ -63,13 +60,13 @@ pub(super) fn KeyLine() -> Html {
     let (prompt, paused) = use_view(|view| (view.prompt.clone(), paused_node(&view.frame)));
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former);
     let (turn, is_improvising) = use_view(|view| (view.turn_onwards(), view.is_improvising()));
-    let (hides_run, _) = use_view(|view| {
-        (
-            view.shows_slide() || view.asks_without_picture(),
-            view.talk.clone(),
-        )
-    });
-    let is_asked = use_is_asked();
+    let hides_run = use_view(|view| view.shows_slide() || view.asks_without_picture());
+    let part = use_view(|view| view.followed_plan().map(|plan| plan.place.part));
+    let is_needed = prompt.is_some()
+        || is_improvising
+        || part == Some(0)
+        || (!has_scene && !hides_run && (is_fresh || paused.is_some()));
+    let is_shown = use_is_asked() || is_needed;
     let may_start = !browser::is_served_live();
     let close = key_button("Escape", keys::escape(), lecture::close());
     let content = match prompt.as_deref() {
@@ -85,9 +82,6 @@ pub(super) fn KeyLine() -> Html {
         Some(Prompt::WhatIf) => html! { <><span>{ lecture::what_if_note() }</span>{ close }</> },
         Some(Prompt::Hand(_)) => close,
         None if hides_run => slide_keys(&store, &store.view()),
-        None if playing && !is_asked && !is_fresh && paused.is_none() => {
-            return html! { <div class="key-line" /> };
-        }
         None => {
             let (go_on, label) = match (has_scene, playing) {
                 (true, _) => (SessionCommand::NextPause, next_label(turn)),
@@ -105,7 +99,7 @@ pub(super) fn KeyLine() -> Html {
                     { key_hint(&["←", "→"], if has_scene { quick_actions::step_keys() } else { quick_actions::step() }) }
                     { key_button(",", ",", texts::views::view_key()) }
                     { key_button("w", "W", quick_actions::write_key()) }
-                    { key_button("t", "T", lecture::type_key()) }
+                    if !has_scene { { key_button("e", "E", lecture::step_write_key()) }{ key_button("t", "T", lecture::type_key()) } }
                     if let Some(node) = paused {
                         { key_button("p", "P", &lecture::wake_key(node).text()) }
                     } else if nodes > 1 {
@@ -120,12 +114,8 @@ pub(super) fn KeyLine() -> Html {
             }
         }
     };
-    let test_id = if playing && !is_asked {
-        "keys-meanwhile"
-    } else {
-        "keys"
-    };
-    html! { <div ref={line} class={classes!("key-line", hides_run.then_some("on-slide"))} data-testid={test_id}>{ content }</div> }
+    let test_id = if playing { "keys-meanwhile" } else { "keys" };
+    html! { <div class={classes!("key-line", hides_run.then_some("on-slide"), (!is_shown).then_some("faded"))} data-testid={test_id}>{ content }</div> }
 }
 
 fn next_label(turn: Option<Turn>) -> &'static str {

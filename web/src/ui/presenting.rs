@@ -5,8 +5,9 @@ use yew::prelude::*;
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::actions::ask_for_value;
+use crate::ui::actions::{ask_for_value, on_click};
 use crate::ui::class::{Vote, is_voting};
+use crate::ui::headline::step_text;
 use crate::ui::key_line::KeyLine;
 use crate::ui::lecture::Prompted;
 use crate::ui::playback::ThinTimeline;
@@ -14,7 +15,7 @@ use crate::ui::rules::RuleLine;
 use crate::ui::scenes::SceneQuestion;
 use crate::ui::slide::Slide;
 use crate::ui::views::{DisplayKind, Views};
-use crate::ui::widgets::{key_button, use_lost_focus};
+use crate::ui::widgets::{key_button, phrase_html, use_lost_focus};
 
 #[component]
 pub(crate) fn Presenting() -> Html {
@@ -37,20 +38,18 @@ pub(crate) fn Presenting() -> Html {
         .filter(|(scene, class)| is_voting(scene, class) && !is_prompted && !shows_slide)
         .map(|(scene, class)| html! { <Vote {scene} {class} /> });
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former) && !is_prompted;
-    let on_sentence = {
-        let store = store.clone();
-        use_callback((), move |_: MouseEvent, ()| {
-            store.send(ask_for_value(&store.view()));
-        })
-    };
+    let on_sentence = on_click(&store, |view| Some(ask_for_value(view)));
+    let told = use_view(step_text);
     let main = use_lost_focus();
     let is_voting_now = vote.is_some();
     let content = vote.unwrap_or_else(|| {
         if shows_slide {
-            return html! { <><Slide /><KeyLine /></> };
+            return html! { <Slide /> };
         }
         if let Some(asked) = scene.clone().filter(|_| is_alone) {
-            return html! { <><SceneQuestion scene={asked} /><KeyLine /></> };
+            return html! {
+                <div class="alone"><SceneQuestion scene={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p></div>
+            };
         }
         html! {
             <>
@@ -61,7 +60,6 @@ pub(crate) fn Presenting() -> Html {
                 </Views>
                 if let Some(scene) = scene { <SceneQuestion {scene} /> }
                 <ThinTimeline />
-                <KeyLine />
             </>
         }
     });
@@ -70,6 +68,7 @@ pub(crate) fn Presenting() -> Html {
             data-part={part} data-pause={pause}>
             <h1 class="unseen">{ texts::header::name() }</h1>
             { content }
+            if !is_voting_now { <KeyLine /> }
             <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
                 aria-label={texts::header::stop_presenting()} onclick={leave}>{ "✕" }</button>
         </main>

@@ -7,7 +7,7 @@ use crate::texts::{Phrase, Piece, lecture};
 
 use super::systems::write_line;
 
-/// The end of a question that begins with "What if".
+/// The label of a fault that students often ask about.
 pub(crate) fn what_if(question: WhatIf, system: SystemKind) -> Phrase {
     match question {
         WhatIf::SlowLeader => lecture::slow_leader(system),

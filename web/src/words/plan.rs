@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::{Content, Part};
+use glassraft_core::lecture::{Content, Part, Vote};
+use glassraft_core::logs::Verdict;
 use glassraft_core::scene::{SceneError, SceneSource};
 use glassraft_core::share::RunStart;
 
-use crate::model::{Plan, Punctuality, TableDraft, TableMode};
+use crate::model::{Plan, Punctuality, Screen, TableDraft, TableTopic};
 use crate::texts::{self, Phrase, lessons, phrase};
 
 use super::{changes, learn, video, what_if};
@@ -44,23 +45,23 @@ pub(crate) fn punctuality(punctuality: Punctuality) -> String {
 pub(crate) struct Staging {
     pub(crate) lesson: SceneSource,
     pub(crate) table: Option<Rc<TableDraft>>,
-    pub(crate) table_mode: TableMode,
+    pub(crate) screen: Screen,
 }
 
 impl Staging {
     /// `None` for a slide.
     pub(crate) fn of(part: &Part) -> Result<Option<Self>, SceneError> {
-        let (lesson, table, table_mode) = match &part.content {
-            Content::Lesson(source) => (source.clone(), None, TableMode::Closed),
-            Content::Vote(vote) => (
-                SceneSource::Text(vote.lesson(texts::plan::vote())),
-                None,
-                TableMode::Closed,
-            ),
-            Content::Change(change) => {
-                let mode = TableMode::ChangeLesson((*change).into());
-                (SceneSource::Text(changes::vote_lesson(*change)), None, mode)
-            }
+        Ok(Some(match &part.content {
+            Content::Lesson(source) => Self {
+                lesson: source.clone(),
+                table: None,
+                screen: Screen::Run,
+            },
+            Content::Vote(vote) => Self::of_vote(vote),
+            Content::Change(change) => Self {
+                screen: Screen::ChangeLesson((*change).into()),
+                ..Self::generated(changes::vote_lesson(*change), None)
+            },
             Content::Table(logs) => {
                 let mut draft = TableDraft::new(&logs.to_string(), RunStart::default().seed);
                 draft.voted = what_if::vote_topics(&draft.answered);
@@ -69,18 +70,34 @@ impl Staging {
                     return Err(SceneError { line, reason });
                 }
                 let text = what_if::vote_lesson(&draft.answered, &draft.voted);
-                (
-                    SceneSource::Text(text),
-                    Some(Rc::new(draft)),
-                    TableMode::Vote,
-                )
+                Self::generated(text, Some(draft))
             }
             _ => return Ok(None),
-        };
-        Ok(Some(Self {
-            lesson,
-            table,
-            table_mode,
         }))
+    }
+
+    fn generated(text: String, voted: Option<TableDraft>) -> Self {
+        Self {
+            lesson: SceneSource::Text(text),
+            screen: voted.as_ref().map_or(Screen::Run, |_| Screen::TableVote),
+            table: voted.map(Rc::new),
+        }
+    }
+
+    /// A lecturer's own question. If it asks who can be elected, its answer marks those nodes.
+    fn of_vote(vote: &Vote) -> Self {
+        let Some(logs) = &vote.table else {
+            return Self::generated(vote.lesson(texts::plan::vote()), None);
+        };
+        let mut draft = TableDraft::new(&logs.to_string(), RunStart::default().seed);
+        let headed = |heading| vote.lesson_with(heading, Some(texts::what_if::vote_headline()));
+        let winners = draft.answered.nodes_with(Verdict::Yes);
+        if draft.answered.is_impossible() || !vote.asks_for(&winners) {
+            return Self::generated(headed(texts::plan::from_logs()), None);
+        }
+        draft.voted = vec![TableTopic::Leaders];
+        // A further paragraph belongs to the explanation, but not to the takeaway.
+        let text = headed(texts::plan::next_election()) + "\n" + texts::plan::winners_marked();
+        Self::generated(text, Some(draft))
     }
 }

@@ -227,3 +227,15 @@ arrives = Die verspätete Nachricht von { $from } aus Term { $term } erreicht { 
 
 # overwrites = { $node } overwrites its entry { $index } from term { $term }.
 overwrites = { $node } überschreibt seinen Eintrag { $index } aus Term { $term }.
+
+# voted-twice = { $node } has now voted twice in term { $term }, first for { $first } and then for { $second }.
+voted-twice = { $node } hat in Term { $term } nun zweimal abgestimmt, erst für { $first } und dann für { $second }.
+
+# cause = The cause is the changed rule: “{ $rule }”
+cause = Die Ursache ist die geänderte Regel: „{ $rule }“
+
+# demands = That property says: “{ $statement }”
+demands = Diese Eigenschaft besagt: „{ $statement }“
+
+# repaired = The leader thus repairs the log: { $overwrite }
+repaired = So repariert der Leader das Log: { $overwrite }

@@ -37,38 +37,36 @@ earlier = Verlauf
 # close = close
 close = schließen
 
-# what-if = What if…
-what-if = Was, wenn …
+# what-if = More faults
+what-if = Weitere Fehler
 
-# suppose = Suppose…
-suppose = Angenommen …
 
 # slow-leader = { $system ->
-#     [redis] the primary is just slow?
-#    *[other] the leader is just slow?
+#     [redis] The primary is just slow
+#    *[other] The leader is just slow
 # }
 slow-leader = { $system ->
-    [redis] der Primary nur langsam ist?
-   *[other] der Leader nur langsam ist?
+    [redis] Der Primary ist nur langsam
+   *[other] Der Leader ist nur langsam
 }
 
-# all-restart = all nodes restart at once?
-all-restart = alle zugleich neu starten?
+# all-restart = All nodes restart at once
+all-restart = Alle starten zugleich neu
 
-# dies-after-ok = a crash follows the OK?
-dies-after-ok = auf das OK ein Absturz folgt?
+# dies-after-ok = A crash follows the OK
+dies-after-ok = Auf das OK folgt ein Absturz
 
 # needs-leader = There is no leader at the moment
 needs-leader = Gerade gibt es keinen Leader
 
 # what-if-note = Pick one to see what happens.
-what-if-note = Wähle eine Frage und sieh, was passiert.
+what-if-note = Wähle einen Fehler und sieh, was passiert.
 
 # type-key = type
 type-key = tippen
 
-# what-if-key = what if
-what-if-key = was, wenn
+# what-if-key = more faults
+what-if-key = weitere Fehler
 
 # anew-key = new run
 anew-key = neuer Lauf
@@ -81,3 +79,6 @@ wake-key = { $node } fortsetzen
 
 # run-before = brings back the previous run, with all its branches
 run-before = holt den vorigen Lauf mit allen Zweigen zurück
+
+# step-write-key = write in steps
+step-write-key = schrittweise

@@ -57,3 +57,15 @@ ahead = { $minutes } Min. voraus
 
 # of-minutes = of { $minutes } min
 of-minutes = von { $minutes } Min.
+
+# from-logs = Reading the logs
+from-logs = Die Logs lesen
+
+# next-election = The next election
+next-election = Die nächste Wahl
+
+# winners-marked = A tick marks each node that can win the votes of a majority.
+winners-marked = Ein Haken markiert jeden Knoten, der die Stimmen einer Mehrheit gewinnen kann.
+
+# all-restart = Suppose that all nodes restart with these logs, and that no old message is still on its way.
+all-restart = Angenommen, alle Knoten starten mit diesen Logs neu, und keine alte Nachricht ist mehr unterwegs.

@@ -52,8 +52,6 @@ return-to-step = Zu Schritt { $step }
 # leave = Leave lesson
 leave = Lektion beenden
 
-# leave-hint = Leave the lesson and keep experimenting with this cluster
-leave-hint = Die Lektion verlassen und mit diesem Cluster weiterexperimentieren
 
 # space-key = Space
 space-key = Leer

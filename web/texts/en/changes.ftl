@@ -107,3 +107,7 @@ retries = No response comes in time, so the client sends the same request again.
 delayed = The message from { $from } to { $to } is delayed.
 arrives = { $from }'s delayed message from term { $term } reaches { $to }.
 overwrites = { $node } overwrites its entry { $index } from term { $term }.
+voted-twice = { $node } has now voted twice in term { $term }, first for { $first } and then for { $second }.
+cause = The cause is the changed rule: “{ $rule }”
+demands = That property says: “{ $statement }”
+repaired = The leader thus repairs the log: { $overwrite }

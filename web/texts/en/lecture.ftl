@@ -18,25 +18,22 @@ other-field = switch field
 earlier = history
 close = close
 
-# Questions that students often ask. Each one completes “What if…”.
-what-if = What if…
-# The button that offers them. Its label must differ from that of the tab for tables of logs.
-suppose = Suppose…
+what-if = More faults
 slow-leader = { $system ->
-    [redis] the primary is just slow?
-   *[other] the leader is just slow?
+    [redis] The primary is just slow
+   *[other] The leader is just slow
 }
-all-restart = all nodes restart at once?
-# The leader crashes right after it has acknowledged a write.
-dies-after-ok = a crash follows the OK?
+all-restart = All nodes restart at once
+dies-after-ok = A crash follows the OK
 needs-leader = There is no leader at the moment
 what-if-note = Pick one to see what happens.
 
 # More keys of the presenter mode
 type-key = type
-what-if-key = what if
+what-if-key = more faults
 anew-key = new run
 speaker-key = notes
 wake-key = resume { $node }
 # Follows the name of a key.
 run-before = brings back the previous run, with all its branches
+step-write-key = write in steps

@@ -20,3 +20,7 @@ on-time = On time
 behind = { $minutes } min behind
 ahead = { $minutes } min ahead
 of-minutes = of { $minutes } min
+from-logs = Reading the logs
+next-election = The next election
+winners-marked = A tick marks each node that can win the votes of a majority.
+all-restart = Suppose that all nodes restart with these logs, and that no old message is still on its way.

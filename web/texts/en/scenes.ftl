@@ -25,5 +25,4 @@ skip = Skip ahead
 play = Resume
 return-to-step = Back to step { $step }
 leave = Leave lesson
-leave-hint = Leave the lesson and keep experimenting with this cluster
 space-key = Space

@@ -227,3 +227,15 @@ arrives = El mensaje retrasado de { $from }, del mandato { $term }, llega a { $t
 
 # overwrites = { $node } overwrites its entry { $index } from term { $term }.
 overwrites = { $node } sobrescribe su entrada { $index } del mandato { $term }.
+
+# voted-twice = { $node } has now voted twice in term { $term }, first for { $first } and then for { $second }.
+voted-twice = { $node } ya ha votado dos veces en el mandato { $term }, primero a { $first } y luego a { $second }.
+
+# cause = The cause is the changed rule: “{ $rule }”
+cause = La causa es la regla modificada: «{ $rule }»
+
+# demands = That property says: “{ $statement }”
+demands = Esa propiedad dice: «{ $statement }»
+
+# repaired = The leader thus repairs the log: { $overwrite }
+repaired = Así, el líder repara el log: { $overwrite }

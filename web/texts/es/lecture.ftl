@@ -37,38 +37,36 @@ earlier = historial
 # close = close
 close = cerrar
 
-# what-if = What if…
-what-if = ¿Y si…
+# what-if = More faults
+what-if = Más fallos
 
-# suppose = Suppose…
-suppose = Supongamos…
 
 # slow-leader = { $system ->
-#     [redis] the primary is just slow?
-#    *[other] the leader is just slow?
+#     [redis] The primary is just slow
+#    *[other] The leader is just slow
 # }
 slow-leader = { $system ->
-    [redis] el primario solo va lento?
-   *[other] el líder solo va lento?
+    [redis] El primario solo va lento
+   *[other] El líder solo va lento
 }
 
-# all-restart = all nodes restart at once?
-all-restart = todos se reinician a la vez?
+# all-restart = All nodes restart at once
+all-restart = Todos se reinician a la vez
 
-# dies-after-ok = a crash follows the OK?
-dies-after-ok = hay una caída tras el OK?
+# dies-after-ok = A crash follows the OK
+dies-after-ok = Una caída sigue al OK
 
 # needs-leader = There is no leader at the moment
 needs-leader = Ahora mismo no hay líder
 
 # what-if-note = Pick one to see what happens.
-what-if-note = Elige una para ver qué pasa.
+what-if-note = Elige uno para ver qué pasa.
 
 # type-key = type
 type-key = teclear
 
-# what-if-key = what if
-what-if-key = ¿y si…?
+# what-if-key = more faults
+what-if-key = más fallos
 
 # anew-key = new run
 anew-key = desde cero
@@ -81,3 +79,6 @@ wake-key = reanudar { $node }
 
 # run-before = brings back the previous run, with all its branches
 run-before = recupera la ejecución anterior, con todas sus ramas
+
+# step-write-key = write in steps
+step-write-key = paso a paso

@@ -57,3 +57,15 @@ ahead = { $minutes } min de adelanto
 
 # of-minutes = of { $minutes } min
 of-minutes = de { $minutes } min
+
+# from-logs = Reading the logs
+from-logs = Leer los logs
+
+# next-election = The next election
+next-election = La próxima elección
+
+# winners-marked = A tick marks each node that can win the votes of a majority.
+winners-marked = Un ✓ marca cada nodo que puede obtener los votos de una mayoría.
+
+# all-restart = Suppose that all nodes restart with these logs, and that no old message is still on its way.
+all-restart = Supongamos que todos los nodos se reinician con estos logs y que no queda ningún mensaje antiguo en camino.

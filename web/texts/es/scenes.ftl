@@ -52,8 +52,6 @@ return-to-step = Volver al paso { $step }
 # leave = Leave lesson
 leave = Dejar la lección
 
-# leave-hint = Leave the lesson and keep experimenting with this cluster
-leave-hint = Dejar la lección y seguir experimentando con este clúster
 
 # space-key = Space
 space-key = Espacio

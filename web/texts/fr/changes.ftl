@@ -227,3 +227,15 @@ arrives = Le message retardé de { $from }, du mandat { $term }, parvient à { $
 
 # overwrites = { $node } overwrites its entry { $index } from term { $term }.
 overwrites = { $node } écrase son entrée { $index } du mandat { $term }.
+
+# voted-twice = { $node } has now voted twice in term { $term }, first for { $first } and then for { $second }.
+voted-twice = { $node } a maintenant voté deux fois au mandat { $term }, pour { $first } puis pour { $second }.
+
+# cause = The cause is the changed rule: “{ $rule }”
+cause = La cause est la règle modifiée : « { $rule } »
+
+# demands = That property says: “{ $statement }”
+demands = Cette propriété dit : « { $statement } »
+
+# repaired = The leader thus repairs the log: { $overwrite }
+repaired = Le leader répare ainsi le journal : { $overwrite }

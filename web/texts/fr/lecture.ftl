@@ -37,26 +37,24 @@ earlier = historique
 # close = close
 close = fermer
 
-# what-if = What if…
-what-if = Et si…
+# what-if = More faults
+what-if = Autres pannes
 
-# suppose = Suppose…
-suppose = Supposons…
 
 # slow-leader = { $system ->
-#     [redis] the primary is just slow?
-#    *[other] the leader is just slow?
+#     [redis] The primary is just slow
+#    *[other] The leader is just slow
 # }
 slow-leader = { $system ->
-    [redis] le primaire était juste lent ?
-   *[other] le leader était juste lent ?
+    [redis] Le primaire est juste lent
+   *[other] Le leader est juste lent
 }
 
-# all-restart = all nodes restart at once?
-all-restart = tous redémarraient à la fois ?
+# all-restart = All nodes restart at once
+all-restart = Tous redémarrent à la fois
 
-# dies-after-ok = a crash follows the OK?
-dies-after-ok = une panne suivait le OK ?
+# dies-after-ok = A crash follows the OK
+dies-after-ok = Une panne suit le OK
 
 # needs-leader = There is no leader at the moment
 needs-leader = Il n’y a pas de leader pour le moment
@@ -67,8 +65,8 @@ what-if-note = Choisissez pour voir ce qui se passe.
 # type-key = type
 type-key = saisir
 
-# what-if-key = what if
-what-if-key = et si
+# what-if-key = more faults
+what-if-key = autres pannes
 
 # anew-key = new run
 anew-key = à zéro
@@ -81,3 +79,6 @@ wake-key = relancer { $node }
 
 # run-before = brings back the previous run, with all its branches
 run-before = ramène l’exécution d’avant, avec toutes ses branches
+
+# step-write-key = write in steps
+step-write-key = pas à pas

@@ -57,3 +57,15 @@ ahead = { $minutes } min d’avance
 
 # of-minutes = of { $minutes } min
 of-minutes = sur { $minutes } min
+
+# from-logs = Reading the logs
+from-logs = Lire les journaux
+
+# next-election = The next election
+next-election = La prochaine élection
+
+# winners-marked = A tick marks each node that can win the votes of a majority.
+winners-marked = Une coche signale chaque nœud qui peut obtenir les voix d’une majorité.
+
+# all-restart = Suppose that all nodes restart with these logs, and that no old message is still on its way.
+all-restart = Supposons que tous les nœuds redémarrent avec ces journaux et qu’aucun ancien message ne soit en route.

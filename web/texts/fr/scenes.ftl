@@ -52,8 +52,6 @@ return-to-step = Retour à l’étape { $step }
 # leave = Leave lesson
 leave = Quitter
 
-# leave-hint = Leave the lesson and keep experimenting with this cluster
-leave-hint = Quitter la leçon et continuer à expérimenter avec ce cluster
 
 # space-key = Space
 space-key = Espace

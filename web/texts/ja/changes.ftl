@@ -221,3 +221,15 @@ arrives = 遅れていた{ $from }の任期{ $term }のメッセージが{ $to }
 
 # overwrites = { $node } overwrites its entry { $index } from term { $term }.
 overwrites = { $node }は任期{ $term }のエントリ{ $index }を上書きします。
+
+# voted-twice = { $node } has now voted twice in term { $term }, first for { $first } and then for { $second }.
+voted-twice = { $node }は任期{ $term }で、{ $first }と{ $second }に2回投票しました。
+
+# cause = The cause is the changed rule: “{ $rule }”
+cause = 原因は変更したルールです。「{ $rule }」
+
+# demands = That property says: “{ $statement }”
+demands = その内容は次のとおりです。「{ $statement }」
+
+# repaired = The leader thus repairs the log: { $overwrite }
+repaired = こうしてリーダーがログを修復します。{ $overwrite }

@@ -37,26 +37,24 @@ earlier = 入力履歴
 # close = close
 close = 閉じる
 
-# what-if = What if…
-what-if = もしも…
+# what-if = More faults
+what-if = その他の障害
 
-# suppose = Suppose…
-suppose = 仮に…
 
 # slow-leader = { $system ->
-#     [redis] the primary is just slow?
-#    *[other] the leader is just slow?
+#     [redis] The primary is just slow
+#    *[other] The leader is just slow
 # }
 slow-leader = { $system ->
-    [redis] プライマリが遅いだけなら？
-   *[other] リーダーが遅いだけなら？
+    [redis] プライマリが遅いだけ
+   *[other] リーダーが遅いだけ
 }
 
-# all-restart = all nodes restart at once?
-all-restart = 全ノードが同時に再起動したら？
+# all-restart = All nodes restart at once
+all-restart = 全ノードが同時に再起動
 
-# dies-after-ok = a crash follows the OK?
-dies-after-ok = OKの直後に落ちたら？
+# dies-after-ok = A crash follows the OK
+dies-after-ok = OKの直後にクラッシュ
 
 # needs-leader = There is no leader at the moment
 needs-leader = 現在リーダーは不在です
@@ -67,8 +65,8 @@ what-if-note = 1つ選ぶと、何が起きるか見られます。
 # type-key = type
 type-key = 入力
 
-# what-if-key = what if
-what-if-key = もしも
+# what-if-key = more faults
+what-if-key = 他の障害
 
 # anew-key = new run
 anew-key = 新規実行
@@ -81,3 +79,6 @@ wake-key = { $node }を再開
 
 # run-before = brings back the previous run, with all its branches
 run-before = 前の実行をすべての分岐ごと復元
+
+# step-write-key = write in steps
+step-write-key = ステップ実行

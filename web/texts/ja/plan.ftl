@@ -57,3 +57,15 @@ ahead = { $minutes }分先行
 
 # of-minutes = of { $minutes } min
 of-minutes = ／{ $minutes }分
+
+# from-logs = Reading the logs
+from-logs = ログを読み解く
+
+# next-election = The next election
+next-election = 次の選挙
+
+# winners-marked = A tick marks each node that can win the votes of a majority.
+winners-marked = ✓は、過半数の票を得られるノードを示します。
+
+# all-restart = Suppose that all nodes restart with these logs, and that no old message is still on its way.
+all-restart = 全ノードがこのログで再起動し、古いメッセージは残っていないとします。

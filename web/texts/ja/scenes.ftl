@@ -49,8 +49,6 @@ return-to-step = ステップ{ $step }に戻る
 # leave = Leave lesson
 leave = レッスン終了
 
-# leave-hint = Leave the lesson and keep experimenting with this cluster
-leave-hint = レッスンを終了し、このクラスターで実験を続けます
 
 # space-key = Space
 space-key = Space

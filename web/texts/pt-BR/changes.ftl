@@ -227,3 +227,15 @@ arrives = A mensagem atrasada de { $from }, do mandato { $term }, chega a { $to 
 
 # overwrites = { $node } overwrites its entry { $index } from term { $term }.
 overwrites = { $node } sobrescreve sua entrada { $index } do mandato { $term }.
+
+# voted-twice = { $node } has now voted twice in term { $term }, first for { $first } and then for { $second }.
+voted-twice = { $node } já votou duas vezes no mandato { $term }, primeiro em { $first } e depois em { $second }.
+
+# cause = The cause is the changed rule: “{ $rule }”
+cause = A causa é a regra alterada: “{ $rule }”
+
+# demands = That property says: “{ $statement }”
+demands = Essa propriedade diz: “{ $statement }”
+
+# repaired = The leader thus repairs the log: { $overwrite }
+repaired = Assim, o líder repara o log: { $overwrite }

@@ -37,26 +37,24 @@ earlier = histórico
 # close = close
 close = fechar
 
-# what-if = What if…
-what-if = E se…
+# what-if = More faults
+what-if = Mais falhas
 
-# suppose = Suppose…
-suppose = Suponha…
 
 # slow-leader = { $system ->
-#     [redis] the primary is just slow?
-#    *[other] the leader is just slow?
+#     [redis] The primary is just slow
+#    *[other] The leader is just slow
 # }
 slow-leader = { $system ->
-    [redis] o primário só estiver lento?
-   *[other] o líder só estiver lento?
+    [redis] O primário só está lento
+   *[other] O líder só está lento
 }
 
-# all-restart = all nodes restart at once?
-all-restart = todos reiniciarem juntos?
+# all-restart = All nodes restart at once
+all-restart = Todos reiniciam juntos
 
-# dies-after-ok = a crash follows the OK?
-dies-after-ok = houver queda após o OK?
+# dies-after-ok = A crash follows the OK
+dies-after-ok = Uma queda logo após o OK
 
 # needs-leader = There is no leader at the moment
 needs-leader = No momento não há líder
@@ -67,8 +65,8 @@ what-if-note = Escolha uma opção para ver o que acontece.
 # type-key = type
 type-key = digitar
 
-# what-if-key = what if
-what-if-key = e se
+# what-if-key = more faults
+what-if-key = mais falhas
 
 # anew-key = new run
 anew-key = nova execução
@@ -81,3 +79,6 @@ wake-key = retomar { $node }
 
 # run-before = brings back the previous run, with all its branches
 run-before = recupera a execução anterior, com todos os ramos
+
+# step-write-key = write in steps
+step-write-key = passo a passo

@@ -57,3 +57,15 @@ ahead = { $minutes } min de folga
 
 # of-minutes = of { $minutes } min
 of-minutes = de { $minutes } min
+
+# from-logs = Reading the logs
+from-logs = Lendo os logs
+
+# next-election = The next election
+next-election = A próxima eleição
+
+# winners-marked = A tick marks each node that can win the votes of a majority.
+winners-marked = Um ✓ marca cada nó que pode obter os votos da maioria.
+
+# all-restart = Suppose that all nodes restart with these logs, and that no old message is still on its way.
+all-restart = Suponha que todos os nós reiniciem com estes logs e que nenhuma mensagem antiga esteja a caminho.

@@ -52,8 +52,6 @@ return-to-step = Voltar ao passo { $step }
 # leave = Leave lesson
 leave = Sair da lição
 
-# leave-hint = Leave the lesson and keep experimenting with this cluster
-leave-hint = Sair da lição e continuar experimentando com este cluster
 
 # space-key = Space
 space-key = Espaço

@@ -221,3 +221,15 @@ arrives = { $from } 在任期 { $term } 发出的延迟消息到达 { $to }。
 
 # overwrites = { $node } overwrites its entry { $index } from term { $term }.
 overwrites = { $node } 覆盖了自己任期 { $term } 的条目 { $index }。
+
+# voted-twice = { $node } has now voted twice in term { $term }, first for { $first } and then for { $second }.
+voted-twice = { $node } 在任期 { $term } 投了两次票，先投给 { $first }，又投给 { $second }。
+
+# cause = The cause is the changed rule: “{ $rule }”
+cause = 原因在于修改后的规则：“{ $rule }”
+
+# demands = That property says: “{ $statement }”
+demands = 该性质要求：“{ $statement }”
+
+# repaired = The leader thus repairs the log: { $overwrite }
+repaired = 领导者由此修复日志：{ $overwrite }

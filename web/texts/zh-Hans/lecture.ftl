@@ -37,26 +37,24 @@ earlier = 历史
 # close = close
 close = 关闭
 
-# what-if = What if…
-what-if = 如果……
+# what-if = More faults
+what-if = 更多故障
 
-# suppose = Suppose…
-suppose = 假设…
 
 # slow-leader = { $system ->
-#     [redis] the primary is just slow?
-#    *[other] the leader is just slow?
+#     [redis] The primary is just slow
+#    *[other] The leader is just slow
 # }
 slow-leader = { $system ->
-    [redis] 主节点只是慢呢？
-   *[other] 领导者只是慢呢？
+    [redis] 主节点只是慢
+   *[other] 领导者只是慢
 }
 
-# all-restart = all nodes restart at once?
-all-restart = 所有节点同时重启呢？
+# all-restart = All nodes restart at once
+all-restart = 所有节点同时重启
 
-# dies-after-ok = a crash follows the OK?
-dies-after-ok = 刚回复 OK 就崩溃呢？
+# dies-after-ok = A crash follows the OK
+dies-after-ok = 刚回复 OK 就崩溃
 
 # needs-leader = There is no leader at the moment
 needs-leader = 目前没有领导者
@@ -67,8 +65,8 @@ what-if-note = 选一个，看看会发生什么。
 # type-key = type
 type-key = 输入
 
-# what-if-key = what if
-what-if-key = 如果
+# what-if-key = more faults
+what-if-key = 更多故障
 
 # anew-key = new run
 anew-key = 新建运行
@@ -81,3 +79,6 @@ wake-key = 恢复 { $node }
 
 # run-before = brings back the previous run, with all its branches
 run-before = 可找回上一次运行及其所有分支
+
+# step-write-key = write in steps
+step-write-key = 分步写入

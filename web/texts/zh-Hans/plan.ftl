@@ -57,3 +57,15 @@ ahead = 提前 { $minutes } 分钟
 
 # of-minutes = of { $minutes } min
 of-minutes = 共 { $minutes } 分钟
+
+# from-logs = Reading the logs
+from-logs = 解读日志
+
+# next-election = The next election
+next-election = 下一次选举
+
+# winners-marked = A tick marks each node that can win the votes of a majority.
+winners-marked = 打勾的节点能够赢得多数派的选票。
+
+# all-restart = Suppose that all nodes restart with these logs, and that no old message is still on its way.
+all-restart = 假设所有节点带着这些日志重启，而且没有旧消息还在途中。

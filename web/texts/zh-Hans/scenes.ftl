@@ -49,8 +49,6 @@ return-to-step = 回到第 { $step } 步
 # leave = Leave lesson
 leave = 退出本课
 
-# leave-hint = Leave the lesson and keep experimenting with this cluster
-leave-hint = 退出本课，继续用这个集群做实验
 
 # space-key = Space
 space-key = 空格

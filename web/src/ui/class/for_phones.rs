@@ -1,6 +1,6 @@
 //! What phones show: the view as a picture, and the texts. Phones need no simulation for that.
 
-use glassraft_core::scene::{SpanStyle, Text};
+use glassraft_core::scene::{PlayedScene, Text};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::browser::{self, Size};
 use crate::model::{Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces};
 use crate::session::{SceneView, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase, Piece, phrase};
-use crate::ui::headline::{headline, step_heading};
+use crate::ui::headline::{headline, pause_text, step_heading};
 use crate::ui::rules::DecidingRule;
 use crate::ui::slide::SlideTexts;
 use crate::ui::views::{BarePicture, DisplayKind};
@@ -89,9 +89,11 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
         .filter(|_| pause.answered)
         .map(|question| PhoneResult {
             right: vec![question.right],
-            reason: question.reveal.text.first().map(pieces).unwrap_or_default(),
+            reason: pieces_of_phrase(&pause_text(&played, pause).unwrap_or_default()),
             run: store.run_so_far().filter(|_| !view.asks_without_picture()),
         });
+    let offered = question.map(|asked| asked.answers.len());
+    let named = scene.question_name().zip(offered);
     Some(PhoneScreen {
         scene: name_for_votes(&view),
         texts: PhoneTexts {
@@ -103,7 +105,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
             )
             .text(),
             dark: view.is_dark(),
-            sentence: sentence(&view, &step.heading, scene.waits_for_answer()),
+            sentence: sentence(&view, scene, &played),
             question: question
                 .map(|question| pieces(&question.text))
                 .unwrap_or_default(),
@@ -112,7 +114,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
             }),
         },
         picture,
-        question: question.and_then(|question| phone_question(scene, question.answers.len())),
+        question: named.map(|(name, answers)| PhoneQuestion { name, answers }),
         result,
         translations: Vec::new(),
     })
@@ -121,7 +123,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
 /// The name under which the votes are kept. Generated lessons often share a title, so that is the last resort.
 fn name_for_votes(view: &View) -> String {
     let plan = view.talk.plan.as_ref().filter(|it| it.run.is_some());
-    match (plan, &view.exercise, &view.throttled.scene) {
+    match (plan, view.exercise(), &view.throttled.scene) {
         (Some(plan), ..) => format!("{} {}", plan.place.part, plan.lecture.title()),
         (_, Some(exercise), _) => exercise.question.id().to_string(),
         (.., Some(scene)) => scene
@@ -154,16 +156,22 @@ fn slide_screen(view: &View, slide: &SlideTexts) -> PhoneScreen {
     }
 }
 
-/// The step's heading, the sentence about the shown moment, and the rule that has decided it. While a question is open,
-/// the heading is enough, and the answers need the room.
-fn sentence(view: &View, heading: &Text, is_asking: bool) -> Pieces {
+/// The step's heading and text, and the rule that has decided the shown moment. A question or the explanation of its
+/// answer takes the room of the text. `played` is the lesson in the phone's language.
+fn sentence(view: &View, scene: &SceneView, played: &PlayedScene) -> Pieces {
     if view.asks_without_picture() {
         return Vec::new();
     }
-    let mut pieces = Vec::from_iter(step_heading(view).map(|_| (heading.to_string(), "heading")));
-    if pieces.is_empty() || !is_asking {
-        pieces.extend(headline(view).iter().flat_map(pieces_of_phrase));
-    }
+    let pause = scene.pauses[scene.current];
+    let step = &played.steps[pause.step];
+    let mut pieces =
+        Vec::from_iter(step_heading(view).map(|_| (step.heading.to_string(), "heading")));
+    let told = if pieces.is_empty() || !scene.arrived {
+        headline(view)
+    } else {
+        pause_text(played, pause).filter(|_| step.question.is_none())
+    };
+    pieces.extend(told.iter().flat_map(pieces_of_phrase));
     if let Some(rule) = DecidingRule::of(view) {
         let kind = if rule.is_broken { "broken" } else { "rule" };
         pieces.extend([(rule.text().to_owned(), kind), (rule.values, "values")]);
@@ -171,21 +179,8 @@ fn sentence(view: &View, heading: &Text, is_asking: bool) -> Pieces {
     pieces
 }
 
-fn phone_question(scene: &SceneView, answers: usize) -> Option<PhoneQuestion> {
-    let name = scene.question_name()?;
-    Some(PhoneQuestion { name, answers })
-}
-
 pub(super) fn pieces(text: &Text) -> Pieces {
-    let spans = text.spans.iter().map(|span| {
-        let kind = match span.style {
-            SpanStyle::Plain => "",
-            SpanStyle::Strong => "strong",
-            SpanStyle::Code => "code",
-        };
-        (span.text.clone(), kind)
-    });
-    spans.collect()
+    pieces_of_phrase(&words::video::phrase(text))
 }
 
 fn pieces_of_phrase(phrase: &Phrase) -> Pieces {

@@ -10,7 +10,7 @@ use crate::browser::{self, use_size};
 use crate::model::{ClassReport, VotePhase};
 use crate::session::{SceneView, SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::headline::{above_vote, headline, question_context};
+use crate::ui::headline::{headline, step_heading, step_text};
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
 use crate::ui::scenes::{letter, text_html};
@@ -43,9 +43,8 @@ pub(crate) struct VoteProps {
 pub(crate) fn Vote(props: &VoteProps) -> Html {
     let VoteProps { scene, class } = props;
     let on_next = use_store().on_click(SessionCommand::NextPause);
-    let phrase = use_view(above_vote);
-    let event = use_view(headline).filter(|told| Some(told) != phrase.as_ref());
-    let context = use_view(question_context);
+    let phrase = use_view(|view| step_heading(view).or_else(|| headline(view)));
+    let context = use_view(step_text).filter(|told| !told.0.is_empty());
     let pause = scene.pauses[scene.current];
     let name = scene.question_name().unwrap_or_default();
     let phase = class.phase_of(&name).unwrap_or(VotePhase::Done);
@@ -57,7 +56,7 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
     let (lead, title) = match phase {
         _ if pause.answered => (
             html! {},
-            html! { <>{ for sentence }<small>{ for event.as_ref().map(phrase_html) }</small></> },
+            html! { <>{ text }<small data-testid="explanation">{ for context.as_ref().map(phrase_html) }</small></> },
         ),
         VotePhase::First | VotePhase::Done => match &context {
             Some(told) => (

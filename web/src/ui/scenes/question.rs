@@ -13,7 +13,7 @@ pub(crate) struct SceneQuestionProps {
     pub(crate) scene: SceneView,
 }
 
-/// The question at which the scene waits, or whose answer it shows.
+/// The question at which the scene waits, or whose answer it shows. It stays while the run plays to the answer.
 #[component]
 pub(crate) fn SceneQuestion(props: &SceneQuestionProps) -> Html {
     let store = use_store();
@@ -23,13 +23,13 @@ pub(crate) fn SceneQuestion(props: &SceneQuestionProps) -> Html {
     let question = step
         .question
         .as_ref()
-        .filter(|_| scene.arrived && !scene.left);
+        .filter(|_| (scene.arrived || pause.answered) && !scene.left);
     let guess = scene.guesses.get(&pause.step).copied();
     question.map_or_else(Html::default, |question| {
         html! {
             <>
                 <h2 class="unseen">{ text_html(&step.heading) }</h2>
-                { question_html(&store, question, guess, pause.answered) }
+                { question_html(&store, question, guess, pause.answered && scene.arrived) }
             </>
         }
     })

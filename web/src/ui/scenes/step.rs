@@ -5,11 +5,10 @@
 use std::rc::Rc;
 
 use glassraft_core::console::ConsoleEntry;
-use glassraft_core::scene::{PlayedPart, Text};
+use glassraft_core::scene::PlayedPart;
 use yew::prelude::*;
 
-use crate::model::TableMode;
-use crate::model::{Item, Question};
+use crate::model::{Destination, Item, Question, Screen};
 use crate::session::{LearnCommand, SceneView, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::rules_on_request::use_rules_on_request;
@@ -51,10 +50,7 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
     };
     let shown_question = question.filter(|_| pause.answered || scene.arrived);
     let guess = scene.guesses.get(&pause.step).copied();
-    let explanation: &[Text] = match question {
-        Some(question) if answered => &question.reveal.text,
-        _ => &step.part.text,
-    };
+    let explanation = &if answered { part } else { &step.part }.text;
     let is_first = pause.step == 0 && !pause.answered;
     // With a question, there is no room for the heading beside the topic of the scene.
     let has_topic = is_first && !scene.played.intro.is_empty();
@@ -89,12 +85,11 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
             <div class="scene-body" ref={body} aria-live="polite">
                 if let Some(reply) = reply { <h2 class="unseen">{ text_html(&step.heading) }</h2>{ reply } }
                 // Another step begins at its top.
-                <div key={scene.current} class="scene-text scroller" tabindex="0">
+                <div key={scene.current} class="scene-text scroller" tabindex={(!scene.is_plain()).then_some("0")}>
                     if !answered { <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2> }
                     if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
                     <div class="explanation" data-testid="explanation">{ paragraphs(explanation) }</div>
-                    { commands(part, &step.part, answered || !pause.answered && scene.arrived) }
-                    { rules }
+                    if !scene.is_plain() { { commands(part, &step.part, answered || !pause.answered && scene.arrived) }{ rules } }
                 </div>
                 if let Some(open) = open { { open } }
                 { remember.map(remember_html) }
@@ -129,25 +124,38 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
 /// A mark for each step: those before, the present one, and those that follow.
 fn step_marks(scene: &SceneView) -> Html {
     let present = scene.pauses[scene.current].step;
-    let mark = |step: usize| {
-        let class = match step.cmp(&present) {
-            std::cmp::Ordering::Less => "done",
-            std::cmp::Ordering::Equal => "present",
-            std::cmp::Ordering::Greater => "ahead",
-        };
-        html! { <i key={step} {class} /> }
-    };
+    let mark = |step: usize| html! { <i key={step} class={step_class(step, present)} /> };
     html! { <span class="progress" aria-hidden="true">{ for (0..scene.played.steps.len()).map(mark) }</span> }
+}
+
+pub(crate) fn step_class(step: usize, present: usize) -> &'static str {
+    match step.cmp(&present) {
+        std::cmp::Ordering::Less => "done",
+        std::cmp::Ordering::Equal => "present",
+        std::cmp::Ordering::Greater => "ahead",
+    }
+}
+
+/// The label and the command of the button that ends a lesson which nothing follows.
+fn way_out(screen: &Screen) -> (String, SessionCommand) {
+    let label = match screen {
+        Screen::ChangeLesson(_) => texts::changes::back(),
+        Screen::TableExample | Screen::TableVote => texts::what_if::back(),
+        Screen::Practice(_) => texts::practice::back(),
+        _ => {
+            return (
+                texts::learn::to_path().to_owned(),
+                SessionCommand::Go(Destination::Learn),
+            );
+        }
+    };
+    (label.to_owned(), SessionCommand::LeaveScene)
 }
 
 /// `next` is what follows on the path, once the scene has ended.
 fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) -> Html {
     let pause = scene.pauses[scene.current];
     let is_last = scene.current + 1 == scene.pauses.len();
-    let asks = scene
-        .pauses
-        .get(scene.current + 1)
-        .is_some_and(|following| following.answered);
     let title = next.filter(|_| !scene.left).map(texts::lessons::title);
     let (label, command) = match (scene.left, scene.arrived, playing) {
         (true, ..) => (
@@ -161,24 +169,9 @@ fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) 
                 words::learn::next(next).to_owned(),
                 SessionCommand::Learn(LearnCommand::Open(next)),
             ),
-            None if matches!(store.view().table_mode, TableMode::ChangeLesson(_)) => (
-                texts::changes::back().to_owned(),
-                SessionCommand::LeaveScene,
-            ),
-            None if store.view().table_mode.is_lesson() => (
-                texts::what_if::back().to_owned(),
-                SessionCommand::LeaveScene,
-            ),
-            None if store.view().has_practice_lesson() => (
-                texts::practice::back().to_owned(),
-                SessionCommand::LeaveScene,
-            ),
-            None => (
-                texts::learn::to_path().to_owned(),
-                SessionCommand::Learn(LearnCommand::ShowPath),
-            ),
+            None => way_out(&store.view().screen),
         },
-        (_, true, _) if asks => (
+        _ if scene.waits_for_answer() => (
             texts::scenes::show_answer().to_owned(),
             SessionCommand::NextPause,
         ),
@@ -192,20 +185,27 @@ fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) 
     } else {
         label
     };
+    let is_at_start = scene.current == 0 && !scene.left;
+    // A beginner's first screen has no button that cannot be used yet.
+    let is_bare = is_at_start && scene.is_plain();
     let has_key = !(scene.left || needs_guess || is_last && scene.arrived);
     html! {
         <div class="scene-buttons">
-            <button type="button" data-testid="scene-back" onclick={store.on_click(SessionCommand::PreviousPause)}
-                disabled={scene.current == 0 && scene.arrived && !scene.left}>{ texts::scenes::back() }</button>
+            if !is_bare {
+                <button type="button" data-testid="scene-back" onclick={store.on_click(SessionCommand::PreviousPause)}
+                    disabled={is_at_start && scene.arrived}>{ texts::scenes::back() }</button>
+            }
             if needs_guess {
                 <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()} onclick={store.on_click(SessionCommand::NextPause)} />
             }
-            <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()}
-                onclick={(!needs_guess).then(|| store.on_click(command))}>
-                { label }
-                if let Some(title) = title { { " " }<small>{ title }</small> }
-                if has_key { <kbd>{ if is_skipping { "→" } else { texts::scenes::space_key() } }</kbd> }
-            </button>
+            if !(needs_guess && is_bare) {
+                <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()}
+                    onclick={(!needs_guess).then(|| store.on_click(command))}>
+                    { label }
+                    if let Some(title) = title { { " " }<small>{ title }</small> }
+                    if has_key { <kbd>{ if is_skipping { "→" } else { texts::scenes::space_key() } }</kbd> }
+                </button>
+            }
         </div>
     }
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, Mirror};
 use crate::model::{PageView, Punctuality};
-use crate::session::{View, use_view};
+use crate::session::{SceneView, View, use_view};
 use crate::texts::{self, keys, lecture, quick_actions, speaker};
 use crate::ui::lecture::Prompted;
 use crate::ui::widgets::{PtrEq, key_button, key_hint};
@@ -45,24 +45,16 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
     } = props.state;
     let is_covered = use_one_screen() && !was_uncovered;
     let scene = use_view(|view| view.throttled.scene.clone());
-    let systems = use_view(|view| view.side_by_side.clone().map(PtrEq));
-    let (has_class, is_presenting) = use_view(|view| {
-        let is_open = view
-            .class
-            .as_ref()
-            .is_some_and(|class| class.address.is_some());
-        (is_open, view.page == PageView::Presenting)
-    });
+    let systems = use_view(|view| view.side_by_side().cloned().map(PtrEq));
+    let has_class = use_view(View::presented_class).is_some();
+    let is_presenting = use_view(|view| view.page == PageView::Presenting);
     let (shows_slide, is_alone) =
         use_view(|view| (view.shows_slide(), view.asks_without_picture()));
     let is_improvising = use_view(View::is_improvising);
     let all_keys =
         (shows_all_keys || scene.is_none() && systems.is_none()) && !shows_slide && !is_alone;
     let has_view = is_presenting && systems.is_none();
-    let asks = scene.as_ref().is_some_and(|open| {
-        let pause = open.pauses[open.current];
-        open.played.steps[pause.step].question.is_some() && !open.left && !pause.answered
-    });
+    let asks = scene.as_ref().is_some_and(SceneView::waits_for_answer);
     let notes = match (systems, scene) {
         (Some(source), _) => {
             let key = Rc::as_ptr(&source.0) as usize;
@@ -101,6 +93,7 @@ fn lecture_keys(letters_answer: bool) -> Html {
         <>
             { key_button(" ", keys::space(), speaker::play()) }
             { key_button("w", "W", quick_actions::write_key()) }
+            { key_button("e", "E", lecture::step_write_key()) }
             { key_button("t", "T", lecture::type_key()) }
             { key_hint(&["1–9"], quick_actions::crash_keys()) }
             { key_button("l", "L", speaker::crash_leader()) }

@@ -7,7 +7,7 @@ use crate::session::{SceneView, use_store, use_view};
 use crate::texts::{self, speaker};
 use crate::ui::headline::headline;
 use crate::ui::rules::{RulesPanel, has_rule_line};
-use crate::ui::scenes::{paragraphs, remember_html, text_html};
+use crate::ui::scenes::{paragraphs, remember_html, step_class, text_html};
 use crate::ui::widgets::phrase_html;
 
 use super::answers::{Answer, Next, question};
@@ -46,14 +46,7 @@ pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
     });
     // What follows a question gives its answer away.
     let hides = *is_covered && step.question.is_some() && !(pause.answered && scene.arrived);
-    let mark = |index: usize| {
-        let state = match index.cmp(&pause.step) {
-            std::cmp::Ordering::Less => "done",
-            std::cmp::Ordering::Equal => "present",
-            std::cmp::Ordering::Greater => "ahead",
-        };
-        html! { <i class={state}>{ index + 1 }</i> }
-    };
+    let mark = |index| html! { <i class={step_class(index, pause.step)}>{ index + 1 }</i> };
     let following = match steps.get(pause.step + 1) {
         Some(later) => {
             html! { <><h3>{ text_html(&later.heading) }</h3>{ paragraphs(&later.part.text) }</> }

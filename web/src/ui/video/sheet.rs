@@ -48,6 +48,7 @@ struct Question {
     text: Phrase,
     answers: Vec<Phrase>,
     right: usize,
+    explanation: Option<Phrase>,
 }
 
 fn lesson(video: &Video, drawing: &Drawing, scene: &SceneView) -> Content {
@@ -99,6 +100,7 @@ fn lesson(video: &Video, drawing: &Drawing, scene: &SceneView) -> Content {
                 text: phrase(&question.text),
                 answers: question.answers.iter().map(phrase).collect(),
                 right: question.right,
+                explanation: question.reveal.text.iter().map(phrase).reduce(Phrase::then),
             });
         }
         if !is_repeated {
@@ -140,6 +142,7 @@ fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
             text: handout::when_ok(system),
             answers: (1..=steps.len()).map(handout::picture).collect(),
             right,
+            explanation: None,
         });
     Content {
         intro: html! { <p>{ phrase!(handout::WriteIntro, system = system.name(), nodes = view.nodes()).text() }</p> },
@@ -246,7 +249,11 @@ fn question(question: &Question) -> Html {
 }
 
 fn solution(question: &Question) -> Html {
-    html! { <span><b>{ for question.number }</b>{ " " }{ phrase_html(&question.answers[question.right]) }</span> }
+    let why = question
+        .explanation
+        .iter()
+        .map(|text| html! { <>{ " – " }{ phrase_html(text) }</> });
+    html! { <span><b>{ for question.number }</b>{ " " }{ phrase_html(&question.answers[question.right]) }{ for why }</span> }
 }
 
 fn way_to_page(address: String, step: usize) -> Html {

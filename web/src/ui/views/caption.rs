@@ -4,15 +4,15 @@ use yew::prelude::*;
 
 use crate::browser::{set_style, shrink_to_fit, use_size};
 use crate::model::PageView;
-use crate::session::{SessionCommand, use_store, use_view};
+use crate::session::{SceneView, SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::headline::{headline, question_context, step_heading};
+use crate::ui::headline::{headline, step_heading, step_text};
+use crate::ui::rules::stop_caption;
 use crate::ui::widgets::phrase_html;
 use crate::words::{self, Phrase};
 
 use super::cluster::is_mesh;
 use super::readable::use_readable;
-use super::text_width::text_em;
 
 /// The number of characters in two lines on a phone, and on a small projector. Longer sentences
 /// have smaller letters, because none is cut.
@@ -20,11 +20,9 @@ const TWO_LINES_ON_PHONE: usize = 64;
 
 const TWO_LINES: usize = 104;
 
-/// The number of characters of a heading that fit on one line in large letters.
-const ONE_LINE: usize = 36;
-
-/// The size of the letters on the button *Why?*.
-const WHY_PX: f64 = 14.0;
+/// The same for a view that is wider than `WIDE_PX`, if its letters shrink a little.
+const TWO_WIDE_LINES: usize = 140;
+const WIDE_PX: f64 = 800.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CaptionBarProps {
@@ -37,19 +35,36 @@ pub(super) struct CaptionBarProps {
 
 #[component]
 pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
-    let (announced, events) = use_view(|view| {
-        let throttled = &view.throttled;
-        (throttled.announcement.clone(), throttled.frame.events)
+    let events = use_view(|view| view.throttled.frame.events);
+    let announcement = use_view(|view| {
+        stop_caption(view).or_else(|| {
+            let caption = view.throttled.announcement.as_ref()?;
+            Some(words::sentence(
+                view.voice,
+                view.setup.system_kind(),
+                &caption.sentence,
+            ))
+        })
     });
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let (told, store) = (use_view(headline), use_store());
     let heading = use_view(|view| {
         (view.page == PageView::Presenting)
             .then(|| step_heading(view))
             .flatten()
     });
-    let context = use_view(question_context).filter(|_| heading.is_some());
-    let asking = context.is_some().then_some("asking");
+    let point = use_view(|view| {
+        // The narrator speaks of roles and entries, which a beginner's lesson has yet to explain.
+        let is_plain = view
+            .throttled
+            .scene
+            .as_ref()
+            .is_some_and(SceneView::is_plain);
+        let plain = step_heading(view).filter(|_| is_plain);
+        match view.page {
+            PageView::Presenting => step_text(view).or(plain.map(|_| Phrase::default())),
+            _ => plain,
+        }
+    });
     let view = store.view();
     let slowest = (view.live && is_mesh(&view)).then(|| {
         store.query(|session| {
@@ -58,34 +73,32 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             )
         })
     });
-    let sentence = use_readable(slowest.flatten().or(context).or(told));
+    let sentence = use_readable(slowest.flatten().or(point).or(told));
+    let (room, line) = (use_node_ref(), use_node_ref());
+    let (around, fitted, size) = (room.clone(), line.clone(), use_size(&room));
+    let is_wide = view.page == PageView::Full && size.width > WIDE_PX;
+    let most = if is_wide { TWO_WIDE_LINES } else { TWO_LINES };
     let length = sentence
         .as_ref()
         .map_or(0, |sentence: &Phrase| texts::width(&sentence.text()));
     let length = classes!(
         (length > TWO_LINES_ON_PHONE).then_some("long"),
-        (length > TWO_LINES).then_some("very-long"),
+        (length > most).then_some("very-long"),
     );
-    let announcement =
-        announced.map(|caption| words::sentence(voice, system, &caption.sentence).text());
-    let (room, line) = (use_node_ref(), use_node_ref());
-    let (around, fitted, size) = (room.clone(), line.clone(), use_size(&room));
     use_effect_with(
         (sentence.clone(), heading.clone(), size, props.switch_width),
         move |(.., switch)| {
             set_style(&around, "--switch", &format!("{switch:.0}px"));
-            let why = text_em(texts::views::why()) * WHY_PX;
-            set_style(&around, "--why", &format!("{why:.0}px"));
             shrink_to_fit(&fitted);
         },
     );
     html! {
-        <header ref={room} class={classes!("headline", asking)} data-testid="event" data-event={events.to_string()}>
-            if let Some(point) = heading {
-                <h2 class={classes!("step-heading", (texts::width(&point.text()) > ONE_LINE).then_some("long"))} data-testid="step-heading">{ phrase_html(&point) }</h2>
+        <header ref={room} class="headline" data-testid="event" data-event={events.to_string()}>
+            if let Some(title) = heading {
+                <h2 class="step-heading" data-testid="step-heading">{ phrase_html(&title) }</h2>
             }
             <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>{ for sentence.as_ref().map(phrase_html) }</p>
-            <p class="unseen" role="status" aria-live="polite">{ announcement }</p>
+            <p class="unseen" role="status" aria-live="polite">{ announcement.as_ref().map(Phrase::text) }</p>
             <Broken />
         </header>
     }

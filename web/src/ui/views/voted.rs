@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_core::lecture::Content;
 use glassraft_core::practice::Question;
 use yew::prelude::*;
 
@@ -21,7 +22,13 @@ pub(super) enum Voted {
 
 impl Voted {
     pub(super) fn of(view: &View) -> Option<Self> {
+        let plan = view.talk.plan.as_ref().filter(|plan| plan.run.is_some());
+        let is_own_vote = plan.is_some_and(|plan| matches!(plan.part().content, Content::Vote(_)));
         match view.voted_table() {
+            // A lecturer's own question may rest on terms and votes, which only the run shows.
+            Some((_, revealed)) if is_own_vote && (revealed.is_none() || view.is_improvising()) => {
+                None
+            }
             Some((draft, revealed)) => Some(Self::Table(draft, revealed)),
             None => view.posed_question().map(Self::Question),
         }

@@ -7,9 +7,10 @@ use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::trace::{Frame, NodeFrame};
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer};
 
-use crate::texts::{Argument, Phrase, Piece, changes, series};
+use crate::texts::{Argument, Phrase, Piece, changes, plan, series};
+use crate::words::promises;
 
-use super::story::HarmStory;
+use super::story::{HarmStory, correct_rule, opening, repair_after};
 use super::verdict::{description, kind, label, size, verdict, why_harmless};
 
 /// The answers for a class, from the worst on.
@@ -33,13 +34,23 @@ pub(crate) fn harm_lesson(change: RuleChange) -> Option<String> {
 pub(crate) fn vote_lesson(change: RuleChange) -> String {
     let (harm, mistake) = (Harm::of(change), change.into());
     let result = why_harmless(mistake).map_or_else(|| verdict(harm), Phrase::from);
-    let takeaway = Phrase::from(description(mistake)).then(result).text();
+    let takeaway = plan::change(description(mistake)).then(result).text();
     let mut lesson = begin(change, "manual on", &[("remember", &takeaway)]);
-    lesson.step(
-        &label(mistake),
-        &description(mistake),
-        "expect no property is violated",
-    );
+    let harmful = HarmStory::of(change);
+    let facts = harmful.iter().flat_map(|story| opening(&story.runs));
+    let situation = facts.fold(description(mistake).into(), Phrase::then);
+    // Without entries, the Logs view would have only empty rows.
+    let mut nodes = harmful
+        .iter()
+        .flat_map(|story| story.runs.changed.start().nodes.iter());
+    let picture = if nodes.any(|node| node.last_index() > 0) {
+        "logs"
+    } else {
+        "cluster"
+    };
+    let lines = format!("picture {picture}\nexpect no property is violated");
+    let heading = plan::change(label(mistake)).text();
+    lesson.step(&heading, &situation.text(), &lines);
     lesson.text(changes::question());
     lesson.answers(KINDS.map(|offered| OfferedAnswer {
         text: changes::choice(Argument::Choice(offered)).text(),
@@ -47,8 +58,13 @@ pub(crate) fn vote_lesson(change: RuleChange) -> String {
         reason: None,
     }));
     lesson.text(&verdict(harm).text());
-    if let Some(story) = HarmStory::of(change) {
-        add_steps(&mut lesson, change, &story);
+    if let Harm::Safety(promise) = harm {
+        lesson.text(&changes::demands(promises::statement(promise)).text());
+    }
+    lesson.text(why_harmless(mistake).unwrap_or_default());
+    if let Some(story) = &harmful {
+        lesson.text(&size(&story.runs.script).text());
+        add_steps(&mut lesson, change, story);
     }
     lesson.finish()
 }
@@ -118,19 +134,18 @@ fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
     let is_unsafe = matches!(Harm::of(change), Harm::Safety(_));
     for (index, played) in runs.changed.steps().iter().enumerate() {
         let (logs, caption) = (expect_logs(&played.frame), &story.panels[index + 1].caption);
-        let violates = is_unsafe && index + 1 == script.len();
-        let ending = violates.then(|| changed.ending.clone());
-        let text = ending.into_iter().fold(caption.clone(), Phrase::then);
-        let checks = [
-            Some(&*logs),
-            violates.then_some("expect a property is violated"),
-        ];
-        let lines = Script::lines(&script[index]).chain(checks.into_iter().flatten());
-        lesson.step(
-            &heading,
-            &markdown(&text),
-            &Vec::from_iter(lines).join("\n"),
-        );
+        let is_last = index + 1 == script.len();
+        let mut text = caption.clone();
+        let mut lines = Vec::from_iter(Script::lines(&script[index]));
+        lines.extend(["picture logs", &logs]);
+        if is_last && is_unsafe {
+            text = text.then(changed.ending.clone());
+            lines.push("expect a property is violated");
+        }
+        if is_last {
+            text = text.then(changes::cause(description(change.into())));
+        }
+        lesson.step(&heading, &markdown(&text), &lines.join("\n"));
     }
     // After the decisive step, the script may address a leader that correct nodes have not elected.
     let shared = if is_unsafe {
@@ -142,9 +157,11 @@ fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
     let lines = [&*again]
         .into_iter()
         .chain(shared.iter().flat_map(|step| Script::lines(step)));
-    let rule = Phrase::from(correct.rule.clone().unwrap_or_default());
-    let text = rule
-        .then(correct.decision.clone())
+    let decided = Phrase::from(correct_rule(change)).then(correct.decision.clone());
+    let repair = repair_after(runs).filter(|_| is_unsafe && correct.rule.is_none());
+    let text = repair
+        .into_iter()
+        .fold(decided, Phrase::then)
         .then(correct.ending.clone());
     let checked = Vec::from_iter(lines.chain(["expect no property is violated"])).join("\n");
     lesson.step(changes::with_rule(), markdown(&text).trim(), &checked);

@@ -45,7 +45,7 @@ impl HarmStory {
     pub(crate) fn of(change: RuleChange) -> Option<Self> {
         let runs = Comparison::of(change)?;
         let start = StoryPanel {
-            caption: opening(&runs),
+            caption: opening(&runs).fold(what_if::possible().text().into(), Phrase::then),
             figure: Figure::of_frame(runs.changed.start()),
         };
         let steps = runs
@@ -90,11 +90,7 @@ fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {
     let rule = match (side, &telling) {
         (0, _) => Some(description(change.into())),
         (_, Some(_)) => None,
-        (_, None) => Some(
-            rule_of(change.into())
-                .map_or_else(|| client_rule(change.into()), Rule::text)
-                .to_owned(),
-        ),
+        (_, None) => Some(correct_rule(change).to_owned()),
     };
     let ending = match Harm::of(change) {
         Harm::Safety(_) if played.observer().violations() == 0 => changes::not_violated().into(),
@@ -112,6 +108,22 @@ fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {
     }
 }
 
+pub(super) fn correct_rule(change: RuleChange) -> &'static str {
+    rule_of(change.into()).map_or_else(|| client_rule(change.into()), Rule::text)
+}
+
+/// The entry that correct nodes have overwritten by the end of the decisive step, which can go on after a rejection.
+pub(super) fn repair_after(runs: &Comparison) -> Option<Phrase> {
+    let steps = runs.correct.steps();
+    let before = steps[..runs.decisive]
+        .last()
+        .map_or(runs.correct.start(), |step| &step.frame);
+    let mut nodes = before.nodes.iter().zip(&steps[runs.decisive].frame.nodes);
+    nodes
+        .find_map(|(was, is)| loss(was, is))
+        .map(changes::repaired)
+}
+
 fn write_result(step: &ScriptStep) -> Phrase {
     let time = duration(step.duration_us);
     if step.is_successful {
@@ -122,7 +134,7 @@ fn write_result(step: &ScriptStep) -> Phrase {
 }
 
 /// What the figure of the start does not show.
-fn opening(runs: &Comparison) -> Phrase {
+pub(super) fn opening(runs: &Comparison) -> impl Iterator<Item = Phrase> {
     let facts = runs.changed.start().nodes.iter().flat_map(|own| {
         let (node, term) = (own.node, own.term);
         let named_vote = runs.script.start().row(node).and_then(|row| row.vote()?);
@@ -139,9 +151,7 @@ fn opening(runs: &Comparison) -> Phrase {
             (own.commit > 0).then(|| phrase!(changes::Knows, node, entries = known)),
         ]
     });
-    facts
-        .flatten()
-        .fold(what_if::possible().text().into(), Phrase::then)
+    facts.flatten()
 }
 
 fn caption(script: &Script, played: &PlayedScript, index: usize) -> Phrase {
@@ -162,6 +172,8 @@ fn caption(script: &Script, played: &PlayedScript, index: usize) -> Phrase {
     let nodes = told.before.nodes.iter().zip(&told.after.nodes);
     sentences.extend(nodes.filter_map(|(was, is)| loss(was, is)));
     sentences.extend(told.results());
+    let voters = told.after.nodes.iter();
+    sentences.extend(voters.filter_map(|own| second_vote(played, index, own)));
     sentences.extend(told.events.iter().filter_map(|it| response(it)));
     sentences.dedup();
     sentences
@@ -286,6 +298,16 @@ impl Told<'_> {
         });
         votes.collect()
     }
+}
+
+/// Tells if a node has given a second vote in one term, in the step with this index.
+fn second_vote(played: &PlayedScript, index: usize, own: &NodeFrame) -> Option<Phrase> {
+    let (node, term, second) = (own.node, own.term, own.vote?);
+    let earlier = played.steps()[..index].iter().rev().map(|step| &step.frame);
+    let first = earlier
+        .chain([played.start()])
+        .find_map(|frame| frame.node(node).filter(|was| was.term == term)?.vote)?;
+    (first != second).then(|| phrase!(changes::VotedTwice, node, term, first, second))
 }
 
 /// The vote that a node has forgotten in a step, or the first entry that it has overwritten.

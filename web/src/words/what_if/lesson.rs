@@ -5,14 +5,17 @@ use glassraft_core::scene::{self, Beat, BeatKind};
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, manual_start};
 
 use crate::model::{Answered, Asked, TableTopic};
-use crate::texts::{Phrase, list, what_if};
+use crate::texts::{Phrase, list, plan, what_if};
 
-use super::answers::Card;
+use super::answers::{Card, headline};
 use super::story::{Phase, ending, phases, restarts, sentences, title};
 use super::vote::choices;
 
 /// The longest example that follows a vote, in steps. A lecture has no time for more.
 const MAX_PROOF_STEPS: usize = 12;
+
+/// The longest history whose elections fit into the explanation of an answer.
+const MAX_TOLD_ELECTIONS: usize = 5;
 
 /// The lesson in which real nodes play the example for a question.
 pub(crate) fn example_lesson(answered: &Answered, asked: Asked, example: &Example) -> String {
@@ -65,14 +68,16 @@ pub(crate) fn vote_lesson(answered: &Answered, topics: &[TableTopic]) -> String 
 
 fn ask(lesson: &mut LessonWriter, answered: &Answered, topic: TableTopic) {
     let card = Card::of(answered, topic);
-    let (heading, table) = (what_if::heading(), &answered.table);
-    let assumption = if topic == TableTopic::Survival {
-        what_if::assumption()
-    } else {
-        ""
+    let (heading, situation) = match topic {
+        TableTopic::Reach => (plan::from_logs(), what_if::vote_headline()),
+        TableTopic::Leaders => (plan::next_election(), what_if::vote_headline()),
+        TableTopic::Survival => (what_if::heading(), plan::all_restart()),
     };
-    let situation = format!("`{table}` {assumption}");
-    lesson.step(heading, &situation, "expect no leader");
+    lesson.step(heading, situation, "expect no leader");
+    // The figure shows the logs, but not what else the table states.
+    if answered.table != answered.table.logs_only() {
+        lesson.text(&format!("`{}`", answered.table));
+    }
     lesson.text(&card.question.text());
     let offered = choices(answered, topic).into_iter();
     lesson.answers(offered.map(|choice| OfferedAnswer {
@@ -81,9 +86,24 @@ fn ask(lesson: &mut LessonWriter, answered: &Answered, topic: TableTopic) {
         reason: choice.reason.map(str::to_owned),
     }));
     let explanation = match topic {
-        TableTopic::Reach => card.notes.into_iter().fold(card.answer, Phrase::then),
-        TableTopic::Leaders => what_if::not_best().into(),
-        TableTopic::Survival => what_if::why_safe().into(),
+        TableTopic::Reach => {
+            let history = answered
+                .example(Asked::History)
+                .filter(|example| example.rounds().len() <= MAX_TOLD_ELECTIONS);
+            let rounds = history.iter().flat_map(|example| example.rounds().iter());
+            let elections = rounds.flat_map(|round| sentences(round, Phase::Election));
+            elections.chain(card.notes).fold(card.answer, Phrase::then)
+        }
+        TableTopic::Leaders => Phrase::from(what_if::not_length())
+            .then(what_if::not_best())
+            .then(plan::winners_marked()),
+        TableTopic::Survival => {
+            let about_entry = Some(answered.most_telling()).filter(|asked| asked.cell().is_some());
+            let example = about_entry.map(|asked| headline(answered, Some(asked)));
+            example
+                .into_iter()
+                .fold(what_if::why_safe().into(), Phrase::then)
+        }
     };
     lesson.text(&explanation.text());
 }

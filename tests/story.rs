@@ -8,7 +8,8 @@ use glassraft_core::systems;
 use glassraft_core::trace::{Run, StepKind};
 use glassraft_core::world::{Setup, SystemKind};
 use glassraft_lessons::story::{
-    Ahead, Count, Deed, Highlight, Stories, Story, Topic, Verdict, next_stop, previous_stop,
+    Ahead, Count, Deed, Highlight, Stories, Story, Topic, Verdict, begin_write, next_stop,
+    previous_stop,
 };
 use glassraft_tests::{Lab, n, put};
 
@@ -110,6 +111,28 @@ fn a_later_leader_commits_an_interrupted_write() {
     }
 }
 
+/// The paper's Raft has no no-op entry, so it is the client's retry that commits the entry.
+#[test]
+fn a_retry_continues_the_story_of_its_write() {
+    let mut lab = Lab::with_setup(Setup::of_system(SystemKind::Raft), 7);
+    lab.run_for(4_000_000);
+    let leader = lab.leader();
+    lab.type_line_without_waiting(leader, "put k dune");
+    lab.until("a follower has the entry", |frame| {
+        frame
+            .nodes
+            .iter()
+            .filter(|node| node.last_index() == 1)
+            .count()
+            > 1
+    });
+    lab.crash(leader);
+    lab.run_for(8_000_000);
+    let story = story_at(&lab.run, u64::MAX);
+    assert_eq!(doers(&story, &Deed::Appended(1)), [leader], "{story:?}");
+    assert_eq!(doers(&story, &Deed::Retried(2)), [lab.leader()]);
+}
+
 /// The story returns to the lost write when the network heals, although another write has come in between.
 #[test]
 fn the_write_of_an_isolated_leader_is_overwritten() {
@@ -127,6 +150,40 @@ fn the_write_of_an_isolated_leader_is_overwritten() {
     assert_eq!(doers(&story, &Deed::Superseded), [next]);
     assert_eq!(doers(&story, &Deed::Overwritten), [leader]);
     assert!(story.ahead.is_empty() && !story.lines.iter().any(|line| line.deed.is_decision()));
+}
+
+/// With PreVote, a follower that was cut off returns without an election, so none is still to come.
+#[test]
+fn an_election_can_be_called_off() {
+    let mut setup = Setup::default();
+    setup.options.pre_vote = true;
+    let mut lab = Lab::with_setup(setup, 7);
+    lab.run_for(4_000_000);
+    let follower = lab.follower();
+    for _ in 0..2 {
+        lab.type_line(follower, &format!("partition {follower} | rest"));
+        lab.run_for(4_000_000);
+        assert_eq!(story_at(&lab.run, u64::MAX).ahead, [Ahead::Votes]);
+        lab.type_line(follower, "heal");
+        lab.run_for(2_000_000);
+        assert_eq!(story_at(&lab.run, u64::MAX).ahead, []);
+    }
+}
+
+/// A write waits for the successor of a paused leader, and its story tells of links that are restored one by one.
+#[test]
+fn a_write_begins_at_a_running_leader() {
+    let (mut lab, paused) = settled(5);
+    lab.type_line(paused, &format!("pause {paused}"));
+    begin_write(&mut lab.console, &mut lab.run, paused, "etcdctl put k dune");
+    let leader = story_at(&lab.run, u64::MAX).lines[0].nodes[0];
+    assert_ne!(leader, paused);
+    lab.type_line(leader, &format!("partition {leader} | rest"));
+    lab.type_line(leader, &format!("partition {leader} {paused} | rest"));
+    assert_eq!(
+        doers(&story_at(&lab.run, u64::MAX), &Deed::Reconnected(leader)),
+        [paused]
+    );
 }
 
 /// With one or two nodes, no majority is complete without the leader's slow disk.
@@ -194,6 +251,8 @@ fn other_systems_have_stories_of_their_own() {
         let found = [Deed::Executed, Deed::Stored, Deed::Committed, Deed::Learned]
             .map(|deed| doers(&story, &deed).len());
         assert_eq!(found, expected, "{story:?}");
+        // Redis responds before any replica has the command, so none may join the first line.
+        assert_eq!(story.lines[0].nodes, [lab.leader()]);
     }
 }
 

@@ -99,8 +99,11 @@ fn the_page_tells_of_a_conflict() -> Result<()> {
             "the first change in all catalogs",
             &format!("{cards} === 3"),
         )?;
-        let refused = count(".story [data-step=Refused]");
-        page.wait_for("the end of the second", &format!("{refused} === 1"))?;
+        let refused = "document.querySelector('.story [data-step=Refused]')?.textContent.match(/n\\d/g).length";
+        page.wait_for(
+            "all nodes to refuse the second",
+            &format!("{refused} === 3"),
+        )?;
         Ok(())
     })
 }

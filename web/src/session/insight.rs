@@ -13,7 +13,7 @@ use super::playback::Playback;
 pub(crate) struct Insight {
     pub(crate) story: Option<Story>,
     pub(crate) highlight: Option<Highlight>,
-    /// The step that explains the last event if that has only just happened, or else the latest one.
+    /// The step that explains the last event if that has only just happened, or else the latest one of the story.
     pub(crate) step: Option<Rc<RaftStep>>,
     /// The message that has only just arrived, with the time and the event of its arrival.
     pub(crate) arrival: Option<(RaftMessage, Micros, EventId)>,
@@ -39,19 +39,18 @@ impl Insight {
         let last = playback.present_event().filter(|_| !is_lesson);
         let arrived = last.and_then(|id| Some((arrival(trace, id)?, frame.at, trace.trigger(id))));
         let behind = last.and_then(|id| step_behind(run, id)).map(Rc::new);
+        let story = stories.at(frame.events);
+        let start = story.as_ref().map_or(0, |told| told.start.0);
+        let is_related =
+            |step: &Rc<RaftStep>| is_lesson || last.is_none() && step.events.end > start;
         Self {
-            story: stories.at(frame.events),
+            story,
             highlight: last.and_then(|_| Highlight::at(run, frame)),
             reached: behind
                 .as_ref()
                 .and_then(|step| frame.node(step.node))
                 .cloned(),
-            step: behind.or_else(|| {
-                playback
-                    .picture()
-                    .latest_step()
-                    .filter(|_| arrived.is_none())
-            }),
+            step: behind.or_else(|| playback.picture().latest_step().filter(is_related)),
             arrival: arrived,
             shows_table: playback.picture().shows_table(),
             has_stepped: playback.has_stepped(),

@@ -1,10 +1,10 @@
 //! Steps, forwards and back, and their animation.
 
-use glassraft_core::base::{NodeId, Role};
+use glassraft_core::base::NodeId;
 use glassraft_core::narration::{Sentence, Subject};
-use glassraft_core::trace::{Frame, Replay, Run, SEARCH_LIMIT_US, Search, StepBy, StepKind};
-use glassraft_core::world::{EventId, EventKind, NodeEvent, RaftMessage, SystemKind};
-use glassraft_lessons::story::{acknowledged, next_stop, previous_stop};
+use glassraft_core::trace::{Replay, SEARCH_LIMIT_US, Search, StepBy, StepKind};
+use glassraft_core::world::{EventId, RaftMessage, SystemKind};
+use glassraft_lessons::story::{acknowledged, begin_write, next_stop, previous_stop};
 
 use crate::browser;
 use crate::model::CommandError;
@@ -63,45 +63,10 @@ impl Session {
             self.finish_opening()?;
             self.announce_branch(&[], line);
         }
-        if self.run().frame().leader().is_none() {
-            self.run_on_until(|run, _| has_settled(run.frame()));
-        }
-        let leader = self.run().frame().leader().map(|leader| leader.node);
-        let first = self.event_count();
-        self.console
-            .submit_text(self.branches.run_mut(), leader.unwrap_or(node), line);
-        if leader.is_some() && !appends(self.run(), first, line) {
-            self.run_on_until(|run, since| appends(run, since, line));
-        }
+        begin_write(&mut self.console, self.branches.run_mut(), node, line);
         let last = EventId(self.event_count().saturating_sub(1));
         self.run_checks();
         self.show_target(GlideTarget::Forward(StepKind::Change.into(), last))
-    }
-
-    /// Lets the run continue until a condition holds, for at most [`SEARCH_LIMIT_US`]. The condition also gets the number
-    /// of events before the world's last step.
-    fn run_on_until(&mut self, holds: impl Fn(&Run, u64) -> bool) {
-        let run = self.branches.run_mut();
-        let (limit, mut seen) = (run.now() + SEARCH_LIMIT_US, run.trace().len());
-        while !holds(run, seen) && run.now() < limit {
-            seen = run.trace().len();
-            self.console.poll(run);
-            if run.step().is_none() {
-                break;
-            }
-        }
-    }
-
-    /// The moment at which the default step shows an event, as a number of events.
-    pub(crate) fn stop_of(&self, id: EventId) -> u64 {
-        let trace = self.run().trace();
-        let stop = next_stop(self.run(), StepKind::Change.into(), id.0)
-            .ok()
-            .flatten();
-        stop.filter(|end| trace.trigger(*end) == trace.trigger(id))
-            .unwrap_or(id)
-            .0
-            + 1
     }
 
     /// Shows the next event of a kind. If it has not happened yet, the run continues up to it,
@@ -234,35 +199,4 @@ impl Session {
             }
         }
     }
-}
-
-/// Whether there is a leader that has committed its log, and no message has anything new to tell.
-fn has_settled(frame: &Frame) -> bool {
-    frame
-        .leader()
-        .is_some_and(|leader| leader.commit == leader.last_index())
-        && frame
-            .in_flight
-            .iter()
-            .all(|flight| frame.news(&flight.packet).is_none())
-}
-
-/// Whether a leader has appended the value of a console line after the first `events` events.
-fn appends(run: &Run, events: u64, line: &str) -> bool {
-    run.trace().since(EventId(events)).any(|(_, event)| {
-        let EventKind::Node {
-            node,
-            event: NodeEvent::Appended { entries },
-        } = &event.kind
-        else {
-            return false;
-        };
-        let is_typed = |subject: Subject| {
-            subject
-                .value()
-                .is_some_and(|value| line.as_bytes().ends_with(value))
-        };
-        run.frame().nodes[node.index()].role() == Some(Role::Leader)
-            && entries.iter().map(Subject::of_entry).any(is_typed)
-    })
 }

@@ -1,16 +1,16 @@
 # servers = { $count ->
 #     [one] A single server
-#    *[other] A cluster of { SPELL($count) } servers
+#    *[other] { SPELL($count, case: "upper") } servers
 # }
 servers = { $count ->
     [one] Ein einzelner Server
-   *[other] Ein Cluster aus { SPELL($count) } Servern
+   *[other] { SPELL($count, case: "upper") } Server
 }
 
-# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+# welcome = The leader replicates each write. If it fails, the others elect a successor.
 welcome = Der Leader repliziert jeden Write an die anderen. Fällt er aus, wählen sie einen neuen.
 
-# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
 welcome-redis = Der Primary repliziert jeden Write an die anderen. Fällt er aus, befördern die Sentinels ein Replikat.
 
 # welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
@@ -22,16 +22,13 @@ welcome-two = Einer repliziert jeden Write an den anderen. Allein kann keiner ü
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Jeder Server führt das eigene Programm in einem simulierten Netz aus.
 
-# invitation = Whatever you do, this panel explains it.
-invitation = Was auch geschieht, hier wird es erklärt.
-
 # change = How this change is replicated
 change = Wie diese Änderung repliziert wird
 
 # election = How the election unfolds
 election = Wie die Wahl verläuft
 
-# no-story = The next write or election will be told here, step by step.
+# no-story = The next write or election will appear here, step by step.
 no-story = Der nächste Write oder die nächste Wahl wird hier Schritt für Schritt erzählt.
 
 # no-message = When a step delivers a message, it appears here.
@@ -139,6 +136,9 @@ lost = { $nodes } stürzt ab und verliert es
 # cut-off = { $leader } is cut off from { $nodes }
 cut-off = { $leader } wird von { $nodes } getrennt
 
+# reconnected = { $leader } can reach { $nodes } again
+reconnected = { $leader } erreicht { $nodes } wieder
+
 # healed = The network heals
 healed = Das Netz ist wieder verbunden
 
@@ -156,6 +156,9 @@ succeeded-with = { $nodes } übernimmt und hat den Eintrag
 
 # succeeded-without = { $nodes } takes over without the entry
 succeeded-without = { $nodes } übernimmt ohne den Eintrag
+
+# retried = { $nodes } appends the client's retry as entry { $index }
+retried = { $nodes } hängt die Wiederholung des Clients als Eintrag { $index } an
 
 # overwritten = { $count ->
 #     [one] { $nodes } overwrites it
@@ -208,8 +211,14 @@ voted = { $count ->
    *[other] { $nodes } stimmen für { $candidate }
 }
 
-# sentinels = Sentinel votes on { $nodes }
-sentinels = Sentinel stimmt auf { $nodes } ab
+# sentinels = { $count ->
+#     [one] The sentinel on { $nodes } votes
+#    *[other] The sentinels on { $nodes } vote
+# }
+sentinels = { $count ->
+    [one] Der Sentinel auf { $nodes } stimmt ab
+   *[other] Die Sentinels auf { $nodes } stimmen ab
+}
 
 # denied = { $count ->
 #     [one] { $nodes } refuses to vote for { $candidate }
@@ -232,8 +241,11 @@ counted = { $count ->
 # elected = { $nodes }'s vote completes a majority: { $candidate } wins
 elected = Mit { $nodes } eine Mehrheit: { $candidate } gewinnt
 
-# won = { $nodes } takes the lead
-won = { $nodes } übernimmt die Führung
+# won = { $nodes } becomes the leader
+won = { $nodes } wird Leader
+
+# promoted = { $nodes } becomes the primary
+promoted = { $nodes } wird Primary
 
 # followed = { $count ->
 #     [one] { $nodes } follows { $leader }

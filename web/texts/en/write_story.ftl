@@ -2,19 +2,18 @@
 
 servers = { $count ->
     [one] A single server
-   *[other] A cluster of { SPELL($count) } servers
+   *[other] { SPELL($count, case: "upper") } servers
 }
-welcome = The leader replicates each write to the others. If it fails, they elect a new one.
-welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+welcome = The leader replicates each write. If it fails, the others elect a successor.
+welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
 welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
 welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
 welcome-program = Each server runs your program on a simulated network.
-invitation = Whatever you do, this panel explains it.
 
 # The parts of the panel.
 change = How this change is replicated
 election = How the election unfolds
-no-story = The next write or election will be told here, step by step.
+no-story = The next write or election will appear here, step by step.
 no-message = When a step delivers a message, it appears here.
 rule = The rule that decided
 other-checks = Other checks, and what the paper says
@@ -62,6 +61,7 @@ printed = kubectl prints { $text }
 crashed = { $nodes } crashes
 lost = { $nodes } crashes and loses it
 cut-off = { $leader } is cut off from { $nodes }
+reconnected = { $leader } can reach { $nodes } again
 healed = The network heals
 stepped-down = { $count ->
     [one] { $nodes } steps down
@@ -69,6 +69,7 @@ stepped-down = { $count ->
 }
 succeeded-with = { $nodes } takes over, and has the entry
 succeeded-without = { $nodes } takes over without the entry
+retried = { $nodes } appends the client's retry as entry { $index }
 overwritten = { $count ->
     [one] { $nodes } overwrites it
    *[other] { $nodes } overwrite it
@@ -93,7 +94,10 @@ voted = { $count ->
     [one] { $nodes } votes for { $candidate }
    *[other] { $nodes } vote for { $candidate }
 }
-sentinels = Sentinel votes on { $nodes }
+sentinels = { $count ->
+    [one] The sentinel on { $nodes } votes
+   *[other] The sentinels on { $nodes } vote
+}
 denied = { $count ->
     [one] { $nodes } refuses to vote for { $candidate }
    *[other] { $nodes } refuse to vote for { $candidate }
@@ -103,7 +107,8 @@ counted = { $count ->
    *[other] { $candidate } receives the votes of { $nodes }
 }
 elected = { $nodes }'s vote completes a majority: { $candidate } wins
-won = { $nodes } takes the lead
+won = { $nodes } becomes the leader
+promoted = { $nodes } becomes the primary
 followed = { $count ->
     [one] { $nodes } follows { $leader }
    *[other] { $nodes } follow { $leader }

@@ -1,16 +1,16 @@
 # servers = { $count ->
 #     [one] A single server
-#    *[other] A cluster of { SPELL($count) } servers
+#    *[other] { SPELL($count, case: "upper") } servers
 # }
 servers = { $count ->
     [one] Un solo servidor
-   *[other] Un clúster de { SPELL($count) } servidores
+   *[other] { SPELL($count, case: "upper") } servidores
 }
 
-# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+# welcome = The leader replicates each write. If it fails, the others elect a successor.
 welcome = El líder replica cada escritura en los demás. Si falla, eligen a otro.
 
-# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
 welcome-redis = El primario replica cada escritura en los demás. Si falla, los centinelas promueven una réplica.
 
 # welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
@@ -22,16 +22,13 @@ welcome-two = Uno replica cada escritura en el otro. Ninguno puede tomar el rele
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Cada servidor ejecuta tu programa en una red simulada.
 
-# invitation = Whatever you do, this panel explains it.
-invitation = Hagas lo que hagas, este panel lo explica.
-
 # change = How this change is replicated
 change = Cómo se replica este cambio
 
 # election = How the election unfolds
 election = Cómo transcurre la elección
 
-# no-story = The next write or election will be told here, step by step.
+# no-story = The next write or election will appear here, step by step.
 no-story = La próxima escritura o elección se contará aquí paso a paso.
 
 # no-message = When a step delivers a message, it appears here.
@@ -139,6 +136,9 @@ lost = { $nodes } cae y la pierde
 # cut-off = { $leader } is cut off from { $nodes }
 cut-off = { $leader } queda aislado de { $nodes }
 
+# reconnected = { $leader } can reach { $nodes } again
+reconnected = { $leader } vuelve a comunicarse con { $nodes }
+
 # healed = The network heals
 healed = La red se restablece
 
@@ -156,6 +156,9 @@ succeeded-with = { $nodes } toma el relevo y tiene la entrada
 
 # succeeded-without = { $nodes } takes over without the entry
 succeeded-without = { $nodes } toma el relevo sin la entrada
+
+# retried = { $nodes } appends the client's retry as entry { $index }
+retried = { $nodes } añade el reintento del cliente como entrada { $index }
 
 # overwritten = { $count ->
 #     [one] { $nodes } overwrites it
@@ -208,8 +211,14 @@ voted = { $count ->
    *[other] { $nodes } votan por { $candidate }
 }
 
-# sentinels = Sentinel votes on { $nodes }
-sentinels = Sentinel vota en { $nodes }
+# sentinels = { $count ->
+#     [one] The sentinel on { $nodes } votes
+#    *[other] The sentinels on { $nodes } vote
+# }
+sentinels = { $count ->
+    [one] Vota el centinela de { $nodes }
+   *[other] Votan los centinelas de { $nodes }
+}
 
 # denied = { $count ->
 #     [one] { $nodes } refuses to vote for { $candidate }
@@ -232,8 +241,11 @@ counted = { $count ->
 # elected = { $nodes }'s vote completes a majority: { $candidate } wins
 elected = { $nodes } completa la mayoría: gana { $candidate }
 
-# won = { $nodes } takes the lead
-won = { $nodes } toma el mando
+# won = { $nodes } becomes the leader
+won = { $nodes } pasa a ser el líder
+
+# promoted = { $nodes } becomes the primary
+promoted = { $nodes } pasa a ser el primario
 
 # followed = { $count ->
 #     [one] { $nodes } follows { $leader }

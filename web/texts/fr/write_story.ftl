@@ -1,16 +1,16 @@
 # servers = { $count ->
 #     [one] A single server
-#    *[other] A cluster of { SPELL($count) } servers
+#    *[other] { SPELL($count, case: "upper") } servers
 # }
 servers = { $count ->
     [one] Un seul serveur
-   *[other] Un cluster de { SPELL($count) } serveurs
+   *[other] { SPELL($count, case: "upper") } serveurs
 }
 
-# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+# welcome = The leader replicates each write. If it fails, the others elect a successor.
 welcome = Le leader réplique chaque écriture vers les autres. S’il tombe, ils en élisent un nouveau.
 
-# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
 welcome-redis = Le primaire réplique chaque écriture vers les autres. S’il tombe, les sentinelles promeuvent un réplica.
 
 # welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
@@ -22,16 +22,13 @@ welcome-two = L’un réplique chaque écriture vers l’autre. Aucun ne peut pr
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Chaque serveur exécute votre programme sur un réseau simulé.
 
-# invitation = Whatever you do, this panel explains it.
-invitation = Quoi que vous fassiez, ce panneau l’explique.
-
 # change = How this change is replicated
 change = Comment ce changement est répliqué
 
 # election = How the election unfolds
 election = Comment se déroule l’élection
 
-# no-story = The next write or election will be told here, step by step.
+# no-story = The next write or election will appear here, step by step.
 no-story = La prochaine écriture ou élection sera racontée ici pas à pas.
 
 # no-message = When a step delivers a message, it appears here.
@@ -139,6 +136,9 @@ lost = { $nodes } tombe en panne et la perd
 # cut-off = { $leader } is cut off from { $nodes }
 cut-off = { $leader } est coupé de { $nodes }
 
+# reconnected = { $leader } can reach { $nodes } again
+reconnected = { $leader } peut de nouveau joindre { $nodes }
+
 # healed = The network heals
 healed = Le réseau est rétabli
 
@@ -156,6 +156,9 @@ succeeded-with = { $nodes } prend le relais et détient l’entrée
 
 # succeeded-without = { $nodes } takes over without the entry
 succeeded-without = { $nodes } prend le relais sans l’entrée
+
+# retried = { $nodes } appends the client's retry as entry { $index }
+retried = { $nodes } ajoute le nouvel essai du client comme entrée { $index }
 
 # overwritten = { $count ->
 #     [one] { $nodes } overwrites it
@@ -208,8 +211,14 @@ voted = { $count ->
    *[other] { $nodes } votent pour { $candidate }
 }
 
-# sentinels = Sentinel votes on { $nodes }
-sentinels = Sentinel vote sur { $nodes }
+# sentinels = { $count ->
+#     [one] The sentinel on { $nodes } votes
+#    *[other] The sentinels on { $nodes } vote
+# }
+sentinels = { $count ->
+    [one] La sentinelle de { $nodes } vote
+   *[other] Les sentinelles de { $nodes } votent
+}
 
 # denied = { $count ->
 #     [one] { $nodes } refuses to vote for { $candidate }
@@ -232,8 +241,11 @@ counted = { $count ->
 # elected = { $nodes }'s vote completes a majority: { $candidate } wins
 elected = { $nodes } complète la majorité : { $candidate } gagne
 
-# won = { $nodes } takes the lead
-won = { $nodes } prend la tête
+# won = { $nodes } becomes the leader
+won = { $nodes } devient leader
+
+# promoted = { $nodes } becomes the primary
+promoted = { $nodes } devient primaire
 
 # followed = { $count ->
 #     [one] { $nodes } follows { $leader }

@@ -1,13 +1,13 @@
 # servers = { $count ->
 #     [one] A single server
-#    *[other] A cluster of { SPELL($count) } servers
+#    *[other] { SPELL($count, case: "upper") } servers
 # }
 servers = サーバー{ $count }台のクラスタ
 
-# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+# welcome = The leader replicates each write. If it fails, the others elect a successor.
 welcome = リーダーは書き込みをほかのサーバーに複製します。リーダーが落ちると、新しいリーダーが選ばれます。
 
-# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
 welcome-redis = プライマリは書き込みをほかのサーバーに複製します。プライマリが落ちると、センチネルがレプリカを昇格させます。
 
 # welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
@@ -19,16 +19,13 @@ welcome-two = 一方が書き込みをもう一方に複製します。引き継
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = 各サーバーが、シミュレートされたネットワーク上であなたのプログラムを実行します。
 
-# invitation = Whatever you do, this panel explains it.
-invitation = 操作すると、このパネルが解説します。
-
 # change = How this change is replicated
 change = この変更が複製されるまで
 
 # election = How the election unfolds
 election = 選挙の経過
 
-# no-story = The next write or election will be told here, step by step.
+# no-story = The next write or election will appear here, step by step.
 no-story = 次の書き込みや選挙の経過が、ここに順に表示されます。
 
 # no-message = When a step delivers a message, it appears here.
@@ -118,6 +115,9 @@ lost = { $nodes }がクラッシュしてエントリを失う
 # cut-off = { $leader } is cut off from { $nodes }
 cut-off = { $leader }が{ $nodes }から切断
 
+# reconnected = { $leader } can reach { $nodes } again
+reconnected = { $leader }が{ $nodes }と再接続
+
 # healed = The network heals
 healed = ネットワークが復旧
 
@@ -132,6 +132,9 @@ succeeded-with = エントリを持つ{ $nodes }が引き継ぐ
 
 # succeeded-without = { $nodes } takes over without the entry
 succeeded-without = エントリを持たない{ $nodes }が引き継ぐ
+
+# retried = { $nodes } appends the client's retry as entry { $index }
+retried = { $nodes }がクライアントの再試行をエントリ{ $index }として追加
 
 # overwritten = { $count ->
 #     [one] { $nodes } overwrites it
@@ -169,7 +172,10 @@ stood-for = { $nodes }が任期{ $term }の選挙を開始
 # }
 voted = { $nodes }が{ $candidate }に投票
 
-# sentinels = Sentinel votes on { $nodes }
+# sentinels = { $count ->
+#     [one] The sentinel on { $nodes } votes
+#    *[other] The sentinels on { $nodes } vote
+# }
 sentinels = { $nodes }のSentinelが投票
 
 # denied = { $count ->
@@ -187,8 +193,11 @@ counted = { $candidate }に{ $nodes }の票が到着
 # elected = { $nodes }'s vote completes a majority: { $candidate } wins
 elected = { $nodes }の票で過半数に達し、{ $candidate }が当選
 
-# won = { $nodes } takes the lead
-won = { $nodes }が選ばれる
+# won = { $nodes } becomes the leader
+won = { $nodes }がリーダーになる
+
+# promoted = { $nodes } becomes the primary
+promoted = { $nodes }がプライマリになる
 
 # followed = { $count ->
 #     [one] { $nodes } follows { $leader }

@@ -1,16 +1,16 @@
 # servers = { $count ->
 #     [one] A single server
-#    *[other] A cluster of { SPELL($count) } servers
+#    *[other] { SPELL($count, case: "upper") } servers
 # }
 servers = { $count ->
     [one] Um único servidor
-   *[other] Um cluster de { SPELL($count) } servidores
+   *[other] { SPELL($count, case: "upper") } servidores
 }
 
-# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+# welcome = The leader replicates each write. If it fails, the others elect a successor.
 welcome = O líder replica cada escrita para os outros. Se ele cair, eles elegem um novo.
 
-# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
 welcome-redis = O primário replica cada escrita para os outros. Se ele cair, os sentinelas promovem uma réplica.
 
 # welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
@@ -22,16 +22,13 @@ welcome-two = Um replica cada escrita para o outro. Nenhum pode assumir sozinho,
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Cada servidor executa o seu programa em uma rede simulada.
 
-# invitation = Whatever you do, this panel explains it.
-invitation = Faça o que fizer, este painel explica.
-
 # change = How this change is replicated
 change = Como esta mudança é replicada
 
 # election = How the election unfolds
 election = Como a eleição transcorre
 
-# no-story = The next write or election will be told here, step by step.
+# no-story = The next write or election will appear here, step by step.
 no-story = A próxima escrita ou eleição será contada aqui, passo a passo.
 
 # no-message = When a step delivers a message, it appears here.
@@ -139,6 +136,9 @@ lost = { $nodes } cai e a perde
 # cut-off = { $leader } is cut off from { $nodes }
 cut-off = { $leader } fica isolado de { $nodes }
 
+# reconnected = { $leader } can reach { $nodes } again
+reconnected = { $leader } volta a alcançar { $nodes }
+
 # healed = The network heals
 healed = A rede é religada
 
@@ -156,6 +156,9 @@ succeeded-with = { $nodes } assume e tem a entrada
 
 # succeeded-without = { $nodes } takes over without the entry
 succeeded-without = { $nodes } assume sem a entrada
+
+# retried = { $nodes } appends the client's retry as entry { $index }
+retried = { $nodes } anexa a nova tentativa do cliente como entrada { $index }
 
 # overwritten = { $count ->
 #     [one] { $nodes } overwrites it
@@ -208,8 +211,14 @@ voted = { $count ->
    *[other] { $nodes } votam em { $candidate }
 }
 
-# sentinels = Sentinel votes on { $nodes }
-sentinels = O Sentinel vota em { $nodes }
+# sentinels = { $count ->
+#     [one] The sentinel on { $nodes } votes
+#    *[other] The sentinels on { $nodes } vote
+# }
+sentinels = { $count ->
+    [one] O sentinela de { $nodes } vota
+   *[other] Os sentinelas de { $nodes } votam
+}
 
 # denied = { $count ->
 #     [one] { $nodes } refuses to vote for { $candidate }
@@ -232,8 +241,11 @@ counted = { $count ->
 # elected = { $nodes }'s vote completes a majority: { $candidate } wins
 elected = { $nodes } completa a maioria: { $candidate } vence
 
-# won = { $nodes } takes the lead
-won = { $nodes } assume o comando
+# won = { $nodes } becomes the leader
+won = { $nodes } se torna o líder
+
+# promoted = { $nodes } becomes the primary
+promoted = { $nodes } se torna o primário
 
 # followed = { $count ->
 #     [one] { $nodes } follows { $leader }

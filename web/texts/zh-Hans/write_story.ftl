@@ -1,13 +1,13 @@
 # servers = { $count ->
 #     [one] A single server
-#    *[other] A cluster of { SPELL($count) } servers
+#    *[other] { SPELL($count, case: "upper") } servers
 # }
 servers = { $count } 台服务器的集群
 
-# welcome = The leader replicates each write to the others. If it fails, they elect a new one.
+# welcome = The leader replicates each write. If it fails, the others elect a successor.
 welcome = 领导者把每次写入复制给其他服务器。如果它宕机，它们会选出新的领导者。
 
-# welcome-redis = The primary replicates each write to the others. If it fails, the sentinels promote a replica.
+# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
 welcome-redis = 主节点把每次写入复制给其他服务器。如果它宕机，哨兵会提升一个从节点。
 
 # welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
@@ -19,16 +19,13 @@ welcome-two = 一台把每次写入复制给另一台。接替需要多数派，
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = 每台服务器都在模拟网络中运行你的程序。
 
-# invitation = Whatever you do, this panel explains it.
-invitation = 无论你做什么，这个面板都会解释。
-
 # change = How this change is replicated
 change = 这次更改如何复制
 
 # election = How the election unfolds
 election = 选举的经过
 
-# no-story = The next write or election will be told here, step by step.
+# no-story = The next write or election will appear here, step by step.
 no-story = 下一次写入或选举会在这里逐步讲解。
 
 # no-message = When a step delivers a message, it appears here.
@@ -118,6 +115,9 @@ lost = { $nodes } 崩溃并丢失它
 # cut-off = { $leader } is cut off from { $nodes }
 cut-off = { $leader } 与 { $nodes } 断开
 
+# reconnected = { $leader } can reach { $nodes } again
+reconnected = { $leader } 与 { $nodes } 恢复连接
+
 # healed = The network heals
 healed = 网络恢复
 
@@ -132,6 +132,9 @@ succeeded-with = { $nodes } 接任，且有该条目
 
 # succeeded-without = { $nodes } takes over without the entry
 succeeded-without = { $nodes } 接任，但没有该条目
+
+# retried = { $nodes } appends the client's retry as entry { $index }
+retried = { $nodes } 将客户端的重试追加为条目 { $index }
 
 # overwritten = { $count ->
 #     [one] { $nodes } overwrites it
@@ -169,7 +172,10 @@ stood-for = { $nodes } 发起任期 { $term } 的选举
 # }
 voted = { $nodes } 投票给 { $candidate }
 
-# sentinels = Sentinel votes on { $nodes }
+# sentinels = { $count ->
+#     [one] The sentinel on { $nodes } votes
+#    *[other] The sentinels on { $nodes } vote
+# }
 sentinels = { $nodes } 上的哨兵投票
 
 # denied = { $count ->
@@ -187,8 +193,11 @@ counted = { $candidate } 收到 { $nodes } 的选票
 # elected = { $nodes }'s vote completes a majority: { $candidate } wins
 elected = 加上 { $nodes } 的选票过半：{ $candidate } 当选
 
-# won = { $nodes } takes the lead
-won = { $nodes } 当选
+# won = { $nodes } becomes the leader
+won = { $nodes } 成为领导者
+
+# promoted = { $nodes } becomes the primary
+promoted = { $nodes } 成为主节点
 
 # followed = { $count ->
 #     [one] { $nodes } follows { $leader }

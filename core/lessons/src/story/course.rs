@@ -28,6 +28,8 @@ pub enum Deed {
     Forwarded,
     /// As the leader, it appends the entry at this index.
     Appended(u64),
+    /// It already has the entry, and appends the client's retry at this index.
+    Retried(u64),
     Stored,
     /// Its acknowledgement reaches the leader.
     Acknowledged,
@@ -57,6 +59,8 @@ pub enum Deed {
     Lost,
     /// A link between it and this leader is cut.
     CutOff(NodeId),
+    /// Its links to this leader work again.
+    Reconnected(NodeId),
     Healed,
     SteppedDown,
     /// It becomes the leader, with or without the entry.
@@ -109,6 +113,7 @@ impl Deed {
                 self,
                 Self::Crashed
                     | Self::Lost
+                    | Self::Responded
                     | Self::Healed
                     | Self::Succeeded { .. }
                     | Self::Stood(Some(_))
@@ -149,6 +154,22 @@ pub struct Story {
     pub topic: Topic,
     pub lines: Vec<Line>,
     pub ahead: Vec<Ahead>,
+}
+
+/// Whether every node that has sought votes has since gone back to following a leader.
+pub(super) fn is_called_off(lines: &[Line]) -> bool {
+    let follows = |node: &NodeId, since: EventId| {
+        lines.iter().any(|line| {
+            matches!(line.deed, Deed::Followed(_))
+                && line.event > since
+                && line.nodes.contains(node)
+        })
+    };
+    let mut bids = lines
+        .iter()
+        .filter(|line| matches!(line.deed, Deed::Polled | Deed::Stood(_)))
+        .peekable();
+    bids.peek().is_some() && bids.all(|bid| bid.nodes.iter().all(|node| follows(node, bid.event)))
 }
 
 #[derive(Debug)]
@@ -194,7 +215,8 @@ impl Course {
                 deed,
                 Deed::Superseded | Deed::Overwritten | Deed::Applied | Deed::Learned
             );
-        if chapter.any(|record| record.node == node && record.deed == deed)
+        let is_link = matches!(deed, Deed::CutOff(_) | Deed::Reconnected(_));
+        if !is_link && chapter.any(|record| record.node == node && record.deed == deed)
             || self.records.len() >= MAX_DEEDS && !is_outcome
         {
             return;
@@ -251,7 +273,10 @@ impl Course {
                 .iter_mut()
                 .rev()
                 .take_while(|line| !line.deed.is_turn());
-            if let Some(line) = chapter.find(|line| line.deed == deed) {
+            if let Some(line) = chapter
+                .find(|line| line.deed == deed)
+                .filter(|line| !line.nodes.contains(&node))
+            {
                 line.nodes.push(node);
                 line.event = event;
             } else {
@@ -297,10 +322,11 @@ impl Course {
                 let is_quiet = lacks(|deed| matches!(deed, Deed::Stood(_) | Deed::Polled));
                 vec![
                     (Ahead::Timeout, is_open && is_quiet),
-                    (Ahead::Votes, is_open),
+                    (Ahead::Votes, is_open && !is_called_off(lines)),
                 ]
             } else if let Some(appended) = find(|deed| matches!(deed, Deed::Appended(_))) {
-                let is_orphaned = lines.iter().any(|line| match line.deed {
+                let mut since = lines.iter().filter(|line| line.event > appended.event);
+                let is_orphaned = since.any(|line| match line.deed {
                     Deed::Crashed | Deed::Lost | Deed::SteppedDown => line.nodes == appended.nodes,
                     Deed::Succeeded { .. } => true,
                     _ => false,

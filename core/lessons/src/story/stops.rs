@@ -48,6 +48,14 @@ pub fn previous_stop(run: &Run, by: StepBy, events: u64) -> Result<Option<EventI
     Ok(None)
 }
 
+/// The moment at which the default step shows an event, as a number of events.
+#[must_use]
+pub fn stop_of(run: &Run, id: EventId) -> u64 {
+    let next = next_stop(run, StepKind::Change.into(), id.0).ok().flatten();
+    let own = next.filter(|end| run.trace().trigger(*end) == run.trace().trigger(id));
+    own.unwrap_or(id).0 + 1
+}
+
 fn has_own_stops(run: &Run, by: StepBy) -> bool {
     by == StepKind::Change.into() && run.setup().system_kind().has_raft_log()
 }

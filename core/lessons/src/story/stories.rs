@@ -9,7 +9,7 @@ use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{Event, EventId, EventKind, NodeEvent, ProgramEvent, SystemKind};
 
 use super::acknowledgements::{Acknowledgement, beginning_with};
-use super::course::{Course, Deed, Story, Topic};
+use super::course::{Course, Deed, Story, Topic, is_called_off};
 use super::election;
 use super::write::Write;
 
@@ -127,6 +127,12 @@ impl Stories {
         if let Some(course) = &mut self.election {
             course.add(&self.frame, node, deed);
         }
+        let is_over = |course: &mut Course| {
+            !course.is_decided() && is_called_off(&course.story(self.system, u64::MAX).lines)
+        };
+        if let Some(course) = self.election.take_if(is_over) {
+            push(&mut self.ended, course, MAX_ENDED);
+        }
     }
 
     fn find_writes(&mut self, event: &Event, was: Option<Role>) {
@@ -181,10 +187,24 @@ impl Stories {
             let mut parts = subject.written_key().into_iter().chain(subject.value());
             parts.all(|part| words.iter().any(|word| word.as_bytes() == part))
         });
+        let mut client = command
+            .and_then(|place| self.commands.remove(place))
+            .map(|(id, _)| id);
+        if client.is_none()
+            && let Some(first) = self
+                .writes
+                .iter_mut()
+                .find(|write| write.may_retry(&subject))
+        {
+            if first.is_held_by(leader) {
+                return first
+                    .course
+                    .add(&self.frame, leader, Deed::Retried(entry.index()));
+            }
+            client = first.client.take();
+        }
         if let Some(mut write) = Write::new(self.system, subject, leader, &self.frame) {
-            write.client = command
-                .and_then(|place| self.commands.remove(place))
-                .map(|(id, _)| id);
+            write.client = client;
             write.append(entry, leader, &self.frame);
             self.follow(write);
         }

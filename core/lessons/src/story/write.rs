@@ -23,6 +23,8 @@ pub(super) struct Write {
     appended: Option<(LogEntry, NodeId)>,
     /// The nodes that have the entry in their logs.
     holders: BTreeSet<NodeId>,
+    /// The nodes from which its leader has been cut off since.
+    cut: BTreeSet<NodeId>,
     stored: BTreeSet<NodeId>,
     applied: BTreeSet<NodeId>,
     /// The latest acknowledgement that its own leader has counted.
@@ -60,6 +62,7 @@ impl Write {
             client: None,
             appended: None,
             holders: BTreeSet::new(),
+            cut: BTreeSet::new(),
             stored: BTreeSet::new(),
             applied: BTreeSet::new(),
             counted: None,
@@ -72,6 +75,16 @@ impl Write {
     pub(super) fn asks_for(&self, subject: &Subject) -> bool {
         self.appended.is_none()
             && matches!(&self.course.topic, Topic::Write(own, _) if own == subject)
+    }
+
+    /// Whether its client still waits, and would send this if it tried again.
+    pub(super) fn may_retry(&self, subject: &Subject) -> bool {
+        self.client.is_some()
+            && matches!(&self.course.topic, Topic::Write(own, _) if own == subject)
+    }
+
+    pub(super) fn is_held_by(&self, node: NodeId) -> bool {
+        self.holders.contains(&node)
     }
 
     pub(super) fn append(&mut self, entry: &LogEntry, leader: NodeId, frame: &Frame) {
@@ -90,13 +103,18 @@ impl Write {
 
     /// Whether the next election is a part of this story.
     pub(super) fn awaits_election(&self) -> bool {
-        self.is_open() && !self.has_successor
+        (self.is_open() || self.lacks_leader()) && !self.has_successor
+    }
+
+    /// Whether its client waits, although no leader has appended it.
+    fn lacks_leader(&self) -> bool {
+        self.appended.is_none() && self.client.is_some()
     }
 
     pub(super) fn has_ended(&self, frame: &Frame) -> bool {
         let is_gone = self.is_superseded && self.holders.is_empty();
         // A node can apply the entry before its disk has it, and before its acknowledgement arrives.
-        let is_stored = || self.system == SystemKind::Redis || self.stored == self.applied;
+        let is_stored = || self.stored == self.applied;
         let is_known = || {
             self.appended.as_ref().is_some_and(|(entry, leader)| {
                 frame
@@ -128,6 +146,17 @@ impl Write {
     /// Looks at the last event of a frame. `was` is the role of its node before it.
     pub(super) fn observe(&mut self, event: &Event, was: Option<Role>, frame: &Frame) {
         let deed = match &event.kind {
+            EventKind::Node { event: inner, .. } if self.lacks_leader() => match inner {
+                NodeEvent::Crashed(_) => Some(Deed::Crashed),
+                NodeEvent::Became {
+                    role: Role::Candidate,
+                    ..
+                } => Some(Deed::Stood(None)),
+                NodeEvent::Became {
+                    role: Role::Leader, ..
+                } => Some(Deed::Succeeded { has_entry: false }),
+                _ => None,
+            },
             EventKind::Node { node, event: inner } => frame
                 .node(*node)
                 .and_then(|is| self.at_node(inner, was, is, frame)),
@@ -169,11 +198,12 @@ impl Write {
     fn on_network(&mut self, action: &Action, frame: &Frame) -> Option<Deed> {
         let leader = self.appended.as_ref()?.1;
         for node in frame.nodes.iter().map(|other| other.node) {
-            if self.awaits_election()
-                && node != leader
-                && (action.cuts(leader, node) || action.cuts(node, leader))
-            {
+            let is_cut = frame.links.get(leader, node).cut || frame.links.get(node, leader).cut;
+            let cuts = node != leader && (action.cuts(leader, node) || action.cuts(node, leader));
+            if cuts && self.awaits_election() && self.cut.insert(node) {
                 self.course.add(frame, node, Deed::CutOff(leader));
+            } else if !is_cut && self.cut.remove(&node) && *action != Action::Heal {
+                self.course.add(frame, node, Deed::Reconnected(leader));
             }
         }
         (*action == Action::Heal).then_some(Deed::Healed)
@@ -206,10 +236,12 @@ impl Write {
             {
                 self.forget(node).then_some(Deed::Replaced)
             }
-            NodeEvent::Synced { through }
-                if had && *through >= index && self.system != SystemKind::Redis =>
-            {
-                self.stored.insert(node).then_some(Deed::Stored)
+            NodeEvent::Synced { through } if had && *through >= index => {
+                let is_new = self.stored.insert(node);
+                match self.system {
+                    SystemKind::Redis => self.apply(is),
+                    _ => is_new.then_some(Deed::Stored),
+                }
             }
             NodeEvent::Committed { .. } => self.on_commit(is, frame),
             NodeEvent::Applied {

@@ -73,7 +73,9 @@ pub(super) const CLAIMS: &[Claim] = &[
         ],
         holds: |moment, args| {
             let (node, leader) = (moment.event.node(), moment.node(args.node(3)));
-            let entry = named_entry(args.text(2), moment.node(node), synced(moment, node));
+            // Earlier entries of the same disk write may have the same name.
+            let last = moment.node(node).synced;
+            let entry = named_entry(args.text(2), moment.node(node), last..=last);
             // The leader commits the entry as soon as it hears of the copies.
             entry.is_some_and(|entry| {
                 leader.role() == Some(Role::Leader)

@@ -1,9 +1,9 @@
-//! The captions of the stops in a write or an election. They are judged by the messages that have arrived, not by matchIndex.
+//! The captions of the stops in a write or an election. They are judged by the messages that have arrived.
 
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{Event, EventKind, MessageKind, NodeEvent, Packet};
+use glassraft_core::world::{Event, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::{Moment, is_majority, named_entry};
@@ -55,26 +55,16 @@ pub(super) const CLAIMS: &[Claim] = &[
         says: &[
             "That makes {number} of {number}, so {node} commits {entry} without waiting for {nodes}.",
             "That makes {number} of {number}, so {node} declares {entry} final without waiting for {nodes}.",
-        ],
-        holds: |moment, args| {
-            committed(moment, args.text(3)).is_some_and(|entry| {
-                is_tally(moment, args, |voter| is_known(moment, voter, entry))
-                    && args
-                        .nodes(4)
-                        .iter()
-                        .all(|node| !is_known(moment, *node, entry))
-            })
-        },
-    },
-    Claim {
-        says: &[
             "That makes {number} of {number}, so {node} commits {entry} without waiting for its own disk.",
             "That makes {number} of {number}, so {node} declares {entry} final before putting it away.",
         ],
         holds: |moment, args| {
             committed(moment, args.text(3)).is_some_and(|entry| {
                 is_tally(moment, args, |voter| is_known(moment, voter, entry))
-                    && !is_known(moment, args.node(2), entry)
+                    && args
+                        .nodes(if args.text(4).is_empty() { 2 } else { 4 })
+                        .iter()
+                        .all(|node| !is_known(moment, *node, entry))
             })
         },
     },
@@ -237,14 +227,22 @@ fn is_known(moment: &Moment<'_>, voter: NodeId, entry: &LogEntry) -> bool {
     if voter == leader.node {
         return leader.synced >= entry.index();
     }
+    // Consul puts replies aside after a pause, and forgets them when a connection closes.
+    let is_dropped = moment.run.setup().system_kind() == SystemKind::Consul
+        && arrival(moment).is_none_or(|reply| reply.from != voter)
+        && moment
+            .after
+            .progress(leader.node, voter)
+            .is_some_and(|known| known.match_index() < entry.index());
     let mut arrived = moment
         .arrived()
         .map(|(.., packet)| packet)
         .chain(arrival(moment));
-    arrived.any(|reply| {
-        (reply.from, reply.to, u64::from(reply.term)) == (voter, leader.node, leader.term)
-            && acknowledges(reply, entry.index())
-    })
+    !is_dropped
+        && arrived.any(|reply| {
+            (reply.from, reply.to, u64::from(reply.term)) == (voter, leader.node, leader.term)
+                && acknowledges(reply, entry.index())
+        })
 }
 
 /// Whether the first three arguments are the count, the number of voters, and the node that counts.

@@ -44,7 +44,6 @@ pub(crate) fn Explain() -> Html {
                 <div class="welcome" data-testid="welcome">
                     <h2>{ write_story::servers(nodes).text() }</h2>
                     <p>{ words::write_story::welcome(system, nodes) }</p>
-                    <p class="part">{ write_story::invitation() }</p>
                 </div>
                 <StartHere />
             } else {

@@ -1,7 +1,7 @@
 //! The story of a write or an election, in which each line leads to its moment.
 
 use glassraft_core::narration::Subject;
-use glassraft_lessons::story::{Line, Story, Topic};
+use glassraft_lessons::story::{Line, Story, Topic, stop_of};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -41,7 +41,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         let (store, event) = (store.clone(), line.event);
         let onclick = move |_| {
             store.send(SessionCommand::GoTo(
-                store.query(|session| session.stop_of(event)),
+                store.query(|session| stop_of(session.run(), event)),
             ))
         };
         html! {

@@ -1,6 +1,7 @@
 //! The deciding rule in one line, wherever the panel has no room.
 
 use glassraft_core::scene::Picture;
+use glassraft_lessons::story::{Highlight, Verdict};
 use yew::prelude::*;
 
 use crate::browser::set_style;
@@ -31,8 +32,11 @@ impl DecidingRule {
         let is_present = present_step(view).is_some() || insight.highlight.is_some();
         let reasoning = (has_rule_line(view) && is_present).then(|| reasoning(view, insight))??;
         let check = reasoning.check(reasoning.deciding?)?;
+        // The short text of the rule about terms does not mention the majority, which is the point of this stop.
+        let commits = view.picture != Picture::Logs
+            && matches!(&insight.highlight, Some(Highlight::Counted(count)) if matches!(count.verdict, Verdict::Commits(_)));
         Some(Self {
-            rule: check.rule,
+            rule: if commits { Rule::Majority } else { check.rule },
             values: fitting_values(check),
             is_broken: matches!(reasoning.note, Some(Note::Broken(_))),
         })

@@ -76,7 +76,7 @@ fn verdict(voice: Voice, tally: &Count) -> Phrase {
         Verdict::Commits(_) => phrase!(stops::Commits, voice, count, of, node, entry, others),
     };
     match &tally.verdict {
-        Verdict::Commits(Some(earlier)) => {
+        Verdict::Commits(Some(earlier)) if *earlier != tally.subject => {
             told.then(stops::also(voice, shared::entry(voice, earlier)))
         }
         _ => told,

@@ -5,6 +5,7 @@
 //! - [`lecture`] puts slides, lessons and votes in the order in which they are presented;
 //! - [`narration`] chooses the events that are worth a sentence;
 //! - [`scene`] plays lessons in Markdown on a run, and proves what they say;
+//! - [`sequence`] folds a trace into the lanes, arrows and notes of a sequence diagram;
 //! - [`sides`] finds the sides of a partition, and moves a node between them;
 //! - [`story`] follows a write or an election step by step;
 //! - [`task`] judges whether a student has reached a goal, and checks the homework of a class.
@@ -15,6 +16,7 @@ pub mod in_sight;
 pub mod lecture;
 pub mod narration;
 pub mod scene;
+pub mod sequence;
 pub mod sides;
 pub mod story;
 pub mod task;

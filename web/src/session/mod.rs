@@ -43,10 +43,10 @@ mod findings;
 mod following;
 mod fresh;
 mod glide;
+mod insight;
 mod lesson;
 mod mistakes;
 mod narration;
-mod object_requests;
 mod origin;
 mod pace;
 mod picture;
@@ -83,13 +83,9 @@ pub(crate) use command::{
 };
 pub(crate) use comparison::{BranchComparison, BranchFindings, BranchTimelines, DifferentLane};
 pub(crate) use conflict::Conflict;
-pub(crate) use object_requests::{ObjectAnswer, ObjectRequest};
+pub(crate) use insight::Insight;
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};
-pub(crate) use sequence::{
-    Answer, Arrow, Chart, Content, Extent, Fault, Note, Party, Payload, Remark, SLANT_EM, Scale,
-    WAIT_EM,
-};
 pub(crate) use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
 pub(crate) use state::Session;
 pub(crate) use store::{

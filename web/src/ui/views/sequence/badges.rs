@@ -5,9 +5,10 @@ use std::rc::Rc;
 use glassraft_core::base::NodeId;
 use glassraft_core::narration::recent_keys;
 use glassraft_core::world::SystemKind;
+use glassraft_lessons::sequence::Party;
 use yew::prelude::*;
 
-use crate::session::{Party, SessionCommand, use_store, use_view};
+use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::views::appearance::{display_state, is_outdated};
 use crate::ui::views::geometry::Point;

@@ -3,8 +3,9 @@
 use std::ops::Range;
 
 use glassraft_core::base::Micros;
+use glassraft_lessons::sequence::{Chart, Extent, Scale};
 
-use crate::session::{Chart, Extent, Scale, SceneView};
+use crate::session::SceneView;
 
 use super::sheet::Sheet;
 

@@ -5,11 +5,11 @@ use std::ops::Range;
 
 use glassraft_core::base::Micros;
 use glassraft_core::world::SystemKind;
-
-use crate::model::Voice;
-use crate::session::{
+use glassraft_lessons::sequence::{
     Arrow, Chart, Content, Extent, Fault, Note, Party, Remark, SLANT_EM, Scale, WAIT_EM,
 };
+
+use crate::model::Voice;
 use crate::texts::duration;
 use crate::ui::views::geometry::Point;
 use crate::ui::views::text_width::text_em;

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::trace::NodeState;
+use glassraft_lessons::sequence::Party;
 
-use crate::session::Party;
 use crate::ui::views::geometry::Point;
 
 use super::wording::Tone;

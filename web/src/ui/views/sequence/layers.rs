@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::trace::NodeState;
+use glassraft_lessons::sequence::Party;
 use yew::prelude::*;
 
-use crate::session::Party;
 use crate::texts::duration;
 use crate::ui::views::geometry::Point;
 use crate::ui::widgets::{PtrEq, px};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use glassraft_core::base::Micros;
 use glassraft_core::trace::Frame;
+use glassraft_lessons::sequence::{Chart, Content};
 
-use crate::session::{Chart, Content};
 use crate::ui::views::geometry::Point;
 
 use super::figures::{Drawing, Line};

@@ -2,8 +2,8 @@
 
 use glassraft_core::narration::recent_keys;
 use glassraft_core::trace::Frame;
+use glassraft_lessons::sequence::{Answer, Chart, Remark};
 
-use crate::session::{Answer, Chart, Remark};
 use crate::ui::views::named::Named;
 
 use super::sheet::Sheet;

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::trace::BranchId;
+use glassraft_lessons::sequence::Chart;
 use yew::prelude::*;
 
 use crate::browser::Size;
 use crate::model::Voice;
-use crate::session::{Chart, SceneView, View, use_store, use_view};
+use crate::session::{SceneView, View, use_store, use_view};
 use crate::texts;
 use crate::ui::views::display::DisplayKind;
 use crate::ui::views::named::use_named;

@@ -1,7 +1,8 @@
 //! The parts of the diagram that do not move: the size of its letters, and the heights of its lanes.
 
+use glassraft_lessons::sequence::Party;
+
 use crate::browser::Size;
-use crate::session::Party;
 use crate::ui::views::display::{DisplayKind, NARROW_PX, least_font};
 
 /// More clients of the workload than this share one lane.

@@ -3,9 +3,9 @@
 use glassraft_core::base::Role;
 use glassraft_core::narration::Subject;
 use glassraft_core::world::{MessageKind, Packet, SystemKind};
+use glassraft_lessons::sequence::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
 
 use crate::model::{DisplayState, Voice};
-use crate::session::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
 use crate::texts::{self, list, phrase, sequence};
 use crate::words::{self, beginning};
 

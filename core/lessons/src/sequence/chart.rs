@@ -4,20 +4,21 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::world::Setup;
+use glassraft_base::NodeId;
+use glassraft_world::Setup;
 
 use super::axis::Axis;
 use super::items::{Arrow, Note, Party, Span};
 
 /// All that a sequence diagram of a run can show. It forgets what the trace forgets, which limits its size.
 #[derive(Clone)]
-pub(crate) struct Chart {
-    pub(crate) axis: Axis,
+pub struct Chart {
+    /// Where each event lies.
+    pub axis: Axis,
     /// Tells this chart from that of another run or branch.
-    pub(crate) identity: Rc<()>,
+    pub identity: Rc<()>,
     /// The number of changes so far.
-    pub(crate) revision: u64,
+    pub revision: u64,
     /// By the event that sends them.
     pub(super) arrows: BTreeMap<u64, Arrow>,
     /// The messages that were under way before some of the events, so that long arrows are found without a search.
@@ -56,13 +57,13 @@ impl Chart {
     }
 
     /// The fewest events that draw the same as the first `events`. Hidden heartbeats do not change this number.
-    pub(crate) fn settled(&self, events: u64) -> u64 {
+    pub fn settled(&self, events: u64) -> u64 {
         let last = self.axis.last_of(events);
         last.map_or(0, |point| events.min(point.last + 1))
     }
 
     /// Who takes part in the first `events` events, from top to bottom.
-    pub(crate) fn parties(&self, events: u64) -> Vec<Party> {
+    pub fn parties(&self, events: u64) -> Vec<Party> {
         let has_begun = |lane: &Vec<Span>| lane.first().is_some_and(|span| span.since < events);
         let last = self.lanes.iter().rposition(has_begun);
         let nodes = NodeId::first(u8::MAX).take(last.map_or(0, |index| index + 1));
@@ -74,7 +75,7 @@ impl Chart {
     }
 
     /// The messages that are under way at some time during these events, each with the event that sends it.
-    pub(crate) fn arrows(&self, events: Range<u64>) -> impl Iterator<Item = (u64, &Arrow)> {
+    pub fn arrows(&self, events: Range<u64>) -> impl Iterator<Item = (u64, &Arrow)> {
         let known = self.under_way.range(..=events.start).next_back();
         let (since, older) = known.map_or((0, &[][..]), |(since, older)| (*since, &older[..]));
         let old = older.iter().filter_map(|id| self.arrows.get_key_value(id));
@@ -83,19 +84,18 @@ impl Chart {
             .filter(move |(_, arrow)| arrow.end.is_none_or(|end| end >= events.start))
     }
 
-    pub(crate) fn arrow(&self, sent: u64) -> Option<&Arrow> {
+    /// The message that this event sends, if it is shown.
+    pub fn arrow(&self, sent: u64) -> Option<&Arrow> {
         self.arrows.get(&sent)
     }
 
-    pub(crate) fn notes(
-        &self,
-        events: Range<u64>,
-    ) -> impl DoubleEndedIterator<Item = (u64, &Note)> {
+    /// The notes of these events, each with its event.
+    pub fn notes(&self, events: Range<u64>) -> impl DoubleEndedIterator<Item = (u64, &Note)> {
         self.notes.range(events).map(|(event, note)| (*event, note))
     }
 
     /// The spans of a node that last into these events.
-    pub(crate) fn spans(&self, node: NodeId, events: Range<u64>) -> &[Span] {
+    pub fn spans(&self, node: NodeId, events: Range<u64>) -> &[Span] {
         let lane = self.lanes.get(node.index()).map_or(&[][..], Vec::as_slice);
         let before = |event: u64| lane.partition_point(|span| span.since < event);
         &lane[before(events.start).saturating_sub(1)..before(events.end)]

@@ -3,18 +3,17 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, NodeId, Role, TimerKind};
-use glassraft_core::systems::maelstrom::line::MessageLine;
-use glassraft_core::trace::{BranchId, Frame, NodeState, Run, Trace};
-use glassraft_core::world::{
+use glassraft_base::{Micros, NodeId, Role, TimerKind};
+use glassraft_maelstrom::line::MessageLine;
+use glassraft_run::{BranchId, Frame, NodeState, Run, Trace};
+use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, ServiceMessage, SystemKind,
 };
-
-use crate::model::as_shown;
 
 use super::axis::{SLANT_EM, Scale, Step};
 use super::chart::Chart;
 use super::clients::{Clients, Exchange};
+use super::heartbeat::as_shown;
 use super::items::{Arrow, Content, Fault, Note, Party, Remark, Span};
 use super::payload::Payload;
 use super::routine::{Routine, is_change};
@@ -47,7 +46,7 @@ struct Message {
 }
 
 /// Keeps the chart of a branch up to date.
-pub(in crate::session) struct Recorder {
+pub struct Recorder {
     branch: BranchId,
     shows_all: bool,
     chart: Rc<Chart>,
@@ -75,7 +74,8 @@ pub(in crate::session) struct Recorder {
 }
 
 impl Recorder {
-    pub(in crate::session) fn new(branch: BranchId, run: &Run, shows_all: bool) -> Self {
+    /// Begins with the oldest event that a run remembers. With `shows_all`, routine messages get arrows too.
+    pub fn new(branch: BranchId, run: &Run, shows_all: bool) -> Self {
         let oldest = run.frame_after(run.trace().dropped());
         let frame = oldest.unwrap_or_else(|_| run.frame().clone());
         let mut recorder = Self {
@@ -106,12 +106,12 @@ impl Recorder {
     }
 
     /// Whether it can go on with this branch, without a gap.
-    pub(in crate::session) fn follows(&self, branch: BranchId, trace: &Trace) -> bool {
+    pub fn follows(&self, branch: BranchId, trace: &Trace) -> bool {
         self.branch == branch && (trace.dropped()..=trace.len()).contains(&self.frame.events)
     }
 
     /// Records the events that are new.
-    pub(in crate::session) fn update(&mut self, trace: &Trace) -> Rc<Chart> {
+    pub fn update(&mut self, trace: &Trace) -> Rc<Chart> {
         for (id, event) in trace.since(EventId(self.frame.events)) {
             self.record(trace, id, event);
         }

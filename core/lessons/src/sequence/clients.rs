@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use glassraft_base::etcd_api::{Error, Response, StreamRequest, StreamResponse};
 use glassraft_base::markers::WORKER;
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::etcd_api::{Error, Response, StreamRequest, StreamResponse};
-use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, SystemKind};
+use glassraft_base::{NodeId, RequestId};
+use glassraft_run::{Frame, NodeState};
+use glassraft_world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, SystemKind};
 
 use super::items::{Answer, Party, Remark};
 use super::payload::{Payload, kept};

@@ -2,48 +2,59 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::{Action, LinkChange, Packet, Service};
+use glassraft_base::{Micros, NodeId};
+use glassraft_run::{Frame, NodeState};
+use glassraft_world::{Action, LinkChange, Packet, Service};
 
 use super::payload::Payload;
 
 /// Who has a lane, in the order from top to bottom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Party {
+pub enum Party {
     /// The commands that are typed into the console, and programs outside of the simulation.
     User,
+    /// A node of the cluster.
     Node(NodeId),
+    /// A service that a student's program calls.
     Service(Service),
     /// The client of the workload with this number.
     Worker(u32),
 }
 
 impl Party {
-    pub(crate) fn is_client(self) -> bool {
+    /// Whether it is the user or a client of the workload.
+    pub fn is_client(self) -> bool {
         matches!(self, Self::User | Self::Worker(_))
     }
 }
 
 /// A message. A client's request or response takes no time, so it ends with the event that sends it.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Arrow {
-    pub(crate) from: Party,
-    pub(crate) to: Party,
-    pub(crate) content: Content,
+pub struct Arrow {
+    /// The sender.
+    pub from: Party,
+    /// The receiver.
+    pub to: Party,
+    /// What kind of message it is.
+    pub content: Content,
     /// The name that its system or program gives it; `None` for the messages of the raft crate, and for clients.
-    pub(crate) name: Option<Rc<str>>,
+    pub name: Option<Rc<str>>,
     /// The event in which it arrives or is lost; `None` while it is under way.
-    pub(crate) end: Option<u64>,
-    pub(crate) is_lost: bool,
+    pub end: Option<u64>,
+    /// Whether it ends without arriving.
+    pub is_lost: bool,
 }
 
+/// What an arrow stands for.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Content {
+pub enum Content {
+    /// Between two nodes.
     Packet(Packet),
     /// Between a student's program and a service.
     Call {
+        /// When it leaves.
         sent_at: Micros,
+        /// When it arrives.
         arrives_at: Micros,
     },
     /// Between a client and a node.
@@ -52,56 +63,80 @@ pub(crate) enum Content {
 
 /// The state and the term of a node, from an event until its next span.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Span {
-    pub(crate) since: u64,
-    pub(crate) state: NodeState,
-    pub(crate) term: u64,
+pub struct Span {
+    /// The event with which it begins.
+    pub since: u64,
+    /// Whether the node runs, and in which role.
+    pub state: NodeState,
+    /// The node's current term.
+    pub term: u64,
     /// Whether the node runs in another term than when it ran last.
-    pub(crate) enters_term: bool,
+    pub enters_term: bool,
     /// Whether it ran until now, and no longer does.
-    pub(crate) stops: bool,
+    pub stops: bool,
 }
 
 /// A few words at a lane.
 #[derive(Clone, Debug)]
-pub(crate) struct Note {
-    pub(crate) party: Party,
-    pub(crate) remark: Remark,
+pub struct Note {
+    /// Whose lane it is.
+    pub party: Party,
+    /// What it says.
+    pub remark: Remark,
     /// The event of a later note that replaces this one.
-    pub(crate) until: Option<u64>,
+    pub until: Option<u64>,
 }
 
+/// What a note says. The app chooses the words.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Remark {
+pub enum Remark {
+    /// A node's election timer expires.
     TimesOut,
+    /// A leader has not heard from a majority.
     LosesQuorum,
+    /// A node votes for this candidate.
     VotesFor(NodeId),
+    /// A candidate receives another vote.
     Votes {
+        /// The votes so far.
         count: usize,
+        /// The number of voters.
         of: usize,
     },
+    /// A node becomes the leader of this term.
     Leads(u64),
+    /// The leader commits this entry.
     Commits(Payload),
+    /// A running node crashes.
     Crashes,
+    /// A node halts by itself.
     Stops,
+    /// A node that had stopped starts again.
     Restarts,
+    /// A node's process is paused.
     Pauses,
+    /// A paused process continues.
     Resumes,
     /// The name of a message, the last entry that it carries, and the number of its other entries.
     Sends(Option<Rc<str>>, Option<Payload>, u16),
     /// A message with this entry arrives after a fault has held it up.
     ArrivesLate(Payload),
+    /// A client sends this request.
     Asks(Payload),
     /// A client program sends this command.
     Types(Rc<[String]>),
+    /// A client begins a watch.
     Watches,
+    /// A client learns the outcome of a request, or a watched value.
     Hears(Answer),
+    /// The network changes.
     Network(Fault),
 }
 
 /// How a client's request ends.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Answer {
+pub enum Answer {
+    /// It has succeeded, and there is no value to show.
     Ok,
     /// The value that was read; `None` if there is no such key.
     Value(Option<Rc<[u8]>>),
@@ -109,18 +144,24 @@ pub(crate) enum Answer {
     Compared(bool),
     /// What a client program prints, and whether that is a refusal.
     Printed(Rc<str>, bool),
+    /// The client or its node has stopped waiting.
     TimedOut,
+    /// A client program cannot tell whether it took effect.
     Unknown,
+    /// It ends with any other error.
     Failed,
 }
 
 /// A change of the network.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Fault {
+pub enum Fault {
     /// The smaller of two sides; empty if there are more.
     Partition(Vec<NodeId>),
+    /// A link is cut.
     Cut,
+    /// A link works again.
     Repaired,
+    /// The whole network works again.
     Healed,
 }
 

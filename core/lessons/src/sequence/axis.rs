@@ -7,14 +7,14 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::world::Setup;
+use glassraft_base::{Micros, NodeId};
+use glassraft_world::Setup;
 
 /// The width of a long wait.
-pub(crate) const WAIT_EM: f64 = 4.2;
+pub const WAIT_EM: f64 = 4.2;
 
 /// The width of an arrow that takes no time, such as a client's request.
-pub(crate) const SLANT_EM: f64 = 1.5;
+pub const SLANT_EM: f64 = 1.5;
 
 /// The distance between two points that are one average message apart, and the limits for any two.
 const FLIGHT_EM: f64 = 3.4;
@@ -28,25 +28,31 @@ const CERTAIN_WAIT: u64 = 8;
 
 /// A distance in em. The room for letters and signs is fixed, and shrinks only if the rest has shrunk all it can.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Extent {
-    pub(crate) elastic: f64,
-    pub(crate) fixed: f64,
+pub struct Extent {
+    /// For the time between steps.
+    pub elastic: f64,
+    /// For letters and signs.
+    pub fixed: f64,
 }
 
 /// The factors for the two parts of an [`Extent`].
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Scale {
-    pub(crate) elastic: f64,
-    pub(crate) fixed: f64,
+pub struct Scale {
+    /// For the time between steps.
+    pub elastic: f64,
+    /// For letters and signs.
+    pub fixed: f64,
 }
 
 impl Scale {
-    pub(crate) const TIGHTEST: Self = Self {
+    /// The smallest scale at which a diagram is drawn.
+    pub const TIGHTEST: Self = Self {
         elastic: 0.25,
         fixed: 0.65,
     };
 
-    pub(crate) fn of(self, extent: Extent) -> f64 {
+    /// The length of an extent at this scale, in em.
+    pub fn of(self, extent: Extent) -> f64 {
         extent.elastic * self.elastic + extent.fixed * self.fixed
     }
 }
@@ -59,36 +65,39 @@ impl Extent {
         }
     }
 
-    pub(crate) fn since(self, earlier: Self) -> Self {
+    /// The distance from an earlier place.
+    pub fn since(self, earlier: Self) -> Self {
         self.plus(-earlier.elastic, -earlier.fixed)
     }
 }
 
 /// A step that the diagram shows.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Point {
+pub struct Point {
     /// The first event of the step.
-    pub(crate) first: u64,
+    pub first: u64,
     /// The last of its events that is drawn.
-    pub(crate) last: u64,
-    pub(crate) at: Micros,
-    pub(crate) x: Extent,
+    pub last: u64,
+    /// When it happens.
+    pub at: Micros,
+    /// Its distance from the beginning of the chart.
+    pub x: Extent,
     /// The length of the long wait that ends here.
-    pub(crate) waited: Option<Micros>,
+    pub waited: Option<Micros>,
     /// The room that is kept free before it and after it, in em.
-    pub(crate) room: (f64, f64),
+    pub room: (f64, f64),
     /// When the last of the messages that were sent up to here is due.
     busy_until: Micros,
 }
 
 impl Point {
     /// Where the gap to the next point begins.
-    pub(crate) fn end(&self) -> Extent {
+    pub fn end(&self) -> Extent {
         self.x.plus(0.0, self.room.1)
     }
 
     /// Where the gap from the previous point ends.
-    pub(crate) fn start(&self) -> Extent {
+    pub fn start(&self) -> Extent {
         self.x.plus(0.0, -self.room.0)
     }
 }
@@ -101,8 +110,9 @@ pub(super) struct Step {
     pub(super) node: NodeId,
 }
 
+/// The points of a diagram.
 #[derive(Clone)]
-pub(crate) struct Axis {
+pub struct Axis {
     /// By ascending event, and so from left to right.
     points: VecDeque<Point>,
     /// How long a message takes on the average link.
@@ -154,7 +164,7 @@ impl Axis {
     }
 
     /// Where a time lies if nothing has happened since a point, and how long the wait is, if it is one.
-    pub(crate) fn after(&self, point: &Point, at: Micros) -> (Extent, Option<Micros>) {
+    pub fn after(&self, point: &Point, at: Micros) -> (Extent, Option<Micros>) {
         let passed = at.saturating_sub(point.at);
         let shortest = (self.flight_us * 3 / 2).max(SHORTEST_WAIT_US);
         let idle = at.saturating_sub(point.at.max(point.busy_until));
@@ -177,28 +187,29 @@ impl Axis {
         self.points.partition_point(|point| point.first < event)
     }
 
-    pub(crate) fn first(&self) -> Option<&Point> {
+    /// The oldest point that is not forgotten.
+    pub fn first(&self) -> Option<&Point> {
         self.points.front()
     }
 
     /// The last point among the first `events` events.
-    pub(crate) fn last_of(&self, events: u64) -> Option<&Point> {
+    pub fn last_of(&self, events: u64) -> Option<&Point> {
         self.points.get(self.count_before(events).checked_sub(1)?)
     }
 
     /// The first point after the first `events` events.
-    pub(crate) fn next_after(&self, events: u64) -> Option<&Point> {
+    pub fn next_after(&self, events: u64) -> Option<&Point> {
         self.points.get(self.count_before(events))
     }
 
     /// The place of an event that the diagram shows.
-    pub(crate) fn x(&self, event: u64) -> Extent {
+    pub fn x(&self, event: u64) -> Extent {
         let point = self.last_of(event + 1).or(self.first());
         point.map_or_else(Extent::default, |found| found.x)
     }
 
     /// The points between two places, and one more on each side, as far as they are among the first `events` events.
-    pub(crate) fn around(
+    pub fn around(
         &self,
         places: &Range<f64>,
         scale: Scale,

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::systems::is_of_program;
-use glassraft_core::trace::{Frame, News, NodeState, Trace};
-use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
+use glassraft_base::NodeId;
+use glassraft_run::systems::is_of_program;
+use glassraft_run::{Frame, News, NodeState, Trace};
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
 use serde_json::Value;
 
 /// What was said last on each link, since saying it again is routine.

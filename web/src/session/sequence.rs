@@ -3,10 +3,9 @@
 use std::rc::Rc;
 
 use glassraft_core::world::EventId;
+pub(super) use glassraft_lessons::sequence::{Chart, Recorder};
 
-use crate::session::state::Session;
-
-use super::chart::Chart;
+use super::state::Session;
 
 impl Session {
     /// The chart of the active branch. Drop it before the run goes on, or else the next call has to copy it.

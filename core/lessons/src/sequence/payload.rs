@@ -2,23 +2,26 @@
 
 use std::rc::Rc;
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     CompareResult, Operation, Request, RequestUnion, TargetUnion, TxnRequest,
 };
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, Trace};
-use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
+use glassraft_run::{Frame, Trace};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
+
+use crate::narration::Subject;
 
 /// What a request or a log entry is about.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Payload {
-    pub(crate) subject: Subject,
+pub struct Payload {
+    /// The operation and its key.
+    pub subject: Subject,
     /// The value that it writes, also in a transaction.
-    pub(crate) value: Option<Rc<[u8]>>,
+    pub value: Option<Rc<[u8]>>,
     /// The revision at which a compare-and-swap expects its key.
-    pub(crate) revision: Option<i64>,
-    pub(crate) is_serializable: bool,
+    pub revision: Option<i64>,
+    /// Whether it is a read that a node answers without asking the leader.
+    pub is_serializable: bool,
 }
 
 /// The number of bytes that are kept of a value. A label has room for fewer.

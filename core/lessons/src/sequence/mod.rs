@@ -6,14 +6,15 @@
 mod axis;
 mod chart;
 mod clients;
+mod heartbeat;
 mod items;
 mod payload;
-mod queries;
 mod recorder;
 mod routine;
 
-pub(crate) use axis::{Extent, SLANT_EM, Scale, WAIT_EM};
-pub(crate) use chart::Chart;
-pub(crate) use items::{Answer, Arrow, Content, Fault, Note, Party, Remark};
-pub(crate) use payload::Payload;
-pub(super) use recorder::Recorder;
+pub use axis::{Axis, Extent, Point, SLANT_EM, Scale, WAIT_EM};
+pub use chart::Chart;
+pub use heartbeat::as_shown;
+pub use items::{Answer, Arrow, Content, Fault, Note, Party, Remark, Span};
+pub use payload::Payload;
+pub use recorder::Recorder;

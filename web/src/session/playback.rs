@@ -247,7 +247,7 @@ impl Playback {
         // After a step back, an earlier sentence of the same instant may have outranked it.
         let mut later = None;
         narrate(run, first.0, events, |id, sentence| {
-            later = Some((sentence, id.0 + 1))
+            later = Some((sentence, id.0 + 1));
         });
         let described = match kind {
             _ if told > first.0 => None,

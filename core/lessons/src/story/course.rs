@@ -17,6 +17,7 @@ const AFTERMATH_US: Micros = 1_000_000;
 pub enum Topic {
     /// A write, with the command of kubectl behind it if there is one.
     Write(Subject, Option<String>),
+    /// The choice of a leader, which may take several terms.
     Election,
 }
 
@@ -25,11 +26,13 @@ pub enum Topic {
 pub enum Deed {
     /// It receives the client's request.
     Asked,
+    /// It passes the request on to the leader.
     Forwarded,
     /// As the leader, it appends the entry at this index.
     Appended(u64),
     /// It already has the entry, and appends the client's retry at this index.
     Retried(u64),
+    /// Its disk has the entry.
     Stored,
     /// Its acknowledgement reaches the leader.
     Acknowledged,
@@ -43,6 +46,7 @@ pub enum Deed {
     CommittedWith(u64),
     /// As the leader, it applies the entry.
     Applied,
+    /// As the leader, it applies the entry, and its client receives the response.
     AppliedAndResponded,
     /// As a follower, it has learned of the commit and applies the entry.
     Learned,
@@ -54,6 +58,7 @@ pub enum Deed {
     Responded,
     /// Its client receives this error.
     Failed(String),
+    /// It crashes, and keeps the entry if it had it.
     Crashed,
     /// It crashes before the entry is on its disk.
     Lost,
@@ -61,7 +66,9 @@ pub enum Deed {
     CutOff(NodeId),
     /// Its links to this leader work again.
     Reconnected(NodeId),
+    /// All links work again. The node has no part in this.
     Healed,
+    /// It stops acting as the leader.
     SteppedDown,
     /// It becomes the leader, with or without the entry.
     Succeeded {
@@ -126,13 +133,19 @@ impl Deed {
 pub enum Ahead {
     /// The request is in no log, and has no response.
     Response,
+    /// A follower stores the entry.
     Storing,
+    /// A majority acknowledges the entry.
     Majority,
     /// The entry has lost its leader, and may be committed or overwritten.
     Fate,
+    /// The leader applies the entry.
     Applying,
+    /// A follower learns of the commit.
     Learning,
+    /// A node starts an election.
     Timeout,
+    /// A candidate wins a majority.
     Votes,
 }
 

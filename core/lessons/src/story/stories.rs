@@ -155,10 +155,10 @@ impl Stories {
                 id, event: inner, ..
             } => match inner {
                 ProgramEvent::Started(words) | ProgramEvent::Typed(words) => {
-                    push(&mut self.commands, (*id, Rc::clone(words)), MAX_OPEN)
+                    push(&mut self.commands, (*id, Rc::clone(words)), MAX_OPEN);
                 }
                 ProgramEvent::Printed(output) if output.outcome.is_some() => {
-                    self.commands.retain(|(of, _)| of != id)
+                    self.commands.retain(|(of, _)| of != id);
                 }
                 _ => {}
             },

@@ -42,7 +42,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         let onclick = move |_| {
             store.send(SessionCommand::GoTo(
                 store.query(|session| stop_of(session.run(), event)),
-            ))
+            ));
         };
         html! {
             <li aria-current={(Some(line) == latest).then_some("step")} data-step={format!("{:?}", line.deed)}>

@@ -11,6 +11,7 @@ mod etcd;
 mod external;
 mod faults;
 mod governance;
+mod in_sight;
 mod kubernetes;
 mod leases;
 mod lectures;

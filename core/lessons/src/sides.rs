@@ -155,37 +155,3 @@ impl SideVoters {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn ids(numbers: &[u8]) -> Vec<NodeId> {
-        numbers.iter().copied().filter_map(NodeId::new).collect()
-    }
-
-    /// The groups of five nodes that share one of these groups.
-    fn split(shared: &[&[u8]]) -> (Vec<Vec<NodeId>>, Option<NodeId>) {
-        let shared: Vec<Vec<NodeId>> = shared.iter().map(|group| ids(group)).collect();
-        let works = |a, b| {
-            let has_both = |group: &Vec<NodeId>| group.contains(&a) && group.contains(&b);
-            shared.iter().any(has_both)
-        };
-        let (mut groups, bridge) = groups(&ids(&[1, 2, 3, 4, 5]), works);
-        groups.sort();
-        (groups, bridge)
-    }
-
-    #[test]
-    fn a_partition_has_sides() {
-        let sides = vec![ids(&[1, 2, 3]), ids(&[4, 5])];
-        assert_eq!(split(&[&[1, 2, 3], &[4, 5]]), (sides, None));
-        assert_eq!(split(&[&[1, 2, 3, 4, 5]]), (vec![], None));
-    }
-
-    #[test]
-    fn a_node_in_two_groups_is_a_bridge() {
-        let sides = vec![ids(&[1, 2]), ids(&[4, 5])];
-        assert_eq!(split(&[&[1, 2, 3], &[3, 4, 5]]), (sides, NodeId::new(3)));
-    }
-}

@@ -68,28 +68,3 @@ fn read_words(named: &mut Named, text: &str) {
         previous = lower;
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn read(text: &str) -> Named {
-        let mut named = Named::default();
-        read_words(&mut named, text);
-        named
-    }
-
-    #[test]
-    fn a_number_is_an_index_only_after_its_noun() {
-        assert_eq!(read("It sends emma (entry 2) to n3.").indexes, [2]);
-        assert_eq!(read("Entries 3, 4 and 7 of term 5").indexes, [3, 4, 7]);
-        assert_eq!(read("entries 6–9, then index 1").indexes, [6, 7, 8, 9, 1]);
-        assert_eq!(read("Entry 3 of term 5").terms, [5]);
-        assert!(read("It has 6 entries. 2 are new.").indexes.is_empty());
-    }
-
-    #[test]
-    fn a_key_is_read_without_its_punctuation() {
-        assert_eq!(read("Who has /shelf/4? Yes / no.").keys, ["/shelf/4"]);
-    }
-}

@@ -163,7 +163,7 @@ fn broken(part: &Part, room_em: f64) -> Vec<Part> {
     for word in texts::unbreakable(text) {
         match lines.last_mut() {
             Some(line) if width_em(format!("{line}{word}").trim_end(), class) <= room_em => {
-                line.push_str(word)
+                line.push_str(word);
             }
             _ => lines.push(word.to_owned()),
         }

@@ -172,7 +172,7 @@ fn places(
         let is_tick = layout.is_narrow() && message.news == Some(News::Commit);
         // The ring of a flag would run through a word.
         let spelled = spelled_size(&view.frame, message, (font, layout.measures.pill()))
-            .filter(|_| !is_tick && !(is_crowd && message.saying.is_some()) && !has_ring(message));
+            .filter(|_| !(is_tick || has_ring(message) || is_crowd && message.saying.is_some()));
         [(spelled, true), (Some((side, side)), false)]
             .into_iter()
             .find_map(|(size, is_spelled)| {

@@ -292,6 +292,11 @@ fn the_projector_and_the_phones_show_the_deciding_rule_after_the_vote() -> Resul
         )?;
         next_pause(page)?;
         page.wait_for_text("rule-line", MISMATCH)?;
+        page.wait_for(
+            "the explanation above a picture that has all of its column",
+            "document.querySelector('.ask-head small').textContent.length > 100
+                && document.querySelector('.scaled-views .headline').offsetHeight === 0",
+        )?;
         phone.wait_for_words("sentence", MISMATCH)
     })
 }

@@ -138,6 +138,7 @@ fn a_broken_promise_leads_to_its_event() -> Result<()> {
             leader.id,
             &["disk followers lies", "etcdctl put a 1", "etcdctl get a"],
         )?;
+        page.show_tab("tab-tables")?;
         page.wait_for(
             "two judged operations",
             "document.querySelector('[data-testid=\"judged\"]').textContent.includes('2 operations')",

@@ -153,7 +153,7 @@ fn a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
         (
             4,
             "cluster",
-            ".timeline { position: fixed; inset: 0; height: 100vh; background: red; pointer-events: none }",
+            ".head { position: fixed; inset: 0; z-index: 9; height: 100vh; background: red; pointer-events: none }",
             "under a shape",
         ),
     ];

@@ -145,7 +145,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     html! {
         <section class="card views" aria-label={texts::views::cluster_view()}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
-            if has_switch { <PictureSwitch place={switch} /> }
+            <PictureSwitch place={switch} is_offered={has_switch} />
             <div class="picture" data-testid="picture" data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}
                 onpointerleave={on_point.reform(|_| None)}>
                 if let Some(figure) = voted.filter(|_| is_drawn) {

@@ -11,6 +11,8 @@ use crate::texts;
 pub(super) struct PictureSwitchProps {
     /// The element of the switch, which the sentence makes room for.
     pub(super) place: NodeRef,
+    /// Without its buttons the element stays, so that its size is still observed when they return.
+    pub(super) is_offered: bool,
 }
 
 /// A button for each view. In a small window, the style sheet shows a single button that goes through them instead.
@@ -30,11 +32,13 @@ pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
     html! {
         <>
             <div ref={props.place.clone()} class="picture-switch" role="group" aria-label={texts::views::label()} title={texts::views::hint()}>
-                { for pictures_of(system).map(button) }
+                { for pictures_of(system).filter(|_| props.is_offered).map(button) }
             </div>
-            <button type="button" class="next-picture" data-testid="next-picture" aria-label={to_next.clone()} title={to_next} onclick={show(next)}>
-                <svg viewBox="0 0 20 20" width="22" height="22" aria-hidden="true"><path d={icon(next)} /></svg>
-            </button>
+            if props.is_offered {
+                <button type="button" class="next-picture" data-testid="next-picture" aria-label={to_next.clone()} title={to_next} onclick={show(next)}>
+                    <svg viewBox="0 0 20 20" width="22" height="22" aria-hidden="true"><path d={icon(next)} /></svg>
+                </button>
+            }
         </>
     }
 }

@@ -35,7 +35,12 @@ function unsettled(height) {
   const picture = one('picture');
   const drawn = picture?.querySelector('svg');
   const hasSize = !picture || (drawn?.clientWidth === picture.clientWidth && drawn.clientHeight === picture.clientHeight);
-  return unless(innerHeight === height && hasSize, 'the page has not taken the size of the window');
+  // The caption learns the width of the switch only after both have been drawn.
+  const hasRoom = it => one('event').style.getPropertyValue('--switch') === `${it.clientWidth}px`;
+  return [
+    ...unless(innerHeight === height && hasSize, 'the page has not taken the size of the window'),
+    ...unless(all('.picture-switch').every(hasRoom), 'the caption has not made room for the switch'),
+  ];
 }
 
 function headline() {

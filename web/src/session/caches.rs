@@ -8,12 +8,12 @@ use glassraft_core::check::{Explanation, RunObserver, explain, to_explain};
 use glassraft_core::promises::Promise;
 use glassraft_core::trace::{BranchId, Branches, EventFilter};
 use glassraft_core::world::EventId;
+use glassraft_lessons::sequence::{Chart, Recorder};
 use glassraft_lessons::story::Stories;
 
 use super::event_list::EventList;
 use super::insight::Insight;
 use super::playback::Playback;
-use super::sequence::{Chart, Recorder};
 use super::view::EventListing;
 
 /// An explanation, with the violation that it explains.

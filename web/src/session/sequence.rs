@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::world::EventId;
-pub(super) use glassraft_lessons::sequence::{Chart, Recorder};
+use glassraft_lessons::sequence::Chart;
 
 use super::state::Session;
 

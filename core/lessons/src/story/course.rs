@@ -71,9 +71,7 @@ pub enum Deed {
     /// It stops acting as the leader.
     SteppedDown,
     /// It becomes the leader, with or without the entry.
-    Succeeded {
-        has_entry: bool,
-    },
+    Succeeded { has_entry: bool },
     /// It deletes the entry from its log.
     Overwritten,
     /// It commits an entry that rules this one out.

@@ -49,6 +49,10 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
         let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
         let scene = store.view().throttled.scene.clone().expect("it is open");
         for pause in 0..scene.pauses.len() {
+            let hides_roles = scene
+                .focus
+                .as_ref()
+                .is_some_and(|focus| focus[pause].hides_roles);
             // The screens take turns.
             for screen in screens.iter().skip(pause % 3).step_by(3) {
                 let html = cluster_view(&store, pause, *screen);
@@ -60,7 +64,17 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
                     }
                 }
                 for node in inside(html.root_element(), ".node") {
-                    if screen.is_projected() && inside(node, ".detail").len() < 2 {
+                    if hides_roles
+                        && (has(node, ".crown")
+                            || texts(node, ".detail")
+                                .iter()
+                                .any(|detail| detail != "crashed"))
+                    {
+                        wrong.push(format!("{at}: “{}” is not explained yet", text(node)));
+                    } else if !hides_roles
+                        && screen.is_projected()
+                        && inside(node, ".detail").len() < 2
+                    {
                         wrong.push(format!("{at}: a node says only “{}”", text(node)));
                     }
                 }
@@ -101,7 +115,7 @@ fn promoted_nodes_are_no_learners_and_both_majorities_have_labels() {
     }
     assert_eq!(projected("a-node-joins", 2, ".body.learner").len(), 1);
     assert_eq!(
-        projected("break-change-at-once", 3, ".joint"),
+        projected("break-change-at-once", 3, ".copies .count"),
         ["3 of 5 new", "1 of 3 old"]
     );
 }

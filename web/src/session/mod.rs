@@ -84,6 +84,7 @@ pub(crate) use command::{
 pub(crate) use comparison::{BranchComparison, BranchFindings, BranchTimelines, DifferentLane};
 pub(crate) use conflict::Conflict;
 pub(crate) use insight::Insight;
+pub(crate) use picture::ReadReply;
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};
 pub(crate) use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
@@ -97,6 +98,7 @@ pub(crate) use task_progress::{EarlierAttempt, TaskView};
 pub(crate) use timeline::{ShownMark, TimelineWindow};
 pub(crate) use video::{Shot, Video};
 pub(crate) use view::{
-    EventDetail, EventRow, FollowedCluster, QuestionState, ReadReply, SceneView, ThrottledView,
-    View, Violation, WaitStatus,
+    EventDetail, EventRow, FollowedCluster, QuestionState, SceneView, ThrottledView, View,
+    Violation,
 };
+pub(crate) use wait::WaitStatus;

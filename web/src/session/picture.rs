@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
+use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::etcd_api::{Error, Response};
 use glassraft_core::narration::Narrator;
 use glassraft_core::trace::{Frame, RaftStep, RaftStepTracker};
@@ -13,13 +13,37 @@ use crate::browser;
 
 use super::captions::{Caption, CaptionScheduler};
 use super::narration::quiet_caption;
-use super::view::{ClientReply, ReadReply};
 
 /// How long a reply is shown at its node, in virtual µs.
 pub(super) const REPLY_SHOWN_US: Micros = 900_000;
 
 /// The maximum number of replies that are shown at once.
 const MAX_REPLIES: usize = 64;
+
+/// A reply to a client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ClientReply {
+    /// The node that replied.
+    pub(crate) node: NodeId,
+    pub(crate) at: Micros,
+    /// Whether the request succeeded.
+    pub(crate) ok: bool,
+    /// Whether the request failed, but may have been executed or may still be.
+    pub(crate) unknown: bool,
+    /// Whether the client belongs to the workload, and not to the user.
+    pub(crate) workload: bool,
+    /// What it has read, if that was one key.
+    pub(crate) read: Option<ReadReply>,
+}
+
+/// What a client has read of a key.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ReadReply {
+    /// `None` if there is no such key.
+    pub(crate) value: Option<Rc<[u8]>>,
+    /// Whether another node has a newer value.
+    pub(crate) is_old: bool,
+}
 
 /// The content of the view: the state of the cluster, the time, the caption and recent replies.
 pub(super) struct Picture {

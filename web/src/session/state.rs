@@ -23,7 +23,8 @@ use super::picture::Picture;
 use super::playback::Playback;
 use super::remote::Remote;
 use super::timeline::TimelineWindow;
-use super::view::{FollowedCluster, JudgedOperations, ThrottledView, Violation, WaitStatus};
+use super::view::{FollowedCluster, JudgedOperations, ThrottledView, Violation};
+use super::wait::WaitStatus;
 use super::work::Work;
 
 /// The name of the first branch of a run.

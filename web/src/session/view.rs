@@ -22,15 +22,16 @@ use glassraft_lessons::scene::Named;
 use crate::browser;
 use crate::model::{
     ClassReport, Day, Draft, Exercise, Inspection, Notice, PageView, PictureChoice, Progress,
-    Prompt, Question, Quiz, Screen, Speed, Tab, TableDraft, TableTopic, Talk, Theme, UntilResult,
-    Voice,
+    Prompt, Question, Quiz, Screen, Speed, Tab, TableDraft, TableTopic, Talk, Theme, Voice,
 };
 
 use super::captions::Caption;
 use super::comparison::BranchFindings;
 use super::insight::Insight;
+use super::picture::ClientReply;
 use super::task_progress::TaskView;
 use super::timeline::TimelineWindow;
+use super::wait::WaitStatus;
 
 /// Everything that the page shows.
 #[derive(Clone)]
@@ -338,31 +339,6 @@ pub(crate) enum QuestionState {
     Left,
 }
 
-/// A reply to a client.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ClientReply {
-    /// The node that replied.
-    pub(crate) node: NodeId,
-    pub(crate) at: Micros,
-    /// Whether the request succeeded.
-    pub(crate) ok: bool,
-    /// Whether the request failed, but may have been executed or may still be.
-    pub(crate) unknown: bool,
-    /// Whether the client belongs to the workload, and not to the user.
-    pub(crate) workload: bool,
-    /// What it has read, if that was one key.
-    pub(crate) read: Option<ReadReply>,
-}
-
-/// What a client has read of a key.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ReadReply {
-    /// `None` if there is no such key.
-    pub(crate) value: Option<Rc<[u8]>>,
-    /// Whether another node has a newer value.
-    pub(crate) is_old: bool,
-}
-
 /// Client operations that are linearizable, unless the promise is broken.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct JudgedOperations {
@@ -380,30 +356,6 @@ pub(crate) struct Violation {
     pub(crate) at: EventId,
     pub(crate) time: Micros,
     pub(crate) evidence: String,
-}
-
-/// The condition or command that the run waits for.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) enum WaitStatus {
-    #[default]
-    Idle,
-    /// The run plays until a condition holds.
-    Until {
-        condition: Rc<str>,
-        passed: Micros,
-        limit: Micros,
-    },
-    /// The condition was met or has timed out.
-    Ended(Rc<UntilResult>),
-    /// No event of this kind follows soon.
-    NothingFollows(StepKind),
-    /// A command of the console has not ended.
-    Command {
-        node: NodeId,
-        line: Rc<str>,
-        /// Whether time passes for it though the run is paused.
-        advances_time: bool,
-    },
 }
 
 /// An event in a list.

@@ -2,13 +2,35 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
+use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::{ConditionWait, Console, WaitResult};
 use glassraft_core::trace::{Run, StepKind};
 
 use crate::model::UntilResult;
 
-use super::view::WaitStatus;
+/// The condition or command that the run waits for.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) enum WaitStatus {
+    #[default]
+    Idle,
+    /// The run plays until a condition holds.
+    Until {
+        condition: Rc<str>,
+        passed: Micros,
+        limit: Micros,
+    },
+    /// The condition was met or has timed out.
+    Ended(Rc<UntilResult>),
+    /// No event of this kind follows soon.
+    NothingFollows(StepKind),
+    /// A command of the console has not ended.
+    Command {
+        node: NodeId,
+        line: Rc<str>,
+        /// Whether time passes for it though the run is paused.
+        advances_time: bool,
+    },
+}
 
 /// The condition or commands that the run waits for.
 #[derive(Default)]

@@ -90,7 +90,7 @@ function low(height) {
 }
 
 function firstView() {
-  const begin = one('continue');
+  const begin = one('start-here');
   return [
     ...unless(isInSight(begin) && isUncovered(begin), 'the first lesson is out of sight'),
     ...outOfSight([id('try-put'), id('step-write')]),

@@ -274,6 +274,7 @@ fn who_types_sees_the_view() -> Result<()> {
     with_page("room-typing", "#nodes=5&seed=7", |page| {
         page.leader_after(0)?;
         resize(page, LOW[0])?;
+        page.open_console()?;
         page.click("console-help")?;
         wait_for_focus(page, "console-input")?;
         let with_keyboard = room("390x500", 390, 500);

@@ -8,8 +8,8 @@ use glassraft_core::systems;
 use glassraft_core::trace::{Run, StepKind};
 use glassraft_core::world::{Setup, SystemKind};
 use glassraft_lessons::story::{
-    Ahead, Count, Deed, Highlight, Stories, Story, Topic, Verdict, begin_write, next_stop,
-    previous_stop,
+    Ahead, Count, Deed, Highlight, Stories, Story, Topic, Verdict, acknowledged, begin_write,
+    next_stop, previous_stop,
 };
 use glassraft_tests::{Lab, n, put};
 
@@ -272,4 +272,17 @@ fn the_past_reads_as_it_did_at_the_time() {
             }
         }
     }
+}
+
+/// In this run, n2's acknowledgement commits entry 3, which removes n2 itself, so n3 forgets it within the same step.
+#[test]
+fn a_member_counts_towards_its_own_removal() {
+    let recording = soak(28, SoakOptions::of_system(SystemKind::Etcd, 5_000)).recording;
+    let run = Run::replay(&recording).unwrap();
+    let frame = run.frame_after(326).unwrap();
+    assert_eq!(frame.node(n(3)).unwrap().commit, 3);
+    let mut stories = Stories::new(&run);
+    stories.read(&run, frame.events);
+    let recent = stories.recent(frame.events);
+    assert_eq!(acknowledged(&recent, &frame, n(3), 3), [n(3), n(2)]);
 }

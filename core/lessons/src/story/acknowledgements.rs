@@ -4,7 +4,7 @@ use std::ops::{Range, RangeInclusive};
 
 use glassraft_base::NodeId;
 use glassraft_run::{Frame, Trace};
-use glassraft_world::{Event, EventId, Note, PeerProgress};
+use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Note, PeerProgress};
 
 use super::instant::step_end;
 
@@ -30,18 +30,39 @@ pub(super) fn beginning_with(trace: &Trace, event: &Event, before: &Frame) -> Ve
             } if *of == leader => Some(peers),
             _ => None,
         })?;
-        let risen = peers.iter().filter_map(|is| {
-            let known = before.progress(leader, is.peer())?.match_index();
-            (is.match_index() > known).then(|| Acknowledgement {
+        let term = before.node(leader)?.term;
+        let risen = before.progress_of(leader).iter().filter_map(|was| {
+            let (from, known) = (was.peer(), was.match_index());
+            // The leader forgets a member in the very step that commits its removal.
+            let reached = match peers.iter().find(|is| is.peer() == from) {
+                Some(is) => is.match_index(),
+                None => reported_index(event, from, term)?,
+            };
+            (reached > known).then(|| Acknowledgement {
                 leader,
-                from: is.peer(),
-                entries: known + 1..=is.match_index(),
+                from,
+                entries: known + 1..=reached,
                 events: before.events..end.0 + 1,
             })
         });
         Some(risen.collect())
     });
     found.unwrap_or_default()
+}
+
+/// The index up to which an event tells the leader of a term that a member has stored its log.
+fn reported_index(event: &Event, member: NodeId, term: u64) -> Option<u64> {
+    match &event.kind {
+        EventKind::Delivered { packet, .. } if packet.kind == MessageKind::AppendResponse => {
+            let counts = packet.from == member && u64::from(packet.term) == term && !packet.reject;
+            counts.then_some(u64::from(packet.index))
+        }
+        EventKind::Node {
+            node,
+            event: NodeEvent::Synced { through },
+        } if *node == member => Some(*through),
+        _ => None,
+    }
 }
 
 /// The members, including learners, that a leader knows to have an entry, in the order of the `recent` acknowledgements.

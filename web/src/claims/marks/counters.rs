@@ -117,7 +117,12 @@ fn check_copies(
         rendered.view.setup.system_kind(),
     );
     let entry = leader.entry(index).ok_or("it counts no entry of its log")?;
-    let (title, subject) = (texts(front, ".name").join(" "), Subject::of_entry(entry));
+    // A line can also break after the ellipsis within a shortened word.
+    let title = texts(front, ".name")
+        .join(" ")
+        .replace("… ", "…")
+        .replace("…(", "… (");
+    let subject = Subject::of_entry(entry);
     let named = said.rsplit_once(": ").map_or(&*title, |(name, _)| name);
     let (name, term) = named.rsplit_once(" (").unwrap_or((named, ""));
     let is_named = name.is_empty() || names(name, entry) || is_key(name, entry);

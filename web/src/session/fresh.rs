@@ -20,7 +20,7 @@ impl Session {
         // The user's own console stays empty.
         let mut console = Console::new();
         let run = session.branches.run_mut();
-        let key = words::systems::first_keys(system)[0];
+        let key = words::systems::first_key(system);
         let write = words::systems::write_line(system, key, "dune", true);
         for line in ["until leader", &write, "until quiet", "sleep 1"] {
             let leader = run.frame().leader().map(|node| node.node);

@@ -69,7 +69,7 @@ mod tests {
     use glassraft_core::systems;
     use glassraft_core::world::Setup;
 
-    use crate::words::systems::first_keys;
+    use crate::words::systems::first_key;
 
     use super::*;
 
@@ -96,7 +96,7 @@ mod tests {
             let mut console =
                 BlockingConsole::new(Setup::of_system(system), 7).expect("it is valid");
             console.run_line("until leader");
-            let key = first_keys(system)[0];
+            let key = first_key(system);
             let mut refused = Vec::new();
             for (place, value) in values.into_iter().enumerate() {
                 let draft = Draft {

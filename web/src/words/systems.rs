@@ -75,14 +75,14 @@ pub(crate) fn example(system: SystemKind) -> &'static str {
     }
 }
 
-/// Two keys for a new run, in the system's style.
-pub(crate) fn first_keys(system: SystemKind) -> [&'static str; 2] {
+/// The key for a new run, in the system's style.
+pub(crate) fn first_key(system: SystemKind) -> &'static str {
     match system {
-        SystemKind::Etcd => ["/shelf/4", "/shelf/5"],
-        SystemKind::Redis => ["shelf:4", "shelf:5"],
-        SystemKind::ZooKeeper => ["/shelf-4", "/shelf-5"],
-        SystemKind::Consul | SystemKind::Raft => ["shelf/4", "shelf/5"],
-        SystemKind::Maelstrom => ["1", "2"],
+        SystemKind::Etcd => "/shelf/4",
+        SystemKind::Redis => "shelf:4",
+        SystemKind::ZooKeeper => "/shelf-4",
+        SystemKind::Consul | SystemKind::Raft => "shelf/4",
+        SystemKind::Maelstrom => "1",
     }
 }
 

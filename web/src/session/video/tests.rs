@@ -84,7 +84,7 @@ fn a_write_without_a_majority_ends_when_its_client_gives_up() {
 #[test]
 fn the_write_of_each_system_ends_on_all_nodes() {
     for system in systems::all() {
-        let key = words::systems::first_keys(system)[0];
+        let key = words::systems::first_key(system);
         let line = words::systems::write_line(system, key, "emma", true);
         let (run, video) = video(system, 7, &[&line], VideoSubject::Write);
         let has_value = |place: usize| {

@@ -34,7 +34,7 @@ fn first_key(view: &View) -> String {
     let keys = recent_keys(&view.frame, 1);
     let own = keys.first().filter(|key| !is_own_key(key));
     let key = own.and_then(|key| plain(key));
-    key.unwrap_or(words::systems::first_keys(view.setup.system_kind())[0])
+    key.unwrap_or(words::systems::first_key(view.setup.system_kind()))
         .to_owned()
 }
 

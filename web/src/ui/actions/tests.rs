@@ -8,7 +8,7 @@ use glassraft_core::world::{Setup, SystemKind};
 
 use crate::model::WhatIf;
 use crate::session::{SessionCommand, Store};
-use crate::words::systems::{first_keys, write_line};
+use crate::words::systems::{first_key, write_line};
 
 use super::{next_book, plain, try_what_if};
 
@@ -32,7 +32,7 @@ fn after(system: SystemKind, seed: u64, question: WhatIf) -> (Run, NodeId) {
         "until leader\nsleep 2",
     );
     let leader = run.frame().leader().expect("it was waited for").node;
-    let write = write_line(system, first_keys(system)[0], "dune", true);
+    let write = write_line(system, first_key(system), "dune", true);
     submit(&mut run, leader, &format!("{write}\nsleep 2"));
 
     let mut copy = Run::replay(run.recording()).expect("it was recorded");
@@ -48,7 +48,7 @@ fn after(system: SystemKind, seed: u64, question: WhatIf) -> (Run, NodeId) {
 
 /// The number of running nodes that have a value.
 fn copies(run: &Run, value: &str) -> usize {
-    let key = first_keys(run.setup().system_kind())[0].as_bytes();
+    let key = first_key(run.setup().system_kind()).as_bytes();
     let running = run
         .frame()
         .nodes

@@ -9,7 +9,7 @@ use glassraft_core::world::{DiskSetup, SystemKind, Workload};
 
 use crate::model::{FormField, FormSubject};
 use crate::session::View;
-use crate::words::systems::first_keys;
+use crate::words::systems::first_key;
 
 /// A field with its values.
 #[derive(Clone, Debug, PartialEq)]
@@ -75,7 +75,7 @@ pub(super) fn rows(subject: FormSubject, view: &View) -> Vec<FormRow> {
         }
         FormSubject::Request(_) => vec![
             one_time(FormField::Verb, "put"),
-            one_time(FormField::Key, first_keys(view.setup.system_kind())[0]),
+            one_time(FormField::Key, first_key(view.setup.system_kind())),
             one_time(FormField::Value, "dune"),
         ],
     }

@@ -1,6 +1,6 @@
 # Changing a rule of Raft: its verdict, the run that shows its harm, and what a changed node does.
 
-## In the Rules panel.
+## In the list of rules.
 
 title = Change a rule
 offered = Ways to get it wrong

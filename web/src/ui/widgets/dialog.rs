@@ -1,5 +1,6 @@
 //! Modal dialogs.
 
+use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use crate::browser::use_modal;
@@ -37,12 +38,20 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
     });
     let dialog = use_modal(props.open);
     let close = props.on_close.reform(|_: MouseEvent| ());
+    // The browser reports a closing only later, by when the user may have opened this dialog or another one.
+    let (is_wanted, on_close) = (props.open, props.on_close.clone());
+    let onclose = Callback::from(move |event: Event| {
+        let element = event.target_dyn_into::<HtmlDialogElement>();
+        if is_wanted && element.is_some_and(|shown| !shown.open()) {
+            on_close.emit(());
+        }
+    });
     let title_id = format!("{}-title", props.test_id);
     let alert = notice.map(|notice: std::rc::Rc<Notice>| {
         html! { <p class="problem" role="alert">{ phrase_html(&words::notice(&notice)) }</p> }
     });
     html! {
-        <dialog ref={dialog} onclose={props.on_close.reform(|_: Event| ())}
+        <dialog ref={dialog} {onclose}
             aria-labelledby={title_id.clone()} data-testid={props.test_id} data-open={props.open.to_string()}>
             <header>
                 <h2 id={title_id}>{ props.title }</h2>

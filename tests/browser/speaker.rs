@@ -153,7 +153,7 @@ fn the_speaker_sees_the_votes_of_three_phones_before_the_class() -> Result<()> {
         }
         page.wait_for_attribute("speaker-answer-3", "data-votes", "2")?;
         page.wait_for_text("speaker-note", "Convince your neighbour")?;
-        wait_for_projector(page, ".count", "3 of 3 answered")?;
+        wait_for_projector(page, ".count:not(svg *)", "3 of 3 answered")?;
         let shown = page.session().eval(&format!(
             "{PROJECTOR}.querySelectorAll('.choices .votes').length"
         ))?;

@@ -50,7 +50,7 @@ pub(crate) use live::{
     live_program, live_token, post_live,
 };
 pub(crate) use mirror::Mirror;
-pub(crate) use modal::use_modal;
+pub(crate) use modal::{is_closed_by_user, use_modal};
 pub(crate) use panics::show_panics;
 pub(crate) use picture::{download_png, svg_file};
 pub(crate) use second_window::{SecondWindow, has_one_screen};

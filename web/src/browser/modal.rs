@@ -3,6 +3,9 @@
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
+/// The return value of a dialog that the app has closed, until its `close` event arrives.
+const BY_APP: &str = "app";
+
 /// Shows the dialog with the returned reference while `open` is set. The browser keeps the
 /// focus inside, and closes the dialog when the user presses Escape.
 #[hook]
@@ -12,10 +15,18 @@ pub(crate) fn use_modal(open: bool) -> NodeRef {
         if let Some(dialog) = node.cast::<HtmlDialogElement>() {
             match (open, dialog.open()) {
                 (true, false) => drop(dialog.show_modal()),
-                (false, true) => dialog.close(),
+                (false, true) => dialog.close_with_return_value(BY_APP),
                 _ => {}
             }
         }
     });
     node
+}
+
+/// Whether a `close` event is news. The app's own closing is reported late, when a dialog may already be open again.
+pub(crate) fn is_closed_by_user(event: &Event) -> bool {
+    let dialog = event.target_unchecked_into::<HtmlDialogElement>();
+    let value = dialog.return_value();
+    dialog.set_return_value("");
+    value != BY_APP
 }

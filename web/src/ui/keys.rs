@@ -24,7 +24,7 @@ use super::actions::{
 };
 
 /// Elements that handle all keys themselves.
-const TYPING: &str = "input, select, textarea, dialog, [contenteditable]";
+const TYPING: &str = "input, select, textarea, dialog[open], [contenteditable]";
 
 /// The slider of the pace, which keeps the focus. It does not use the space bar.
 const PACE: &str = ".pace input";

@@ -1,9 +1,8 @@
 //! Modal dialogs.
 
-use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use crate::browser::use_modal;
+use crate::browser::{is_closed_by_user, use_modal};
 use crate::model::Notice;
 use crate::session::use_view;
 use crate::texts;
@@ -38,11 +37,9 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
     });
     let dialog = use_modal(props.open);
     let close = props.on_close.reform(|_: MouseEvent| ());
-    // The browser reports a closing only later, by when the user may have opened this dialog or another one.
-    let (is_wanted, on_close) = (props.open, props.on_close.clone());
+    let on_close = props.on_close.clone();
     let onclose = Callback::from(move |event: Event| {
-        let element = event.target_dyn_into::<HtmlDialogElement>();
-        if is_wanted && element.is_some_and(|shown| !shown.open()) {
+        if is_closed_by_user(&event) {
             on_close.emit(());
         }
     });

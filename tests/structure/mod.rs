@@ -5,6 +5,7 @@
 //! - [`documents`]: paths in documents exist;
 //! - [`items`]: public items of `core/` are documented;
 //! - [`names`]: a name keeps its meaning within a block;
+//! - [`style`]: no selector makes the browser restyle the picture in every frame;
 //! - [`tidy`]: limits for all files, and what clippy must forbid in `core/`.
 //!
 //! Each rule is a function from sources to complaints. The tests beside it show that it finds
@@ -16,6 +17,7 @@ mod layers;
 mod manifests;
 mod names;
 mod sources;
+mod style;
 mod tidy;
 
 use sources::Sources;
@@ -87,6 +89,11 @@ fn clippy_forbids_clocks_and_hash_order_in_the_core() {
     expect_none(&tidy::clippy_config(
         &Sources::tracked()["core/clippy.toml"],
     ));
+}
+
+#[test]
+fn no_selector_restyles_the_picture_in_every_frame() {
+    expect_none(&style::costly_selectors(&Sources::tracked()));
 }
 
 #[test]

@@ -1,0 +1,35 @@
+//! Selectors that slow the animation down.
+//!
+//! Whenever a message appears or disappears, Chromium restyles all elements that the last part of any selector with
+//! `:has()` matches, regardless of its other parts. One such selector that ends in `text` doubles the time for styles.
+
+use super::sources::Sources;
+
+/// The elements of which the page has many.
+const FREQUENT: [&str; 9] = [
+    "*", "button", "circle", "g", "li", "path", "rect", "svg", "text",
+];
+
+pub(super) fn costly_selectors(sources: &Sources) -> Vec<String> {
+    let sheets = sources
+        .iter()
+        .filter(|(file, _)| file.starts_with("web/style/"));
+    let lines = sheets.flat_map(|(file, text)| text.lines().map(move |line| (file, line)));
+    lines
+        .filter(|(_, line)| is_costly(line))
+        .map(|(file, line)| format!("{file}: end this selector with a class: {line}"))
+        .collect()
+}
+
+fn is_costly(line: &str) -> bool {
+    let last = line.trim_end_matches([' ', ',', '{']).rsplit(' ').next();
+    line.contains(":has(") && last.is_some_and(|part| FREQUENT.contains(&part))
+}
+
+#[test]
+fn only_a_frequent_element_after_has_is_costly() {
+    assert!(is_costly(".copies:not(:has(.meter)) text,"));
+    assert!(is_costly("li:has(.reason) > button {"));
+    assert!(!is_costly("li:has(.reason) .answer {"));
+    assert!(!is_costly(".copies text {"));
+}

@@ -286,3 +286,20 @@ fn a_member_counts_towards_its_own_removal() {
     let recent = stories.recent(frame.events);
     assert_eq!(acknowledged(&recent, &frame, n(3), 3), [n(3), n(2)]);
 }
+
+/// The panel holds a story for its reading time, although a busy cluster has begun the next one.
+#[test]
+fn a_story_is_continued_after_another_has_begun() {
+    let (mut lab, leader) = settled(3);
+    lab.succeed(leader, put("k", "dune"));
+    let start = story_at(&lab.run, lab.run.trace().len()).start;
+    let begun = story_at(&lab.run, start.0 + 3);
+    assert!(!begun.ahead.is_empty(), "{begun:?}");
+    lab.run_for(1_000_000);
+    let finished = story_at(&lab.run, lab.run.trace().len());
+    lab.succeed(leader, put("k", "emma"));
+    let (mut stories, events) = (Stories::new(&lab.run), lab.run.trace().len());
+    stories.read(&lab.run, events);
+    assert_ne!(stories.at(events).as_ref(), Some(&finished));
+    assert_eq!(stories.continued(&begun, events), Some(finished));
+}

@@ -9,7 +9,7 @@ use glassraft_core::promises::Promise;
 use glassraft_core::trace::{BranchId, Branches, EventFilter};
 use glassraft_core::world::EventId;
 use glassraft_lessons::sequence::{Chart, Recorder};
-use glassraft_lessons::story::Stories;
+use glassraft_lessons::story::{Stories, Story};
 
 use super::event_list::EventList;
 use super::insight::Insight;
@@ -90,6 +90,11 @@ impl Caches {
         cached.take_if(|recorder| !recorder.follows(branch, run.trace()));
         let recorder = cached.get_or_insert_with(|| Recorder::new(branch, run, shows_all));
         recorder.update(run.trace())
+    }
+
+    /// A story of an earlier insight, as it stands after this many events.
+    pub(super) fn continued(&self, story: &Story, events: u64) -> Option<Story> {
+        self.stories.borrow().as_ref()?.1.continued(story, events)
     }
 
     /// What explains the shown moment. During the animation of a step, it is still about the moment before.

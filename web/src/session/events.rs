@@ -7,6 +7,7 @@ use glassraft_core::narration::{Sentence, describe};
 use glassraft_core::promises::Verdict;
 use glassraft_core::trace::{EventClass, EventFilter, KeyHistory, event_fields, text};
 use glassraft_core::world::{Event, EventId, EventKind, SystemKind};
+use glassraft_lessons::story::Story;
 
 use crate::model::Voice;
 use crate::words::{self, Phrase};
@@ -52,6 +53,11 @@ impl Session {
     pub(crate) fn neighbour(&self, steps: isize) -> Option<EventId> {
         let shown = self.playback.frame().events;
         self.caches.listed_neighbour(shown, steps)
+    }
+
+    /// A story that began earlier, as it stands at the shown moment.
+    pub(crate) fn continued(&self, story: &Story) -> Option<Story> {
+        self.caches.continued(story, self.playback.frame().events)
     }
 
     /// An event as lists show it; `None` if it is not recorded.

@@ -70,11 +70,23 @@ impl Stories {
     /// The story in which something has happened last among the first `events` events.
     #[must_use]
     pub fn at(&self, events: u64) -> Option<Story> {
-        let writes = self.writes.iter().map(|write| &write.course);
-        let all = writes.chain(&self.election).chain(&self.ended);
+        let all = self.courses();
         let begun = all.filter_map(|course| Some((course.last_news(events)?, course)));
         let (_, latest) = begun.max_by_key(|(news, course)| (*news, course.start))?;
         Some(latest.story(self.system, events))
+    }
+
+    /// A story that was told earlier, as it stands after the first `events` events.
+    #[must_use]
+    pub fn continued(&self, story: &Story, events: u64) -> Option<Story> {
+        let begun = self.courses().filter(|course| course.start == story.start);
+        let mut told = begun.map(|course| course.story(self.system, events));
+        told.find(|later| later.topic == story.topic)
+    }
+
+    fn courses(&self) -> impl Iterator<Item = &Course> {
+        let writes = self.writes.iter().map(|write| &write.course);
+        writes.chain(&self.election).chain(&self.ended)
     }
 
     /// The latest acknowledgements among the first `events` events, for [`acknowledged`](super::acknowledged).

@@ -81,14 +81,12 @@ fn use_insights() -> [Rc<Insight>; 2] {
 fn Parts() -> Html {
     let (store, [newest, calm]) = (use_store(), use_insights());
     let view = store.view();
-    let start = |insight: &Insight| insight.story.as_ref().map(|story| story.start);
     // Stories may follow each other faster than they can be read, unless only the user begins them.
     let is_busy = view.frame.workload.clients > 0 || view.throttled.cluster.is_some();
-    let told = if is_busy && start(&newest) != start(&calm) {
-        &calm
-    } else {
-        &newest
-    };
+    let held = calm.story.as_ref().filter(|_| is_busy && view.playing);
+    let story = held
+        .and_then(|earlier| store.query(|session| session.continued(earlier)))
+        .or_else(|| newest.story.clone());
     let own_type = calm
         .arrival
         .and_then(|(.., id)| store.query(|session| session.event_row(id))?.own_type);
@@ -104,7 +102,7 @@ fn Parts() -> Html {
     let show_all = store.on_click(SessionCommand::Change(ChangeCommand::ShowAll));
     html! {
         <div class="parts">
-            <StorySoFar story={told.story.clone()} />
+            <StorySoFar {story} />
             <div class="arrival" data-testid="arrival">
                 if let Some(message) = message {
                     { message_card(&view, &message.packet, Some(message), own_type.as_deref()) }

@@ -1,4 +1,4 @@
-//! The first run of a visitor. A book is in its catalogs already, so that there is something to see.
+//! The first run of a visitor. Its catalogs already contain a book, which gives the first screen something to show.
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::Console;

@@ -223,7 +223,7 @@ fn RunMenu() -> Html {
     html! {
         <>
             if !browser::is_served_live() { <div class="systems">{ system_choices(&store, start.system) }</div> }
-            // Without its programs, a run cannot begin anew.
+            // Without its programs, a run cannot be restarted.
             if start.system != SystemKind::Maelstrom {
                 { nodes(&store, start) }
                 { seed(&store, start.seed) }

@@ -14,7 +14,7 @@ pub struct Pause {
     pub step: usize,
     /// Whether the step's question has been answered.
     pub answered: bool,
-    /// The number of the run, from 0: a step can begin the run anew.
+    /// The number of the run, from 0: a step can restart the run.
     pub run: usize,
     /// The moment in the run.
     pub position: RunPosition,

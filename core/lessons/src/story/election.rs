@@ -7,7 +7,7 @@ use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, SystemK
 use super::course::{Course, Deed};
 use super::instant::arrival;
 
-/// A node that is cut off stands again and again, so the story begins anew after this many candidacies.
+/// A node that is cut off stands again and again, so the story starts over after this many candidacies.
 const MAX_CANDIDACIES: usize = 4;
 
 /// What the last event of a frame contributes to an election. `was` is the role of its node before it.

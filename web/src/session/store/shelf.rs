@@ -39,7 +39,7 @@ impl Shelf {
         let task = self.latest_task().map(|kept| kept.key);
         let needed = [self.own, self.former, self.covered, task];
         self.runs.retain(|kept| needed.contains(&Some(kept.key)));
-        // The cluster of a process goes on meanwhile, so its session cannot be kept.
+        // The cluster of a process keeps running, so its session cannot be kept.
         if run.session.remote.is_none() {
             self.runs.push(run);
         }

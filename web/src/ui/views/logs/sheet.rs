@@ -174,7 +174,7 @@ impl Sheet {
         !self.is_asking && is_contradicted(&self.frame, node, entry)
     }
 
-    /// Whether no node has an entry, so that there is nothing for marks to point at.
+    /// Whether all logs are empty, which leaves the marks nothing to point at.
     pub(super) fn is_blank(&self) -> bool {
         self.frame.nodes.iter().all(|node| node.last_index() == 0)
     }

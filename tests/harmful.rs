@@ -13,14 +13,17 @@ const TIMED_SEEDS: u64 = 8;
 const LATER_WRITE: &str = "retry 60 kv put a 2";
 
 /// Whether correct Raft reaches a table, and it hides no steps: each leader has just been elected, and at most one node
-/// knows of a commit, which it can have learned from another.
+/// knows of a commit among the entries shown, which it can have learned from another.
 #[must_use]
 pub fn is_fair_start(table: &Table) -> bool {
     let Ok(nodes) = table.to_start() else {
         return false;
     };
     let mut leaders = nodes.iter().filter(|node| node.leads());
-    let informed = nodes.iter().filter(|node| node.commit() > 0).count();
+    let informed = nodes
+        .iter()
+        .filter(|node| node.commit() >= table.first_index())
+        .count();
     let has_next_index = |row: &Row| table.nodes().any(|peer| row.next_index(peer).is_some());
     matches!(Answers::of(table).possible(), Possibility::Yes(_))
         && leaders.all(|leader| !leader.log().contains(&leader.term()))
@@ -45,6 +48,15 @@ pub fn mean_time_us(script: &Script, changes: RuleChanges) -> Option<u64> {
     Some(times.sum::<Option<u64>>()? / TIMED_SEEDS)
 }
 
+/// Whether the write at the end of a script has failed, and another minute does not help.
+#[must_use]
+pub fn stays_stuck(mut played: PlayedScript) -> bool {
+    played.success_after_us().is_none() && {
+        played.play(LATER_WRITE);
+        played.success_after_us().is_none()
+    }
+}
+
 /// Whether nodes with the change come to this kind of harm, and correct nodes do not. Any property will do for safety,
 /// and a write must take at least a fifth longer to cost time.
 #[must_use]
@@ -60,12 +72,6 @@ pub fn shows(script: &Script, change: RuleChange, harm: Harm) -> bool {
             holds(only, &|it| violated(it).is_some()) && holds(none, &|it| violated(it).is_none())
         }
         Harm::Progress if writes => {
-            let stays_stuck = |mut played: PlayedScript| {
-                played.success_after_us().is_none() && {
-                    played.play(LATER_WRITE);
-                    played.success_after_us().is_none()
-                }
-            };
             script.play(only, Script::SEED).is_ok_and(stays_stuck)
                 && holds(none, &|it| it.success_after_us().is_some())
         }

@@ -6,10 +6,12 @@ pub mod calls;
 pub mod chaos;
 pub mod class_process;
 pub mod forge;
+pub mod hardships;
 pub mod harmful;
 pub mod live_process;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod objects;
+pub mod plain_search;
 pub mod random_clients;
 pub mod real_etcd;
 #[cfg(not(target_arch = "wasm32"))]

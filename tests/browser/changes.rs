@@ -119,3 +119,17 @@ fn a_projector_covers_the_verdict_and_a_task_offers_nothing_that_it_forbids() ->
         Ok(())
     })
 }
+
+#[test]
+fn a_safe_change_says_when_it_does_harm_and_how_far_it_was_searched() -> Result<()> {
+    with_page("change-safe", "#seed=7", |page| {
+        page.open("#change=next-index-from-start")?;
+        page.wait_for_text("verdict", "can stop all progress")?;
+        page.wait_for_text("conditions", "if the log is so long")?;
+        page.wait_for_text("searched", "states within these bounds")?;
+        page.click("cover-verdict")?;
+        page.wait_for_text("verdict", "What is the worst")?;
+        ensure!(page.count("conditions")? + page.count("searched")? == 0);
+        Ok(())
+    })
+}

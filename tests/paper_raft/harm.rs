@@ -5,6 +5,9 @@ use glassraft_core::harm::{Comparison, Harm, Script};
 use glassraft_core::promises::Promise;
 use glassraft_core::share::TableStart;
 use glassraft_core::systems::raft::{RuleChange, RuleChanges};
+use glassraft_lessons::harm::conditions;
+use glassraft_sample::sample;
+use glassraft_tests::hardships::{trials, worse_than};
 use glassraft_tests::harmful::{is_fair_start, shows, smaller, violated};
 
 fn harmful() -> impl Iterator<Item = (RuleChange, Harm, Script)> {
@@ -25,6 +28,16 @@ fn each_change_has_a_verdict_and_each_harmful_one_a_script() {
         let is_harmless = runs.lines().any(|line| line == format!("{change}: none"));
         assert_eq!(Harm::of(change) == Harm::NotFound, is_harmless, "{change}");
         assert_eq!(Script::of(change).is_none(), is_harmless, "{change}");
+        let sentences = match Harm::of(change) {
+            Harm::Safety(_) => 0,
+            Harm::Progress => 1,
+            _ => 2,
+        };
+        assert_eq!(
+            conditions(change).len(),
+            sentences,
+            "{change} in conditions.rs"
+        );
     }
 }
 
@@ -64,6 +77,67 @@ fn no_script_can_lose_a_step_or_a_node() {
         Some(format!("{change}: {} {:?}", less.start(), less.steps()))
     });
     assert_eq!(found.collect::<Vec<_>>(), [""; 0]);
+}
+
+/// Long logs, slow links, one-way cuts and unequal clocks bring out nothing worse than a verdict says.
+#[test]
+fn no_hardship_makes_a_change_worse_than_its_verdict() {
+    let all = trials();
+    for (count, verdicts) in [
+        (16, &[Harm::Time, Harm::NotFound][..]),
+        (8, &[Harm::Progress]),
+    ] {
+        let changes = RuleChange::ALL
+            .iter()
+            .filter(|change| verdicts.contains(&Harm::of(**change)));
+        let cases = changes.flat_map(|change| all.iter().map(move |trial| (*change, trial)));
+        for (change, trial) in sample(count, cases) {
+            let found = worse_than(Harm::of(change), change, trial);
+            assert_eq!(
+                found,
+                None,
+                "{change} from seed 1 on: {} {:?}",
+                trial.start(),
+                trial.steps()
+            );
+        }
+    }
+}
+
+/// These changes seem to cost only time in a calm cluster, and the trials are hard enough to expose each of them.
+#[test]
+fn hardships_stop_changes_that_work_in_a_calm_cluster() {
+    let (all, behind) = (trials(), "11111111111111111111 - -");
+    let (deaf, hasty) = ("cut n1 n2 > n3", "clock n3 rate +200%");
+    let cases = [
+        (
+            RuleChange::NextIndexFromStart,
+            "1 1 1; first index 200",
+            &["link all bandwidth 1kB/s"][..],
+        ),
+        (
+            RuleChange::VoteInOldTerm,
+            "- - -; term 900; n3 term 0",
+            &[hasty, deaf],
+        ),
+        (
+            RuleChange::IgnoreNewLeader,
+            behind,
+            &["clock n3 fast", "link n3 latency 500ms..500ms"],
+        ),
+        (
+            RuleChange::SendWithHeartbeats,
+            behind,
+            &["clock n3 fast", deaf, "link all latency 5ms..5ms"],
+        ),
+    ];
+    for (change, table, lines) in sample(1, cases) {
+        let calm = script(table, &[Script::WRITE]);
+        let hard = script(table, &[lines, &[Script::WRITE]].concat());
+        assert!(all.contains(&calm) && all.contains(&hard), "{change}");
+        let found = [calm, hard].map(|trial| worse_than(Harm::Time, change, &trial));
+        assert_eq!(found, [None, Some(Harm::Progress)], "{change}");
+    }
 }
 
 /// The changes also do their harm on the tables with which courses ask about them.

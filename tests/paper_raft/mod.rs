@@ -2,8 +2,11 @@
 
 mod changes;
 mod clients;
+mod explore;
 mod figure2;
 mod harm;
 mod lab;
 mod lockstep;
 mod orders;
+mod reductions;
+mod safe;

@@ -1,14 +1,18 @@
 //! The option `--break`, which names rules of etcd or of the paper's Raft.
 
+use std::io::{self, IsTerminal as _};
+
 use anyhow::{Context as _, bail, ensure};
 use clap::{Arg, ArgMatches};
 use glassraft_core::base::{BrokenRule, BrokenRules};
 use glassraft_core::harm::Harm;
 use glassraft_core::systems::raft::{RuleChange, RuleChanges};
 use glassraft_core::world::SystemKind;
+use glassraft_lessons::harm::{Searched, conditions};
 
 use super::declare::{option, repeatable};
 use super::values::{suggesting, values};
+use crate::output::wrapped;
 
 /// The value that asks for the names.
 const LIST: &str = "list";
@@ -71,7 +75,7 @@ impl ToBreak {
         let width = all.iter().map(|name| name.len()).max().unwrap_or(0);
         let line = |name: &&str| match RuleChange::from_name(name) {
             Some(change) if system == SystemKind::Raft => {
-                format!("{name:width$}  {}\n", Harm::of(change))
+                format!("{name:width$}  {}", verdict(change, width + 4))
             }
             _ => format!("{name}\n"),
         };
@@ -102,6 +106,23 @@ impl ToBreak {
                 .filter_map(RuleChange::from_name)
                 .collect(),
         })
+    }
+}
+
+/// The verdict on a change, and what qualifies it. A terminal gets that in further lines with this indent, whereas a
+/// script gets a third column, so that each line still begins with a name.
+fn verdict(change: RuleChange, indent: usize) -> String {
+    let safety =
+        Searched::of(change).map(|searched| searched.sentences(|number| number.to_string()));
+    let sentences = [conditions(change), safety.unwrap_or_default()].concat();
+    let details = Vec::from_iter(sentences.iter().map(ToString::to_string)).join(" ");
+    let harm = Harm::of(change);
+    if details.is_empty() {
+        format!("{harm}\n")
+    } else if io::stdout().is_terminal() {
+        format!("{harm}\n{}", wrapped(&" ".repeat(indent), &details))
+    } else {
+        format!("{harm}  {details}\n")
     }
 }
 

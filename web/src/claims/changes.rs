@@ -8,7 +8,7 @@ use glassraft_core::task::Task;
 use glassraft_core::trace::Run;
 
 use crate::model::{Item, Mistake, parsed};
-use crate::words::changes::{HarmStory, harm_lesson, harm_task, vote_lesson, why_harmless};
+use crate::words::changes::{HarmStory, conditions, harm_lesson, harm_task, vote_lesson};
 
 use super::played::{Findings, Scope, check_run};
 use super::{conclude, seeds, tables};
@@ -39,7 +39,7 @@ fn each_change_plays_as_a_lesson_and_as_a_vote() {
             .expect("the vote comes first");
         let expected = match harm {
             Harm::Safety(_) => "violate",
-            Harm::Progress => "stop",
+            Harm::Progress => "halt",
             Harm::Time => "slower",
             _ => "no real difference",
         };
@@ -49,6 +49,9 @@ fn each_change_plays_as_a_lesson_and_as_a_vote() {
                 .contains(expected),
             "{change}"
         );
+        if let Some(text) = conditions(change.into()) {
+            assert!(vote.contains(&text.text()), "{change}");
+        }
         let lesson = harm_lesson(change);
         assert_eq!(lesson.is_none(), harm == Harm::NotFound, "{change}");
         if let Some(text) = lesson {
@@ -131,8 +134,8 @@ fn a_story_tells_what_its_tables_cannot_show() {
     }
     for mistake in Mistake::all() {
         assert_eq!(
-            why_harmless(mistake).is_some(),
-            mistake.harm() == Harm::NotFound
+            conditions(mistake).is_none(),
+            matches!(mistake.harm(), Harm::Safety(_))
         );
     }
 }

@@ -166,13 +166,13 @@ question = Was kann diese Änderung schlimmstenfalls anrichten?
 
 # choice = { $harm ->
 #     [safety] It can violate a safety property
-#     [progress] It can stop all progress for good
+#     [progress] It can bring all progress to a halt
 #     [time] It can make the cluster slower
 #    *[none] It makes no real difference
 # }
 choice = { $harm ->
     [safety] Sie kann eine Sicherheitseigenschaft verletzen
-    [progress] Sie kann jeden Fortschritt für immer stoppen
+    [progress] Sie kann jeden Fortschritt zum Erliegen bringen
     [time] Sie kann den Cluster langsamer machen
    *[none] Sie macht kaum einen Unterschied
 }
@@ -206,12 +206,6 @@ states-differ = Zwei Knoten haben am selben Index verschiedene Befehle angewende
 
 # wrong-response = A client has received a response that a single computer would never have given.
 wrong-response = Ein Client hat eine Antwort erhalten, die ein einzelner Rechner nie gegeben hätte.
-
-# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
-stays-committed = Ein committeter Eintrag bleibt committet, also merkt sich der Knoten nur, was er ohnehin bald wieder erfahren würde.
-
-# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
-never-counted = Er überschätzt nur Einträge früherer Terms, die nie durch Zählen committet werden. Wird auch diese Regel geändert, entsteht Schaden.
 
 # has-voted = { $node } has voted for { $candidate } in term { $term }.
 has-voted = { $node } hat in Term { $term } für { $candidate } gestimmt.

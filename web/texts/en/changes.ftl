@@ -80,7 +80,7 @@ let-run = The nodes now run by themselves, and a client tries to write.
 question = What is the worst that this change can do?
 choice = { $harm ->
     [safety] It can violate a safety property
-    [progress] It can stop all progress for good
+    [progress] It can bring all progress to a halt
     [time] It can make the cluster slower
    *[none] It makes no real difference
 }
@@ -93,15 +93,13 @@ goal-safety = A property is violated
 goal-progress = A write fails despite a majority
 hint = Try { $lines }.
 
-## What a violation means, why a change is harmless, and details of a story.
+## What a violation means, and details of a story.
 
 two-leaders = Two nodes have led the same term.
 lacks-entry = A leader lacks a committed entry, so that write can be lost.
 logs-differ = Two logs have an entry with the same index and term, but are not identical up to there.
 states-differ = Two nodes have applied different commands at the same index.
 wrong-response = A client has received a response that a single computer would never have given.
-stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
-never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
 has-voted = { $node } has voted for { $candidate } in term { $term }.
 retries = No response comes in time, so the client sends the same request again.
 delayed = The message from { $from } to { $to } is delayed.

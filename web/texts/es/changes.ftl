@@ -166,13 +166,13 @@ question = ¿Qué es lo peor que puede causar este cambio?
 
 # choice = { $harm ->
 #     [safety] It can violate a safety property
-#     [progress] It can stop all progress for good
+#     [progress] It can bring all progress to a halt
 #     [time] It can make the cluster slower
 #    *[none] It makes no real difference
 # }
 choice = { $harm ->
     [safety] Puede violar una propiedad de seguridad
-    [progress] Puede impedir todo progreso para siempre
+    [progress] Puede detener por completo el progreso
     [time] Puede hacer más lento el clúster
    *[none] En la práctica no cambia nada
 }
@@ -206,12 +206,6 @@ states-differ = Dos nodos han aplicado comandos distintos en el mismo índice.
 
 # wrong-response = A client has received a response that a single computer would never have given.
 wrong-response = Un cliente ha recibido una respuesta que un solo ordenador nunca habría dado.
-
-# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
-stays-committed = Una entrada confirmada sigue confirmada, así que el nodo solo recuerda lo que pronto volvería a saber.
-
-# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
-never-counted = Solo sobrestima entradas de mandatos anteriores, que nunca se confirman contando. Si también se cambia esa regla, sí hace daño.
 
 # has-voted = { $node } has voted for { $candidate } in term { $term }.
 has-voted = { $node } ha votado a { $candidate } en el mandato { $term }.

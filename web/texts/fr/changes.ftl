@@ -166,13 +166,13 @@ question = Au pire, que peut provoquer cette modification ?
 
 # choice = { $harm ->
 #     [safety] It can violate a safety property
-#     [progress] It can stop all progress for good
+#     [progress] It can bring all progress to a halt
 #     [time] It can make the cluster slower
 #    *[none] It makes no real difference
 # }
 choice = { $harm ->
     [safety] Elle peut violer une propriété de sûreté
-    [progress] Elle peut bloquer le cluster pour de bon
+    [progress] Elle peut bloquer entièrement le cluster
     [time] Elle peut rendre le cluster plus lent
    *[none] Elle ne change pas grand-chose
 }
@@ -206,12 +206,6 @@ states-differ = Deux nœuds ont appliqué des commandes différentes au même in
 
 # wrong-response = A client has received a response that a single computer would never have given.
 wrong-response = Un client a reçu une réponse qu’un seul ordinateur n’aurait jamais donnée.
-
-# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
-stays-committed = Une entrée validée le reste, donc le nœud ne fait que retenir ce qu’il réapprendrait bientôt.
-
-# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
-never-counted = Il ne surestime que des entrées de mandats antérieurs, jamais validées par comptage. Si cette règle change aussi, cela devient nuisible.
 
 # has-voted = { $node } has voted for { $candidate } in term { $term }.
 has-voted = { $node } a voté pour { $candidate } au mandat { $term }.

@@ -160,13 +160,13 @@ question = この変更で、最悪の場合どうなるでしょうか？
 
 # choice = { $harm ->
 #     [safety] It can violate a safety property
-#     [progress] It can stop all progress for good
+#     [progress] It can bring all progress to a halt
 #     [time] It can make the cluster slower
 #    *[none] It makes no real difference
 # }
 choice = { $harm ->
     [safety] 安全性の性質に違反することがある
-    [progress] 処理が永久に進まなくなることがある
+    [progress] 処理がまったく進まなくなることがある
     [time] クラスターが遅くなることがある
    *[none] 実質的には何も変わらない
 }
@@ -200,12 +200,6 @@ states-differ = 2台のノードが、同じインデックスで異なるコマ
 
 # wrong-response = A client has received a response that a single computer would never have given.
 wrong-response = クライアントは、1台のコンピューターなら決して返さない応答を受け取りました。
-
-# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
-stays-committed = コミット済みのエントリはずっとコミット済みなので、ノードはすぐにまた知ることを覚えておくだけです。
-
-# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
-never-counted = 多く見積もるのは以前の任期のエントリだけで、それらは数えてコミットされることがありません。その規則も変えると害が出ます。
 
 # has-voted = { $node } has voted for { $candidate } in term { $term }.
 has-voted = { $node }は任期{ $term }で{ $candidate }に投票済みです。

@@ -166,13 +166,13 @@ question = Qual é a pior consequência possível desta mudança?
 
 # choice = { $harm ->
 #     [safety] It can violate a safety property
-#     [progress] It can stop all progress for good
+#     [progress] It can bring all progress to a halt
 #     [time] It can make the cluster slower
 #    *[none] It makes no real difference
 # }
 choice = { $harm ->
     [safety] Pode violar uma propriedade de segurança
-    [progress] Pode impedir todo o progresso para sempre
+    [progress] Pode impedir totalmente o progresso
     [time] Pode deixar o cluster mais lento
    *[none] Na prática, não faz diferença
 }
@@ -206,12 +206,6 @@ states-differ = Dois nós aplicaram comandos diferentes no mesmo índice.
 
 # wrong-response = A client has received a response that a single computer would never have given.
 wrong-response = Um cliente recebeu uma resposta que um único computador nunca daria.
-
-# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
-stays-committed = Uma entrada efetivada continua efetivada, então o nó só lembra o que logo voltaria a saber.
-
-# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
-never-counted = Ele só superestima entradas de mandatos anteriores, que nunca são efetivadas por contagem. Se essa regra também mudar, há dano.
 
 # has-voted = { $node } has voted for { $candidate } in term { $term }.
 has-voted = { $node } votou em { $candidate } no mandato { $term }.

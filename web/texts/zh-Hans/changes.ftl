@@ -160,13 +160,13 @@ question = 这项修改最坏会造成什么后果？
 
 # choice = { $harm ->
 #     [safety] It can violate a safety property
-#     [progress] It can stop all progress for good
+#     [progress] It can bring all progress to a halt
 #     [time] It can make the cluster slower
 #    *[none] It makes no real difference
 # }
 choice = { $harm ->
     [safety] 可能违反某项安全性质
-    [progress] 可能让集群永远停滞不前
+    [progress] 可能让集群完全停滞不前
     [time] 可能让集群变得更慢
    *[none] 不会有实质影响
 }
@@ -200,12 +200,6 @@ states-differ = 两个节点在同一索引处应用了不同的命令。
 
 # wrong-response = A client has received a response that a single computer would never have given.
 wrong-response = 客户端收到了单台计算机绝不会给出的响应。
-
-# stays-committed = A committed entry stays committed, so the node only remembers what it would soon learn again.
-stays-committed = 已提交的条目永远是已提交的，所以节点只是记住了很快会再次得知的事。
-
-# never-counted = It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm.
-never-counted = 被高估的只有更早任期的条目，而它们从不靠计数提交。如果那条规则也被修改，就会造成危害。
 
 # has-voted = { $node } has voted for { $candidate } in term { $term }.
 has-voted = { $node } 在任期 { $term } 已投票给 { $candidate }。

@@ -6,11 +6,17 @@
 //!
 //! The scripts are the shortest that we found, first by nodes and then by steps. `cargo xtask bench harm` looks for
 //! shorter ones, and for harm that the verdicts deny.
+//!
+//! A change that violates no property also has the [`conditions()`] of its verdict, and has been [`Searched`].
 
 mod comparison;
+mod conditions;
 mod findings;
 mod script;
+mod searched;
 
 pub use comparison::Comparison;
+pub use conditions::conditions;
 pub use findings::Harm;
 pub use script::{PlayedScript, Script, ScriptStep};
+pub use searched::Searched;

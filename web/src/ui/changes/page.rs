@@ -6,12 +6,14 @@ use glassraft_core::harm::Harm;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Mistake, PageView};
-use crate::session::{ChangeCommand, LearnCommand, Store, use_store, use_view};
-use crate::texts::{changes, what_if};
+use crate::model::{Mistake, PageView, Query};
+use crate::session::{ChangeCommand, ExploreCommand, LearnCommand, Store, use_store, use_view};
+use crate::texts::{changes, explore, what_if};
 use crate::ui::what_if::Storyboard;
 use crate::ui::widgets::{Alone, Button, phrase_html};
-use crate::words::changes::{HarmStory, Outcome, description, label, size, verdict, why_harmless};
+use crate::words::changes::{
+    HarmStory, Outcome, conditions, description, label, safety, size, verdict,
+};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ChangeProps {
@@ -55,8 +57,9 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
                 <Button test_id="cover-verdict" label={action} onclick={toggle} />
                 <h2 id="change-title" data-testid="change-title" tabindex="-1">{ label(mistake) }</h2>
                 <p class="table-headline" data-testid="verdict" role="status">{ phrase_html(&headline) }</p>
-                <p>{ story.map_or_else(|| description(mistake), |told| size(&told.runs.script).text()) }</p>
-                if let Some(reason) = why_harmless(mistake).filter(|_| !is_covered) { <p>{ reason }</p> }
+                if story.is_none() { <p>{ description(mistake) }</p> }
+                if let Some(text) = conditions(mistake).filter(|_| !is_covered) { <p data-testid="conditions">{ text.text() }</p> }
+                if let Some(told) = story { <p>{ size(&told.runs.script).text() }</p> }
             </header>
             if let Some(HarmStory { runs, panels, outcomes: [changed, correct] }) = story {
                 <Storyboard key={mistake.name()} panels={Rc::clone(panels)} first={0} marked={runs.decisive + 1} />
@@ -65,6 +68,7 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
                     { outcome("with-rule", changes::with_rule(), correct) }
                 </div>
             }
+            if let Some(text) = safety(mistake).filter(|_| !is_covered) { <p data-testid="searched">{ text.text() }</p> }
             { buttons(&store, mistake) }
         </section>
     }
@@ -112,6 +116,7 @@ fn buttons(store: &Store, mistake: Mistake) -> Html {
                 <Button test_id="switch-change" label={switch} onclick={store.on_click(ChangeCommand::Switch(mistake, is_on))} />
                 if let Some(change) = mistake.in_paper() {
                     <Button test_id="change-table" label={changes::to_table()} onclick={store.on_click(ChangeCommand::UseInTable(change))} />
+                    <Button test_id="explore-change" label={explore::combine()} onclick={store.on_click(ExploreCommand::Show(Query::of_change(change).into()))} />
                 }
             </div>
         </div>

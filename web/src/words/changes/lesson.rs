@@ -11,7 +11,7 @@ use crate::texts::{Argument, Phrase, Piece, changes, plan, series};
 use crate::words::promises;
 
 use super::story::{HarmStory, correct_rule, opening, repair_after};
-use super::verdict::{description, kind, label, size, verdict, why_harmless};
+use super::verdict::{description, kind, label, qualified_verdict, size};
 
 /// The answers for a class, from the worst on.
 const KINDS: [&str; 4] = ["safety", "progress", "time", "none"];
@@ -33,7 +33,7 @@ pub(crate) fn harm_lesson(change: RuleChange) -> Option<String> {
 /// The same, after a question about the verdict.
 pub(crate) fn vote_lesson(change: RuleChange) -> String {
     let (harm, mistake) = (Harm::of(change), change.into());
-    let result = why_harmless(mistake).map_or_else(|| verdict(harm), Phrase::from);
+    let result = qualified_verdict(change);
     let takeaway = plan::change(description(mistake)).then(result).text();
     let mut lesson = begin(change, "manual on", &[("remember", &takeaway)]);
     let harmful = HarmStory::of(change);
@@ -57,11 +57,10 @@ pub(crate) fn vote_lesson(change: RuleChange) -> String {
         is_right: offered == kind(harm),
         reason: None,
     }));
-    lesson.text(&verdict(harm).text());
+    lesson.text(&qualified_verdict(change).text());
     if let Harm::Safety(promise) = harm {
         lesson.text(&changes::demands(promises::statement(promise)).text());
     }
-    lesson.text(why_harmless(mistake).unwrap_or_default());
     if let Some(story) = &harmful {
         lesson.text(&size(&story.runs.script).text());
         add_steps(&mut lesson, change, story);
@@ -104,7 +103,7 @@ pub(crate) fn harm_task(change: RuleChange) -> Option<String> {
     };
     let mut hints = vec![size(&script).text(), hint(1), hint(lines.len())];
     hints.dedup();
-    let (does, why) = (description(change.into()), verdict(Harm::of(change)).text());
+    let (does, why) = (description(change.into()), qualified_verdict(change).text());
     task.text(&format!("{does} {}", markdown(&text)));
     task.heading(&format!("Decisive goal: {goal}"));
     task.console(condition);
@@ -167,7 +166,7 @@ fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
     lesson.step(changes::with_rule(), markdown(&text).trim(), &checked);
 }
 
-fn expect_logs(frame: &Frame) -> String {
+pub(crate) fn expect_logs(frame: &Frame) -> String {
     let terms = |node: &NodeFrame| {
         let entries = (1..=node.last_index()).filter_map(|index| node.entry(index));
         entries.map(LogEntry::term).collect()

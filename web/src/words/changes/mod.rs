@@ -4,8 +4,8 @@ mod lesson;
 mod story;
 mod verdict;
 
-pub(crate) use lesson::{harm_lesson, harm_task, vote_lesson};
+pub(crate) use lesson::{expect_logs, harm_lesson, harm_task, vote_lesson};
 pub(crate) use story::{HarmStory, Outcome};
 pub(crate) use verdict::{
-    about, client_rule, description, label, rule_of, size, verdict, why_harmless,
+    about, client_rule, conditions, damage, description, label, rule_of, safety, size, verdict,
 };

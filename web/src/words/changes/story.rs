@@ -20,6 +20,9 @@ use crate::words::{self, promises};
 
 use super::verdict::{client_rule, damage, description, rule_of};
 
+/// The most columns that remain legible in a panel of the storyboard.
+const MAX_COLUMNS: usize = 6;
+
 /// A harmful run, and the correct one beside it.
 pub(crate) struct HarmStory {
     pub(crate) runs: Comparison,
@@ -46,7 +49,7 @@ impl HarmStory {
         let runs = Comparison::of(change)?;
         let start = StoryPanel {
             caption: opening(&runs).fold(what_if::possible().text().into(), Phrase::then),
-            figure: Figure::of_frame(runs.changed.start()),
+            figure: figure(runs.changed.start()),
         };
         let steps = runs
             .changed
@@ -55,7 +58,7 @@ impl HarmStory {
             .enumerate()
             .map(|(index, step)| StoryPanel {
                 caption: caption(&runs.script, &runs.changed, index),
-                figure: Figure::of_frame(&step.frame),
+                figure: figure(&step.frame),
             });
         Some(Self {
             panels: [start].into_iter().chain(steps).collect(),
@@ -63,6 +66,20 @@ impl HarmStory {
             runs,
         })
     }
+}
+
+/// The logs of a frame, or their last columns if they are long.
+fn figure(frame: &Frame) -> Figure {
+    let mut figure = Figure::of_frame(frame);
+    figure.first_index += figure.columns().saturating_sub(MAX_COLUMNS) as u64;
+    for entries in figure
+        .rows
+        .iter_mut()
+        .filter_map(|row| row.entries.as_mut())
+    {
+        entries.retain(|entry| entry.index >= figure.first_index);
+    }
+    figure
 }
 
 fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {

@@ -1,10 +1,11 @@
 //! What a mistake is called, which rule it is about, and what it does.
 
-use glassraft_core::base::BrokenRule;
+use glassraft_core::base::{BrokenRule, Wording};
 use glassraft_core::harm::{Harm, Script};
 use glassraft_core::promises::Promise;
 use glassraft_core::systems::raft::{PaperRule, RuleChange};
 use glassraft_core::world::SystemKind;
+use glassraft_lessons::harm::{self, Searched};
 
 use crate::model::Mistake;
 use crate::texts::{self, Argument, Phrase, Piece, changes, phrase, told};
@@ -82,7 +83,7 @@ pub(crate) fn verdict(harm: Harm) -> Phrase {
 }
 
 /// What has gone wrong in a run that violates one of Raft's properties.
-pub(super) fn damage(promise: Promise) -> Option<&'static str> {
+pub(crate) fn damage(promise: Promise) -> Option<&'static str> {
     Some(match promise {
         Promise::ElectionSafety => changes::two_leaders(),
         Promise::LeaderCompleteness => changes::lacks_entry(),
@@ -93,13 +94,28 @@ pub(super) fn damage(promise: Promise) -> Option<&'static str> {
     })
 }
 
-/// Why no harm was found for a change.
-pub(crate) fn why_harmless(mistake: Mistake) -> Option<&'static str> {
-    match mistake.in_paper()? {
-        RuleChange::KeepCommitIndex => Some(changes::stays_committed()),
-        RuleChange::MatchIndexFromEnd => Some(changes::never_counted()),
-        _ => None,
-    }
+/// Under which conditions the verdict holds; `None` if a property can be violated.
+pub(crate) fn conditions(mistake: Mistake) -> Option<Phrase> {
+    paragraph(&harm::conditions(mistake.in_paper()?))
+}
+
+/// How far a search has shown that no property is violated.
+pub(crate) fn safety(mistake: Mistake) -> Option<Phrase> {
+    paragraph(&Searched::of(mistake.in_paper()?)?.sentences(texts::numbers::grouped))
+}
+
+fn paragraph(sentences: &[Wording]) -> Option<Phrase> {
+    let phrases = sentences
+        .iter()
+        .map(|sentence| Phrase::from(told(sentence)));
+    phrases.reduce(Phrase::then)
+}
+
+/// The verdict on a change, followed by its conditions.
+pub(super) fn qualified_verdict(change: RuleChange) -> Phrase {
+    conditions(change.into())
+        .into_iter()
+        .fold(verdict(Harm::of(change)), Phrase::then)
 }
 
 pub(crate) fn size(script: &Script) -> Phrase {

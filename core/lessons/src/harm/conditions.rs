@@ -1,0 +1,79 @@
+//! The conditions under which the verdict holds, for each change that violates no property.
+
+use glassraft_base::{Wording, wording};
+use glassraft_raft::RuleChange;
+
+use super::findings::Harm;
+
+/// The sentences that follow a verdict: when the harm occurs, or why there is none, and what was tried to find worse.
+/// There are none for a change that violates a property.
+#[must_use]
+pub fn conditions(change: RuleChange) -> Vec<Wording> {
+    let is_mild = matches!(Harm::of(change), Harm::Time | Harm::NotFound);
+    // `tests/hardships.rs` has these runs.
+    let tried = is_mild.then(|| wording!("We tried it with long logs, slow links, one-way cuts and unequal clocks, alone and combined."));
+    explanation(change).into_iter().chain(tried).collect()
+}
+
+fn explanation(change: RuleChange) -> Option<Wording> {
+    Some(match change {
+        RuleChange::VoteInOldTerm => wording!(
+            "That can happen if a node that is many terms behind can send but not receive, and times out sooner than the others. Its requests reset their timers until its term has caught up."
+        ),
+        RuleChange::RefuseRepeatedRequest => wording!(
+            "It can cost an election if a vote is lost and the same request arrives again, but the next term starts afresh."
+        ),
+        RuleChange::VoteForBetterLogOnly => wording!(
+            "That happens if a leader is needed while all logs are equal, as they are in a new cluster."
+        ),
+        RuleChange::KeepLeading => wording!(
+            "That can happen if the other nodes have moved to a later term, and cannot form a majority without the stale leader."
+        ),
+        RuleChange::KeepVoteInNewTerm => wording!(
+            "That can happen once every running node has been a candidate, because each then votes only for itself."
+        ),
+        RuleChange::KeepCommitIndex => wording!(
+            "A committed entry stays committed, so the node only remembers what it would soon learn again."
+        ),
+        RuleChange::ResetTimerOnAnyMessage | RuleChange::ResetTimerOnRefusedVote => wording!(
+            "That can happen if a node whose log is too outdated to win always times out first, for example because its clock is fast."
+        ),
+        RuleChange::ShortTimeout => wording!(
+            "That can happen if collecting the votes takes longer than the shortened timeout."
+        ),
+        RuleChange::StandOnce => wording!(
+            "That can happen if all running nodes become candidates in the same term, so that nobody is left to start the next election."
+        ),
+        RuleChange::FixedTimeout => wording!(
+            "That can happen if the clocks run equally fast, and each node times out before another's request can reach it, so that every vote is split."
+        ),
+        RuleChange::NoSelfVote => wording!(
+            "That happens if a leader is needed while only a bare majority of the nodes can be reached."
+        ),
+        RuleChange::IgnoreNewLeader => wording!(
+            "It usually costs only an extra election. However, a node with a fast clock and slow links can depose every leader before it has repaired a follower that is far behind."
+        ),
+        RuleChange::NoHeartbeats => wording!(
+            "It usually costs only needless elections. Progress stops if committing an entry takes longer than an election timeout, for example on slow disks."
+        ),
+        RuleChange::NextIndexFromStart => wording!(
+            "It usually costs only time. Progress stops if the log is so long, or the links so slow, that a follower times out before the request arrives, because each new leader starts again."
+        ),
+        RuleChange::MatchIndexFromEnd => wording!(
+            "It overstates only entries from earlier terms, which are never committed by counting. If that rule is changed too, it does harm."
+        ),
+        RuleChange::SendWithHeartbeats => wording!(
+            "It usually delays a write only until the next heartbeat. Progress stops if no leader lasts long enough to repair a log at that pace, for example because a node that cannot receive keeps starting elections."
+        ),
+        RuleChange::NeverBackUp => wording!(
+            "That can happen if a new leader cannot form a majority without a follower that lacks its last entry."
+        ),
+        RuleChange::WaitForAllReplicas => {
+            wording!("That happens for as long as even one node is down or cut off.")
+        }
+        RuleChange::StopAtOlderTerm => wording!(
+            "That can happen if a new leader has an entry from an earlier term beyond its commitIndex."
+        ),
+        _ => return None,
+    })
+}

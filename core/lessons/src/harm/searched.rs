@@ -1,0 +1,76 @@
+//! How far an exhaustive search has shown each change to be safe. `tests/paper_raft/safe.rs` writes `searched.txt`.
+
+use glassraft_base::{Wording, wording};
+use glassraft_explore::{Bounds, Question, untimed};
+use glassraft_logs::Table;
+use glassraft_raft::{RuleChange, RuleChanges};
+
+const FIGURES: &str = include_str!("searched.txt");
+
+/// A complete search that found no violation with a change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Searched {
+    change: RuleChange,
+    /// The number of states within [`Self::BOUNDS`].
+    pub states: u64,
+    /// Their number within much smaller bounds, by which a quick test notices that the model has changed.
+    pub fingerprint: u64,
+}
+
+impl Searched {
+    /// The bounds, which [`Self::sentences`] spells out.
+    pub const BOUNDS: Bounds = Bounds {
+        nodes: 3,
+        terms: 3,
+        entries: 2,
+        messages: 1,
+    };
+
+    /// `None` if the change violates a property, or if a search cannot see what it does.
+    #[must_use]
+    pub fn of(change: RuleChange) -> Option<Self> {
+        let figures = FIGURES
+            .lines()
+            .find_map(|line| line.strip_prefix(change.name())?.strip_prefix(": "))?;
+        let (states, fingerprint) = figures.split_once(' ')?;
+        Some(Self {
+            change,
+            states: states.parse().ok()?,
+            fingerprint: fingerprint.parse().ok()?,
+        })
+    }
+
+    /// Asks whether some changes are safe, beginning with a new cluster unless that could elect no leader.
+    #[must_use]
+    pub fn question(changes: RuleChanges, bounds: Bounds) -> Question {
+        let logs = (0..bounds.nodes).map(|row| vec![1; usize::from(row == 0)]);
+        let table = Table::of_logs(logs.collect())
+            .ok()
+            .filter(|_| changes.iter().any(needs_head_start));
+        Question {
+            bounds,
+            ..Question::new(table, changes, None)
+        }
+    }
+
+    /// The result and what qualifies it. `number` writes a large number for the reader.
+    #[must_use]
+    pub fn sentences(self, number: fn(u64) -> String) -> Vec<Wording> {
+        let mut sentences = vec![wording!(
+            "The change is safe in all {states} states within these bounds: three nodes, three terms, two entries in a log, and one delayed message at a time.",
+            states = number(self.states)
+        )];
+        if !untimed(RuleChanges::from_iter([self.change])).is_empty() {
+            sentences.push(wording!("These are the states of correct Raft, because the change affects only timing, and the search has no clocks."));
+        }
+        if needs_head_start(self.change) {
+            sentences.push(wording!("The search began with one entry on n1, because a new cluster would elect no leader."));
+        }
+        sentences.push(wording!("Larger bounds may give another answer."));
+        sentences
+    }
+}
+
+fn needs_head_start(change: RuleChange) -> bool {
+    change == RuleChange::VoteForBetterLogOnly
+}

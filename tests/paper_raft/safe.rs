@@ -1,0 +1,157 @@
+//! Exhaustive searches of the changes that violate no property, alone and together.
+
+use std::cell::LazyCell;
+use std::path::Path;
+use std::{env, fs};
+
+use glassraft_core::harm::Harm;
+use glassraft_core::systems::raft::{RuleChange, RuleChanges};
+use glassraft_explore::{Bounds, Budget, Ending, Search, unseen, untimed};
+use glassraft_lessons::harm::Searched;
+use glassraft_sample::{is_full, report, sample};
+
+/// The bounds of [`Searched::fingerprint`].
+const FINGERPRINT: Bounds = Bounds {
+    terms: 2,
+    ..Searched::BOUNDS
+};
+
+/// Small bounds with a delayed message.
+const DELAYED: Bounds = Bounds {
+    terms: 2,
+    entries: 1,
+    ..Searched::BOUNDS
+};
+
+/// Small bounds with the four terms that Figure 8 needs.
+const FIGURE_8: Bounds = Bounds {
+    terms: 4,
+    messages: 0,
+    ..DELAYED
+};
+
+const HEADING: &str = "\
+# For each change that violates no property, the number of states and the fingerprint (see searched.rs). To renew them:
+# GLASSRAFT_ACCEPT=1 cargo test --workspace --test native the_numbers_of_states
+";
+
+/// The changes that violate no property, as far as a search can see them.
+fn safe_changes() -> RuleChanges {
+    let all = RuleChange::ALL.iter().copied();
+    let safe: RuleChanges = all
+        .filter(|change| !matches!(Harm::of(*change), Harm::Safety(_)))
+        .collect();
+    unseen(safe).iter().fold(safe, RuleChanges::without)
+}
+
+fn search(changes: &[RuleChange], bounds: Bounds) -> Search {
+    let question = Searched::question(changes.iter().copied().collect(), bounds);
+    Search::new(&question, Budget::default()).expect("the bounds are valid")
+}
+
+/// The number of states, all of which must be safe. One must have a commit, because a cluster that does nothing proves nothing.
+fn safe_states(changes: &[RuleChange], bounds: Bounds) -> u64 {
+    let (mut all, mut has_commit) = (search(changes, bounds), false);
+    let outcome = all.finish();
+    assert_eq!(outcome.ending, Ending::Exhausted, "{changes:?}, {bounds}");
+    all.visit(&mut |nodes| has_commit |= nodes.iter().any(|node| node.commit > 0));
+    assert!(has_commit, "{changes:?} commit nothing with {bounds}");
+    outcome.states
+}
+
+/// The large search is repeated in a full run, and for a new or changed fingerprint when the figures are renewed.
+#[test]
+fn the_numbers_of_states_are_those_of_a_search() {
+    let safe = safe_changes();
+    let correct = LazyCell::new(|| safe_states(&[], Searched::BOUNDS));
+    let large = |change, fingerprint| match Searched::of(change) {
+        Some(known) if known.fingerprint == fingerprint && !is_full() => known.states,
+        _ if untimed(safe).contains(change) => {
+            assert_eq!(fingerprint, safe_states(&[], FINGERPRINT), "{change}");
+            *correct
+        }
+        _ => safe_states(&[change], Searched::BOUNDS),
+    };
+    if env::var_os("GLASSRAFT_ACCEPT").is_some() {
+        let lines = safe.iter().map(|change| {
+            let fingerprint = safe_states(&[change], FINGERPRINT);
+            format!("{change}: {} {fingerprint}", large(change, fingerprint))
+        });
+        let text = format!("{HEADING}{}\n", Vec::from_iter(lines).join("\n"));
+        let path =
+            Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/lessons/src/harm/searched.txt");
+        return fs::write(path, text).unwrap();
+    }
+    for &change in RuleChange::ALL {
+        assert_eq!(
+            Searched::of(change).is_some(),
+            safe.contains(change),
+            "{change}\n{HEADING}"
+        );
+    }
+    for change in sample(2, safe.iter()) {
+        let (known, fingerprint) = (
+            Searched::of(change).unwrap(),
+            safe_states(&[change], FINGERPRINT),
+        );
+        assert_eq!(known.fingerprint, fingerprint, "{change}\n{HEADING}");
+        if is_full() {
+            assert_eq!(known.states, large(change, fingerprint), "{change}");
+        }
+    }
+    if !is_full() {
+        report("compares only the fingerprints");
+    }
+}
+
+/// Each change is also paired with itself. Changes of timing are left out, because they make no difference to a search.
+#[test]
+fn two_safe_changes_are_safe_together() {
+    let safe = safe_changes();
+    let seen = untimed(safe).iter().fold(safe, RuleChanges::without);
+    let pairs = seen
+        .iter()
+        .flat_map(|one| seen.iter().map(move |other| [one, other]));
+    for pair in sample(2, pairs.filter(|[one, other]| one <= other)) {
+        safe_states(&pair, FINGERPRINT);
+        safe_states(&pair, FIGURE_8);
+    }
+}
+
+/// Only these changes let a node do or believe something that a correct node would not.
+#[test]
+fn the_permissive_changes_are_safe_all_at_once() {
+    let permissive = [
+        RuleChange::VoteInOldTerm,
+        RuleChange::KeepCommitIndex,
+        RuleChange::NextIndexFromStart,
+        RuleChange::MatchIndexFromEnd,
+    ];
+    if is_full() {
+        safe_states(&permissive, Searched::BOUNDS);
+        safe_states(
+            &permissive,
+            Bounds {
+                terms: 4,
+                ..DELAYED
+            },
+        );
+    } else {
+        report("searches only small bounds");
+        safe_states(&permissive, DELAYED);
+    }
+}
+
+/// The small bounds are large enough for a mistake that needs a delayed message, and for that of Figure 8.
+#[test]
+fn the_small_bounds_expose_subtle_mistakes() {
+    for (change, bounds) in [
+        (RuleChange::CountOldVotes, DELAYED),
+        (RuleChange::CommitByCounting, FIGURE_8),
+    ] {
+        assert!(
+            search(&[change], bounds).finish().violation().is_some(),
+            "{change}"
+        );
+    }
+}

@@ -426,6 +426,11 @@ impl Adjusted {
         NodeId::from_raft(self.raft.vote)
     }
 
+    /// Whether a candidate has counted the vote of a node.
+    pub(crate) fn has_vote_of(&self, voter: NodeId) -> bool {
+        self.raft.prs().votes().get(&voter.raft_id()) == Some(&true)
+    }
+
     pub(crate) fn leader(&self) -> Option<NodeId> {
         NodeId::from_raft(self.raft.leader_id)
     }

@@ -12,6 +12,7 @@
 //! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
 //! - `settings.rs`, `order.rs`, `operator.rs`: the variants, tables and hand-made messages;
 //! - `changes/`: the rules that a user can break on purpose;
+//! - `stepper/`: single nodes, as an exhaustive search calls them;
 //! - `node.rs`, `system.rs`: a node and the whole system, as the world calls them.
 //!
 //! # Simplifications
@@ -31,6 +32,7 @@ mod replication;
 mod rpc;
 mod server;
 mod settings;
+mod stepper;
 mod store;
 mod system;
 
@@ -38,6 +40,7 @@ pub use changes::{PaperRule, RuleChange, RuleChanges};
 pub use node::inspect;
 pub use order::{LoadedNode, Order, Request};
 pub use settings::{Setting, Settings};
+pub use stepper::{EntryId, Envelope, Input, NodeState, Reaction, SteppedNode, Stepper};
 pub use store::{RaftContents, TABLE_KEYS};
 
 use glassraft_world::{Event, Setup, SetupError, Simulation, SystemInfo, World};

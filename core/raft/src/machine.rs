@@ -1,5 +1,7 @@
 //! The machine on which a node runs.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{Clock, NodeId};
 use glassraft_world::{RandomPurpose, RandomStream, Setup};
 
@@ -18,6 +20,8 @@ pub(crate) struct Machine {
     pub(crate) random: RandomStream,
     /// The state machine with which the node starts. It is empty, unless a rule is changed.
     pub(crate) store: RaftContents,
+    /// The peers to which the network holds the next message, each with the number of copies.
+    pub(crate) copies_to_hold: BTreeMap<NodeId, u64>,
 }
 
 impl Machine {
@@ -31,6 +35,7 @@ impl Machine {
             heartbeat_ticks: setup.options.heartbeat_ticks,
             random: RandomStream::new(seed, RandomPurpose::Program, node),
             store: RaftContents::default(),
+            copies_to_hold: BTreeMap::new(),
         }
     }
 

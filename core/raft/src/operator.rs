@@ -24,6 +24,8 @@ const MAX_LOADED_ENTRIES: usize = 256;
 const MAX_NEW_ENTRIES: u64 = 64;
 /// The maximum number of timeouts in one [`Order::Stand`].
 const MAX_TIMEOUTS: u64 = 1_000;
+/// The maximum number of copies in one [`Order::Hold`].
+const MAX_COPIES: u64 = 64;
 /// The highest value of [`Setting::MaxEntries`].
 const MAX_ENTRY_LIMIT: u32 = 1_000;
 
@@ -82,6 +84,12 @@ pub(crate) fn check(world: &World<PaperRaft>, node: NodeId, order: &Order) -> Ch
             check_leader(world, node)?;
             let is_allowed = (1..=MAX_NEW_ENTRIES).contains(count);
             ensure_valid(is_allowed, "the number of entries", "1 to 64")
+        }
+        Order::ProposeRival => check_leader(world, node),
+        Order::Hold { to, copies } => {
+            check_peer(world, node, *to)?;
+            let is_allowed = (1..=MAX_COPIES).contains(copies);
+            ensure_valid(is_allowed, "the number of copies", "1 to 64")
         }
         Order::Replicate { to, through, .. } => {
             check_leader(world, node)?;
@@ -193,11 +201,16 @@ pub(crate) fn execute(world: &mut World<PaperRaft>, node: NodeId, order: Order) 
         Order::Stand { term, asks } => stand(world, node, term, &asks),
         Order::Propose { count } => {
             let (member, mut host) = world.member_and_host(node);
-            member.step(&mut host, |server, host| {
-                let (last, term) = (server.raft.last_index(), server.raft.term());
-                let indexes = last + 1..=last + count;
-                server.append(indexes.map(|index| Proposal::made_up(index, term)), host);
-            });
+            member.step(&mut host, |server, host| server.append_made_up(count, host));
+        }
+        Order::ProposeRival => {
+            let (member, mut host) = world.member_and_host(node);
+            member.step(&mut host, Server::append_rival);
+        }
+        Order::Hold { to, copies } => {
+            if let Some(machine) = world.members[node.index()].machine_mut() {
+                machine.copies_to_hold.insert(to, copies);
+            }
         }
         Order::Replicate { to, through, once } => {
             let (member, mut host) = world.member_and_host(node);

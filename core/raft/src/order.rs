@@ -50,6 +50,17 @@ pub enum Order {
         /// follower has accepted these entries.
         once: bool,
     },
+    /// The network holds the node's next message to a peer until the user releases it.
+    #[doc(hidden)]
+    Hold {
+        /// The peer.
+        to: NodeId,
+        /// How often the message can be released, because the network has duplicated it.
+        copies: u64,
+    },
+    /// The leader appends an entry with another command than [`Self::Propose`] gives its index and term.
+    #[doc(hidden)]
+    ProposeRival,
 }
 
 /// A node in a table, with nothing left open.
@@ -104,18 +115,7 @@ impl Order {
     /// # Errors
     /// Real nodes cannot start from the table.
     pub fn load(table: &Table) -> Result<Self, TableError> {
-        let starts = table.to_start()?;
-        let rows = starts.iter().map(|start| LoadedNode {
-            log: start.log().to_vec(),
-            term: start.term(),
-            vote: start.vote(),
-            commit: start.commit(),
-            next_index: start
-                .leads()
-                .then(|| table.nodes().map(|peer| start.next_index(peer)).collect()),
-            is_down: start.is_down(),
-        });
-        Ok(Self::Load(rows.collect()))
+        LoadedNode::rows_of(table).map(Self::Load)
     }
 
     /// The action that gives the order to a node.
@@ -154,6 +154,11 @@ impl Order {
                 term: number(term)?,
                 asks: read_list(asks, NodeId::parse)?,
             },
+            ["hold", to, copies] => Self::Hold {
+                to: NodeId::parse(to)?,
+                copies: number(copies)?,
+            },
+            ["propose-rival"] => Self::ProposeRival,
             ["propose", count] => Self::Propose {
                 count: number(count)?,
             },
@@ -177,6 +182,8 @@ impl fmt::Display for Order {
             Self::Set(setting) => write!(f, "set {setting}"),
             Self::Hand { from, request } => write!(f, "hand {from} {}", request.words()),
             Self::Stand { term, asks } => write!(f, "stand {term} {}", list(asks)),
+            Self::Hold { to, copies } => write!(f, "hold {to} {copies}"),
+            Self::ProposeRival => f.write_str("propose-rival"),
             Self::Propose { count } => write!(f, "propose {count}"),
             Self::Replicate { to, through, once } => {
                 let suffix = if *once { "-once" } else { "" };
@@ -187,6 +194,21 @@ impl fmt::Display for Order {
 }
 
 impl LoadedNode {
+    pub(crate) fn rows_of(table: &Table) -> Result<Vec<Self>, TableError> {
+        let starts = table.to_start()?;
+        let rows = starts.iter().map(|start| Self {
+            log: start.log().to_vec(),
+            term: start.term(),
+            vote: start.vote(),
+            commit: start.commit(),
+            next_index: start
+                .leads()
+                .then(|| table.nodes().map(|peer| start.next_index(peer)).collect()),
+            is_down: start.is_down(),
+        });
+        Ok(rows.collect())
+    }
+
     /// For example `1,2,4/4/n1/1/4,4,3/up`: the fields in their order.
     fn word(&self) -> String {
         let (log, vote) = (list(&self.log), list(self.vote.as_slice()));

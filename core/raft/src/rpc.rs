@@ -18,8 +18,8 @@ pub(crate) struct Rpc {
 }
 
 /// What a message says. A reply to AppendEntries names its request, as a real call would by its connection.
-#[derive(Clone, Debug)]
-pub(crate) enum Body {
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Body<E = Entry> {
     RequestVote {
         last_log_index: u64,
         last_log_term: u64,
@@ -30,7 +30,7 @@ pub(crate) enum Body {
     AppendEntries {
         prev_log_index: u64,
         prev_log_term: u64,
-        entries: Vec<Entry>,
+        entries: Vec<E>,
         leader_commit: u64,
     },
     /// The follower's log matches the leader's up to `last_index`, after a request with this many entries.
@@ -44,6 +44,50 @@ pub(crate) enum Body {
     },
 }
 
+impl<E> Body<E> {
+    /// The same message with another form of entries. `convert` gets each of them with its index.
+    pub(crate) fn map<F>(&self, mut convert: impl FnMut(u64, &E) -> F) -> Body<F> {
+        match *self {
+            Self::RequestVote {
+                last_log_index,
+                last_log_term,
+            } => Body::RequestVote {
+                last_log_index,
+                last_log_term,
+            },
+            Self::Vote { is_granted } => Body::Vote { is_granted },
+            Self::AppendEntries {
+                prev_log_index,
+                prev_log_term,
+                ref entries,
+                leader_commit,
+            } => Body::AppendEntries {
+                prev_log_index,
+                prev_log_term,
+                entries: (prev_log_index + 1..)
+                    .zip(entries)
+                    .map(|(index, entry)| convert(index, entry))
+                    .collect(),
+                leader_commit,
+            },
+            Self::Accepted {
+                last_index,
+                entries,
+            } => Body::Accepted {
+                last_index,
+                entries,
+            },
+            Self::Rejected {
+                prev_log_index,
+                conflict,
+            } => Body::Rejected {
+                prev_log_index,
+                conflict,
+            },
+        }
+    }
+}
+
 impl Default for Body {
     fn default() -> Self {
         Self::Vote { is_granted: false }
@@ -51,7 +95,7 @@ impl Default for Body {
 }
 
 /// What a follower adds to a rejection for the fast back-up.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Conflict {
     /// Its log ends before prevLogIndex (XLen).
     TooShort { last_index: u64 },

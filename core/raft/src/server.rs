@@ -151,6 +151,10 @@ impl Server {
         self.raft.commit_index() > self.raft.last_index() || self.changed.is_stuck
     }
 
+    pub(crate) fn pending_writes(&self) -> usize {
+        self.started_writes - self.synced_writes
+    }
+
     pub(crate) fn progress(&self) -> impl Iterator<Item = PeerProgress> {
         NodeId::first(self.machine.nodes).filter_map(|node| self.raft.progress(node))
     }
@@ -299,6 +303,18 @@ impl Server {
         self.replicate_to_all(Occasion::Appended, host);
     }
 
+    /// Appends entries for which no client waits.
+    pub(crate) fn append_made_up(&mut self, count: u64, host: &mut Host<'_>) {
+        let (last, term) = (self.raft.last_index(), self.raft.term());
+        let indexes = last + 1..=last + count;
+        self.append(indexes.map(|index| Proposal::made_up(index, term)), host);
+    }
+
+    pub(crate) fn append_rival(&mut self, host: &mut Host<'_>) {
+        let proposal = Proposal::rival(self.raft.last_index() + 1, self.raft.term());
+        self.append([proposal], host);
+    }
+
     pub(crate) fn replicate_to_all(&mut self, occasion: Occasion, host: &mut Host<'_>) {
         for peer in self.machine.peers() {
             self.replicate(peer, occasion, host);
@@ -310,7 +326,7 @@ impl Server {
     pub(crate) fn replicate(&mut self, to: NodeId, occasion: Occasion, host: &mut Host<'_>) {
         let (why, settings) = changes::sending(occasion, self.machine.settings);
         if let Some(mut request) = self.replication.request(&mut self.raft, to, why, settings) {
-            host.send(to, &mut request);
+            send(&mut self.machine, to, &mut request, host);
         }
     }
 
@@ -334,7 +350,7 @@ impl Server {
     /// Sends a message once everything that it could reveal is on the disk.
     fn send_when_synced(&mut self, to: NodeId, mut rpc: Rpc, is_lost: bool, host: &mut Host<'_>) {
         if changes::skips_disk(&rpc, self.machine.settings) {
-            return host.send(to, &mut rpc);
+            return send(&mut self.machine, to, &mut rpc, host);
         }
         let packet = rpc.packet(self.machine.node, to);
         let writes = self.started_writes;
@@ -358,7 +374,7 @@ impl Server {
             if next.is_lost {
                 host.send_and_drop(next.to, &mut next.rpc);
             } else {
-                host.send(next.to, &mut next.rpc);
+                send(&mut self.machine, next.to, &mut next.rpc, host);
             }
         }
     }
@@ -444,5 +460,13 @@ impl Server {
             answer,
         };
         host.environment.tell_program(program, heard);
+    }
+}
+
+/// Gives a message to the network, which holds it if the user has asked for that.
+fn send(machine: &mut Machine, to: NodeId, rpc: &mut Rpc, host: &mut Host<'_>) {
+    match machine.copies_to_hold.remove(&to) {
+        Some(copies) => (0..copies).for_each(|_| host.send_and_hold(to, &mut rpc.clone())),
+        None => host.send(to, rpc),
     }
 }

@@ -56,10 +56,19 @@ pub(crate) struct Proposal {
 impl Proposal {
     /// The command of an entry of which only index and term are known. By Log Matching, these two decide it.
     pub(crate) fn made_up(index: u64, term: u64) -> Self {
+        Self::of_table(index, format!("{index}.{term}"))
+    }
+
+    /// Another command for the same index and term, as a second leader of that term could append it.
+    pub(crate) fn rival(index: u64, term: u64) -> Self {
+        Self::of_table(index, format!("{index}.{term}b"))
+    }
+
+    fn of_table(index: u64, value: String) -> Self {
         let key = TABLE_KEYS[(index.saturating_sub(1) % 3) as usize];
         Self {
             origin: None,
-            command: Command::Put(key.to_owned(), format!("{index}.{term}")),
+            command: Command::Put(key.to_owned(), value),
         }
     }
 

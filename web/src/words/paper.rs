@@ -73,6 +73,8 @@ fn order(node: NodeId, order: Order) -> Option<Phrase> {
         }
         Order::Stand { .. } => actions::campaign(VOICE, node),
         Order::Propose { count } => phrase!(paper::Propose, node, count),
+        Order::ProposeRival => phrase!(paper::Propose, node, count = 1_u64),
+        Order::Hold { to, .. } => phrase!(paper::HoldNext, node, to),
         Order::Replicate { to, .. } => phrase!(paper::Replicate, node, to),
         _ => return None,
     })

@@ -22,6 +22,9 @@ propose = { $count ->
 # replicate = { $node } is asked to send AppendEntries to { $to }.
 replicate = { $node } soll ein AppendEntries an { $to } senden.
 
+# hold-next = The next message from { $node } to { $to } will be held until it is released.
+hold-next = Die nächste Nachricht von { $node } an { $to } wird festgehalten, bis sie freigegeben wird.
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

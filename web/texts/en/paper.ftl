@@ -15,6 +15,7 @@ propose = { $count ->
    *[other] { $node } is asked to append { $count } entries to its log.
 }
 replicate = { $node } is asked to send AppendEntries to { $to }.
+hold-next = The next message from { $node } to { $to } will be held until it is released.
 set-no-op = { $is-on ->
     [yes] From now on, a new leader appends a no-op entry.
    *[no] From now on, a new leader does not append a no-op entry.

@@ -22,6 +22,9 @@ propose = { $count ->
 # replicate = { $node } is asked to send AppendEntries to { $to }.
 replicate = Se pide a { $node } que envíe AppendEntries a { $to }.
 
+# hold-next = The next message from { $node } to { $to } will be held until it is released.
+hold-next = El próximo mensaje de { $node } a { $to } quedará retenido hasta que se libere.
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

@@ -22,6 +22,9 @@ propose = { $count ->
 # replicate = { $node } is asked to send AppendEntries to { $to }.
 replicate = { $node } est invité à envoyer un AppendEntries à { $to }.
 
+# hold-next = The next message from { $node } to { $to } will be held until it is released.
+hold-next = Le prochain message de { $node } à { $to } sera retenu jusqu’à ce qu’il soit libéré.
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

@@ -19,6 +19,9 @@ propose = { $node }に、エントリを{ $count }件ログに追加するよう
 # replicate = { $node } is asked to send AppendEntries to { $to }.
 replicate = { $node }に、{ $to }へAppendEntriesを送るよう指示します。
 
+# hold-next = The next message from { $node } to { $to } will be held until it is released.
+hold-next = { $node }から{ $to }への次のメッセージは、解放されるまで保留されます。
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

@@ -22,6 +22,9 @@ propose = { $count ->
 # replicate = { $node } is asked to send AppendEntries to { $to }.
 replicate = Pede-se a { $node } que envie AppendEntries a { $to }.
 
+# hold-next = The next message from { $node } to { $to } will be held until it is released.
+hold-next = A próxima mensagem de { $node } para { $to } ficará retida até ser liberada.
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

@@ -19,6 +19,9 @@ propose = { $node } 被要求向日志追加 { $count } 个条目。
 # replicate = { $node } is asked to send AppendEntries to { $to }.
 replicate = { $node } 被要求向 { $to } 发送 AppendEntries。
 
+# hold-next = The next message from { $node } to { $to } will be held until it is released.
+hold-next = { $node } 发给 { $to } 的下一条消息将被扣留，直到被放行。
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

@@ -138,11 +138,14 @@ topics! {
         "link all loss 5%", "link n1 n2 duplicate 1%", "link n1 n2 reorder 2%", "link all bandwidth 10kB/s",
         "link n1 n2 slow"],
         ["slow", "lossy", "latency", "loss", "duplicate", "reorder", "bandwidth", "all", "leader", "followers"];
-    Message: "network", "message", ["message NUMBER|from NODE deliver|drop|duplicate|delay TIME|hold|release"], "interfere with a message in flight",
+    Message: "network", "message", ["message NUMBER|from NODE deliver|drop|duplicate|delay TIME|hold|release", "message held NODE > NODE [RANK] release|drop",
+        "message next NODE > NODE hold [COPIES]"], "interfere with a message in flight",
         "NUMBER is the event that sent the message, as listed by `messages'. `from NODE' selects all of\n\
-         that node's messages in flight.",
+         that node's messages in flight, and `held' one of those that are held on a link, by default the\n\
+         oldest. In the system Raft, `next' holds a message as soon as it is sent, and each of its\n\
+         copies can be released separately.",
         ["message 812 deliver", "message 812 drop", "message 812 duplicate", "message 812 delay 2s",
-        "message 812 hold", "message 812 release", "message from leader drop"], ["from", "deliver", "drop", "duplicate", "delay", "hold", "release"];
+        "message 812 hold", "message 812 release", "message from leader drop"], ["from", "held", "next", "deliver", "drop", "duplicate", "delay", "hold", "release"];
     Clients: "network", "clients", ["clients COUNT [keys K] [reads 50%] [serializable 10%] [think TIME..TIME|rate N/s] [timeout TIME]", "clients off", "clients finish"],
         "run clients that send requests", "Each client sends a request, waits for the response, and pauses for its think time before it\n\
          sends the next. `rate' is an upper limit for all clients together; the actual rate is lower\n\
@@ -203,9 +206,10 @@ topics! {
         "The node times out until it reaches term N, by default the next term that no node has seen. With\n\
          `asks', its other vote requests are lost. Use `set manual on' so that nothing else happens.",
         ["stand n2", "stand n2 term 4 asks n3 n4", "stand n2 asks nobody"], ["term", "asks", "nobody"];
-    Propose: "paper", "propose", ["propose [NODE] [COUNT]"], "make the leader append entries, without a client",
+    Propose: "paper", "propose", ["propose [NODE] [COUNT]", "propose NODE rival"], "make the leader append entries, without a client",
         "NODE defaults to the leader with the highest term, and COUNT to 1. The command waits until the\n\
-         entries are on the leader's disk.", ["propose", "propose 3", "propose leader 2"], ["leader"];
+         entries are on the leader's disk. Their commands follow from index and term, but `rival' appends\n\
+         one entry with a different command, which matters if a term has two leaders.", ["propose", "propose 3", "propose leader 2"], ["leader"];
     Replicate: "paper", "replicate", ["replicate [NODE >] NODES [through INDEX] [once]"], "make the leader send entries, and wait for the replies",
         "The leader sends AppendEntries until NODES have its log up to INDEX, by default to its end. With\n\
          `once', it sends only one message to each. `through 0' sends a heartbeat.",
@@ -280,6 +284,7 @@ impl CommandName {
                 | Self::Cut
                 | Self::Heal
                 | Self::Link
+                | Self::Message
                 | Self::Until
                 | Self::Expect
                 | Self::Replicate

@@ -164,6 +164,9 @@ fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Opt
         CommandName::Set if let Some(word) = words.iter().find(|word| paper::is_setting(word)) => {
             Err(only_for_raft(word))
         }
+        CommandName::Message if system != SystemKind::Raft && args.peek() == Some("next") => {
+            Err(only_for_raft("message next"))
+        }
         CommandName::SetRaft => paper::set(args),
         CommandName::Hand => paper::hand(args),
         CommandName::Stand => paper::stand(args),

@@ -2,6 +2,7 @@
 
 use crate::notation;
 use glassraft_base::NodeId;
+use glassraft_raft::Order;
 use glassraft_world::{
     Action, DurationRange, EventId, Latency, LatencyShape, LinkChange, MessageFault,
 };
@@ -178,14 +179,19 @@ fn change_links(links: &[Direction], changes: &[LinkChange]) -> LabCommand {
     }))
 }
 
-/// `message NUMBER|from NODE deliver|drop|duplicate|delay TIME|hold|release`.
+/// `message NUMBER|from NODE|held NODE > NODE [RANK] deliver|drop|duplicate|delay TIME|hold|release`.
 pub(crate) fn message(args: &mut Arguments<'_>) -> LabResult {
+    if args.take("next") {
+        return hold_next(args);
+    }
     let event = "the number of an event that sent a message (see `messages')";
     let messages = if args.take("from") {
         let sender = args.node()?;
         let flights = args.frame().in_flight.iter();
         let own = flights.filter(|flight| flight.packet.from == sender);
         own.map(|flight| flight.sent).collect()
+    } else if args.take("held") {
+        vec![held_message(args)?]
     } else {
         vec![EventId(args.number(event)?)]
     };
@@ -202,4 +208,51 @@ pub(crate) fn message(args: &mut Arguments<'_>) -> LabResult {
     args.end()?;
     let change = |sent| Action::Message { sent, fault };
     Ok(LabCommand::act(messages.into_iter().map(change)))
+}
+
+/// `NODE > NODE`.
+fn direction(args: &mut Arguments<'_>) -> Result<Direction, LabError> {
+    let from = args.node()?;
+    if !args.take(">") && !args.take("->") {
+        return Err(args.expected("`>' and the receiver, as in n1 > n2"));
+    }
+    Ok((from, args.node()?))
+}
+
+/// `NODE > NODE [RANK]`: one of the messages that are held on a link, where the oldest has rank 1.
+fn held_message(args: &mut Arguments<'_>) -> Result<EventId, LabError> {
+    let (from, to) = direction(args)?;
+    let rank: usize = if args.peek().is_some_and(|word| word.parse::<u64>().is_ok()) {
+        args.parse("a rank, from 1 for the oldest message", |word| {
+            word.parse().ok().filter(|rank| *rank > 0)
+        })?
+    } else {
+        1
+    };
+    let mut held = args.frame().in_flight.by_age();
+    held.retain(|flight| {
+        flight.arrives_at.is_none() && (flight.packet.from, flight.packet.to) == (from, to)
+    });
+    let found = held.get(rank - 1).map(|flight| flight.sent);
+    found.ok_or_else(|| match rank {
+        1 => LabError::failed(format!("no message from {from} to {to} is held")),
+        _ => LabError::failed(format!(
+            "fewer than {rank} messages from {from} to {to} are held"
+        )),
+    })
+}
+
+/// `message next NODE > NODE hold [COPIES]`.
+fn hold_next(args: &mut Arguments<'_>) -> LabResult {
+    let (node, to) = direction(args)?;
+    if !args.take("hold") {
+        return Err(args.expected("`hold'"));
+    }
+    let copies = if args.is_empty() {
+        1
+    } else {
+        args.number("a number of copies")?
+    };
+    args.end()?;
+    Ok(LabCommand::act([Order::Hold { to, copies }.at(node)]))
 }

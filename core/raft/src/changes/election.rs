@@ -3,9 +3,9 @@
 use glassraft_base::{NodeId, Role};
 
 use super::RuleChange::{
-    FixedTimeout, NoHeartbeats, NoSelfVote, RefuseRepeatedRequest, ShortTimeout, StandInSameTerm,
-    StandOnce, VoteByLastTerm, VoteForAnyLog, VoteForBetterLogOnly, VoteForLongestLog, VoteTwice,
-    WinWithFewerVotes,
+    FixedTimeout, ForgetTerm, NoHeartbeats, NoSelfVote, RefuseRepeatedRequest, ShortTimeout,
+    StandInSameTerm, StandOnce, VoteByLastTerm, VoteForAnyLog, VoteForBetterLogOnly,
+    VoteForLongestLog, VoteTwice, WinWithFewerVotes,
 };
 use super::leader;
 use crate::adjusted::{Adjusted, Decision, Log};
@@ -20,6 +20,16 @@ pub(crate) fn timer_settings(settings: Settings, role: Role) -> Settings {
         Role::Leader if settings.breaks(NoHeartbeats) => settings.with(Setting::Sending(false)),
         _ => settings,
     }
+}
+
+/// Whether a follower or a candidate would time out if the timers ran.
+pub(crate) fn may_time_out(settings: Settings, role: Role) -> bool {
+    timer_settings(settings.with(Setting::Timers(true)), role).timers()
+}
+
+/// Whether a node's term can fall, or a node can stand in a term that it is already in.
+pub(crate) fn reuses_terms(settings: Settings) -> bool {
+    settings.breaks(ForgetTerm) || settings.breaks(StandInSameTerm)
 }
 
 /// Whether an election timer has to start again, because other rules apply to it from now on.

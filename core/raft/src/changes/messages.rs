@@ -91,7 +91,7 @@ fn on_higher_term(raft: &mut Adjusted, rpc: &Rpc, settings: Settings) -> bool {
 }
 
 /// Whether a node overlooks that a message is from an earlier term.
-fn passes_for_current(body: &Body, role: Role, settings: Settings) -> bool {
+pub(crate) fn passes_for_current<E>(body: &Body<E>, role: Role, settings: Settings) -> bool {
     match body {
         Body::AppendEntries { .. } => settings.breaks(AcceptOldLeader) && role != Role::Leader,
         Body::RequestVote { .. } => settings.breaks(VoteInOldTerm),

@@ -22,10 +22,12 @@ mod set;
 
 pub(crate) use disk::{before_start, lose_in_crash, skips_disk};
 pub(crate) use election::{
-    changes_timer, election_timeout, may_win_alone, start_election, timer_settings,
+    changes_timer, election_timeout, may_time_out, may_win_alone, reuses_terms, start_election,
+    timer_settings,
 };
 pub(crate) use leader::{on_synced, sending};
 pub use list::{PaperRule, RuleChange};
+pub(crate) use messages::passes_for_current;
 pub use set::RuleChanges;
 
 use std::collections::BTreeMap;

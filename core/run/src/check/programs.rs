@@ -47,7 +47,7 @@ impl ProgramOperations {
     pub(super) fn observe_action(&mut self, action: &Action) {
         let makes_entries = match Order::of(action) {
             Some(Order::Load(rows)) => rows.iter().any(|row| !row.log.is_empty()),
-            Some(Order::Propose { .. } | Order::Hand { .. }) => true,
+            Some(Order::Propose { .. } | Order::ProposeRival | Order::Hand { .. }) => true,
             _ => false,
         };
         if makes_entries {

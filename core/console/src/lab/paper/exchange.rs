@@ -28,6 +28,8 @@ pub(super) struct Exchange {
     commit: u64,
     /// The nodes that could not go on.
     halted: BTreeSet<NodeId>,
+    /// The message that the previous event has sent, if it has sent one.
+    just_sent: Option<Packet>,
     next_event: EventId,
     deadline: Micros,
 }
@@ -114,6 +116,7 @@ impl Exchange {
             peers: peers.into_iter().map(|id| (id, Peer::default())).collect(),
             commit,
             halted: BTreeSet::new(),
+            just_sent: None,
             next_event: EventId(run.trace().len()),
             deadline: run.now() + MAX_SILENCE_US,
         }
@@ -142,8 +145,17 @@ impl Exchange {
     }
 
     fn observe(&mut self, event: &EventKind, at: Micros) {
-        let goal = self.goal;
+        let (goal, just_sent) = (self.goal, self.just_sent.take());
         match event {
+            EventKind::Sent { packet, .. } => self.just_sent = Some(*packet),
+            // The user has asked beforehand to hold this message, so nobody waits for it.
+            EventKind::Rerouted {
+                arrives_at: None, ..
+            } => {
+                if let Some(peer) = just_sent.and_then(|packet| self.peer_of(&packet)) {
+                    peer.is_done = true;
+                }
+            }
             EventKind::Node {
                 node,
                 event:

@@ -34,7 +34,7 @@ pub(crate) fn stand(args: &mut Arguments<'_>) -> LabResult {
     Ok(LabCommand::Orders { node, orders })
 }
 
-/// `propose [NODE] [COUNT]`.
+/// `propose [NODE] [COUNT]` or `propose NODE rival`.
 pub(crate) fn propose(args: &mut Arguments<'_>) -> LabResult {
     let names_node = args.peek().is_some_and(|word| word.parse::<u64>().is_err());
     let node = if names_node {
@@ -42,13 +42,16 @@ pub(crate) fn propose(args: &mut Arguments<'_>) -> LabResult {
     } else {
         args.leader()?
     };
-    let count = if args.is_empty() {
-        1
+    let order = if args.is_empty() {
+        Order::Propose { count: 1 }
+    } else if args.take("rival") {
+        Order::ProposeRival
     } else {
-        args.number("a number of entries")?
+        let count = args.number("a number of entries")?;
+        Order::Propose { count }
     };
     args.end()?;
-    let orders = vec![Order::Propose { count }];
+    let orders = vec![order];
     Ok(LabCommand::Orders { node, orders })
 }
 

@@ -44,7 +44,12 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &["{node} is asked to append an entry to its log."],
-        holds: |moment, args| order(moment, args) == Some(Order::Propose { count: 1 }),
+        holds: |moment, args| {
+            matches!(
+                order(moment, args),
+                Some(Order::Propose { count: 1 } | Order::ProposeRival)
+            )
+        },
     },
     Claim {
         says: &["{node} is asked to append {number} entries to its log."],
@@ -56,6 +61,10 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["{node} is asked to send AppendEntries to {node}."],
         holds: |moment, args| matches!(order(moment, args), Some(Order::Replicate { to, .. }) if to == args.node(1)),
+    },
+    Claim {
+        says: &["The next message from {node} to {node} will be held until it is released."],
+        holds: |moment, args| matches!(order(moment, args), Some(Order::Hold { to, .. }) if to == args.node(1)),
     },
     Claim {
         says: &["From now on, a new leader appends a no-op entry."],

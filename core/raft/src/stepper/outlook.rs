@@ -1,0 +1,95 @@
+//! What a node can still do, and which messages can still matter to it.
+
+use glassraft_base::{NodeId, Role};
+
+use super::real::Stepper;
+use super::values::{Envelope, Input, NodeState};
+use crate::changes::{self, RuleChange};
+use crate::rpc::Body;
+
+/// The most timeouts in one [`Input::Stand`]. A higher term takes several of them.
+const MAX_TIMEOUTS: u64 = 16;
+
+impl Stepper {
+    /// The inputs other than messages that keep a node within a highest term and a longest log.
+    #[must_use]
+    pub fn moves(&self, state: &NodeState, terms: u64, entries: u64) -> Vec<Input> {
+        let mut moves = Vec::new();
+        match state.role {
+            Some(Role::Leader) => {
+                let last = state.last_index();
+                moves.extend((last < entries).then_some(Input::Propose));
+                let all = NodeId::first(self.nodes()).zip(&state.progress);
+                for (to, (next, _)) in all.filter(|(to, _)| *to != state.node) {
+                    let ends = (last.min(next - 1)..=last).rev();
+                    moves.extend(ends.map(|through| Input::Replicate(to, through)));
+                }
+            }
+            Some(role) if changes::may_time_out(self.settings, role) => {
+                let stays = self.settings.breaks(RuleChange::StandInSameTerm) && self.nodes() > 1;
+                let repeats = changes::may_time_out(self.settings, Role::Candidate);
+                let timeouts = if repeats { MAX_TIMEOUTS } else { 1 };
+                let highest = if stays {
+                    state.term + 1
+                } else {
+                    terms.min(state.term + timeouts)
+                };
+                moves.extend((state.term + 1..=highest).map(Input::Stand));
+            }
+            _ => {}
+        }
+        moves.push(Input::Restart);
+        moves
+    }
+
+    /// The lowest term in which a node leads or may yet lead.
+    #[must_use]
+    pub fn lowest_term_to_lead(&self, state: &NodeState) -> u64 {
+        match state.role {
+            _ if changes::reuses_terms(self.settings) => 0,
+            Some(Role::Leader | Role::Candidate) => state.term,
+            _ => state.term + 1,
+        }
+    }
+
+    /// A message without the fields that a receiver with this term and role will never look at; `None` if it can never
+    /// have any effect.
+    #[must_use]
+    pub fn essence(&self, message: &Envelope, term: u64, role: Option<Role>) -> Option<Envelope> {
+        if message.term > term
+            || changes::reuses_terms(self.settings)
+            || changes::passes_for_current(&message.body, Role::Follower, self.settings)
+        {
+            return Some(message.clone());
+        }
+        if message.term == term {
+            let matters = match message.body {
+                Body::RequestVote { .. } | Body::AppendEntries { .. } => true,
+                Body::Vote { is_granted } => is_granted && role == Some(Role::Candidate),
+                Body::Accepted { .. } | Body::Rejected { .. } => {
+                    matches!(role, Some(Role::Leader | Role::Candidate))
+                }
+            };
+            return matters.then(|| message.clone());
+        }
+        // A request of an earlier term is refused, which tells its sender the receiver's term.
+        let body = match message.body {
+            Body::RequestVote { .. } => Body::RequestVote {
+                last_log_index: 0,
+                last_log_term: 0,
+            },
+            Body::AppendEntries { prev_log_index, .. } => Body::AppendEntries {
+                prev_log_index,
+                prev_log_term: 0,
+                entries: Vec::new(),
+                leader_commit: 0,
+            },
+            Body::Vote { .. } | Body::Accepted { .. } | Body::Rejected { .. } => return None,
+        };
+        Some(Envelope {
+            term: 0,
+            body,
+            ..*message
+        })
+    }
+}

@@ -1,0 +1,201 @@
+//! A node, its inputs and its messages as plain values, which a search can compare, copy and rename.
+
+use glassraft_base::{NodeId, Role};
+
+use crate::order::Request;
+use crate::rpc::Body;
+
+/// An entry of a log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct EntryId {
+    /// Its term.
+    pub term: u64,
+    /// The number under which the stepper knows its command.
+    pub(super) command: usize,
+}
+
+/// A node whose disk has synced.
+///
+/// Two nodes with equal states must react alike to all further inputs, so whatever a node learns to remember belongs here.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct NodeState {
+    /// Which node it is.
+    pub node: NodeId,
+    /// Its entries, from index 1.
+    pub log: Vec<EntryId>,
+    /// Its currentTerm.
+    pub term: u64,
+    /// Its votedFor.
+    pub vote: Option<NodeId>,
+    /// Its role; `None` while it is down.
+    pub role: Option<Role>,
+    /// Its commitIndex.
+    pub commit: u64,
+    /// Its lastApplied.
+    pub applied: u64,
+    /// If it leads, its nextIndex and matchIndex for each node, by [`NodeId::index`].
+    pub progress: Vec<(u64, u64)>,
+    /// If it is a candidate, the nodes whose votes it has counted, in ascending order.
+    pub voters: Vec<NodeId>,
+}
+
+impl NodeState {
+    /// The terms of its entries.
+    #[must_use]
+    pub fn terms(&self) -> Vec<u64> {
+        self.log.iter().map(|entry| entry.term).collect()
+    }
+
+    /// The index of its last entry.
+    #[must_use]
+    #[inline]
+    pub fn last_index(&self) -> u64 {
+        self.log.len() as u64
+    }
+
+    /// Whether it takes itself for the leader.
+    #[must_use]
+    #[inline]
+    pub fn leads(&self) -> bool {
+        matches!(self.role, Some(Role::Leader))
+    }
+
+    /// The same state if each node has the name that stands at its index.
+    #[must_use]
+    pub fn renamed(&self, names: &[NodeId]) -> Self {
+        let mut renamed = self.clone();
+        let named = renamed.voters.iter_mut().chain(&mut renamed.vote);
+        for node in named.chain([&mut renamed.node]) {
+            *node = names[node.index()];
+        }
+        renamed.voters.sort_unstable();
+        for (name, progress) in names.iter().zip(&self.progress) {
+            renamed.progress[name.index()] = *progress;
+        }
+        renamed
+    }
+}
+
+/// A message with its sender and its receiver.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Envelope {
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// The sender's term.
+    pub term: u64,
+    pub(super) body: Body<EntryId>,
+}
+
+impl Envelope {
+    /// Whether it answers a request.
+    #[must_use]
+    pub fn is_reply(&self) -> bool {
+        match self.body {
+            Body::RequestVote { .. } | Body::AppendEntries { .. } => false,
+            Body::Vote { .. } | Body::Accepted { .. } | Body::Rejected { .. } => true,
+        }
+    }
+
+    /// An AppendEntries with the entries of a log after the first `skipped`, from the leader that created the last of them.
+    #[must_use]
+    pub fn with_entries(from: NodeId, to: NodeId, log: &[EntryId], skipped: usize) -> Self {
+        let last_term = |entries: &[EntryId]| entries.last().map_or(0, |entry| entry.term);
+        Self {
+            from,
+            to,
+            term: last_term(log),
+            body: Body::AppendEntries {
+                prev_log_index: skipped as u64,
+                prev_log_term: last_term(&log[..skipped]),
+                entries: log[skipped..].to_vec(),
+                leader_commit: 0,
+            },
+        }
+    }
+
+    /// Its fields, if it is an AppendEntries.
+    #[must_use]
+    pub fn append_entries(&self) -> Option<Request> {
+        match self.body {
+            Body::AppendEntries {
+                prev_log_index,
+                prev_log_term,
+                ref entries,
+                leader_commit,
+            } => Some(Request::AppendEntries {
+                term: self.term,
+                prev_log_index,
+                prev_log_term,
+                entries: entries.iter().map(|entry| entry.term).collect(),
+                leader_commit,
+            }),
+            _ => None,
+        }
+    }
+
+    /// See [`NodeState::renamed`].
+    #[must_use]
+    pub fn renamed(&self, names: &[NodeId]) -> Self {
+        Self {
+            from: names[self.from.index()],
+            to: names[self.to.index()],
+            ..self.clone()
+        }
+    }
+}
+
+/// Something that happens to a node.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Input {
+    /// It times out as often as it takes to reach this term. Only its last requests are sent.
+    Stand(u64),
+    /// As the leader, it appends an entry.
+    Propose,
+    /// The same with another command. This is not among its moves, because it matters only if a term has two leaders.
+    ProposeRival,
+    /// As the leader, it sends a node one AppendEntries, with the entries up to this index.
+    Replicate(NodeId, u64),
+    /// It crashes, unless it is down already, and starts again.
+    Restart,
+    /// A message arrives.
+    Receive(Envelope),
+    /// A message arrives, but the node crashes before its disk has synced, and starts again.
+    ReceiveAndRestart(Envelope),
+}
+
+impl Input {
+    /// The message that arrives.
+    #[must_use]
+    pub fn envelope(&self) -> Option<&Envelope> {
+        match self {
+            Self::Receive(message) | Self::ReceiveAndRestart(message) => Some(message),
+            _ => None,
+        }
+    }
+
+    /// See [`NodeState::renamed`].
+    #[must_use]
+    pub fn renamed(&self, names: &[NodeId]) -> Self {
+        match self {
+            Self::Stand(_) | Self::Propose | Self::ProposeRival | Self::Restart => self.clone(),
+            Self::Replicate(to, through) => Self::Replicate(names[to.index()], *through),
+            Self::Receive(message) => Self::Receive(message.renamed(names)),
+            Self::ReceiveAndRestart(message) => Self::ReceiveAndRestart(message.renamed(names)),
+        }
+    }
+}
+
+/// What a node has made of an input.
+#[derive(Clone, Debug)]
+pub struct Reaction {
+    /// Its state afterwards.
+    pub state: NodeState,
+    /// If it has crashed or halted, its state just before that.
+    pub before_crash: Option<NodeState>,
+    /// The messages that it has sent.
+    pub sent: Vec<Envelope>,
+    /// Whether it has written to its disk without making a message wait for that.
+    pub has_unawaited_write: bool,
+}

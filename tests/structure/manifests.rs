@@ -10,6 +10,7 @@ const LAYERS: &[&[&str]] = &[
     &["base"],
     &["world", "catalog", "logs"],
     &["etcd", "redis", "zookeeper", "consul", "raft", "maelstrom"],
+    &["explore"],
     &["run"],
     &["console", "share"],
     &["lessons"],

@@ -16,9 +16,9 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 11] = [
-    "world", "catalog", "memory", "tasks", "harm", "growth", "live", "class", "wasm", "loading",
-    "frames",
+const PARTS: [&str; 12] = [
+    "world", "catalog", "memory", "tasks", "harm", "explore", "growth", "live", "class", "wasm",
+    "loading", "frames",
 ];
 
 const TESTS: &str = "glassraft-tests";
@@ -49,6 +49,12 @@ const NATIVE: &[(&str, &str, &str, &str)] = &[
         TESTS,
         "harm",
         "a search for shorter harmful runs of each change to the paper's Raft",
+    ),
+    (
+        "explore",
+        TESTS,
+        "explore",
+        "the exhaustive search, beside a plain breadth-first search",
     ),
     (
         "growth",

@@ -1,0 +1,190 @@
+//! The conditions of which a goal consists. Those that the console has, too, mean the same as there.
+
+use std::cmp::Ordering;
+
+use glassraft_base::{NodeId, Role};
+use glassraft_raft::NodeState;
+use glassraft_world::promises::Promise;
+
+use crate::past::Past;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Condition {
+    /// The leader with the highest term is this node, or any node.
+    Leader(Option<NodeId>),
+    Role(NodeId, Role),
+    /// So many nodes have a role.
+    Count(Role, Comparison),
+    Number(Field, Comparison, Place),
+    /// A node has entries of exactly these terms.
+    Log(NodeId, Vec<u64>),
+    /// All nodes do, where `None` is any log.
+    Logs(Vec<Option<Vec<u64>>>),
+    Committed(Entry),
+    /// The entry was in a log, and is in none now.
+    Lost(Entry),
+    CommittedIsLost,
+    /// This property is violated, or any.
+    Violated(Option<Promise>),
+}
+
+/// A number, and how another one may compare with it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Comparison(pub(super) &'static [Ordering], pub(super) u64);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Field {
+    Term,
+    Commit,
+    Applied,
+    Last,
+}
+
+/// Whose number is compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Place {
+    Highest,
+    Node(NodeId),
+    Leader,
+    AllRunning,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Entry {
+    pub(super) index: u64,
+    /// `None` for any term.
+    pub(super) term: Option<u64>,
+    /// The node whose log at the start tells the term.
+    pub(super) holder: Option<NodeId>,
+}
+
+impl Entry {
+    pub(super) fn is(self, index: u64, term: u64) -> bool {
+        self.index == index && self.term.is_none_or(|own| own == term)
+    }
+}
+
+impl Comparison {
+    fn least(self) -> u64 {
+        let candidates = [0, self.1, self.1.saturating_add(1)];
+        candidates
+            .into_iter()
+            .find(|number| self.admits(*number))
+            .unwrap_or(0)
+    }
+
+    fn admits(self, number: u64) -> bool {
+        self.0.contains(&number.cmp(&self.1))
+    }
+}
+
+impl Field {
+    fn of(self, node: &NodeState) -> u64 {
+        match self {
+            Self::Term => node.term,
+            Self::Commit => node.commit,
+            Self::Applied => node.applied,
+            Self::Last => node.last_index(),
+        }
+    }
+}
+
+/// The highest term and the highest index among pairs of them.
+pub(super) fn highest(pairs: impl Iterator<Item = (u64, u64)>) -> (u64, u64) {
+    pairs.fold((0, 0), |most, (term, index)| {
+        (most.0.max(term), most.1.max(index))
+    })
+}
+
+pub(super) fn term_at(node: &NodeState, index: u64) -> Option<u64> {
+    let at = usize::try_from(index.checked_sub(1)?).ok()?;
+    node.log.get(at).map(|entry| entry.term)
+}
+
+impl Condition {
+    pub(super) fn holds(&self, nodes: &[&NodeState], past: &Past) -> bool {
+        let all = || nodes.iter().copied();
+        let is_leader = |node: &NodeState| {
+            node.leads() && all().all(|other| !other.leads() || other.term <= node.term)
+        };
+        let has =
+            |node: &NodeState, terms: &[u64]| node.log.iter().map(|entry| &entry.term).eq(terms);
+        let is_gone = |index, term| all().all(|node| term_at(node, index) != Some(term));
+        let mut committed = (1..).zip(past.committed.iter().map(|(entry, _)| entry.term));
+        match self {
+            Self::Leader(None) => all().any(NodeState::leads),
+            Self::Leader(Some(node)) => is_leader(nodes[node.index()]),
+            Self::Role(node, role) => nodes[node.index()].role == Some(*role),
+            Self::Count(role, wanted) => {
+                wanted.admits(all().filter(|node| node.role == Some(*role)).count() as u64)
+            }
+            Self::Number(field, wanted, place) => {
+                let fits = |node: &NodeState| wanted.admits(field.of(node));
+                match place {
+                    Place::Highest => all().max_by_key(|node| field.of(node)).is_some_and(fits),
+                    Place::Node(node) => fits(nodes[node.index()]),
+                    Place::Leader => all().any(|node| is_leader(node) && fits(node)),
+                    Place::AllRunning => {
+                        let mut running = all().filter(|node| node.role.is_some()).peekable();
+                        running.peek().is_some() && running.all(fits)
+                    }
+                }
+            }
+            Self::Log(node, terms) => has(nodes[node.index()], terms),
+            Self::Logs(logs) => all()
+                .zip(logs)
+                .all(|(node, log)| log.as_ref().is_none_or(|terms| has(node, terms))),
+            // With a changed rule, a node can commit another entry than the one that was committed first.
+            Self::Committed(entry) => {
+                committed.any(|(index, term)| entry.is(index, term))
+                    || all().any(|node| {
+                        node.commit >= entry.index && term_at(node, entry.index) == entry.term
+                    })
+            }
+            Self::Lost(entry) => past
+                .watched
+                .iter()
+                .any(|&(index, term)| entry.is(index, term) && is_gone(index, term)),
+            Self::CommittedIsLost => past
+                .committed
+                .iter()
+                .enumerate()
+                .any(|(at, (entry, _))| all().all(|node| node.log.get(at) != Some(entry))),
+            Self::Violated(None) => past.violation(nodes).is_some(),
+            Self::Violated(Some(property)) => past.violates(*property, nodes),
+        }
+    }
+
+    /// A highest term and a longest log below which it cannot hold.
+    pub(super) fn needs(&self) -> (u64, u64) {
+        let of_log =
+            |terms: &Vec<u64>| (terms.iter().copied().fold(0, u64::max), terms.len() as u64);
+        match self {
+            Self::Number(Field::Term, wanted, _) => (wanted.least(), 0),
+            Self::Number(_, wanted, _) => (0, wanted.least()),
+            Self::Log(_, terms) => of_log(terms),
+            Self::Logs(logs) => highest(logs.iter().flatten().map(of_log)),
+            Self::Committed(entry) => (entry.term.unwrap_or(0), entry.index),
+            // It takes a later leader to overwrite an entry.
+            Self::Lost(entry) => (entry.term.unwrap_or(0).saturating_add(1), entry.index),
+            _ => (0, 0),
+        }
+    }
+
+    /// The nodes that it tells apart from the others.
+    pub(super) fn nodes(&self) -> Vec<NodeId> {
+        match self {
+            Self::Leader(Some(node))
+            | Self::Role(node, _)
+            | Self::Number(_, _, Place::Node(node))
+            | Self::Log(node, _) => vec![*node],
+            Self::Logs(logs) => NodeId::first(u8::MAX)
+                .zip(logs)
+                .filter(|(_, log)| log.is_some())
+                .map(|(node, _)| node)
+                .collect(),
+            Self::Committed(entry) | Self::Lost(entry) => entry.holder.into_iter().collect(),
+            _ => Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! Reads the conditions of a goal.
+
+use std::cmp::Ordering::{Equal, Greater, Less};
+
+use glassraft_base::{NodeId, Role};
+
+use super::condition::{Comparison, Condition, Entry, Field, Place};
+use crate::past::PROPERTIES;
+
+/// The words of a text. An operator needs no spaces around it, and a log in brackets is one word.
+pub(super) fn words(text: &str) -> Vec<String> {
+    let is_operator = |character| "<>=!".contains(character);
+    let (mut spaced, mut is_in_brackets) = (String::new(), false);
+    for character in text.chars() {
+        is_in_brackets = character == '[' || is_in_brackets && character != ']';
+        if is_operator(character) != spaced.ends_with(is_operator) {
+            spaced.push(' ');
+        }
+        spaced.push(if is_in_brackets && character.is_whitespace() {
+            ','
+        } else {
+            character
+        });
+    }
+    spaced.split_whitespace().map(str::to_owned).collect()
+}
+
+/// The conditions that the words between two `and` stand for, each with whether it is to hold.
+pub(super) fn clause(typed: &[String]) -> Option<Vec<(bool, Condition)>> {
+    let lower: Vec<String> = typed.iter().map(|word| word.to_lowercase()).collect();
+    let mut is_wanted = lower
+        .iter()
+        .filter(|word| *word == "not")
+        .count()
+        .is_multiple_of(2);
+    let is_filler = |word: &&str| {
+        [
+            "not", "a", "the", "is", "can", "be", "become", "becomes", "gets",
+        ]
+        .contains(word)
+    };
+    let words: Vec<&str> = lower
+        .iter()
+        .map(String::as_str)
+        .filter(|word| !is_filler(word))
+        .collect();
+    if let [name, "leads", "term", term] | [name, "leader", "of" | "in", "term", term] = words[..] {
+        let node = NodeId::parse(name).filter(|_| is_wanted)?;
+        let in_term = Condition::Number(Field::Term, comparison("=", term)?, Place::Node(node));
+        return Some(vec![
+            (true, Condition::Role(node, Role::Leader)),
+            (true, in_term),
+        ]);
+    }
+    is_wanted ^= matches!(
+        words[..],
+        ["no", ..] | ["log", _, "!=", _] | ["logs", "!=", ..]
+    );
+    Some(vec![(is_wanted, condition(&words)?)])
+}
+
+/// A condition without its negation. A node restarts as soon as it has crashed, so no goal can ask for one that is down.
+fn condition(words: &[&str]) -> Option<Condition> {
+    Some(match *words {
+        ["leader"] | ["no", "leader"] => Condition::Leader(None),
+        ["property" | "promise", "violated" | "broken"] | ["no", "property", "violated"] => {
+            Condition::Violated(None)
+        }
+        [ref name @ .., "violated"] => {
+            let mut all = PROPERTIES.into_iter();
+            Condition::Violated(Some(
+                all.find(|property| property.name().eq_ignore_ascii_case(&name.join(" ")))?,
+            ))
+        }
+        ["committed", "entry", "lost" | "overwritten"] => Condition::CommittedIsLost,
+        ["entry", ref which @ .., "lost" | "overwritten"] => Condition::Lost(entry(which)?),
+        ["entry", ref which @ .., "committed"] => Condition::Committed(entry(which)?),
+        ["leader", node] | ["leader", "=", node] => Condition::Leader(Some(NodeId::parse(node)?)),
+        ["leaders", operator, count] => {
+            Condition::Count(Role::Leader, comparison(operator, count)?)
+        }
+        ["candidates", operator, count] => {
+            Condition::Count(Role::Candidate, comparison(operator, count)?)
+        }
+        ["log", node, "=" | "!=", terms] => Condition::Log(NodeId::parse(node)?, log(terms)?),
+        ["logs", "=" | "!=", ref logs @ ..] => {
+            let read = |word: &&str| {
+                if *word == "?" {
+                    Some(None)
+                } else {
+                    log(word).map(Some)
+                }
+            };
+            Condition::Logs(logs.iter().map(read).collect::<Option<_>>()?)
+        }
+        [node, name] | ["role", node, name] => Condition::Role(NodeId::parse(node)?, role(name)?),
+        [name, operator, number, ref rest @ ..] => {
+            Condition::Number(field(name)?, comparison(operator, number)?, place(rest)?)
+        }
+        _ => return None,
+    })
+}
+
+fn role(name: &str) -> Option<Role> {
+    match name {
+        "leader" | "leads" | "lead" | "wins" | "win" | "elected" => Some(Role::Leader),
+        "candidate" => Some(Role::Candidate),
+        "follower" => Some(Role::Follower),
+        _ => None,
+    }
+}
+
+fn field(name: &str) -> Option<Field> {
+    match name {
+        "term" => Some(Field::Term),
+        "commit" => Some(Field::Commit),
+        "applied" => Some(Field::Applied),
+        "last" => Some(Field::Last),
+        _ => None,
+    }
+}
+
+fn place(words: &[&str]) -> Option<Place> {
+    match words {
+        [] => Some(Place::Highest),
+        ["on", "all"] => Some(Place::AllRunning),
+        ["on", "leader"] => Some(Place::Leader),
+        ["on", node] => NodeId::parse(node).map(Place::Node),
+        _ => None,
+    }
+}
+
+fn comparison(operator: &str, number: &str) -> Option<Comparison> {
+    let orderings: &[_] = match operator {
+        "=" | "==" => &[Equal],
+        "!=" => &[Less, Greater],
+        "<" => &[Less],
+        "<=" => &[Less, Equal],
+        ">" => &[Greater],
+        ">=" => &[Greater, Equal],
+        _ => return None,
+    };
+    Some(Comparison(orderings, number.parse().ok()?))
+}
+
+fn positive(word: &str) -> Option<u64> {
+    word.parse().ok().filter(|number| *number > 0)
+}
+
+fn entry(words: &[&str]) -> Option<Entry> {
+    let (index, rest) = words.split_first()?;
+    let (term, holder) = match rest {
+        [] => (None, None),
+        ["term", term] | ["of" | "from", "term", term] => (Some(positive(term)?), None),
+        ["of", node] => (None, Some(NodeId::parse(node)?)),
+        _ => return None,
+    };
+    Some(Entry {
+        index: positive(index)?,
+        term,
+        holder,
+    })
+}
+
+/// `124`, `[9,10]`, or `-` for an empty log.
+fn log(word: &str) -> Option<Vec<u64>> {
+    let inside = word
+        .strip_prefix('[')
+        .and_then(|rest| rest.strip_suffix(']'));
+    let terms = match inside.or(word.contains(',').then_some(word)) {
+        Some(list) => list.split(","),
+        None if word == "-" => return Some(Vec::new()),
+        None => word.split(""),
+    };
+    terms
+        .filter(|term| !term.is_empty())
+        .map(positive)
+        .collect()
+}

@@ -1,0 +1,48 @@
+//! Searches all states of the paper's Raft within small bounds, for a violation of a property or for a goal.
+//!
+//! # The model
+//! In one step, a node times out, restarts, appends an entry or sends an AppendEntries, or a delayed message arrives. Each
+//! message that this causes is lost, arrives within the same step, or is delayed. A delayed message can arrive at any later
+//! time and any number of times, and [`Bounds::messages`] limits how many are delayed at once. A disk syncs within the
+//! step, but a node that has replied without waiting for it can crash first.
+//!
+//! # The method
+//! Real nodes make every decision, but each only once: the states of single nodes and their inputs are numbered, and
+//! the reactions are kept in a table. A state of the cluster is then a few numbers, and the search is breadth first over
+//! one representative of all states that differ only in the names of the nodes. States that differ only in their
+//! delayed messages take their other steps together.
+//!
+//! The `stateright` crate does not fit here. Its checkers run in threads of their own, whereas a page has to search
+//! in slices, and it uses symmetry only in a depth-first search, which does not find the shortest run.
+//!
+//! - `question.rs`, `goal/`, `error.rs`, `outcome.rs`: what is asked, and the answer;
+//! - `start.rs`: the messages that are in flight at a table;
+//! - `past.rs`: the properties, and what they need to know about earlier states;
+//! - `symmetry.rs`, `model.rs`, `learner.rs`: the numbered values, the table of reactions, and how real nodes fill it;
+//! - `state.rs`, `steps.rs`: a state, and its successors;
+//! - `seen.rs`, `job.rs`, `search.rs`: the set of states, and the search;
+//! - `way.rs`: a finding as console lines.
+
+mod error;
+mod goal;
+mod job;
+mod learner;
+mod model;
+mod outcome;
+mod past;
+mod question;
+mod search;
+mod seen;
+mod start;
+mod state;
+mod steps;
+mod symmetry;
+mod way;
+
+pub use error::ExploreError;
+pub use glassraft_raft::NodeState;
+pub use goal::Goal;
+pub use job::Job;
+pub use outcome::{Ending, Outcome, Progress, Way, unseen, untimed};
+pub use question::{Bounds, Budget, Question};
+pub use search::Search;

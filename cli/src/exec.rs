@@ -8,11 +8,11 @@ use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
 use glassraft_core::console::BlockingConsole;
 use glassraft_core::share::TableStart;
-use glassraft_core::systems::raft::{Order, Settings};
+use glassraft_core::systems::raft::{Order, Setting, Settings};
 use glassraft_core::trace::Run;
 use glassraft_core::world::{Setup, SystemKind};
 
-use crate::arguments::{self, ToBreak, option, path_operand, subcommand, value};
+use crate::arguments::{self, ToBreak, option, path_operand, subcommand, switch, value};
 use crate::input::{BadLine, Lines};
 use crate::logs;
 use crate::output::Output;
@@ -53,6 +53,10 @@ pub(crate) fn command() -> Command {
                 "Start the paper's Raft from this table of logs, without waiting for a leader. `glassraft logs --help' \
                  explains the notation.",
             ),
+            switch("manual").help(
+                "Start the paper's Raft as after `set manual on', so that even a leader in the table sends nothing until \
+                 it is told to.",
+            ),
             ToBreak::option(),
             option("seed", "S")
                 .value_parser(arguments::seed)
@@ -69,7 +73,7 @@ fn parse_nodes(text: &str) -> Result<u8, String> {
 }
 
 fn system_of(matches: &ArgMatches) -> SystemKind {
-    let usual = if matches.contains_id("logs") {
+    let usual = if matches.contains_id("logs") || matches.get_flag("manual") {
         SystemKind::Raft
     } else {
         SystemKind::Etcd
@@ -81,7 +85,15 @@ fn system_of(matches: &ArgMatches) -> SystemKind {
 fn start(matches: &ArgMatches) -> anyhow::Result<BlockingConsole> {
     let (system, nodes) = (system_of(matches), value::<u8>(matches, "nodes"));
     let broken = ToBreak::read(matches, system)?;
-    let settings = Settings::default().with_broken(broken.of_raft);
+    let is_manual = matches.get_flag("manual");
+    ensure!(
+        !is_manual || system == SystemKind::Raft,
+        "--manual can only be used with --system raft"
+    );
+    let settings = Settings::default()
+        .with_broken(broken.of_raft)
+        .with(Setting::Timers(!is_manual))
+        .with(Setting::Sending(!is_manual));
     let seed = value(matches, "seed").unwrap_or(DEFAULT_SEED);
     let Some(text) = value::<String>(matches, "logs") else {
         let mut setup = Setup::of_system(system);
@@ -93,7 +105,11 @@ fn start(matches: &ArgMatches) -> anyhow::Result<BlockingConsole> {
         for setting in settings.changes() {
             run.act(Order::Set(setting).action())?;
         }
-        return Ok(BlockingConsole::when_ready(run));
+        return Ok(if is_manual {
+            BlockingConsole::with_run(run)
+        } else {
+            BlockingConsole::when_ready(run)
+        });
     };
     ensure!(
         system == SystemKind::Raft,

@@ -91,12 +91,47 @@ fn other_subcommands_start_from_a_table() {
     );
 }
 
+/// The leader of a table sends nothing, so it does not learn of an election in which it is not asked.
+#[test]
+fn a_table_can_start_in_manual_mode() {
+    let lines = b"stand n2 asks n3\nrun 5s\nexpect leaders = 2\n";
+    let session = printed(
+        &["exec", "--manual", "--logs", "11 11 1; n1 leads term 1"],
+        lines,
+    );
+    assert_eq!(session.matches("[exit 0]").count(), 3, "{session}");
+}
+
+/// The answers include what the leader may commit, and lines that lead to the table.
+#[test]
+fn a_history_comes_with_its_script() {
+    let table = "1133 113 113 11 1; n1 leads term 3; n1 commit 2";
+    assert!(
+        printed(&["logs", table], b"")
+            .contains("What may n1 commit with these replicas?\n  Entries 1 to 3.")
+    );
+    let all: Value =
+        serde_json::from_str(&printed(&["logs", table, "--format=json"], b"")).unwrap();
+    assert_eq!(all["may_commit"], 3);
+    let lines = format!(
+        "{}expect leader n1 and commit = 2 on n1\n",
+        all["script"].as_str().unwrap()
+    );
+    let session = printed(&["exec", "--manual"], lines.as_bytes());
+    assert_eq!(
+        session.matches("[exit 0]").count(),
+        lines.lines().count(),
+        "{session}"
+    );
+}
+
 /// Input that cannot be used gives a reason and the status 2.
 #[test]
 fn bad_input_is_explained() {
     for (arguments, reason) in [
         (&["logs"][..], "TABLE is missing"),
         (&["logs", "-"], "standard input"),
+        (&["exec", "--manual", "--system=etcd"], "--system raft"),
         (&["logs", "12 1~ 1"], "cannot be read"),
         (&["logs", "1 1 1 1 1 1 1 1 1 1"], "9"),
         (&["logs", "1", "--formt", "json"], "did you mean `--format'"),
@@ -133,6 +168,10 @@ fn rules_are_broken_on_the_command_line() {
     assert!(text(&result.stderr).contains("Leader Completeness"));
     let names = printed(&["soak", "--system", "raft", "--break", "list"], b"");
     assert!(names.contains("\nvote-twice") && !names.contains("read-by-lease"));
+    let mut lines = names.lines();
+    let listed = lines.find(|line| line.starts_with("stand-once ")).unwrap();
+    assert!(listed.contains("can stop progress  That happens if"));
+    assert!(listed.contains("states within these bounds"));
     assert_eq!(printed(&[&exec[..], &["list"]].concat(), b""), names);
     for (line, reason) in [
         ("exec --break vote-twice", "only with --system raft"),

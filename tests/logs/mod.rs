@@ -1,7 +1,9 @@
 //! Tables of logs: how they are read, and what the answers say about them.
 
 mod brute_force;
+mod exact;
 mod examples;
+mod oracle;
 mod reading;
 mod settings;
 

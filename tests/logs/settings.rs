@@ -116,6 +116,8 @@ fn nodes_that_are_down_or_unknown_change_who_can_win() {
         ("12 11 1; n3 is down", [Yes, No, No]),
         ("12 11 1; n1 is down", [No, Yes, No]),
         ("12 11 ?", [Yes, Unknown, Unknown]),
+        ("12 ? ?; n1 leads", [Yes, Unknown, Unknown]),
+        ("12 1 ?; n1 commit 2", [Yes, No, Unknown]),
     ] {
         let answers = Answers::of(&table(text));
         let verdicts: Vec<_> = answers
@@ -128,7 +130,21 @@ fn nodes_that_are_down_or_unknown_change_who_can_win() {
 }
 
 #[test]
-fn beside_an_unknown_log_only_a_commit_decides_a_fate() {
+fn an_entry_of_the_latest_term_on_a_majority_is_certain_whatever_is_unknown() {
+    for (text, safe) in [
+        ("12 12 ?; n1 leads term 2", 2),
+        ("12 12 ?; term 3", 2),
+        ("12 12 ?; term 4", 0),
+        ("12 12 ?", 0),
+        ("124 12 12 ? ?; n1 leads term 4", 0),
+    ] {
+        let answers = Answers::of(&table(text));
+        assert_eq!(answers.survival().unwrap().safe_prefix(), safe, "{text}");
+    }
+}
+
+#[test]
+fn beside_an_unknown_log_a_commit_decides_a_fate() {
     let answers = Answers::of(&table("122 11 ?; n1 commit 2"));
     let survival = answers.survival().unwrap();
     assert!(!survival.is_exact());
@@ -149,7 +165,10 @@ fn beside_an_unknown_log_only_a_commit_decides_a_fate() {
 fn an_exhausted_search_is_no_proof() {
     for (text, arises_unsynced) in [
         ("1 12 1; n2 n3 voted for n1; n1 is down", true),
-        ("1 11 11; term 2; n2 n3 voted for n1", false),
+        (
+            "- 1 1; n1 n3 term 2; n2 term 1; n1 n2 voted for nobody; n3 voted for n3; commit 1",
+            false,
+        ),
     ] {
         let answers = Answers::of(&table(text));
         let open = Possibility::Undecided {

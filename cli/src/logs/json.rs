@@ -2,6 +2,7 @@
 
 use glassraft_core::base::NodeId;
 use glassraft_core::logs::{Answers, Cell, Example, Possibility, Reading, Survival, Verdict};
+use glassraft_core::scene::{Beat, Story};
 use serde::Serialize;
 
 /// The last two answers are `null` for an impossible table, because they presuppose a real cluster.
@@ -18,6 +19,12 @@ struct Report {
     table: String,
     remarks: Vec<String>,
     assumptions: Vec<String>,
+    caveats: Vec<String>,
+    /// The last index that the leader may commit, or 0.
+    may_commit: Option<u64>,
+    /// The console lines that play the history on new nodes in manual mode.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    script: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     violation: Option<Violation>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -70,6 +77,24 @@ pub(super) fn json(reading: &Reading, answers: &Answers) -> String {
         table: reading.table().to_string(),
         remarks: texts(reading.remarks()),
         assumptions: texts(answers.assumptions()),
+        caveats: texts(
+            &[
+                answers.caveats(),
+                answers
+                    .survival()
+                    .map(Survival::caveats)
+                    .unwrap_or_default(),
+            ]
+            .concat(),
+        ),
+        may_commit: answers.committable().map(|found| found.index.unwrap_or(0)),
+        script: history.map(|found| {
+            Story::of(found.example())
+                .beats()
+                .iter()
+                .map(Beat::lines)
+                .collect()
+        }),
         violation: violation.map(|found| Violation {
             property: found.property().key(),
             reason: found.to_string(),

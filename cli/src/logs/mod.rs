@@ -10,7 +10,8 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
 use clap::{Arg, ArgMatches, Command};
-use glassraft_core::logs::{Answers, Effort, Reading, Table};
+use glassraft_core::logs::{Effort, Reading, Table};
+use glassraft_lessons::scene::replayed_answers;
 
 use crate::arguments::{one_of, option, repeatable, subcommand, value, values};
 use crate::{input, output};
@@ -61,14 +62,18 @@ pub(crate) fn command() -> Command {
 /// The table is missing or cannot be read.
 pub(crate) fn logs(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let reading = read(&values::<String>(matches, "table"))?;
-    let answers = Answers::with_effort(reading.table(), Effort::Thorough);
+    let answers = replayed_answers(reading.table(), Effort::Thorough);
     output::print(&match value(matches, "format").unwrap_or(Format::Text) {
         Format::Text => report::report(&reading, &answers),
         Format::Json => json::json(&reading, &answers),
     })
 }
 
-fn read(words: &[String]) -> anyhow::Result<Reading> {
+/// Reads the table that the words of a command line give.
+///
+/// # Errors
+/// The table is missing or cannot be read.
+pub(crate) fn read(words: &[String]) -> anyhow::Result<Reading> {
     match words {
         [] => {
             bail!("TABLE is missing; give one such as `124 12 13', or `-' to read standard input")

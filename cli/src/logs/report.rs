@@ -10,12 +10,10 @@ use glassraft_core::logs::{
 };
 use glassraft_core::scene::Repair;
 
-use super::storyboard::{self, WIDTH, listed, with_votes};
+use super::storyboard::{self, listed, with_votes};
+use crate::output;
 
 const INDENT: &str = "  ";
-
-const NOT_FOUND: &str =
-    "No history was found, although the logs violate none of the properties that were checked.";
 
 /// How the table was read, and the three answers.
 pub(super) fn report(reading: &Reading, answers: &Answers) -> String {
@@ -35,6 +33,7 @@ pub(super) fn report(reading: &Reading, answers: &Answers) -> String {
         }
         report.heading("Which entries survive?");
         report.survival(survival);
+        report.commit(answers);
         report.repairs();
     }
     report.text
@@ -57,15 +56,7 @@ impl Report<'_> {
 
     /// Writes a text whose first line begins with `start`, and aligns the other lines with it.
     fn wrapped(&mut self, start: &str, text: &str) {
-        let mut line = start.to_owned();
-        for word in text.split_whitespace() {
-            if line.len() > start.len() && line.chars().count() + word.chars().count() > WIDTH {
-                self.text += &format!("{}\n", line.trim_end());
-                line = " ".repeat(start.len());
-            }
-            line += &format!("{word} ");
-        }
-        self.text += &format!("{}\n", line.trim_end());
+        self.text += &output::wrapped(start, text);
     }
 
     fn paragraphs(&mut self, paragraphs: &[impl ToString]) {
@@ -132,19 +123,10 @@ impl Report<'_> {
                 ),
             },
             Possibility::No(violation) => refutation(violation),
-            Possibility::Undecided { is_out_of_budget } => {
-                let limit = if *is_out_of_budget {
-                    "The search reached its limit before it had tried everything"
-                } else {
-                    "The search does not cover every conceivable history"
-                };
-                format!(
-                    "{NOT_FOUND} {limit}, so the question remains open. The other answers assume that the logs can arise."
-                )
-            }
+            Possibility::Undecided { .. } => "No history was found.".to_owned(),
         };
         self.wrapped(INDENT, &answer);
-        self.paragraphs(answers.beyond_figure_2().as_slice());
+        self.paragraphs(&answers.caveats());
         self.paragraphs(answers.assumptions());
         if let Possibility::Yes(history) = answers.possible() {
             self.example("This history leads to them", history.example());
@@ -152,7 +134,8 @@ impl Report<'_> {
     }
 
     fn example(&mut self, title: &str, example: &Example) {
-        if example.rounds().is_empty() {
+        let steps = storyboard::steps(example);
+        if steps.is_empty() {
             return;
         }
         let first_index = self.table.first_index();
@@ -161,13 +144,31 @@ impl Report<'_> {
             _ => format!(" (the logs are shown from index {first_index})"),
         };
         self.paragraphs(&[format!("{title}{from}:")]);
-        for (number, round) in (1..).zip(example.rounds()) {
-            self.wrapped(&format!("{INDENT}({number}) "), &storyboard::caption(round));
+        for (number, step) in (1..).zip(&steps) {
+            self.wrapped(&format!("{INDENT}({number}) "), &step.caption);
         }
         self.line("");
-        for line in storyboard::panels(example, first_index) {
+        for line in storyboard::panels(example, &steps, first_index) {
             self.line(&line);
         }
+    }
+
+    fn commit(&mut self, answers: &Answers) {
+        let Some(found) = answers.committable() else {
+            return;
+        };
+        self.heading(&format!(
+            "What may {} commit with these replicas?",
+            found.leader
+        ));
+        let first = self.table.first_index();
+        self.line(&match found.index {
+            None => "None of these entries.".to_owned(),
+            Some(last) if last == first => format!("Entry {first}."),
+            Some(last) if last == first + 1 => format!("Entries {first} and {last}."),
+            Some(last) => format!("Entries {first} to {last}."),
+        });
+        self.paragraphs(found.reason().as_slice());
     }
 
     fn repairs(&mut self) {
@@ -196,9 +197,9 @@ impl Report<'_> {
     }
 
     fn survival(&mut self, survival: &Survival) {
-        let assumption = "This answer assumes that all nodes restart with these logs, because a leader that is \
-                          still running could change it.";
-        self.wrapped(INDENT, assumption);
+        for caveat in survival.caveats() {
+            self.wrapped(INDENT, &caveat.to_string());
+        }
         let whatever = if survival.is_exact() {
             ""
         } else {
@@ -218,7 +219,10 @@ impl Report<'_> {
         };
         for (fate, sentence) in [
             (Fate::Depends, "The next leaders decide the fate of"),
-            (Fate::Unknown, "The unknown logs affect the fate of"),
+            (
+                Fate::Unknown,
+                "Since some logs are unknown, this leaves open the fate of",
+            ),
             (Fate::Doomed, "No future leader can keep"),
         ] {
             let found: Vec<(u64, u64)> = with_fate(fate).map(|(entry, _)| *entry).collect();
@@ -284,10 +288,10 @@ fn chances(table: &Table, candidate: &Candidate) -> String {
             "{node} cannot win, because it can count only on {}.",
             own_and(voters)
         ),
-        (Verdict::Unknown, []) => format!("Whether {node} can win depends on the unknown logs."),
+        (Verdict::Unknown, []) => format!("Whether {node} can win may depend on the unknown logs."),
         (Verdict::Unknown, _) => {
             format!(
-                "Whether {node} can win depends on the unknown logs, although {known} would vote for it."
+                "Whether {node} can win may depend on the unknown logs, although {known} would vote for it."
             )
         }
     }

@@ -1,12 +1,11 @@
-//! An example as text: a caption for each round, and below them the logs after each round, side by side.
+//! An example as text: a caption for each step, and below them the logs after each step, side by side.
 
 use std::collections::BTreeMap;
 
 use glassraft_core::base::{NodeId, Wording};
 use glassraft_core::logs::{Example, Round};
 
-/// The width of the text, in characters.
-pub(super) const WIDTH: usize = 100;
+use crate::output::WIDTH;
 
 /// The number of spaces between two panels.
 const GAP: usize = 4;
@@ -28,8 +27,30 @@ pub(super) fn with_votes(voters: &[NodeId]) -> String {
     }
 }
 
+/// What happens, and the logs afterwards.
+pub(super) struct Step {
+    pub(super) caption: String,
+    logs: Vec<Vec<u64>>,
+}
+
+/// The passages of an example if it has any, and else its rounds.
+pub(super) fn steps(example: &Example) -> Vec<Step> {
+    if example.passages().is_empty() {
+        let rounds = example.rounds().iter().map(|round| Step {
+            caption: caption(round),
+            logs: round.logs_after().to_vec(),
+        });
+        return rounds.collect();
+    }
+    let passages = example.passages().iter().map(|passage| Step {
+        caption: Vec::from_iter(passage.sentences.iter().map(Wording::to_string)).join(" "),
+        logs: passage.nodes.iter().map(|own| own.log.clone()).collect(),
+    });
+    passages.collect()
+}
+
 /// What happens in a round.
-pub(super) fn caption(round: &Round) -> String {
+fn caption(round: &Round) -> String {
     let (leader, term) = (round.leader(), round.term());
     let mut text = format!("{leader} wins term {term} {}", with_votes(round.voters()));
     text += &match round.appends() {
@@ -53,7 +74,7 @@ pub(super) fn caption(round: &Round) -> String {
 }
 
 /// The lines of the panels, which show the logs from `first_index` on.
-pub(super) fn panels(example: &Example, first_index: u64) -> Vec<String> {
+pub(super) fn panels(example: &Example, steps: &[Step], first_index: u64) -> Vec<String> {
     let rounds = example.rounds();
     let Some(first) = rounds.first() else {
         return Vec::new();
@@ -74,8 +95,8 @@ pub(super) fn panels(example: &Example, first_index: u64) -> Vec<String> {
         [title].into_iter().chain(rows).collect()
     };
     let after = (1..)
-        .zip(rounds)
-        .map(|(number, round)| panel(format!("({number})"), round.logs_after()));
+        .zip(steps)
+        .map(|(number, step)| panel(format!("({number})"), &step.logs));
     let all = [panel("start".to_owned(), first.logs_before())].into_iter();
     let nodes = example.start().nodes().map(|node| node.to_string());
     let labels: Vec<String> = ["  ".to_owned()].into_iter().chain(nodes).collect();

@@ -2,14 +2,16 @@
 
 use glassraft_base::NodeId;
 
+use crate::deed::{Deed, Passage};
 use crate::rank::{majority, rank};
-use crate::table::{Table, node};
+use crate::table::{Table, length, node};
 
 /// A story that begins at a table, and has one round for each term with a leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Example {
     pub(crate) start: Table,
     pub(crate) rounds: Vec<Round>,
+    pub(crate) passages: Vec<Passage>,
 }
 
 impl Example {
@@ -23,6 +25,51 @@ impl Example {
     #[must_use]
     pub fn rounds(&self) -> &[Round] {
         &self.rounds
+    }
+
+    /// The history of a table with settings in full, because rounds leave out failed elections, commit indexes and
+    /// restarts. Any other example has no passages.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn passages(&self) -> &[Passage] {
+        &self.passages
+    }
+
+    /// All that happens in a history.
+    pub(crate) fn deeds(&self) -> Vec<Deed> {
+        if !self.passages.is_empty() {
+            return self
+                .passages
+                .iter()
+                .flat_map(|passage| passage.deeds.clone())
+                .collect();
+        }
+        let mut deeds = Vec::new();
+        let mut previous = None;
+        for round in &self.rounds {
+            let leader = round.leader;
+            let deposed = previous
+                .replace(leader)
+                .filter(|old| !round.voters.contains(old));
+            deeds.extend(deposed.map(Deed::Restart));
+            deeds.push(Deed::Stand {
+                node: leader,
+                term: round.term,
+                asks: round.voters.clone(),
+                is_answered: true,
+            });
+            deeds.push(Deed::Append {
+                leader,
+                count: length(round.appends),
+            });
+            deeds.extend(round.copies.iter().map(|&(to, last)| Deed::Replicate {
+                leader,
+                to,
+                through: length(last),
+                is_answered: true,
+            }));
+        }
+        deeds
     }
 }
 

@@ -4,17 +4,19 @@
 //! real nodes start. [`Answers`] says whether Raft can reach it, who can become leader, and which entries survive.
 //!
 //! The answers rest on a model of Figure 2 with one [`Round`] for each term, and not on the raft crate. A "no" names
-//! the [`Property`] that the table violates. A "yes" comes with an [`Example`], which real nodes can play. An answer
-//! that is neither says so.
+//! the [`Property`] that the table violates. A "yes" comes with an [`Example`], which has been played by the rules of
+//! Figure 2 and ends in exactly the table. An answer that is neither says so.
 
 mod answers;
 mod consistency;
+mod deed;
 mod error;
 mod example;
 mod future;
 mod generate;
 mod history;
 mod invariants;
+mod origins;
 mod rank;
 mod read;
 mod row;
@@ -25,7 +27,8 @@ mod table;
 mod violation;
 mod write;
 
-pub use answers::{Answers, Candidate, Verdict};
+pub use answers::{Answers, Candidate, Committable, Verdict};
+pub use deed::{Deed, Held, Passage};
 pub use error::TableError;
 pub use example::{Example, Round};
 pub use history::{Effort, History, Possibility};

@@ -72,16 +72,23 @@ impl NodeStart {
 impl Table {
     /// The state of each node, with unknown logs and everything that the table leaves open filled in.
     ///
-    /// The raft crate checks almost nothing of what it is given, so an impossible table is refused here. One for which
-    /// no history is found may start.
+    /// The raft crate checks almost nothing of what it is given, so a table that contradicts itself is refused here.
+    /// One may start if no history is found for it, or if only the origin of a vote or a commit index is impossible.
     pub fn to_start(&self) -> Result<Vec<NodeStart>, TableError> {
         let state = consistency::resolve(self)?;
         // Without settings or unknown logs, a history would not fill in anything.
         let is_plain = !self.has_settings() && state.complete().is_some();
-        let history = match (!is_plain).then(|| history::find(&state, Effort::Quick)) {
-            Some(Possibility::Yes(history)) => Some(history),
+        let found = |possibility| match possibility {
+            Possibility::Yes(history) => Some(history),
             _ => None,
         };
+        let mut history = (!is_plain)
+            .then(|| history::outline(&state, Effort::Quick))
+            .and_then(found);
+        if history::completion(&state, history.as_ref()).is_err() {
+            // The outline does not heed the commit index of an unknown log.
+            history = found(history::find(&state, Effort::Quick));
+        }
         let logs = history::completion(&state, history.as_ref())?;
         let rounds = history.as_ref().map_or(&[][..], |it| it.example().rounds());
         let starts = state.rows().map(|(at, row)| NodeStart {

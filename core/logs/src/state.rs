@@ -2,9 +2,32 @@
 
 use glassraft_base::NodeId;
 
+use crate::deed::Held;
 use crate::rank::rank;
 use crate::row::Row;
 use crate::table::{Table, length, node};
+
+/// What nodes may do. Real systems depart from Figure 2 in two safe ways, which let them reach further tables.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Rules {
+    Figure2,
+    /// A leader sends entries while it writes them, and may lose them in a crash (§10.2.1 of Ongaro's dissertation).
+    EarlySending,
+    /// A node keeps its commit index when it restarts.
+    DurableCommit,
+    /// Both departures.
+    Lenient,
+}
+
+impl Rules {
+    pub(crate) fn may_send_early(self) -> bool {
+        matches!(self, Self::EarlySending | Self::Lenient)
+    }
+
+    pub(crate) fn may_keep_commit(self) -> bool {
+        matches!(self, Self::DurableCommit | Self::Lenient)
+    }
+}
 
 #[derive(Clone, Debug)]
 pub(crate) struct State<'a> {
@@ -103,6 +126,45 @@ impl<'a> State<'a> {
         let is_for_it = |vote: Option<NodeId>| vote.is_some_and(|it| it.index() == candidate);
         self.has_reached(row, term)
             && (!self.is_dated || self.terms[row] > term || self.vote(row).is_none_or(is_for_it))
+    }
+
+    /// Whether the table shows that a node was a candidate in a term, even if it has left that term since.
+    pub(crate) fn has_stood(&self, row: usize, term: u64) -> bool {
+        let is_for_it =
+            |(at, own): (usize, &Row)| self.terms[at] == term && own.vote == Some(Some(node(row)));
+        self.rows().any(is_for_it)
+    }
+
+    /// Whether a node may have voted for a candidate, and was not its rival.
+    pub(crate) fn may_back(&self, row: usize, term: u64, candidate: usize) -> bool {
+        self.may_vote(row, term, candidate) && (row == candidate || !self.has_stood(row, term))
+    }
+
+    /// The commit index that the table names. For a node that is down it is the last before the crash, unless it is 0.
+    pub(crate) fn commit(&self, row: usize) -> Option<usize> {
+        let own = &self.table.rows[row];
+        own.commit
+            .filter(|&index| index > 0 || !own.is_down)
+            .map(length)
+    }
+
+    /// The commit index that the table names for the leader that it names.
+    pub(crate) fn final_commit_of_leader(&self, term: u64) -> Option<usize> {
+        self.commit(self.leader_of(term)?)
+    }
+
+    /// Whether nodes hold all that the table states. A table without settings states only logs.
+    pub(crate) fn is_met_by(&self, nodes: &[Held]) -> bool {
+        let has_settings = self.table.has_settings();
+        let meets = |((at, row), own): ((usize, &Row), &Held)| {
+            self.logs[at].as_ref().is_none_or(|log| *log == own.log)
+                && (!self.is_dated || self.terms[at] == own.term)
+                && row.vote.is_none_or(|vote| vote == own.vote)
+                && self.commit(at).is_none_or(|index| index == own.commit)
+                && row.is_down == own.is_down
+                && (row.leads == own.leads || !has_settings || own.is_down && own.leads)
+        };
+        nodes.len() == self.size() && self.rows().zip(nodes).all(meets)
     }
 
     /// The vote of a node, if the table names or implies it: a leader or a candidate has voted for itself.

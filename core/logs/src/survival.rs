@@ -1,7 +1,10 @@
 //! What becomes of each entry if all nodes restart as followers, and no message is under way.
 
+use glassraft_base::{Wording, wording};
+
 use crate::example::Example;
 use crate::future;
+use crate::rank::{majority, rank};
 use crate::state::State;
 use crate::table::{Table, length};
 use crate::violation::Cell;
@@ -31,6 +34,35 @@ pub struct Survival {
     safe: Vec<u64>,
 }
 
+/// The longest log that is committed, or that a majority has while no node can be more up-to-date without it.
+fn safe_beside_unknown(state: &State<'_>) -> Vec<u64> {
+    let known = state.known();
+    let is_safe = |prefix: &&[u64]| {
+        let holders = known.iter().filter(|(_, log)| log.starts_with(prefix));
+        let is_harmless = |term: u64| match state.tip(term) {
+            Some(tip) => tip.starts_with(prefix),
+            // A leader without the prefix needs the vote of a holder, which must then have got it in a later term.
+            None => {
+                term == state.highest
+                    || (0..state.size())
+                        .all(|row| state.logs[row].is_some() || state.terms[row] < term)
+            }
+        };
+        state.is_dated
+            && holders.count() >= majority(state.size())
+            && (rank(prefix).0 + 1..=state.highest).all(is_harmless)
+    };
+    let longest = known.iter().filter_map(|(_, log)| {
+        (state.table.hidden() + 1..=log.len())
+            .map(|end| &log[..end])
+            .rfind(is_safe)
+    });
+    let safe = longest
+        .chain(state.committed().map(|(_, prefix)| prefix))
+        .max_by_key(|prefix| prefix.len());
+    safe.map_or_else(|| state.table.hidden_entries(), <[u64]>::to_vec)
+}
+
 impl Survival {
     pub(crate) fn of(state: &State<'_>) -> Self {
         let start = state.complete().map(|logs| (state.restarted(&logs), logs));
@@ -39,11 +71,7 @@ impl Survival {
             let safe = logs[leaders[0]][..future::common_length(logs, &leaders)].to_vec();
             (leaders, safe)
         } else {
-            let committed = state.committed().map(|(_, prefix)| prefix.to_vec());
-            (
-                Vec::new(),
-                committed.unwrap_or_else(|| state.table.hidden_entries()),
-            )
+            (Vec::new(), safe_beside_unknown(state))
         };
         Self {
             table: state.table.clone(),
@@ -59,10 +87,28 @@ impl Survival {
         self.safe.len() as u64
     }
 
-    /// Whether all logs are known. Otherwise only what the table calls committed counts as certain, although more may be.
+    /// Whether all logs are known. Otherwise more entries may be certain than the known logs show.
     #[must_use]
     pub fn is_exact(&self) -> bool {
         self.start.is_some()
+    }
+
+    /// What the answer assumes, and why it is not exact, in whole sentences.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn caveats(&self) -> Vec<Wording> {
+        let inexact = (!self.is_exact()).then(|| {
+            wording!("This is not exact: some logs are unknown, so further entries may be certain.")
+        });
+        let assumption = wording!(
+            "This answer assumes that all nodes restart with these logs, because a stale leader or an old message could change it."
+        );
+        inexact.into_iter().chain([assumption]).collect()
+    }
+
+    /// Whether a log lacks an entry that every future leader has.
+    pub(crate) fn rules_out(&self, log: &[u64]) -> bool {
+        !log.starts_with(&self.safe)
     }
 
     /// The fate of an entry; `None` if the table shows none there.
@@ -112,6 +158,7 @@ impl Survival {
         Some(Example {
             rounds: future::takeover(logs, start.highest_term(), leader)?,
             start: start.clone(),
+            passages: Vec::new(),
         })
     }
 }

@@ -36,6 +36,9 @@ pub enum Property {
     CommitIndex,
     /// Only a leader has a nextIndex, between 1 and just after its last entry.
     NextIndex,
+    /// A commit index goes back to a leader that had a majority for an entry of its own term.
+    #[doc(hidden)]
+    CommitRule,
 }
 
 impl Property {
@@ -53,6 +56,7 @@ impl Property {
             Self::Vote => "vote",
             Self::CommitIndex => "commit-index",
             Self::NextIndex => "next-index",
+            Self::CommitRule => "commit-rule",
         }
     }
 
@@ -70,6 +74,7 @@ impl Property {
             Self::Vote => wording!("One vote per term"),
             Self::CommitIndex => wording!("Commit index"),
             Self::NextIndex => wording!("Range of nextIndex"),
+            Self::CommitRule => wording!("Commit rule"),
         }
     }
 
@@ -81,6 +86,7 @@ impl Property {
             Self::ElectionSafety | Self::Vote => "5.2",
             Self::ElectionRestriction => "5.4.1",
             Self::LeaderCompleteness => "5.4",
+            Self::CommitRule => "5.4.2",
             Self::RisingTerms
             | Self::LogMatching
             | Self::LeaderAppendOnly
@@ -118,6 +124,9 @@ impl Property {
                 "A candidate votes for itself, and needs the votes of a majority in the same term."
             ),
             Self::CommitIndex => wording!("A node commits only entries that are in its own log."),
+            Self::CommitRule => wording!(
+                "A leader counts replicas only for entries of its own term, and followers learn the commit index from a leader."
+            ),
             Self::NextIndex => wording!(
                 "A leader starts nextIndex just after its last entry, and lowers it when a follower refuses."
             ),

@@ -24,6 +24,8 @@ fn drafts(random: u64) -> impl Iterator<Item = TableDraft> {
         "- - -",
         "3 334 335; first index 10",
         "112 11 1; n1 is down",
+        "122 122 12; n1 leads term 2; n1 commit 2; n2 commit 1; n3 has not voted",
+        "13 13 2; n1 leads term 3; n1 commit 1",
         "[9,10] [9,10] [9]",
     ];
     let written = examples()
@@ -139,7 +141,7 @@ fn the_answers_and_marks_are_those_of_the_core() {
             Possibility::Undecided { .. } => assert_eq!(said[0], "No history was found.", "{text}"),
         }
         assert!(offending.is_empty(), "{text}");
-        if !said[1].contains("depends") {
+        if !said[1].contains("depend") {
             assert_eq!(
                 numbers(&said[1]),
                 right_numbers(answered, TableTopic::Leaders),

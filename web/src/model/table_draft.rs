@@ -4,10 +4,11 @@ use std::rc::Rc;
 
 use glassraft_core::base::{NodeId, Wording};
 use glassraft_core::logs::{
-    Answers, Cell, Example, Fate, Possibility, Row, Table, TableError, Verdict,
+    Answers, Cell, Effort, Example, Fate, Possibility, Row, Table, TableError, Verdict,
 };
 use glassraft_core::scene::Repair;
 use glassraft_core::systems::raft::Settings;
+use glassraft_lessons::scene::replayed_answers;
 
 /// The maximum number of changes that can be undone.
 const MAX_UNDONE: usize = 100;
@@ -83,7 +84,7 @@ pub(crate) struct Answered {
 impl Answered {
     pub(crate) fn of(table: Table) -> Self {
         Self {
-            answers: Answers::of(&table),
+            answers: replayed_answers(&table, Effort::Quick),
             repairs: Repair::all(&table, false),
             fast_repairs: Repair::all(&table, true),
             table,
@@ -209,7 +210,7 @@ impl Answered {
             (Asked::Loss(cell), _) => self.answers.survival()?.example_of_loss(cell),
             (Asked::Survival(cell), _) => self.answers.survival()?.example_of_survival(cell),
         };
-        example.filter(|example| !example.rounds().is_empty())
+        example.filter(|example| !example.rounds().is_empty() || !example.passages().is_empty())
     }
 }
 

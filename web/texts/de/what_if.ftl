@@ -126,9 +126,6 @@ assumed = Als gegeben gilt: { $facts }
 # no-history = No history was found.
 no-history = Es wurde kein Ablauf gefunden.
 
-# not-exact = The search is limited, so this does not prove that there is none.
-not-exact = Die Suche ist begrenzt und beweist daher nicht, dass es keinen gibt.
-
 # possible = Raft *can* reach these logs.
 possible = Diese Logs *können* in Raft entstehen.
 
@@ -147,8 +144,8 @@ winners = { $nodes }.
 # no-winner = Nobody.
 no-winner = Niemand.
 
-# perhaps-winners = For { $nodes }, it depends on the unknown logs.
-perhaps-winners = Bei { $nodes } hängt es von den unbekannten Logs ab.
+# perhaps-winners = For { $nodes }, it may depend on the unknown logs.
+perhaps-winners = Bei { $nodes } kann es von den unbekannten Logs abhängen.
 
 # verdict = { $verdict ->
 #     [yes] yes
@@ -170,18 +167,18 @@ few-voters = würde nur von { $nodes } gewählt
 # no-voters = nobody else would vote for it
 no-voters = würde von niemandem sonst gewählt
 
-# open-voters = it depends on the unknown logs
-open-voters = hängt von den unbekannten Logs ab
+# open-voters = it may depend on the unknown logs
+open-voters = hängt vielleicht von den unbekannten Logs ab
 
 # can-win = { $verdict ->
 #     [yes] { $node } *can* become leader.
 #     [no] { $node } *cannot* become leader.
-#    *[unknown] Whether { $node } can become leader depends on the unknown logs.
+#    *[unknown] Whether { $node } can become leader may depend on the unknown logs.
 # }
 can-win = { $verdict ->
     [yes] { $node } *kann* Leader werden.
     [no] { $node } kann *nicht* Leader werden.
-   *[unknown] Ob { $node } Leader werden kann, hängt von den unbekannten Logs ab.
+   *[unknown] Ob { $node } Leader werden kann, hängt vielleicht von den unbekannten Logs ab.
 }
 
 # longest-loses = { $node } has the longest log, and yet it *cannot* become leader.
@@ -204,12 +201,6 @@ safe = { $count ->
 
 # none-known = No entry is known to be certain.
 none-known = Von keinem Eintrag ist bekannt, dass er sicher ist.
-
-# perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
-perhaps-more = Das ist nicht exakt: Bei unbekannten Logs gelten nur Einträge bis zu einem commitIndex als sicher.
-
-# assumption = This assumes that no stale leader or old message is left, since either could change the answer.
-assumption = Das setzt voraus, dass weder ein veralteter Leader noch eine alte Nachricht übrig ist, denn beides könnte die Antwort ändern.
 
 # fate = { $fate ->
 #     [certain] certain to survive
@@ -375,14 +366,8 @@ not-everywhere = Ein Eintrag kann sicher sein, obwohl er manchen Knoten fehlt.
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = Ein Eintrag bleibt sicher erhalten, wenn jeder künftige Leader ihn haben muss.
 
-# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
-part-of-cluster = Zeigt die Tabelle nur einen Teil des Clusters, ergänze für jeden weiteren Knoten ein Fragezeichen.
-
 # commit = What may { $leader } commit with these replicas?
 commit = Was darf { $leader } mit diesen Replikaten committen?
-
-# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
-own-term = Er braucht eine Mehrheit für einen Eintrag aus seinem Term { $term }. Ältere Einträge kann ein früherer Leader committet haben.
 
 # backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
 backs-up-alike = Sein nextIndex geht { $plain }, auch mit schnellem Zurückgehen.
@@ -392,3 +377,6 @@ one-entry = Ein Eintrag pro AppendEntries
 
 # manual = Nodes act only when told to
 manual = Knoten handeln nur auf Befehl
+
+# reached-exactly = Yes, and real nodes have played a history that ends in this table.
+reached-exactly = Ja, und echte Knoten haben einen Verlauf gespielt, der in dieser Tabelle endet.

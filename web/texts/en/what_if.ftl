@@ -46,6 +46,7 @@ reached = { $elections ->
     [one] Yes, with one election.
    *[other] Yes, with { SPELL($elections) } elections.
 }
+reached-exactly = Yes, and real nodes have played a history that ends in this table.
 unshown = { $count ->
     [one] This history needs a leader in term { $terms }, which the table does not show.
    *[other] This history needs leaders in terms { $terms }, which the table does not show.
@@ -55,7 +56,6 @@ violated = No: { $property } (§{ $section }).
 # $facts are whole sentences.
 assumed = Taken as given: { $facts }
 no-history = No history was found.
-not-exact = The search is limited, so this does not prove that there is none.
 possible = Raft *can* reach these logs.
 impossible = Raft can *never* reach these logs.
 # In place of the other answers.
@@ -65,7 +65,7 @@ pointless = There is no answer for impossible logs.
 leaders = Who can become leader?
 winners = { $nodes }.
 no-winner = Nobody.
-perhaps-winners = For { $nodes }, it depends on the unknown logs.
+perhaps-winners = For { $nodes }, it may depend on the unknown logs.
 # Beside each row
 verdict = { $verdict ->
     [yes] yes
@@ -75,11 +75,11 @@ verdict = { $verdict ->
 voters = { $nodes } would vote for it
 few-voters = only { $nodes } would vote for it
 no-voters = nobody else would vote for it
-open-voters = it depends on the unknown logs
+open-voters = it may depend on the unknown logs
 can-win = { $verdict ->
     [yes] { $node } *can* become leader.
     [no] { $node } *cannot* become leader.
-   *[unknown] Whether { $node } can become leader depends on the unknown logs.
+   *[unknown] Whether { $node } can become leader may depend on the unknown logs.
 }
 longest-loses = { $node } has the longest log, and yet it *cannot* become leader.
 
@@ -92,8 +92,6 @@ safe = { $count ->
    *[other] Entries { $first } to { $last }.
 }
 none-known = No entry is known to be certain.
-perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
-assumption = This assumes that no stale leader or old message is left, since either could change the answer.
 # The legend, and what a screen reader says of a cell.
 fate = { $fate ->
     [certain] certain to survive
@@ -174,9 +172,7 @@ not-everywhere = An entry can be safe although some nodes lack it.
 why-safe = An entry is certain to survive if every future leader must have it.
 
 # Further answers and variants
-part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
 commit = What may { $leader } commit with these replicas?
-own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
 backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
 one-entry = One entry per AppendEntries
 manual = Nodes act only when told to

@@ -126,9 +126,6 @@ assumed = Se da por supuesto: { $facts }
 # no-history = No history was found.
 no-history = No se encontró ninguna historia.
 
-# not-exact = The search is limited, so this does not prove that there is none.
-not-exact = La búsqueda es limitada, así que esto no demuestra que no exista.
-
 # possible = Raft *can* reach these logs.
 possible = Raft *puede* llegar a estos logs.
 
@@ -147,8 +144,8 @@ winners = { $nodes }.
 # no-winner = Nobody.
 no-winner = Nadie.
 
-# perhaps-winners = For { $nodes }, it depends on the unknown logs.
-perhaps-winners = Para { $nodes }, depende de los logs desconocidos.
+# perhaps-winners = For { $nodes }, it may depend on the unknown logs.
+perhaps-winners = Para { $nodes }, puede depender de los logs desconocidos.
 
 # verdict = { $verdict ->
 #     [yes] yes
@@ -170,18 +167,18 @@ few-voters = solo tendría el voto de { $nodes }
 # no-voters = nobody else would vote for it
 no-voters = nadie más le daría su voto
 
-# open-voters = it depends on the unknown logs
-open-voters = depende de los logs desconocidos
+# open-voters = it may depend on the unknown logs
+open-voters = puede depender de los logs desconocidos
 
 # can-win = { $verdict ->
 #     [yes] { $node } *can* become leader.
 #     [no] { $node } *cannot* become leader.
-#    *[unknown] Whether { $node } can become leader depends on the unknown logs.
+#    *[unknown] Whether { $node } can become leader may depend on the unknown logs.
 # }
 can-win = { $verdict ->
     [yes] { $node } *puede* llegar a ser líder.
     [no] { $node } *no puede* llegar a ser líder.
-   *[unknown] Que { $node } pueda llegar a ser líder depende de los logs desconocidos.
+   *[unknown] Que { $node } pueda llegar a ser líder puede depender de los logs desconocidos.
 }
 
 # longest-loses = { $node } has the longest log, and yet it *cannot* become leader.
@@ -204,12 +201,6 @@ safe = { $count ->
 
 # none-known = No entry is known to be certain.
 none-known = De ninguna entrada se sabe que sea segura.
-
-# perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
-perhaps-more = Esto no es exacto: con logs desconocidos, solo cuentan como seguras las entradas hasta un commitIndex.
-
-# assumption = This assumes that no stale leader or old message is left, since either could change the answer.
-assumption = Se supone que no queda ningún líder obsoleto ni mensaje antiguo, ya que podrían cambiar la respuesta.
 
 # fate = { $fate ->
 #     [certain] certain to survive
@@ -375,14 +366,8 @@ not-everywhere = Una entrada puede estar a salvo aunque falte en algunos nodos.
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = Una entrada sobrevive con certeza si todo líder futuro ha de tenerla.
 
-# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
-part-of-cluster = Si la tabla muestra solo parte del clúster, añade un signo de interrogación por cada nodo restante.
-
 # commit = What may { $leader } commit with these replicas?
 commit = ¿Qué puede confirmar { $leader } con estas réplicas?
-
-# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
-own-term = Necesita una mayoría para una entrada de su mandato { $term }. Un líder anterior puede haber confirmado entradas más antiguas.
 
 # backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
 backs-up-alike = Su nextIndex pasa por { $plain }, incluso con el retroceso rápido.
@@ -392,3 +377,6 @@ one-entry = Una entrada por AppendEntries
 
 # manual = Nodes act only when told to
 manual = Los nodos solo actúan si se les ordena
+
+# reached-exactly = Yes, and real nodes have played a history that ends in this table.
+reached-exactly = Sí, y nodos reales han reproducido una historia que termina en esta tabla.

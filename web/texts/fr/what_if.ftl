@@ -126,9 +126,6 @@ assumed = On tient ceci pour acquis. { $facts }
 # no-history = No history was found.
 no-history = Aucun scénario n’a été trouvé.
 
-# not-exact = The search is limited, so this does not prove that there is none.
-not-exact = La recherche étant limitée, cela ne prouve pas qu’il n’en existe aucun.
-
 # possible = Raft *can* reach these logs.
 possible = Raft *peut* produire ces journaux.
 
@@ -147,8 +144,8 @@ winners = { $nodes }.
 # no-winner = Nobody.
 no-winner = Personne.
 
-# perhaps-winners = For { $nodes }, it depends on the unknown logs.
-perhaps-winners = Pour { $nodes }, cela dépend des journaux inconnus.
+# perhaps-winners = For { $nodes }, it may depend on the unknown logs.
+perhaps-winners = Pour { $nodes }, cela peut dépendre des journaux inconnus.
 
 # verdict = { $verdict ->
 #     [yes] yes
@@ -170,18 +167,18 @@ few-voters = n’aurait que le soutien de { $nodes }
 # no-voters = nobody else would vote for it
 no-voters = aucun autre ne voterait pour lui
 
-# open-voters = it depends on the unknown logs
-open-voters = cela dépend des journaux inconnus
+# open-voters = it may depend on the unknown logs
+open-voters = cela peut dépendre des journaux inconnus
 
 # can-win = { $verdict ->
 #     [yes] { $node } *can* become leader.
 #     [no] { $node } *cannot* become leader.
-#    *[unknown] Whether { $node } can become leader depends on the unknown logs.
+#    *[unknown] Whether { $node } can become leader may depend on the unknown logs.
 # }
 can-win = { $verdict ->
     [yes] { $node } *peut* devenir leader.
     [no] { $node } *ne peut pas* devenir leader.
-   *[unknown] Selon les journaux inconnus, { $node } peut ou non devenir leader.
+   *[unknown] L’élection de { $node } peut dépendre des journaux inconnus.
 }
 
 # longest-loses = { $node } has the longest log, and yet it *cannot* become leader.
@@ -204,12 +201,6 @@ safe = { $count ->
 
 # none-known = No entry is known to be certain.
 none-known = Aucune entrée n’est connue comme certaine.
-
-# perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
-perhaps-more = Ce résultat est approché : avec des journaux inconnus, seules les entrées jusqu’à un commitIndex sont tenues pour sûres.
-
-# assumption = This assumes that no stale leader or old message is left, since either could change the answer.
-assumption = On suppose qu’il ne reste ni leader périmé ni ancien message, car l’un ou l’autre pourrait changer la réponse.
 
 # fate = { $fate ->
 #     [certain] certain to survive
@@ -375,14 +366,8 @@ not-everywhere = Une entrée peut être sûre même si elle manque à certains n
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = Une entrée survit à coup sûr si tout futur leader la possède forcément.
 
-# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
-part-of-cluster = Si le tableau ne montre qu’une partie du cluster, ajoutez un point d’interrogation par nœud manquant.
-
 # commit = What may { $leader } commit with these replicas?
 commit = Que peut valider { $leader } avec ces réplicas ?
-
-# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
-own-term = Il lui faut une majorité pour une entrée de son mandat { $term }. Un leader précédent a pu valider des entrées plus anciennes.
 
 # backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
 backs-up-alike = Son nextIndex fait { $plain }, même avec le recul rapide.
@@ -392,3 +377,6 @@ one-entry = Une entrée par AppendEntries
 
 # manual = Nodes act only when told to
 manual = Les nœuds n’agissent que sur ordre
+
+# reached-exactly = Yes, and real nodes have played a history that ends in this table.
+reached-exactly = Oui, et de vrais nœuds ont joué un historique qui aboutit à ce tableau.

@@ -122,9 +122,6 @@ assumed = 前提：{ $facts }
 # no-history = No history was found.
 no-history = ここに至る経緯は見つかりませんでした。
 
-# not-exact = The search is limited, so this does not prove that there is none.
-not-exact = 探索には限りがあるので、存在しないと証明されたわけではありません。
-
 # possible = Raft *can* reach these logs.
 possible = Raftでこのログは*生じえます*。
 
@@ -143,8 +140,8 @@ winners = { $nodes }です。
 # no-winner = Nobody.
 no-winner = どのノードもなれません。
 
-# perhaps-winners = For { $nodes }, it depends on the unknown logs.
-perhaps-winners = { $nodes }については、不明なログ次第です。
+# perhaps-winners = For { $nodes }, it may depend on the unknown logs.
+perhaps-winners = { $nodes }については、不明なログ次第かもしれません。
 
 # verdict = { $verdict ->
 #     [yes] yes
@@ -166,18 +163,18 @@ few-voters = { $nodes }の票しか得られない
 # no-voters = nobody else would vote for it
 no-voters = 他のノードの票は得られない
 
-# open-voters = it depends on the unknown logs
-open-voters = 不明なログ次第
+# open-voters = it may depend on the unknown logs
+open-voters = 不明なログ次第の可能性あり
 
 # can-win = { $verdict ->
 #     [yes] { $node } *can* become leader.
 #     [no] { $node } *cannot* become leader.
-#    *[unknown] Whether { $node } can become leader depends on the unknown logs.
+#    *[unknown] Whether { $node } can become leader may depend on the unknown logs.
 # }
 can-win = { $verdict ->
     [yes] { $node }はリーダーに*なれます*。
     [no] { $node }はリーダーに*なれません*。
-   *[unknown] { $node }がリーダーになれるかどうかは、不明なログ次第です。
+   *[unknown] { $node }がリーダーになれるかどうかは、不明なログ次第かもしれません。
 }
 
 # longest-loses = { $node } has the longest log, and yet it *cannot* become leader.
@@ -200,12 +197,6 @@ safe = { $count ->
 
 # none-known = No entry is known to be certain.
 none-known = 必ず残ると分かっているエントリはありません。
-
-# perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
-perhaps-more = これは厳密な答えではありません。不明なログがある場合、commitIndexまでのエントリだけを確実とみなします。
-
-# assumption = This assumes that no stale leader or old message is left, since either could change the answer.
-assumption = 古いリーダーや古いメッセージは残っていないものとします。どちらかが残っていると、答えが変わることがあります。
 
 # fate = { $fate ->
 #     [certain] certain to survive
@@ -367,14 +358,8 @@ not-everywhere = 一部のノードが持っていなくても、エントリが
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = 今後のどのリーダーも必ず持つエントリは、確実に残ります。
 
-# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
-part-of-cluster = 表がクラスターの一部だけを示している場合は、残りのノードごとに疑問符を加えてください。
-
 # commit = What may { $leader } commit with these replicas?
 commit = このレプリカで{ $leader }は何をコミットできますか？
-
-# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
-own-term = 自分の任期{ $term }のエントリが過半数に必要です。古いエントリは、以前のリーダーがコミットした可能性があります。
 
 # backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
 backs-up-alike = nextIndexは、高速な後退でも{ $plain }と変わります。
@@ -384,3 +369,6 @@ one-entry = AppendEntriesごとに1エントリ
 
 # manual = Nodes act only when told to
 manual = ノードは指示されたときだけ動く
+
+# reached-exactly = Yes, and real nodes have played a history that ends in this table.
+reached-exactly = はい。この表に至る履歴を実際のノードで再生しました。

@@ -127,9 +127,6 @@ assumed = Premissas: { $facts }
 # no-history = No history was found.
 no-history = Nenhum histórico foi encontrado.
 
-# not-exact = The search is limited, so this does not prove that there is none.
-not-exact = A busca é limitada, então isso não prova que não exista nenhum.
-
 # possible = Raft *can* reach these logs.
 possible = O Raft *pode* chegar a estes logs.
 
@@ -148,8 +145,8 @@ winners = { $nodes }.
 # no-winner = Nobody.
 no-winner = Ninguém.
 
-# perhaps-winners = For { $nodes }, it depends on the unknown logs.
-perhaps-winners = Para { $nodes }, depende dos logs desconhecidos.
+# perhaps-winners = For { $nodes }, it may depend on the unknown logs.
+perhaps-winners = Para { $nodes }, pode depender dos logs desconhecidos.
 
 # verdict = { $verdict ->
 #     [yes] yes
@@ -171,18 +168,18 @@ few-voters = só teria o voto de { $nodes }
 # no-voters = nobody else would vote for it
 no-voters = ninguém mais votaria nele
 
-# open-voters = it depends on the unknown logs
-open-voters = depende dos logs desconhecidos
+# open-voters = it may depend on the unknown logs
+open-voters = pode depender dos logs desconhecidos
 
 # can-win = { $verdict ->
 #     [yes] { $node } *can* become leader.
 #     [no] { $node } *cannot* become leader.
-#    *[unknown] Whether { $node } can become leader depends on the unknown logs.
+#    *[unknown] Whether { $node } can become leader may depend on the unknown logs.
 # }
 can-win = { $verdict ->
     [yes] { $node } *pode* se tornar líder.
     [no] { $node } *não pode* se tornar líder.
-   *[unknown] Depende dos logs desconhecidos se { $node } pode se tornar líder.
+   *[unknown] Pode depender dos logs desconhecidos se { $node } pode se tornar líder.
 }
 
 # longest-loses = { $node } has the longest log, and yet it *cannot* become leader.
@@ -205,12 +202,6 @@ safe = { $count ->
 
 # none-known = No entry is known to be certain.
 none-known = Não se sabe de nenhuma entrada que seja garantida.
-
-# perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
-perhaps-more = Isto não é exato: com logs desconhecidos, só contam como certas as entradas até um commitIndex.
-
-# assumption = This assumes that no stale leader or old message is left, since either could change the answer.
-assumption = Supõe-se que não reste nenhum líder obsoleto nem mensagem antiga, pois eles poderiam mudar a resposta.
 
 # fate = { $fate ->
 #     [certain] certain to survive
@@ -377,14 +368,8 @@ not-everywhere = Uma entrada pode estar segura mesmo faltando em alguns nós.
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = Uma entrada sobrevive com certeza se todo líder futuro precisa tê-la.
 
-# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
-part-of-cluster = Se a tabela mostra só parte do cluster, acrescente um ponto de interrogação para cada outro nó.
-
 # commit = What may { $leader } commit with these replicas?
 commit = O que { $leader } pode efetivar com estas réplicas?
-
-# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
-own-term = Ele precisa de maioria para uma entrada do seu mandato { $term }. Um líder anterior pode ter efetivado entradas mais antigas.
 
 # backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
 backs-up-alike = Seu nextIndex passa por { $plain }, mesmo com o recuo rápido.
@@ -394,3 +379,6 @@ one-entry = Uma entrada por AppendEntries
 
 # manual = Nodes act only when told to
 manual = Os nós só agem sob comando
+
+# reached-exactly = Yes, and real nodes have played a history that ends in this table.
+reached-exactly = Sim, e nós reais reproduziram um histórico que termina nesta tabela.

@@ -122,9 +122,6 @@ assumed = 前提：{ $facts }
 # no-history = No history was found.
 no-history = 没有找到相应的历史。
 
-# not-exact = The search is limited, so this does not prove that there is none.
-not-exact = 搜索范围有限，所以这并不能证明它不存在。
-
 # possible = Raft *can* reach these logs.
 possible = Raft *能*产生这些日志。
 
@@ -143,8 +140,8 @@ winners = { $nodes }。
 # no-winner = Nobody.
 no-winner = 谁都不能。
 
-# perhaps-winners = For { $nodes }, it depends on the unknown logs.
-perhaps-winners = { $nodes } 能否当选，取决于未知的日志。
+# perhaps-winners = For { $nodes }, it may depend on the unknown logs.
+perhaps-winners = { $nodes } 能否当选，可能取决于未知的日志。
 
 # verdict = { $verdict ->
 #     [yes] yes
@@ -166,18 +163,18 @@ few-voters = 只有 { $nodes } 会投票给它
 # no-voters = nobody else would vote for it
 no-voters = 其他节点都不会投票给它
 
-# open-voters = it depends on the unknown logs
-open-voters = 取决于未知的日志
+# open-voters = it may depend on the unknown logs
+open-voters = 可能取决于未知的日志
 
 # can-win = { $verdict ->
 #     [yes] { $node } *can* become leader.
 #     [no] { $node } *cannot* become leader.
-#    *[unknown] Whether { $node } can become leader depends on the unknown logs.
+#    *[unknown] Whether { $node } can become leader may depend on the unknown logs.
 # }
 can-win = { $verdict ->
     [yes] { $node } *能*成为领导者。
     [no] { $node } *不能*成为领导者。
-   *[unknown] { $node } 能否成为领导者，取决于未知的日志。
+   *[unknown] { $node } 能否成为领导者，可能取决于未知的日志。
 }
 
 # longest-loses = { $node } has the longest log, and yet it *cannot* become leader.
@@ -200,12 +197,6 @@ safe = { $count ->
 
 # none-known = No entry is known to be certain.
 none-known = 没有已知一定会保留的条目。
-
-# perhaps-more = This is not exact: with unknown logs, only entries up to a commitIndex count as certain.
-perhaps-more = 这个结果并不精确：有日志未知时，只有不超过某个 commitIndex 的条目才算一定保留。
-
-# assumption = This assumes that no stale leader or old message is left, since either could change the answer.
-assumption = 这里假定没有残留的旧领导者或旧消息，因为二者都可能改变答案。
 
 # fate = { $fate ->
 #     [certain] certain to survive
@@ -367,14 +358,8 @@ not-everywhere = 即使有些节点缺少某个条目，它也可能是安全的
 # why-safe = An entry is certain to survive if every future leader must have it.
 why-safe = 如果今后的每个领导者都必然有某个条目，它就一定会保留。
 
-# part-of-cluster = If the table shows only part of a cluster, add a question mark for each other node.
-part-of-cluster = 如果此表只是集群的一部分，请为其余每个节点加一个问号。
-
 # commit = What may { $leader } commit with these replicas?
 commit = 凭这些副本，{ $leader } 可以提交什么？
-
-# own-term = It needs a majority for an entry from its own term { $term }. An earlier leader may have committed older entries.
-own-term = 它需要本任期 { $term } 的某个条目过半。更早的条目可能已由先前的领导者提交。
 
 # backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
 backs-up-alike = 即使快速回退，其 nextIndex 也是 { $plain }。
@@ -384,3 +369,6 @@ one-entry = 每条 AppendEntries 一个条目
 
 # manual = Nodes act only when told to
 manual = 节点只按指令行动
+
+# reached-exactly = Yes, and real nodes have played a history that ends in this table.
+reached-exactly = 能，真实节点已经重放出一段以这张表结束的历史。

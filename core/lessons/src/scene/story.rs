@@ -7,13 +7,11 @@ use std::ops::Range;
 
 use glassraft_base::NodeId;
 use glassraft_console::notation;
-use glassraft_logs::{Example, Round, Row, Table};
+use glassraft_logs::{Deed, Example, Passage, Round, Row, Table};
 
 use super::parse::MAX_STEPS;
+use super::replay::{actions, batches, stand_line};
 use super::writer::{LessonWriter, manual_start, setting_lines};
-
-/// The most entries that one `propose` appends.
-const MAX_PROPOSED: u64 = 64;
 
 /// An example as console lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +26,7 @@ pub struct Beat {
     kind: BeatKind,
     rounds: Range<usize>,
     restarted: Vec<NodeId>,
+    passages: Range<usize>,
     /// The lines that act, and those that check the result.
     deeds: String,
     checks: String,
@@ -44,7 +43,8 @@ pub enum BeatKind {
     Append,
     /// The leader replicates its log.
     Copies,
-    /// One or more whole rounds, in an example that has more beats than a lesson has steps.
+    /// One or more whole rounds, in an example that has more beats than a lesson has steps. In the history of a
+    /// table with settings, every beat is of this kind, and may also be a part of a round or lie between two.
     Rounds,
 }
 
@@ -66,6 +66,13 @@ impl Beat {
     #[must_use]
     pub fn restarted(&self) -> &[NodeId] {
         &self.restarted
+    }
+
+    /// The indices of its passages, if the example has any.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn passages(&self) -> Range<usize> {
+        self.passages.clone()
     }
 
     /// The console lines, which end with `expect` lines for the leader and the logs.
@@ -93,7 +100,14 @@ impl Story {
             .iter()
             .enumerate()
             .map(|(index, round)| teller.beats(index, round, index + 1 == rounds.len()));
-        let by_round: Vec<Vec<Beat>> = told.collect();
+        let by_round: Vec<Vec<Beat>> = match example.passages() {
+            [] => told.collect(),
+            passages => passages
+                .iter()
+                .enumerate()
+                .map(|(index, passage)| vec![of_passage(example, index, passage)])
+                .collect(),
+        };
         let beats = match by_round.iter().map(Vec::len).sum() {
             0 => vec![at_start(&start)],
             1..=MAX_STEPS => by_round.concat(),
@@ -146,6 +160,7 @@ fn at_start(start: &Table) -> Beat {
     Beat {
         kind: BeatKind::Start,
         rounds: 0..0,
+        passages: 0..0,
         restarted: Vec::new(),
         deeds: String::new(),
         checks: format!(
@@ -155,11 +170,51 @@ fn at_start(start: &Table) -> Beat {
     }
 }
 
+fn of_passage(example: &Example, index: usize, passage: &Passage) -> Beat {
+    let rounds_before = |term| {
+        example
+            .rounds()
+            .partition_point(|round| round.term() < term)
+    };
+    let restarted = passage.deeds.iter().filter_map(|deed| match deed {
+        Deed::Restart(node) => Some(*node),
+        _ => None,
+    });
+    let mut checks = expect_logs(passage.nodes.iter().map(|own| notation::log(&own.log)), 1);
+    if index + 1 == example.passages().len() {
+        for (node, own) in example
+            .start()
+            .nodes()
+            .zip(&passage.nodes)
+            .filter(|(_, own)| !own.is_down)
+        {
+            checks += &format!(
+                "expect term = {} on {node} and commit = {} on {node}\n",
+                own.term, own.commit
+            );
+        }
+    }
+    Beat {
+        kind: BeatKind::Rounds,
+        rounds: rounds_before(passage.term)..rounds_before(passage.term + 1),
+        restarted: restarted.collect(),
+        passages: index..index + 1,
+        deeds: passage
+            .deeds
+            .iter()
+            .flat_map(actions)
+            .map(|(_, lines)| lines)
+            .collect(),
+        checks,
+    }
+}
+
 /// Two successive beats as one, which checks only its end, so that the lesson stays within its size.
 fn merged(first: Beat, second: Beat) -> Beat {
     Beat {
         kind: BeatKind::Rounds,
         rounds: first.rounds.start..second.rounds.end,
+        passages: first.passages.start..second.passages.end,
         restarted: first.restarted,
         deeds: first.deeds + &second.deeds,
         checks: second.checks,
@@ -193,6 +248,7 @@ impl Teller {
             Beat {
                 kind,
                 rounds: index..index + 1,
+                passages: 0..0,
                 restarted: Vec::new(),
                 deeds,
                 checks: format!(
@@ -210,9 +266,7 @@ impl Teller {
         if round.appends() > 0 {
             let mut logs = round.logs_before().to_vec();
             logs[leader.index()].clone_from(own);
-            let batches = (0..round.appends().div_ceil(MAX_PROPOSED))
-                .map(|batch| (round.appends() - batch * MAX_PROPOSED).min(MAX_PROPOSED));
-            let lines = batches.map(|count| format!("propose {leader} {count}\n"));
+            let lines = batches(round.appends()).map(|count| format!("propose {leader} {count}\n"));
             beats.push(beat(BeatKind::Append, lines.collect(), &logs));
         }
         if !round.copies().is_empty() {
@@ -246,11 +300,7 @@ impl Teller {
         if !restarted.is_empty() {
             lines += &format!("restart {}\n", notation::nodes(&restarted));
         }
-        let asked = match voters {
-            [] => "nobody".to_owned(),
-            _ => notation::nodes(voters),
-        };
-        lines += &format!("stand {leader} term {} asks {asked}\n", round.term());
+        lines += &stand_line(leader, round.term(), voters);
         (restarted, lines)
     }
 }

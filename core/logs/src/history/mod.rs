@@ -3,20 +3,31 @@
 //! A node ignores a leader once it has seen a later term, so every run can be reordered into one round for each term.
 //! The [`search`] for such rounds widens in tiers: only the terms that the table shows; leaders in the gaps between
 //! them, which append nothing; such leaders after the highest term; and one entry that has vanished from all logs. If
-//! it fails, the answer stays open: only [`consistency`] says no, because it can name the reason.
+//! it fails, the answer stays open: only [`consistency`] and [`origins`](crate::origins) say no, because they can name
+//! the reason.
+//!
+//! A table with settings needs more than rounds, so [`plan`] searches the same tiers for it. Either way, a history counts
+//! only once a [`cluster`] has played it and holds all that the table states.
 
+mod cluster;
+mod narrate;
+mod perform;
+mod plan;
 mod search;
 mod tree;
 
 use std::collections::BTreeSet;
 
-use self::search::{Election, Event, Search, Writes};
+use self::cluster::Cluster;
+use self::plan::{Demand, Plan, Planner};
+use self::search::{Election, Event, Search};
 use self::tree::{Set, Tree, members};
 use crate::consistency;
+use crate::deed::Passage;
 use crate::example::{Example, Move, Round};
 use crate::rank::{before, rank, shared};
 use crate::row::Row;
-use crate::state::State;
+use crate::state::{Rules, State};
 use crate::table::{MAX_ENTRIES, MAX_TERM, Table, length};
 use crate::violation::Violation;
 
@@ -25,6 +36,9 @@ const MAX_GAP: usize = 4;
 
 /// How many leaders a history may have in such terms. Fewer are tried first, so that the story is short.
 const SPARE_LEADERS: [usize; 4] = [1, 2, 4, 8];
+
+/// How many steps of the planner count as one of the search for logs, which decides a whole term in a step.
+const CHOICES_PER_STEP: usize = 8;
 
 /// How long the search for a history may take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -129,6 +143,40 @@ struct Finder<'a> {
 
 /// Searches a history for a state that [`consistency`] has accepted. The answer is never a no.
 pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
+    if state.table.has_settings() {
+        return widen(state, effort, |tier, finder| {
+            let (deeds, rounds) = finder.plan(tier, Rules::Figure2, |tree, plans| {
+                perform::perform(state, tree, plans)
+            })?;
+            Some(finder.history(rounds, narrate::narrate(state, &deeds)?))
+        });
+    }
+    let ends_in_table = |history: &History| {
+        let mut cluster = Cluster::new(state.size());
+        history
+            .example
+            .deeds()
+            .iter()
+            .all(|deed| cluster.play(deed).is_some())
+            && state.is_met_by(&cluster.nodes)
+    };
+    widen(state, effort, |tier, finder| {
+        finder.rounds(tier).filter(ends_in_table)
+    })
+}
+
+/// Searches rounds that lead to the logs, and heeds the settings only roughly. They fill in what a table leaves open for
+/// a run, so an address keeps its run only as long as they stay the same.
+pub(crate) fn outline(state: &State<'_>, effort: Effort) -> Possibility {
+    widen(state, effort, |tier, finder| finder.rounds(tier))
+}
+
+/// Tries one tier after another.
+fn widen(
+    state: &State<'_>,
+    effort: Effort,
+    attempt: impl Fn(Tier<'_>, &mut Finder<'_>) -> Option<History>,
+) -> Possibility {
     let hidden = state.table.hidden_entries();
     let mut finder = Finder::new(state, &hidden);
     let Some(tree) = Tree::new(&finder.ends) else {
@@ -167,10 +215,7 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
     let mut is_out_of_budget = false;
     for tier in tiers {
         finder.budget = effort.budget();
-        let told = tier.into_iter().find_map(|it| {
-            let (logs, elections) = finder.attempt(it, Writes::SyncedFirst)?;
-            finder.tell(&logs, &elections)
-        });
+        let told = tier.into_iter().find_map(|each| attempt(each, &mut finder));
         if let Some(history) = told {
             // A commit index or a nextIndex may not fit the log that the history gives to an unknown row.
             return match completion(state, Some(&history)) {
@@ -183,8 +228,8 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
     Possibility::Undecided { is_out_of_budget }
 }
 
-/// Whether a history exists if a leader may lose entries that it has already sent.
-pub(crate) fn arises_unsynced(state: &State<'_>, effort: Effort) -> bool {
+/// Whether a history can be planned under some rules.
+pub(crate) fn arises_under(state: &State<'_>, rules: Rules, effort: Effort) -> bool {
     let hidden = state.table.hidden_entries();
     let mut finder = Finder::new(state, &hidden);
     finder.budget = effort.budget();
@@ -193,7 +238,7 @@ pub(crate) fn arises_unsynced(state: &State<'_>, effort: Effort) -> bool {
         spare_leaders: &SPARE_LEADERS,
         vanished: None,
     };
-    state.complete().is_some() && finder.attempt(tier, Writes::SentFirst).is_some()
+    state.complete().is_some() && finder.plan(tier, rules, |_, _| Some(())).is_some()
 }
 
 impl<'a> Finder<'a> {
@@ -228,10 +273,43 @@ impl<'a> Finder<'a> {
         [0].iter().chain(&self.shown).flat_map(gap_after).collect()
     }
 
-    fn attempt<'t>(&mut self, tier: Tier<'t>, writes: Writes) -> Option<(Tree<'t>, Vec<Election>)>
-    where
-        'a: 't,
-    {
+    /// Plans a history with all settings, until `finish` accepts one.
+    fn plan<T>(
+        &mut self,
+        tier: Tier<'_>,
+        rules: Rules,
+        finish: impl Fn(&Tree<'_>, &[Plan]) -> Option<T>,
+    ) -> Option<T> {
+        let state = self.state;
+        if self.budget == 0 {
+            return None;
+        }
+        let mut ends = [&self.ends[..], tier.vanished.as_slice()].concat();
+        for index in (0..state.size()).filter_map(|row| state.commit(row)) {
+            ends.extend(self.ends.iter().filter_map(|log| log.get(..index)));
+        }
+        let tree = Tree::new(&ends)?;
+        let mut terms = [self.gaps(), state.terms.clone()].concat();
+        terms.extend(&self.shown);
+        terms.retain(|&term| term > 0);
+        terms.sort_unstable();
+        terms.dedup();
+        let demand = |row| Demand {
+            logs: self.final_logs(&tree, row),
+            commit: state.commit(row).unwrap_or(0),
+            ..Demand::default()
+        };
+        let demands: Vec<Demand> = (0..state.size()).map(demand).collect();
+        let budget = self.budget.saturating_sub(tree.logs.len()) * CHOICES_PER_STEP;
+        let mut planner = Planner::new(state, &tree, &terms, rules, budget);
+        let mut spares = tier.spare_leaders.iter();
+        let found =
+            spares.find_map(|&spare| planner.meet(&demands, spare, &|plans| finish(&tree, plans)));
+        self.budget = planner.budget / CHOICES_PER_STEP;
+        found
+    }
+
+    fn rounds(&mut self, tier: Tier<'_>) -> Option<History> {
         let state = self.state;
         if self.budget == 0 {
             return None;
@@ -247,14 +325,13 @@ impl<'a> Finder<'a> {
             let mut events = common.clone();
             events.extend(commit);
             events.sort_unstable();
-            let mut search = Search::new(state, &tree, &events, writes, self.budget);
+            let mut search = Search::new(state, &tree, &events, self.budget);
             if tier
                 .spare_leaders
                 .iter()
                 .any(|&spare| search.reaches(events.len(), &sets, spare))
             {
-                let elections = search.elections;
-                return Some((tree, elections));
+                return self.tell(&tree, &search.elections);
             }
             self.budget = search.budget;
         }
@@ -278,10 +355,7 @@ impl<'a> Finder<'a> {
 
     fn events(&self, tree: &Tree<'_>, tier: Tier<'_>) -> Vec<(u64, Event)> {
         let state = self.state;
-        let written = |term: u64| {
-            Some(tree.older_than(term + 1).ilog2() as usize)
-                .filter(|&log| rank(tree.logs[log]).0 == term)
-        };
+        let written = |term| tree.written_in(term);
         let leaders = self
             .shown
             .iter()
@@ -349,17 +423,25 @@ impl<'a> Finder<'a> {
             logs = round.logs_after().to_vec();
             rounds.push(round);
         }
+        Some(self.history(rounds, Vec::new()))
+    }
+
+    fn history(&self, rounds: Vec<Round>, passages: Vec<Passage>) -> History {
         let start = Table {
-            rows: vec![Row::new(Some(Vec::new())); state.size()],
+            rows: vec![Row::new(Some(Vec::new())); self.state.size()],
             first_index: 1,
         };
-        Some(History {
+        History {
             unshown_terms: rounds
                 .iter()
                 .map(Round::term)
                 .filter(|term| !self.shown.contains(term))
                 .collect(),
-            example: Example { start, rounds },
-        })
+            example: Example {
+                start,
+                rounds,
+                passages,
+            },
+        }
     }
 }

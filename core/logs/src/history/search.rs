@@ -22,15 +22,6 @@ pub(super) enum Event {
     Commit { log: usize },
 }
 
-/// When a leader's entries reach its own disk.
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Writes {
-    /// Before it sends them, as in Figure 2.
-    SyncedFirst,
-    /// Perhaps never, because it sends them meanwhile and may crash (§10.2.1 of Ongaro's dissertation).
-    SentFirst,
-}
-
 /// A term with a leader in a history that was found.
 pub(super) struct Election {
     pub term: u64,
@@ -45,7 +36,6 @@ pub(super) struct Search<'a> {
     tree: &'a Tree<'a>,
     /// With their terms, earliest first.
     events: &'a [(u64, Event)],
-    writes: Writes,
     /// Equal for nodes that the settings do not tell apart.
     kinds: Vec<usize>,
     /// For each dead end, how many leaders in gaps were not enough.
@@ -61,7 +51,6 @@ impl<'a> Search<'a> {
         state: &'a State<'a>,
         tree: &'a Tree<'a>,
         events: &'a [(u64, Event)],
-        writes: Writes,
         budget: usize,
     ) -> Self {
         let is_named = |row: usize| {
@@ -78,7 +67,6 @@ impl<'a> Search<'a> {
             state,
             tree,
             events,
-            writes,
             kinds: (0..state.size())
                 .map(|row| if is_named(row) { row + 1 } else { 0 })
                 .collect(),
@@ -166,13 +154,9 @@ impl<'a> Search<'a> {
             return false;
         }
         let named = state.leader_of(term);
-        let kept = match self.writes {
-            Writes::SyncedFirst => 1 << tip,
-            Writes::SentFirst => tree.prefixes[tip] & tree.extensions[base],
-        };
         let mut leaders: Vec<usize> = (0..sets.len())
             .filter(|&row| {
-                sets[row] & kept != 0
+                sets[row] >> tip & 1 != 0
                     && named.is_none_or(|it| it == row)
                     && state.may_vote(row, term, row)
             })

@@ -71,6 +71,17 @@ impl<'a> Tree<'a> {
         self.logs.partition_point(|other| rank(other) < rank(log))
     }
 
+    pub(super) fn such_that(&self, fits: impl Fn(&[u64]) -> bool) -> Set {
+        let numbers = (0..self.logs.len()).filter(|&log| fits(self.logs[log]));
+        numbers.fold(0, |set, log| set | 1 << log)
+    }
+
+    /// The longest log that ends with an entry of a term.
+    pub(super) fn written_in(&self, term: u64) -> Option<usize> {
+        Some(self.older_than(term + 1).ilog2() as usize)
+            .filter(|&log| rank(self.logs[log]).0 == term)
+    }
+
     /// The logs that can exist before a term.
     pub(super) fn older_than(&self, term: u64) -> Set {
         up_to(self.logs.partition_point(|log| rank(log).0 < term) - 1)

@@ -1,7 +1,7 @@
 //! The answers about a table, and its headline.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Cell, Fate, Possibility, Property, Row, Verdict};
+use glassraft_core::base::{NodeId, Wording};
+use glassraft_core::logs::{Cell, Fate, Possibility, Verdict};
 
 use crate::model::{Answered, Asked, TableDraft, TableTopic};
 use crate::texts::{Argument, Phrase, list, phrase, told, what_if};
@@ -73,7 +73,13 @@ impl Card {
                     let terms = list(unshown.iter().map(u64::to_string));
                     phrase!(what_if::Unshown, count = unshown.len(), terms)
                 });
-                (what_if::reached(elections), Vec::from_iter(note))
+                // A count of rounds would omit the elections that nobody wins.
+                let answer = if history.example().passages().is_empty() {
+                    what_if::reached(elections)
+                } else {
+                    what_if::reached_exactly().into()
+                };
+                (answer, Vec::from_iter(note))
             }
             Possibility::No(violation) => {
                 let rule = violation.property();
@@ -82,22 +88,12 @@ impl Card {
                     property = told(&rule.name()),
                     section = rule.section()
                 );
-                let mut notes = vec![told(violation.wording()).into(), told(&rule.rule()).into()];
-                // Further voters could have elected the leader.
-                notes.extend(
-                    (rule == Property::ElectionRestriction)
-                        .then(|| what_if::part_of_cluster().into()),
-                );
+                let notes = vec![told(violation.wording()).into(), told(&rule.rule()).into()];
                 (answer, notes)
             }
-            Possibility::Undecided { .. } => (
-                what_if::no_history().into(),
-                vec![answered.answers.beyond_figure_2().map_or_else(
-                    || what_if::not_exact().into(),
-                    |reason| told(&reason).into(),
-                )],
-            ),
+            Possibility::Undecided { .. } => (what_if::no_history().into(), Vec::new()),
         };
+        self.notes.extend(notes_of(&answered.answers.caveats()));
         let assumptions = answered.answers.assumptions().iter();
         let facts = assumptions.map(|assumed| Phrase::from(told(assumed)));
         self.notes
@@ -124,33 +120,22 @@ impl Card {
         } else {
             what_if::none_known().into()
         };
-        let inexact = (!survival.is_exact()).then(what_if::perhaps_more);
-        self.notes = Vec::from_iter(inexact.map(Phrase::from));
-        self.notes.push(what_if::assumption().into());
+        self.notes = notes_of(&survival.caveats());
         let example = |cell| (what_if::show_how().to_owned(), Asked::Survival(cell));
         self.examples.extend(answered.last_safe().map(example));
     }
 
     /// `None` unless the table names a leader, and all logs are known.
     fn of_commit(answered: &Answered) -> Option<Self> {
-        let table = &answered.table;
-        if table.rows().iter().any(|row| row.log().is_none())
-            || !table.rows().iter().any(Row::leads)
-        {
-            return None;
-        }
-        let leaders = table
-            .nodes()
-            .zip(table.to_start().ok()?)
-            .filter(|(_, own)| own.leads());
-        let (term, leader) = leaders.map(|(node, own)| (own.term(), node)).max()?;
-        let counts =
-            |cell: &Cell| table.term_at(*cell) == Some(term) && answered.is_on_majority(*cell);
-        let last = answered.cells().filter(counts).last();
+        let found = answered.answers.committable()?;
         Some(Self {
-            answer: safe_entries(answered, last.map_or(0, |cell| cell.index)),
-            notes: Vec::from_iter(last.is_none().then(|| what_if::own_term(term))),
-            ..Self::pointless(Self::COMMIT, TableTopic::Survival, what_if::commit(leader))
+            answer: safe_entries(answered, found.index.unwrap_or(0)),
+            notes: notes_of(found.reason().as_slice()),
+            ..Self::pointless(
+                Self::COMMIT,
+                TableTopic::Survival,
+                what_if::commit(found.leader),
+            )
         })
     }
 
@@ -182,6 +167,14 @@ impl Card {
         };
         Some(card.with_existing_examples(answered))
     }
+}
+
+/// Sentences of the core, in the user's language.
+pub(super) fn notes_of(sentences: &[Wording]) -> Vec<Phrase> {
+    sentences
+        .iter()
+        .map(|sentence| told(sentence).into())
+        .collect()
 }
 
 /// The three questions, the one about the entry in focus, and those about the leader unless they give an answer away.

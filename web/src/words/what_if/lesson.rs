@@ -7,7 +7,7 @@ use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, manual_start
 use crate::model::{Answered, Asked, TableTopic};
 use crate::texts::{Phrase, list, plan, what_if};
 
-use super::answers::{Card, headline};
+use super::answers::{Card, headline, notes_of};
 use super::story::{Phase, ending, phases, restarts, sentences, title};
 use super::vote::choices;
 
@@ -116,6 +116,15 @@ fn caption(
     asked: Asked,
     example: &Example,
 ) -> (String, String) {
+    if let passages @ [.., last] = &example.passages()[beat.passages()] {
+        let all = passages
+            .iter()
+            .flat_map(|passage| notes_of(&passage.sentences));
+        return (
+            what_if::round(list([last.term.to_string()])).text(),
+            all.reduce(Phrase::then).unwrap_or_default().text(),
+        );
+    }
     let rounds = &example.rounds()[beat.rounds()];
     let is_told = |phase: &Phase| match beat.kind() {
         BeatKind::Election => *phase == Phase::Election,

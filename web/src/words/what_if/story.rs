@@ -6,6 +6,8 @@ use glassraft_core::logs::{Example, Fate, Round, Row};
 use crate::model::{Answered, Asked, Figure, FigureEntry, FigureRow, Ring, state_of};
 use crate::texts::{Phrase, list, phrase, what_if};
 
+use super::answers::notes_of;
+
 /// A storyboard.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Story {
@@ -82,6 +84,12 @@ impl Story {
     /// Tells the example that answers a question about a table.
     pub(crate) fn of(answered: &Answered, asked: Asked, example: &Example) -> Self {
         let (title, entry) = (title(answered, asked), entry_of(answered, asked));
+        if !example.passages().is_empty() {
+            return Self {
+                title,
+                panels: passage_panels(example, answered.table.first_index()),
+            };
+        }
         let panel = |(round, phases): (&Round, Vec<Phase>)| {
             let sentences = phases.iter().flat_map(|phase| sentences(round, *phase));
             let logs = logs_after(round, phases.last().copied().unwrap_or(Phase::Election));
@@ -89,7 +97,7 @@ impl Story {
                 caption: sentences.reduce(Phrase::then).unwrap_or_default(),
                 figure: figure(
                     example,
-                    round.leader(),
+                    Some(round.leader()),
                     &logs,
                     answered.table.first_index(),
                     entry,
@@ -107,6 +115,33 @@ impl Story {
         }
         Self { title, panels }
     }
+}
+
+/// The panels for the history of a table with settings, in which several nodes may lead, or none.
+fn passage_panels(example: &Example, first_index: u64) -> Vec<StoryPanel> {
+    let panels = example.passages().iter().map(|passage| {
+        let logs: Vec<Vec<u64>> = passage.nodes.iter().map(|own| own.log.clone()).collect();
+        let mut nodes = example.start().nodes().zip(&passage.nodes);
+        let leader = nodes.find(|(_, own)| own.leads && !own.is_down && own.term == passage.term);
+        let mut drawn = figure(
+            example,
+            leader.map(|(node, _)| node),
+            &logs,
+            first_index,
+            None,
+        );
+        for (row, own) in drawn.rows.iter_mut().zip(&passage.nodes) {
+            row.state = state_of(own.leads, own.is_down);
+        }
+        StoryPanel {
+            caption: notes_of(&passage.sentences)
+                .into_iter()
+                .reduce(Phrase::then)
+                .unwrap_or_default(),
+            figure: drawn,
+        }
+    });
+    panels.collect()
 }
 
 pub(super) fn sentences(round: &Round, phase: Phase) -> Vec<Phrase> {
@@ -157,12 +192,15 @@ fn logs_after(round: &Round, phase: Phase) -> Vec<Vec<u64>> {
 /// As in the Logs view, the entries that conflict with the leader's log are struck. `named` is an index and a term.
 fn figure(
     example: &Example,
-    leader: NodeId,
+    leader: Option<NodeId>,
     logs: &[Vec<u64>],
     first_index: u64,
     named: Option<(u64, u64)>,
 ) -> Figure {
-    let (start, leading) = (example.start(), &logs[leader.index()]);
+    let (start, leading) = (
+        example.start(),
+        leader.map_or(&[][..], |node| &logs[node.index()]),
+    );
     let row = |(node, log): (NodeId, &Vec<u64>)| {
         let conflict = (1..)
             .zip(log.iter().zip(leading))
@@ -177,7 +215,10 @@ fn figure(
         let shown = (1..).zip(log).filter(|(index, _)| *index >= first_index);
         FigureRow {
             node,
-            state: state_of(node == leader, start.row(node).is_some_and(Row::is_down)),
+            state: state_of(
+                Some(node) == leader,
+                start.row(node).is_some_and(Row::is_down),
+            ),
             entries: Some(shown.map(entry).collect()),
             can_win: None,
             ballot: None,

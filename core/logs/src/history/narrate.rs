@@ -1,0 +1,207 @@
+//! Tells the deeds of a history. Each sentence comes from the states before and after, and not from the plan.
+
+use std::collections::BTreeSet;
+
+use glassraft_base::{NodeId, Wording, wording};
+
+use super::cluster::Cluster;
+use crate::deed::{Deed, Held, Passage};
+use crate::state::State;
+use crate::table::node;
+
+/// The most sentences in a passage, unless a single deed needs more.
+const MAX_SENTENCES: usize = 4;
+
+pub(super) fn narrate(state: &State<'_>, deeds: &[Deed]) -> Option<Vec<Passage>> {
+    let names_commits = state.rows().any(|(_, row)| row.commit.is_some());
+    let mut cluster = Cluster::new(state.size());
+    let mut passages: Vec<Passage> = Vec::new();
+    for alike in deeds.chunk_by(are_alike) {
+        let before = cluster.nodes.clone();
+        alike.iter().try_for_each(|deed| cluster.play(deed))?;
+        let change = Change {
+            before: &before,
+            after: &cluster.nodes,
+        };
+        let mut sentences = change.sentences(alike);
+        if names_commits {
+            sentences.extend(change.commits());
+        }
+        let (term, nodes) = (
+            cluster.nodes.iter().map(|own| own.term).max()?,
+            cluster.nodes.clone(),
+        );
+        match passages.last_mut() {
+            Some(last)
+                if last.term == term && last.sentences.len() + sentences.len() <= MAX_SENTENCES =>
+            {
+                last.deeds.extend_from_slice(alike);
+                last.sentences.extend(sentences);
+                last.nodes = nodes;
+            }
+            _ => passages.push(Passage {
+                term,
+                deeds: alike.to_vec(),
+                sentences,
+                nodes,
+            }),
+        }
+    }
+    Some(passages)
+}
+
+/// Whether two deeds send the same entries to one follower after another, so that one sentence tells both.
+fn are_alike(one: &Deed, next: &Deed) -> bool {
+    let sending = |deed: &Deed| match *deed {
+        Deed::Replicate {
+            to,
+            through,
+            is_answered,
+            ..
+        } => Some((to, (through, is_answered))),
+        _ => None,
+    };
+    sending(one)
+        .zip(sending(next))
+        .is_some_and(|(first, second)| first.0 < second.0 && first.1 == second.1)
+}
+
+struct Change<'a> {
+    before: &'a [Held],
+    after: &'a [Held],
+}
+
+impl Change<'_> {
+    fn nodes(&self, fits: impl Fn(&Held, &Held) -> bool) -> Vec<NodeId> {
+        let rows = (0..self.after.len()).filter(|&row| fits(&self.before[row], &self.after[row]));
+        rows.map(node).collect()
+    }
+
+    fn sentences(&self, alike: &[Deed]) -> Vec<Wording> {
+        let mut all = match alike[0] {
+            Deed::Stand {
+                node,
+                term,
+                ref asks,
+                ..
+            } => self.election(node, term, asks),
+            Deed::LateRequest { from, to, term, .. } if self.after[to.index()].term > term => {
+                vec![wording!(
+                    "An old vote request from {from} reaches {to}, whose reply tells {from} of term {term}.",
+                    from = from,
+                    to = to,
+                    term = self.after[to.index()].term
+                )]
+            }
+            Deed::LateRequest { from, to, .. } => vec![wording!(
+                "Only now does the vote request from {from} reach {to}, which grants it.",
+                from = from,
+                to = to
+            )],
+            Deed::Append { leader, .. } => vec![wording!(
+                "{leader} extends its log to index {index}.",
+                leader = leader,
+                index = self.after[leader.index()].log.len()
+            )],
+            Deed::Replicate {
+                leader, through, ..
+            } => self.replication(leader, through, alike),
+            Deed::Restart(node) => {
+                return vec![wording!("{node} restarts as a follower.", node = node)];
+            }
+            Deed::Crash(node) => vec![wording!("{node} goes down.", node = node)],
+        };
+        if let Deed::Stand {
+            is_answered: false, ..
+        }
+        | Deed::Replicate {
+            is_answered: false, ..
+        } = alike[0]
+        {
+            all.push(wording!("No reply arrives."));
+        }
+        let deposed = self.nodes(|before, after| before.leads && !after.leads);
+        all.extend(
+            deposed
+                .into_iter()
+                .map(|node| wording!("{node} sees the later term and steps down.", node = node)),
+        );
+        all
+    }
+
+    fn election(&self, candidate: NodeId, term: u64, asks: &[NodeId]) -> Vec<Wording> {
+        let voters = self.nodes(|_, after| (after.term, after.vote) == (term, Some(candidate)));
+        let refusing: Vec<NodeId> = asks
+            .iter()
+            .copied()
+            .filter(|asked| !voters.contains(asked))
+            .collect();
+        let mut all = vec![if self.after[candidate.index()].leads {
+            wording!(
+                "{node} is elected in term {term} by {voters}.",
+                node = candidate,
+                term = term,
+                voters = &voters[..]
+            )
+        } else if voters.len() > 1 {
+            wording!(
+                "{node} stands in term {term}, and {voters} vote for it.",
+                node = candidate,
+                term = term,
+                voters = &voters[..]
+            )
+        } else {
+            wording!(
+                "{node} stands in term {term} and votes for itself.",
+                node = candidate,
+                term = term
+            )
+        }];
+        if !refusing.is_empty() {
+            all.push(wording!(
+                "Its request is refused by {nodes}.",
+                nodes = &refusing[..]
+            ));
+        }
+        all
+    }
+
+    fn replication(&self, leader: NodeId, through: usize, alike: &[Deed]) -> Vec<Wording> {
+        let receivers = alike.iter().filter_map(|deed| match deed {
+            Deed::Replicate { to, .. } => Some(*to),
+            _ => None,
+        });
+        let (changed, others): (Vec<NodeId>, Vec<NodeId>) =
+            receivers.partition(|to| self.before[to.index()].log != self.after[to.index()].log);
+        let news = (!changed.is_empty()).then(|| {
+            wording!(
+                "{leader} replicates its log up to index {index} to {nodes}.",
+                leader = leader,
+                index = through,
+                nodes = &changed[..]
+            )
+        });
+        let repetition = (!others.is_empty()).then(|| {
+            wording!(
+                "{leader} sends AppendEntries without new entries to {nodes}.",
+                leader = leader,
+                nodes = &others[..]
+            )
+        });
+        news.into_iter().chain(repetition).collect()
+    }
+
+    fn commits(&self) -> impl Iterator<Item = Wording> {
+        let indexes: BTreeSet<usize> = self.after.iter().map(|own| own.commit).collect();
+        indexes.into_iter().filter_map(|index| {
+            let nodes = self.nodes(|before, after| after.commit == index && before.commit != index);
+            (!nodes.is_empty()).then(|| {
+                wording!(
+                    "The commit index of {nodes} is now {index}.",
+                    nodes = &nodes[..],
+                    index = index
+                )
+            })
+        })
+    }
+}

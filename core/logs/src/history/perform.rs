@@ -1,0 +1,342 @@
+//! Turns the plans of all terms into deeds, and accepts them only if they end in exactly the table.
+
+use std::cmp::Reverse;
+
+use super::cluster::Cluster;
+use super::plan::{Ballot, Learning, Plan, Reign};
+use super::tree::{Tree, members};
+use crate::deed::Deed;
+use crate::example::{Move, Round};
+use crate::rank::{rank, shared};
+use crate::state::State;
+use crate::table::node;
+
+#[derive(Clone)]
+struct Performance<'a> {
+    state: &'a State<'a>,
+    tree: &'a Tree<'a>,
+    cluster: Cluster,
+    deeds: Vec<Deed>,
+}
+
+/// The deeds for some plans, of which the latest comes first, and a round for each term with a leader.
+pub(super) fn perform(
+    state: &State<'_>,
+    tree: &Tree<'_>,
+    plans: &[Plan],
+) -> Option<(Vec<Deed>, Vec<Round>)> {
+    let mut play = Performance {
+        state,
+        tree,
+        cluster: Cluster::new(state.size()),
+        deeds: Vec::new(),
+    };
+    let mut rounds = Vec::new();
+    for plan in plans.iter().rev() {
+        play.hold_elections(plan)?;
+        if let Some(reign) = plan.reign {
+            rounds.push(play.lead(plan, reign)?);
+        }
+        for row in plan.rows(|_, part| part.ballot == Ballot::IsTold) {
+            let informed = play
+                .cluster
+                .nodes
+                .iter()
+                .position(|own| own.term == plan.term)?;
+            play.deliver_request(row, informed)?;
+        }
+    }
+    for (at, row) in state.rows() {
+        let own = &play.cluster.nodes[at];
+        if row.is_down {
+            play.act(Deed::Crash(node(at)))?;
+        } else if own.leads && !row.leads || own.commit > 0 && row.commit == Some(0) {
+            play.act(Deed::Restart(node(at)))?;
+        }
+    }
+    state
+        .is_met_by(&play.cluster.nodes)
+        .then_some((play.deeds, rounds))
+}
+
+impl Performance<'_> {
+    fn act(&mut self, deed: Deed) -> Option<()> {
+        self.cluster.play(&deed)?;
+        self.deeds.push(deed);
+        Some(())
+    }
+
+    fn log(&self, row: usize) -> &[u64] {
+        &self.cluster.nodes[row].log
+    }
+
+    fn commit(&self, row: usize) -> usize {
+        self.cluster.nodes[row].commit
+    }
+
+    /// Takes some steps, unless their result is unfit. Returns whether it has.
+    fn tries(
+        &mut self,
+        steps: impl FnOnce(&mut Self) -> Option<()>,
+        fits: impl FnOnce(&Self) -> bool,
+    ) -> bool {
+        let (cluster, count) = (self.cluster.clone(), self.deeds.len());
+        let is_kept = steps(self).is_some() && fits(self);
+        if !is_kept {
+            self.cluster = cluster;
+            self.deeds.truncate(count);
+        }
+        is_kept
+    }
+
+    /// Delivers the latest RequestVote of a node.
+    fn deliver_request(&mut self, sender: usize, receiver: usize) -> Option<()> {
+        let &(from, term, last) = self
+            .cluster
+            .requests
+            .iter()
+            .rfind(|request| request.0 == node(sender))?;
+        self.act(Deed::LateRequest {
+            from,
+            to: node(receiver),
+            term,
+            last,
+        })
+    }
+
+    fn hold_elections(&mut self, plan: &Plan) -> Option<()> {
+        let (state, term) = (self.state, plan.term);
+        let leader = plan.reign.map(|reign| reign.leader);
+        let mut candidates = plan.rows(|row, part| {
+            let has_stood = self
+                .cluster
+                .requests
+                .iter()
+                .any(|request| request.0 == node(row));
+            part.ballot == Ballot::Stands
+                || part.ballot == Ballot::Open && part.end.has_stood && !has_stood
+        });
+        // These must learn of the term, because they end in it, or have to step down without a restart.
+        let listeners = plan.rows(|row, part| {
+            let must_step_down = self.cluster.nodes[row].leads
+                && part.start.commit.max(part.end.commit) > 0
+                && state.has_reached(row, term);
+            part.ballot == Ballot::Open
+                && !candidates.contains(&row)
+                && (must_step_down || state.is_dated && state.terms[row] == term)
+        });
+        if candidates.is_empty() && !listeners.is_empty() {
+            let others =
+                plan.rows(|row, _| !listeners.contains(&row) && state.may_vote(row, term, row));
+            candidates.extend(others.first());
+        }
+        candidates.sort_by_key(|&row| Some(row) == leader);
+        for &candidate in &candidates {
+            let is_leader = Some(candidate) == leader;
+            let knows_too_much = is_leader
+                && plan.parts[candidate].start.commit == 0
+                && (0..state.size())
+                    .filter_map(|row| state.commit(row))
+                    .any(|index| index < self.commit(candidate));
+            if self.cluster.nodes[candidate].leads || knows_too_much {
+                self.act(Deed::Restart(node(candidate)))?;
+            }
+            let asked = plan.rows(|row, part| match part.ballot {
+                Ballot::Elects => is_leader,
+                Ballot::Grants(chosen) => {
+                    chosen == candidate && rank(self.log(row)) <= rank(self.log(candidate))
+                }
+                Ballot::Refuses(refused) => refused == candidate,
+                _ => listeners.contains(&row) && candidates.last() == Some(&candidate),
+            });
+            let stand = |is_answered| Deed::Stand {
+                node: node(candidate),
+                term,
+                asks: asked.iter().copied().map(node).collect(),
+                is_answered,
+            };
+            if !self.tries(
+                |play| play.act(stand(true)),
+                |play| play.cluster.nodes[candidate].leads == is_leader,
+            ) {
+                self.act(stand(false))?;
+            }
+        }
+        leader
+            .is_none_or(|row| self.cluster.nodes[row].leads)
+            .then_some(())
+    }
+
+    fn lead(&mut self, plan: &Plan, reign: Reign) -> Option<Round> {
+        let (leader, tip) = (reign.leader, self.tree.logs[reign.tip]);
+        let logs: Vec<Vec<u64>> = self
+            .cluster
+            .nodes
+            .iter()
+            .map(|own| own.log.clone())
+            .collect();
+        let appends = tip.len().checked_sub(logs[leader].len())?;
+        if appends > 0 {
+            self.act(Deed::Append {
+                leader: node(leader),
+                count: appends,
+            })?;
+        }
+        let mut copies = Vec::new();
+        for row in plan.rows(|row, part| row != leader && part.learning != Learning::Unreached) {
+            let late_vote = match plan.parts[row].ballot {
+                Ballot::Grants(candidate) if self.cluster.nodes[row].term < plan.term => {
+                    Some(candidate)
+                }
+                _ => None,
+            };
+            copies.push((row, self.due(plan, reign, row, late_vote.is_some())));
+            if let Some(candidate) = late_vote {
+                self.send(leader, row, shared(&logs[row], tip) + 1, true)?;
+                self.deliver_request(candidate, row)?;
+            }
+        }
+        // The leader's commit index only rises, so those who are to know least of it come first.
+        copies.sort_by_key(|&(row, _)| match plan.parts[row].end.commit {
+            0 if self.state.commit(row) != Some(0) => reign.commits,
+            index => index,
+        });
+        let is_as_demanded = |play: &Self| {
+            let fixed = play.state.final_commit_of_leader(plan.term);
+            plan.rows(|row, part| part.end.commit > 0 && part.end.commit != play.commit(row))
+                .is_empty()
+                && fixed.is_none_or(|index| index == play.commit(leader))
+        };
+        if !self.tries(
+            |play| play.replicate_plainly(plan, leader, &copies),
+            is_as_demanded,
+        ) {
+            self.replicate_in_stages(plan, reign, &copies)?;
+        }
+        copies.sort_unstable();
+        let planned = Move {
+            leader,
+            appends,
+            copies,
+        };
+        Round::play(&logs, plan.term, &planned, |row| {
+            plan.parts[row].ballot == Ballot::Elects
+        })
+    }
+
+    /// The index up to which a follower gets the leader's log, or 0. It gets entries only if it must, or if they
+    /// complete its log.
+    fn due(&self, plan: &Plan, reign: Reign, row: usize, is_cut: bool) -> usize {
+        let (tree, allowed) = (self.tree, plan.parts[row].end.logs);
+        let own = tree.number(self.log(row));
+        let goal = self.state.logs[row].as_deref().unwrap_or_default();
+        let offered = members(allowed & tree.prefixes[reign.tip] & !tree.prefixes[own])
+            .map(|log| tree.logs[log]);
+        let best = offered.min_by_key(|log| Reverse(shared(log, goal)));
+        best.filter(|log| is_cut || allowed >> own & 1 == 0 || *log == goal)
+            .map_or(0, <[u64]>::len)
+    }
+
+    fn send(&mut self, leader: usize, row: usize, through: usize, is_answered: bool) -> Option<()> {
+        if !is_answered
+            && self.cluster.previous_index(leader, row) > shared(self.log(leader), self.log(row))
+        {
+            self.send(leader, row, 0, true)?;
+        }
+        self.act(Deed::Replicate {
+            leader: node(leader),
+            to: node(row),
+            through,
+            is_answered,
+        })
+    }
+
+    /// Sends entries, and loses the acknowledgement if the leader would otherwise commit more than it should.
+    fn send_within(&mut self, reign: Reign, row: usize, through: usize) -> Option<()> {
+        let (leader, most) = (reign.leader, reign.commits.max(self.commit(reign.leader)));
+        if !self.tries(
+            |play| play.send(leader, row, through, true),
+            |play| play.commit(leader) <= most,
+        ) {
+            self.send(leader, row, through, false)?;
+        }
+        Some(())
+    }
+
+    /// Gives a follower the commit index that it is to learn in this term, unless it has it.
+    fn inform(&mut self, plan: &Plan, leader: usize, row: usize) -> Option<()> {
+        let (part, known) = (plan.parts[row], self.commit(row));
+        if part.learning == Learning::Nothing || known == part.end.commit {
+            return Some(());
+        }
+        if known > part.end.commit {
+            self.act(Deed::Restart(node(row)))?;
+        }
+        self.send(leader, row, part.end.commit, true)
+    }
+
+    /// Replicates without losing a reply.
+    fn replicate_plainly(
+        &mut self,
+        plan: &Plan,
+        leader: usize,
+        copies: &[(usize, usize)],
+    ) -> Option<()> {
+        for &(row, through) in copies {
+            if through > 0 || plan.parts[row].ballot == Ballot::Follows {
+                self.send(leader, row, through, true)?;
+            }
+        }
+        copies
+            .iter()
+            .try_for_each(|&(row, _)| self.inform(plan, leader, row))
+    }
+
+    /// Replicates so that the leader counts only the planned majority, and its commit index passes through each value
+    /// that one of these nodes is to learn. The other followers learn theirs from a request that ends at it.
+    fn replicate_in_stages(
+        &mut self,
+        plan: &Plan,
+        reign: Reign,
+        copies: &[(usize, usize)],
+    ) -> Option<()> {
+        let (leader, base) = (reign.leader, self.tree.logs[reign.base].len());
+        let (counted, others): (Vec<_>, Vec<_>) = copies
+            .iter()
+            .copied()
+            .partition(|&(row, _)| plan.parts[row].acknowledges);
+        for &(row, through) in &others {
+            let part = plan.parts[row];
+            if part.learning != Learning::Nothing && part.end.commit != self.commit(leader) {
+                if through > part.end.commit {
+                    self.send(leader, row, through, false)?;
+                }
+                continue;
+            }
+            if through > base && reign.commits > 0 {
+                self.send(leader, row, through, false)?;
+            } else if through > 0 || part.ballot == Ballot::Follows {
+                self.send_within(reign, row, through)?;
+            }
+            self.inform(plan, leader, row)?;
+        }
+        for (at, &(row, through)) in counted.iter().enumerate() {
+            let index = plan.parts[row].end.commit;
+            if index > base.max(self.commit(leader)) {
+                counted[at..]
+                    .iter()
+                    .try_for_each(|&(next, _)| self.send(leader, next, index, true))?;
+            }
+            if through > self.cluster.previous_index(leader, row) {
+                self.send_within(reign, row, through)?;
+            }
+            self.inform(plan, leader, row)?;
+            if reign.commits > self.cluster.previous_index(leader, row) {
+                self.send(leader, row, reign.commits, true)?;
+            }
+        }
+        others
+            .iter()
+            .try_for_each(|&(row, _)| self.inform(plan, leader, row))
+    }
+}

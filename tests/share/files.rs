@@ -60,8 +60,8 @@ const INVALID: &[(&str, &str)] = &[
     (r#"{"glassraft": 2, "new": 1}"#, "version 2"),
     (r#"{"glassraft": 1}"#, "missing field `seed`"),
     (
-        r#"{"glassraft": 1, "seed": 1, "behaviour": 9}"#,
-        "behaviour 9",
+        r#"{"glassraft": 1, "seed": 1, "behaviour": 99}"#,
+        "behaviour 99",
     ),
     (
         r#"{"glassraft": 1, "seed": -1}"#,

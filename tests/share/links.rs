@@ -101,8 +101,8 @@ fn huge_links_are_refused() {
             "it has 3 B of trailing data".to_owned(),
         ),
         (
-            &forge::seal(&varint(9)),
-            "recorded with behaviour 9".to_owned(),
+            &forge::seal(&varint(99)),
+            "recorded with behaviour 99".to_owned(),
         ),
         (&forge::seal(&[]), "the head cannot be read".to_owned()),
         (

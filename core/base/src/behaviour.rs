@@ -75,6 +75,9 @@ pub enum Change {
     ExactValues,
     /// When `etcdctl` exits or is killed, its pending requests are cancelled.
     CancelledRequests,
+    /// A majority recovers in the middle of a membership change. In particular, a node that may not start an election
+    /// still counts ticks, so that it votes once its leader has fallen silent.
+    JoiningVoters,
 }
 
 impl Change {
@@ -104,13 +107,14 @@ impl Change {
             | Self::ConnectAfterClose
             | Self::ExactValues
             | Self::CancelledRequests => Behaviour(8),
+            Self::JoiningVoters => Behaviour(9),
         }
     }
 }
 
 impl Behaviour {
     /// The behaviour of new runs.
-    pub const PRESENT: Self = Self(8);
+    pub const PRESENT: Self = Self(9);
 
     /// The first behaviour that is still simulated as it was.
     pub const FIRST_EXACT: Self = Self(3);

@@ -374,6 +374,23 @@ impl Member {
         self.server().is_some_and(Server::may_campaign)
     }
 
+    /// Whether `other` still takes this member for a removed one that it replaces, because it has not applied the removal.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn replaces_peer_of(&self, other: &Self) -> bool {
+        let known = other
+            .server()
+            .and_then(|server| server.known_member(self.identity.node));
+        known.is_some_and(|known| self.replaced_ids.contains(&known.id))
+    }
+
+    /// The term and the index of the last entry, even if it is compacted; `None` while the node is down.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn log_end(&self) -> Option<(u64, u64)> {
+        self.server().map(Server::log_end)
+    }
+
     fn server(&self) -> Option<&Server> {
         match &self.state {
             State::Running(server) => Some(server),
@@ -433,13 +450,12 @@ impl Node<Etcd> for Member {
         self.identity.cluster_id
     }
 
-    /// Whether `sender` still takes this member for a removed one that it replaces, because it has not applied the
-    /// removal. (etcd refuses its messages by their identifiers: `etcdserver/server.go`, `Process`.)
-    fn is_mistaken_by(&self, sender: &Self) -> bool {
-        let known = sender
-            .server()
-            .and_then(|server| server.known_member(self.identity.node));
-        known.is_some_and(|known| self.replaced_ids.contains(&known.id))
+    /// etcd refuses such messages by their identifiers (`etcdserver/server.go`, `Process`).
+    fn is_mistaken_by(&self, sender: &Self, message: &Message) -> bool {
+        self.replaces_peer_of(sender)
+            && !self
+                .server()
+                .is_some_and(|server| server.is_answered_by(message))
     }
 
     fn progress(&self) -> Vec<PeerProgress> {

@@ -97,7 +97,8 @@ impl<S: System> World<S> {
         let member = |node: NodeId| self.members.get(node.index());
         let packet = self.environment.network.packet(slot);
         let ends = packet.and_then(|packet| member(packet.to).zip(member(packet.from)));
-        ends.is_some_and(|(receiver, sender)| receiver.is_mistaken_by(sender))
+        ends.zip(self.environment.network.message(slot))
+            .is_some_and(|((receiver, sender), message)| receiver.is_mistaken_by(sender, message))
     }
 }
 

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use crate::environment::{Environment, FailedNode};
-use crate::queue::ScheduledEvent;
+use crate::network::Transmission;
+use crate::queue::{EventQueue, ScheduledEvent};
 use crate::{EventKind, Message as _, NodeEvent, Note, Parts, PeerProgress};
 use glassraft_base::{Clock, HaltReason, Micros, NodeId};
 
@@ -30,8 +31,8 @@ pub trait Node<S: Parts> {
         0
     }
 
-    /// Whether another node takes this one for a removed one that it replaces. It then refuses the other's messages.
-    fn is_mistaken_by(&self, _sender: &Self) -> bool {
+    /// Whether a message is meant for a removed node that this one replaces. It then refuses the message.
+    fn is_mistaken_by(&self, _sender: &Self, _message: &S::Message) -> bool {
         false
     }
 
@@ -202,6 +203,41 @@ impl<S: Parts> NodeHost<'_, S> {
     pub fn send_and_drop(&mut self, to: NodeId, message: &mut S::Message) {
         let packet = message.packet(self.node, to);
         self.environment.send_and_drop(packet, message);
+    }
+
+    /// Sends a message that the user has decided to hold.
+    pub fn send_and_hold(&mut self, to: NodeId, message: &mut S::Message) {
+        let environment = &mut *self.environment;
+        let (packet, slot) = (
+            message.packet(self.node, to),
+            environment.network.next_slot(),
+        );
+        // With any later arrival, the message is held at the very start of its way.
+        let transmission = Transmission::undisturbed(environment.now + 1);
+        let sent = environment.send_message(packet, &transmission, message);
+        if environment.network.reschedule(slot, None).is_some() {
+            environment.emit(EventKind::Rerouted {
+                sent,
+                slot,
+                to,
+                arrives_at: None,
+            });
+        }
+    }
+
+    /// Takes the node's messages out of the network, and forgets all past and scheduled events. This is for a caller
+    /// that runs a node without letting time pass.
+    pub fn take_sent(&mut self) -> Vec<(NodeId, S::Message)> {
+        let environment = &mut *self.environment;
+        environment.events.clear();
+        environment.notes.clear();
+        environment.queue = EventQueue::default();
+        let slots = environment.network.slots_of(self.node).into_iter();
+        let taken = slots.filter_map(|slot| {
+            let (in_flight, message) = environment.network.remove(slot)?;
+            Some((in_flight.packet.to, *message))
+        });
+        taken.collect()
     }
 
     /// Starts a disk write. [`Node::on_synced`] follows once it is durable. A node whose disk is full

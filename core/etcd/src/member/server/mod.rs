@@ -217,7 +217,7 @@ impl Server {
         self.raft.is_voter() && self.may_start_election()
     }
 
-    /// Whether the election timer may run. It does not run
+    /// Whether the election timer may expire. It does not
     /// - before the node knows that it is a member;
     /// - for the only voter until its log is durable. It wins at once, and the raft crate relies on
     ///   a durable log then.
@@ -354,6 +354,11 @@ impl Server {
     /// Whether clients can connect.
     pub(crate) fn serves_clients(&self) -> bool {
         self.cluster.serves_clients()
+    }
+
+    /// The term and the index of the last entry.
+    pub(crate) fn log_end(&self) -> (u64, u64) {
+        (self.raft.last_term(), self.raft.last_index())
     }
 
     /// The node's own identifier.

@@ -30,7 +30,7 @@ use raft::eraftpb::{Message, MessageType};
 
 use crate::Host;
 use crate::message::{note_messages, send_message};
-use glassraft_base::{BrokenRule, Clock, HaltReason};
+use glassraft_base::{BrokenRule, Change, Clock, HaltReason};
 use glassraft_world::{LEASE_REQUEST, LEASE_RESPONSE, NodeEvent};
 
 use super::Server;
@@ -56,6 +56,9 @@ impl Server {
     }
 
     fn tick_raft(&mut self, host: &mut Host<'_>) {
+        if !self.cluster.is_admitted() && self.identity.behaviour.has(Change::JoiningVoters) {
+            self.raft.tick_without_election();
+        }
         if !self.may_start_election() {
             return;
         }
@@ -71,6 +74,21 @@ impl Server {
             }
             self.drain_ready(host);
         }
+    }
+
+    /// Whether a message is a response to this member. A response goes to the identifier in the request, even if its
+    /// sender has never heard of that member (`rafthttp/util.go`, `addRemoteFromRequest`). A node that does not know yet
+    /// that it is a member has asked nothing.
+    pub(crate) fn is_answered_by(&self, message: &Message) -> bool {
+        self.identity.behaviour.has(Change::JoiningVoters)
+            && self.cluster.is_admitted()
+            && matches!(
+                message.get_msg_type(),
+                MessageType::MsgAppendResponse
+                    | MessageType::MsgHeartbeatResponse
+                    | MessageType::MsgRequestVoteResponse
+                    | MessageType::MsgRequestPreVoteResponse
+            )
     }
 
     /// Handles a message from another node. etcd sees to a few kinds itself, and Raft gets all others.

@@ -118,6 +118,10 @@ impl RaftNode {
         self.raw.raft.raft_log.last_index()
     }
 
+    pub(super) fn last_term(&self) -> u64 {
+        self.raw.raft.raft_log.last_term()
+    }
+
     pub(super) fn is_log_durable(&self) -> bool {
         self.raw.raft.raft_log.persisted == self.last_index()
     }
@@ -165,6 +169,12 @@ impl RaftNode {
     /// Counts a tick. Returns whether something may have become ready.
     pub(super) fn tick(&mut self) -> bool {
         self.raw.tick()
+    }
+
+    /// Counts a tick of a node that may not stand (`raft.go`, `tickElection`). With CheckQuorum, a node ignores candidates
+    /// until it has counted an election timeout since the last message of its leader.
+    pub(super) fn tick_without_election(&mut self) {
+        self.raw.raft.election_elapsed += 1;
     }
 
     /// The timer that has expired at the last tick, if any. The crate resets the count of such a timer.

@@ -25,6 +25,7 @@ mod paper_raft;
 mod pauses;
 mod practice;
 mod questions;
+mod recovery;
 mod redis;
 mod requests;
 mod restarts;

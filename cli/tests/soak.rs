@@ -18,6 +18,7 @@ fn random_runs_keep_all_promises() {
     assert_eq!(number("runs"), 8);
     assert!(number("events") >= 8_000);
     assert!(number("judged operations") > 8);
+    assert!(number("recoveries") >= 8);
     assert_eq!(number("broken promises"), 0);
 }
 

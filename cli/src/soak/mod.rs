@@ -18,6 +18,8 @@ use clap::ArgMatches;
 use glassraft_core::share::{Position, Scenario, link, scenario};
 use glassraft_core::soak::{SoakOptions, SoakReport, shrink, soak_with_changes};
 use glassraft_core::systems::raft::RuleChanges;
+use glassraft_core::trace::Recording;
+use glassraft_run::soak::{RecoveryReport, Standstill, check_recovery};
 
 use options::Request;
 pub(crate) use options::command;
@@ -37,11 +39,13 @@ struct Summary {
     watched: u64,
     undecided: u64,
     anomalies: u64,
+    recovered: u64,
+    excused: u64,
     broken: u64,
     disturbances: BTreeMap<&'static str, u64>,
 }
 
-/// A run with a broken promise, shrunk.
+/// A run with a broken promise, or with a majority that makes no progress.
 #[derive(Debug)]
 struct Finding {
     text: String,
@@ -121,7 +125,14 @@ fn run_seeds(
             return;
         }
         let report = soak_with_changes(seed, options, changes);
-        let finding = find(seed, &report);
+        let recovery = match report.broken {
+            Some(_) => RecoveryReport::default(),
+            None => check_recovery(&report.recording),
+        };
+        let finding = match recovery.standstill {
+            Some(standstill) => Some(Finding::of_standstill(seed, standstill)),
+            None => find(seed, &report),
+        };
         let summary = Summary {
             runs: 1,
             events: report.events,
@@ -130,6 +141,8 @@ fn run_seeds(
             watched: report.watched,
             undecided: report.is_undecided.into(),
             anomalies: report.has_anomaly.into(),
+            recovered: recovery.recovered,
+            excused: recovery.excused,
             broken: finding.is_some().into(),
             disturbances: report.disturbances,
         };
@@ -150,31 +163,46 @@ fn find(seed: u64, report: &SoakReport) -> Option<Finding> {
         broken.at.0,
         broken.evidence
     );
-    let link = link::encode(&recording).map(|link| {
-        let shown = Position {
-            events: broken.at.0 + 1,
-            at: broken.time,
-        };
-        link::with_moment(&link, shown)
-    });
-    let actions = recording.actions.len();
-    let scenario = Scenario {
-        title: Some(format!(
-            "{} is violated (seed {seed})",
-            broken.promise.name()
-        )),
-        description: Some(text.clone()),
-        recording,
+    let title = format!("{} is violated (seed {seed})", broken.promise.name());
+    let shown = Position {
+        events: broken.at.0 + 1,
+        at: broken.time,
     };
-    let mut file = String::new();
-    scenario::write(&mut file, &scenario).expect("writing to a string cannot fail");
     Some(Finding {
-        text,
-        file,
-        actions,
         actions_before: report.recording.actions.len(),
-        link: link.map_err(|error| error.to_string()),
+        ..Finding::new(title, text, recording, shown)
     })
+}
+
+impl Finding {
+    /// The link opens at the moment when the faults have stopped.
+    fn of_standstill(seed: u64, standstill: Standstill) -> Self {
+        let title = format!("A majority makes no progress (seed {seed})");
+        let shown = Position {
+            events: standstill.events,
+            at: standstill.time,
+        };
+        Self::new(title, standstill.evidence, standstill.recording, shown)
+    }
+
+    fn new(title: String, text: String, recording: Recording, shown: Position) -> Self {
+        let link = link::encode(&recording).map(|link| link::with_moment(&link, shown));
+        let actions = recording.actions.len();
+        let scenario = Scenario {
+            title: Some(title),
+            description: Some(text.clone()),
+            recording,
+        };
+        let mut file = String::new();
+        scenario::write(&mut file, &scenario).expect("writing to a string cannot fail");
+        Self {
+            text,
+            file,
+            actions,
+            actions_before: actions,
+            link: link.map_err(|error| error.to_string()),
+        }
+    }
 }
 
 /// Adds the results up. Writes a file for each finding, and prints the progress.
@@ -223,6 +251,8 @@ impl Summary {
         self.watched += run.watched;
         self.undecided += run.undecided;
         self.anomalies += run.anomalies;
+        self.recovered += run.recovered;
+        self.excused += run.excused;
         self.broken += run.broken;
         for (kind, count) in &run.disturbances {
             *self.disturbances.entry(kind).or_insert(0) += count;
@@ -242,6 +272,10 @@ fn print(summary: &Summary) -> anyhow::Result<()> {
     line("watched changes", summary.watched);
     for (kind, count) in &summary.disturbances {
         line(kind, *count);
+    }
+    if summary.recovered + summary.excused > 0 {
+        line("recoveries", summary.recovered);
+        line("excused standstills", summary.excused);
     }
     line("undecided runs", summary.undecided);
     if summary.anomalies > 0 {

@@ -28,7 +28,8 @@ const DESCRIPTION: &str = "\
 For each seed, this subcommand starts a randomly configured cluster with clients, injects the kinds of fault that \
 Raft tolerates, and checks the run. If a property is violated, it removes the actions that are not needed to \
 reproduce the violation and saves the rest as the scenario file soak-SEED.json in the current folder. It also prints \
-a link to the violating event, which you can append to the app's URL.
+a link to the violating event, which you can append to the app's URL. Except with Redis or a broken rule, it also \
+checks that a connected majority elects a leader and completes a write once the faults stop.
 
 With --program, it injects faults into clusters of your own program, in real time, until a property is violated. It \
 then looks for a smaller set of faults that still causes a violation, and saves it as the lesson file soak-SEED.md. \

@@ -186,8 +186,12 @@ impl Run {
     /// The real state of an etcd member, for tests that compare a frame with it.
     #[must_use]
     pub fn view(&self, node: NodeId) -> Option<MemberView<'_>> {
-        let member: &Member = self.world.program(node)?.downcast_ref()?;
-        Some(member.view())
+        self.member(node).map(Member::view)
+    }
+
+    /// The member of etcd on a node.
+    pub(crate) fn member(&self, node: NodeId) -> Option<&Member> {
+        self.world.program(node)?.downcast_ref()
     }
 
     /// What a node of the paper's Raft really holds, for generated questions and for tests that compare a frame with it.

@@ -166,7 +166,7 @@ fn random_link(random: &mut Pcg32, frame: &Frame, from: NodeId) -> Action {
 }
 
 /// Heals the network, and makes its slow and lossy links good again.
-fn repair_links(frame: &Frame) -> Vec<Action> {
+pub(super) fn repair_links(frame: &Frame) -> Vec<Action> {
     let good = Latency {
         min_us: 1_000,
         max_us: 20_000,

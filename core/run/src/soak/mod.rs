@@ -14,7 +14,7 @@
 //! - **Strikes.** Some nodes crash or are cut off right after their role, vote or configuration has changed. Their disk
 //!   and the other nodes may not know of the change yet, so a fault does the most harm then.
 //!
-//! With all of them, every promise must be kept.
+//! With all of them, every promise must be kept. [`check_recovery`] then checks that a majority makes progress once they stop.
 //!
 //! # What is left out
 //! Faults that Raft does not tolerate: disks that lie or are wiped, and proposals that arrive twice. So are
@@ -23,8 +23,10 @@
 //! A cluster that removes members can lose its majority, and then stands still. That breaks no promise.
 
 mod actions;
+mod electable;
 mod fault_plan;
 mod members;
+mod recovery;
 mod shrink;
 
 use std::collections::BTreeMap;
@@ -46,6 +48,7 @@ use glassraft_world::{
 
 use actions::{random_actions, strike};
 pub use fault_plan::{AWAIT_END, FINISH, FaultClass, FaultPlan, PlanOptions, PlannedFault};
+pub use recovery::{RecoveryReport, Standstill, check_recovery};
 pub use shrink::shrink;
 
 /// The stream of random numbers for a soak. The run itself has other streams.

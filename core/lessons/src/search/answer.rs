@@ -1,0 +1,192 @@
+//! The outcome of a search in words, with everything that qualifies it.
+
+use glassraft_base::{Wording, wording};
+use glassraft_explore::{Ending, Outcome, Question};
+use glassraft_logs::{Answers, Possibility, Table};
+use glassraft_raft::RuleChange;
+use glassraft_world::promises::Promise;
+
+use super::finding::Finding;
+use super::starts::{around_known_run, head_start};
+use crate::harm::Harm;
+
+/// How the reader's language writes what a [`Wording`] cannot translate.
+#[derive(Clone, Copy, Debug)]
+pub struct Spelling {
+    /// The name of a property.
+    pub property: fn(Promise) -> &'static str,
+    /// A large number.
+    pub number: fn(u64) -> String,
+}
+
+/// What a user is told when a search has ended.
+pub struct Answer {
+    /// The result in one sentence.
+    pub headline: Wording,
+    /// What that sentence does not cover.
+    pub caveats: Vec<Wording>,
+    /// The run to the violation or the goal.
+    pub finding: Option<Finding>,
+}
+
+impl Answer {
+    /// Replays what the search has found, and puts the outcome into words.
+    ///
+    /// # Errors
+    /// The replay does not confirm the finding, which is a bug.
+    pub fn new(
+        question: &Question,
+        outcome: &Outcome,
+        spelling: Spelling,
+    ) -> Result<Self, Wording> {
+        let replayed = outcome.way().map(|way| {
+            Finding::replay(way, question.changes, outcome.violation()).ok_or_else(|| {
+                wording!("The search found a run that the real nodes do not confirm, so there is no answer. This is a bug in Glassraft.")
+            })
+        });
+        let finding = replayed.transpose()?;
+        let impossible = question.table.as_ref().and_then(impossibility);
+        let others = match &finding {
+            Some(found) => about_finding(question, found, spelling),
+            None => about_absence(question, outcome, spelling),
+        };
+        Ok(Self {
+            headline: headline(question, outcome, spelling),
+            caveats: impossible.into_iter().chain(others).collect(),
+            finding,
+        })
+    }
+}
+
+fn headline(question: &Question, outcome: &Outcome, spelling: Spelling) -> Wording {
+    let states = (spelling.number)(outcome.states);
+    match &outcome.ending {
+        Ending::Violation(promise, _) => wording!(
+            "{property} can be violated.",
+            property = (spelling.property)(*promise)
+        ),
+        Ending::Reached(way) if way.steps.is_empty() => {
+            wording!("The goal already holds at the start.")
+        }
+        Ending::Reached(_) => wording!("The goal can be reached."),
+        Ending::Exhausted if question.goal.is_some() => {
+            wording!(
+                "The goal holds in none of the {states} states within these bounds.",
+                states = states
+            )
+        }
+        Ending::Exhausted => wording!(
+            "There is no violation in {states} states, which are all that these bounds allow.",
+            states = states
+        ),
+        Ending::OutOfStates => wording!(
+            "The search reached its limit on states after {states} of them, so there is no answer.",
+            states = states
+        ),
+        Ending::OutOfMemory => wording!(
+            "The search reached its memory limit after {states} states, so there is no answer.",
+            states = states
+        ),
+    }
+}
+
+fn about_finding(question: &Question, finding: &Finding, spelling: Spelling) -> Vec<Wording> {
+    let shortest = (finding.moments.len() > 1).then(|| {
+        wording!("Within these bounds, this is the shortest of the runs that delay the fewest messages at a time.")
+    });
+    let besides = finding
+        .violation
+        .filter(|_| question.goal.is_some())
+        .map(|promise| {
+            wording!(
+                "This run violates {property}.",
+                property = (spelling.property)(promise)
+            )
+        });
+    besides.into_iter().chain(shortest).collect()
+}
+
+fn about_absence(question: &Question, outcome: &Outcome, spelling: Spelling) -> Vec<Wording> {
+    let changes = question.changes.iter();
+    let mut caveats: Vec<Wording> = changes
+        .flat_map(|change| about_change(change, question, outcome, spelling))
+        .collect();
+    if question.table.is_none()
+        && let Some(table) = head_start(question.changes, question.bounds)
+    {
+        caveats.push(wording!("These nodes refuse a candidate with an equal log, so a search from the table “{table}” says more.", table = table.to_string()));
+    }
+    if outcome.is_complete() {
+        caveats.push(wording!("Larger bounds may give another answer."));
+        if let Some(table) = &question.table {
+            if question.bounds.terms == table.highest_term() + 1 {
+                caveats.push(wording!("These bounds allow only one more term, but some things take two elections or more."));
+            }
+            caveats.push(wording!("The search starts from one state that fits the table. Other terms, votes, unknown logs or earlier messages may give another answer."));
+            caveats.push(wording!(
+                "A node leads at the start only if the table says so, as in “; n1 leads term 1”."
+            ));
+        }
+        if question.goal.is_none() {
+            caveats.push(wording!("The search checks Raft's five safety properties, but not whether the cluster makes progress."));
+        }
+    } else {
+        caveats.push(match outcome.searched_messages {
+            Some(messages) => wording!(
+                "With the bound on delayed messages at {messages}, the search was complete and found nothing.",
+                messages = u64::from(messages)
+            ),
+            None => wording!("Try smaller bounds."),
+        });
+    }
+    caveats
+}
+
+/// Nodes can start from some tables that no history leads to.
+fn impossibility(table: &Table) -> Option<Wording> {
+    match Answers::of(table).possible() {
+        Possibility::No(violation) => Some(wording!(
+            "Correct Raft cannot reach this table. {reason}",
+            reason = violation.wording().clone()
+        )),
+        _ => None,
+    }
+}
+
+/// Why a change may be harmful although the search has found nothing.
+fn about_change(
+    change: RuleChange,
+    question: &Question,
+    outcome: &Outcome,
+    spelling: Spelling,
+) -> Vec<Wording> {
+    let (mut sentences, is_unseen) = (Vec::new(), outcome.unseen.contains(change));
+    if is_unseen {
+        sentences.push(wording!(
+            "The change “{change}” was not checked, because it affects only what clients see, and the search has no clients.",
+            change = change.label()
+        ));
+    }
+    if let (Harm::Safety(promise), None) = (Harm::of(change), &question.goal) {
+        sentences.push(wording!(
+            "On its own, the change “{change}” is known to violate {property}, in a run that this search did not cover.",
+            change = change.label(),
+            property = (spelling.property)(promise)
+        ));
+        if !is_unseen
+            && let Some(Question {
+                table: Some(table),
+                bounds,
+                ..
+            }) = around_known_run(change)
+        {
+            sentences.push(wording!(
+                "That run starts from the table “{table}”, and goes up to term {term} and index {index}.",
+                table = table.to_string(),
+                term = bounds.terms,
+                index = bounds.entries
+            ));
+        }
+    }
+    sentences
+}

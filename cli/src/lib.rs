@@ -9,6 +9,7 @@ mod check;
 mod class;
 mod embedded;
 mod exec;
+mod explore;
 mod files;
 mod grade;
 mod input;
@@ -53,12 +54,13 @@ const MAX_HELP_COLUMNS: usize = 110;
 /// A subcommand: the function that declares its arguments, and the one that runs it.
 type Subcommand = (fn() -> Command, fn(&ArgMatches) -> anyhow::Result<ExitCode>);
 
-const COMMANDS: [Subcommand; 16] = [
+const COMMANDS: [Subcommand; 17] = [
     (exec::command, exec::exec),
     (run::command, run::run),
     (scene::command, scene::scene),
     (task::command, task::task),
     (logs::command, logs::logs),
+    (explore::command, explore::explore),
     (practice::command, practice::practice),
     (check::command, check::check),
     (soak::command, soak::soak),
@@ -105,7 +107,7 @@ fn program() -> Command {
         .override_usage("glassraft SUBCOMMAND\n       glassraft [OPTIONS]")
         .after_help(
             "The exit status is 0 on success, 1 if a checked property was violated, 2 if the input is invalid, and 3 if \
-             Glassraft cannot tell whether a student's program is correct.",
+             there is no verdict on a student's program or from a search.",
         )
         .max_term_width(MAX_HELP_COLUMNS)
         .args_override_self(true)

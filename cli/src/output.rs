@@ -6,6 +6,22 @@ use std::process::ExitCode;
 
 use anyhow::Context as _;
 
+/// The width of a report, in characters.
+pub(crate) const WIDTH: usize = 100;
+
+/// A paragraph as whole lines. The first begins with `start`, and the others are indented as far.
+pub(crate) fn wrapped(start: &str, text: &str) -> String {
+    let (mut lines, mut line) = (String::new(), start.to_owned());
+    for word in text.split_whitespace() {
+        if line.len() > start.len() && line.chars().count() + word.chars().count() > WIDTH {
+            lines.extend([line.trim_end(), "\n"]);
+            line = " ".repeat(start.len());
+        }
+        line.extend([word, " "]);
+    }
+    lines + line.trim_end() + "\n"
+}
+
 /// Prints a text that is all that a command has to do.
 ///
 /// # Errors

@@ -10,6 +10,7 @@ mod check;
 mod check_generated;
 mod class;
 mod exec;
+mod explore;
 mod hand_ins;
 mod lecture;
 pub mod live;

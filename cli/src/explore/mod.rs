@@ -1,0 +1,60 @@
+//! `glassraft explore`: searches all states of the paper's Raft within small bounds.
+
+mod drive;
+mod json;
+mod options;
+mod report;
+
+use std::io::Write as _;
+use std::process::ExitCode;
+
+use clap::ArgMatches;
+use glassraft_core::promises::Promise;
+use glassraft_core::world::SystemKind;
+use glassraft_explore::Search;
+use glassraft_lessons::search::{Answer, Spelling};
+
+use crate::arguments::ToBreak;
+use crate::output;
+pub(crate) use options::command;
+use options::{Format, Options};
+
+/// The exit status of a search that has ended without an answer.
+const NO_ANSWER: u8 = 3;
+
+/// Numbers have no separators, so that a script can read them.
+const ENGLISH: Spelling = Spelling {
+    property: Promise::name,
+    number: |number| number.to_string(),
+};
+
+/// Searches, and prints the answer.
+///
+/// # Errors
+/// The table, the goal, a rule or a bound is invalid.
+pub(crate) fn explore(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    if let Some(names) = ToBreak::list(matches, SystemKind::Raft)? {
+        return output::print(&names);
+    }
+    let options = Options::read(matches)?;
+    let outcome = drive::to_end(
+        Search::new(&options.question, options.budget)?,
+        options.jobs,
+    );
+    let answer = match Answer::new(&options.question, &outcome, ENGLISH) {
+        Ok(answer) => answer,
+        Err(unconfirmed) => {
+            let _stderr_closed = writeln!(std::io::stderr(), "glassraft: {unconfirmed}");
+            return Ok(ExitCode::from(NO_ANSWER));
+        }
+    };
+    output::print(&match options.format {
+        Format::Text => report::report(&options, &outcome, &answer),
+        Format::Json => json::json(&options, &outcome, &answer),
+    })?;
+    Ok(match answer.finding {
+        Some(finding) if finding.violation.is_some() => ExitCode::FAILURE,
+        None if !outcome.is_complete() => ExitCode::from(NO_ANSWER),
+        _ => ExitCode::SUCCESS,
+    })
+}

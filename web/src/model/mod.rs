@@ -24,6 +24,7 @@ mod picture;
 mod plan;
 mod progress;
 mod progress_file;
+mod query;
 mod quiz;
 mod saved_session;
 mod screen;
@@ -57,6 +58,7 @@ pub(crate) use picture::{PictureChoice, next_picture, pictures_of};
 pub(crate) use plan::{Plan, Punctuality, Talk};
 pub(crate) use progress::{Advance, Day, Place, Progress};
 pub(crate) use progress_file::ProgressFile;
+pub(crate) use query::{Query, Searched};
 pub(crate) use quiz::{Question, Quiz, QuizAnswer, QuizKind, shuffle_answers};
 pub(crate) use saved_session::{
     MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SavedAt, SessionList,

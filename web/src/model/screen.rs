@@ -8,6 +8,7 @@ use glassraft_core::share::{TableStart, link};
 use super::assignment::OpenAssignment;
 use super::exercise::{Exercise, PracticeLink};
 use super::mistake::Mistake;
+use super::query::Query;
 
 /// One of the four places in the header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,17 +38,21 @@ pub(crate) enum Screen {
     Changes,
     Change(Mistake),
     ChangeLesson(Mistake),
+    /// The exhaustive search.
+    Explore(Rc<Query>),
+    /// A lesson that plays what the search has found.
+    ExploreLesson(Rc<Query>),
     /// A generated question, or the lesson about it.
     Practice(Rc<Exercise>),
     Assignment(OpenAssignment),
 }
 
 impl Screen {
-    /// Whether it is a lesson that leads back to a table, a changed rule or a generated question.
+    /// Whether it is a lesson that leads back to a table, a changed rule, a search or a generated question.
     pub(crate) fn is_lesson(&self) -> bool {
         matches!(
             self,
-            Self::TableExample | Self::TableVote | Self::ChangeLesson(_)
+            Self::TableExample | Self::TableVote | Self::ChangeLesson(_) | Self::ExploreLesson(_)
         ) || matches!(self, Self::Practice(exercise) if exercise.lesson.is_some())
     }
 
@@ -78,6 +83,7 @@ impl Screen {
             .into_iter()
             .find(|screen| screen.name() == Some(fragment))
             .or_else(|| Mistake::from_fragment(fragment).map(Self::Change))
+            .or_else(|| Some(Self::Explore(Query::from_fragment(fragment)?.into())))
     }
 
     /// Whether a fragment names a screen behind which the run waits.

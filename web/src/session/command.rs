@@ -16,8 +16,8 @@ use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
 
 use crate::model::{
-    Asked, Destination, Draft, Inspection, Item, Mistake, Notice, PageView, Prompt, QuizKind,
-    SessionToOpen, Speed, Tab, TableTopic, TaskToOpen, Theme, Voice,
+    Asked, Destination, Draft, Inspection, Item, Mistake, Notice, PageView, Prompt, Query,
+    QuizKind, Searched, SessionToOpen, Speed, Tab, TableTopic, TaskToOpen, Theme, Voice,
 };
 
 /// A command of the user.
@@ -95,6 +95,9 @@ pub(crate) enum SessionCommand {
 
     /// A command about a changed rule.
     Change(ChangeCommand),
+
+    /// A command about the exhaustive search.
+    Explore(ExploreCommand),
 
     /// A command about the plan of a lecture.
     Plan(PlanCommand),
@@ -259,6 +262,17 @@ pub(crate) enum ChangeCommand {
     Switch(Mistake, bool),
     /// Open the editor for a table, from which the nodes will start with the change.
     UseInTable(RuleChange),
+}
+
+/// A command about the exhaustive search.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum ExploreCommand {
+    /// Show the form with these contents.
+    Show(Rc<Query>),
+    /// Remember an outcome, so that it is still there after a visit to another screen.
+    Keep(Rc<Searched>),
+    /// Open the lesson with this Markdown, which plays a finding.
+    Play(String),
 }
 
 /// A command about the plan of a lecture.

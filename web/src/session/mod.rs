@@ -78,8 +78,8 @@ mod workloads;
 
 pub(crate) use captions::READING_MS;
 pub(crate) use command::{
-    AssignmentCommand, ChangeCommand, LearnCommand, LectureCommand, PlanCommand, PracticeCommand,
-    SessionCommand, TableCommand,
+    AssignmentCommand, ChangeCommand, ExploreCommand, LearnCommand, LectureCommand, PlanCommand,
+    PracticeCommand, SessionCommand, TableCommand,
 };
 pub(crate) use comparison::{BranchComparison, BranchFindings, BranchTimelines, DifferentLane};
 pub(crate) use conflict::Conflict;

@@ -22,7 +22,8 @@ use glassraft_lessons::scene::Named;
 use crate::browser;
 use crate::model::{
     ClassReport, Day, Draft, Exercise, Inspection, Notice, PageView, PictureChoice, Progress,
-    Prompt, Question, Quiz, Screen, Speed, Tab, TableDraft, TableTopic, Talk, Theme, Voice,
+    Prompt, Question, Quiz, Screen, Searched, Speed, Tab, TableDraft, TableTopic, Talk, Theme,
+    Voice,
 };
 
 use super::captions::Caption;
@@ -49,6 +50,8 @@ pub(crate) struct View {
     pub(crate) shows_verdicts: bool,
     /// The table of logs, once its editor has been opened.
     pub(crate) table: Option<Rc<TableDraft>>,
+    /// The exhaustive search that ended last.
+    pub(crate) searched: Option<Rc<Searched>>,
     /// The chosen tool, while the drawer is open.
     pub(crate) drawer: Option<Tab>,
     /// Whether routine messages are drawn, too.

@@ -20,6 +20,7 @@ use crate::ui::changes::{AllChanges, ChangeAlone, ChangePage};
 use crate::ui::class::{ForPhones, Join};
 use crate::ui::drawer::Drawer;
 use crate::ui::exam::ExamPage;
+use crate::ui::explore::ExplorePage;
 use crate::ui::learn::LearnPage;
 use crate::ui::lecture::write_draft;
 use crate::ui::playback::Playback;
@@ -125,6 +126,7 @@ fn Page() -> Html {
         _ if is_real => html! { <Attached /> },
         (Screen::Learn, _) => html! { <LearnPage /> },
         (Screen::Exam, _) => html! { <ExamPage /> },
+        (Screen::Explore(query), _) => html! { <ExplorePage {query} /> },
         (Screen::Teach, _) => html! { <TeachPage /> },
         (Screen::Changes, _) => html! { <AllChanges /> },
         (Screen::SideBySide(source), _) => {

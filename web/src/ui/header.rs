@@ -132,6 +132,7 @@ impl Subject {
             Screen::Change(_) | Screen::Changes => {
                 (texts::changes::title().to_owned(), "leave-table")
             }
+            Screen::Explore(_) => (texts::explore::title().to_owned(), "leave-explore"),
             Screen::Practice(_) => (texts::practice::title().to_owned(), "leave-practice"),
             Screen::Assignment(open) => (open.assignment.title.clone(), "leave-assignment"),
             Screen::SideBySide(source) => (words::learn::scene_title(source), "close-systems"),
@@ -173,6 +174,7 @@ impl Subject {
             None => phrase!(texts::header::Step, step, steps = scene.played.steps.len()),
         };
         let label = match view.screen {
+            Screen::ExploreLesson(_) => texts::explore::back(),
             Screen::ChangeLesson(_) => texts::changes::back(),
             Screen::TableExample | Screen::TableVote => texts::what_if::back(),
             Screen::Practice(_) => texts::practice::back(),

@@ -24,6 +24,7 @@ mod events;
 mod exam;
 mod explain;
 mod explanation;
+mod explore;
 mod form;
 mod header;
 mod headline;

@@ -7,6 +7,7 @@ mod clients;
 mod elections;
 mod events;
 pub(crate) mod explanation;
+pub(crate) mod explore;
 mod facts;
 pub(crate) mod fields;
 pub(crate) mod form;

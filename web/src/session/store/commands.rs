@@ -129,6 +129,7 @@ impl Store {
             SessionCommand::Assignment(assigned) => self.assignment(assigned, view)?,
             SessionCommand::Table(table) => self.table(table, view)?,
             SessionCommand::Change(change) => self.change(change, view)?,
+            SessionCommand::Explore(explore) => self.explore(explore, view)?,
             SessionCommand::Plan(plan) => self.plan(plan, view)?,
             SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
             SessionCommand::Lecture(lecture) => self.lecture(lecture, view),

@@ -125,6 +125,7 @@ impl Store {
     /// Ends the scene. The result of a quiz is shown in its place.
     pub(super) fn leave_scene(&self, view: &mut View) -> Result<(), CommandError> {
         let screen = match view.screen.clone() {
+            Screen::ExploreLesson(query) => Screen::Explore(query),
             Screen::ChangeLesson(mistake) => Screen::Change(mistake),
             Screen::TableExample | Screen::TableVote => Screen::Table,
             Screen::Practice(mut exercise) => {

@@ -5,6 +5,7 @@ mod assignment;
 mod changes;
 mod class;
 mod commands;
+mod explore;
 mod frames;
 mod hooks;
 mod initial;
@@ -304,6 +305,7 @@ fn first_view(session: &Session) -> View {
         came_from: Screen::Run,
         shows_verdicts: false,
         table: None,
+        searched: None,
         drawer: None,
         shows_all: false,
         steps_through: false,

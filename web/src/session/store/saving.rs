@@ -32,6 +32,7 @@ impl Session {
 pub(super) fn cover_fragment(view: &View) -> Option<String> {
     match &view.screen {
         Screen::Table | Screen::TableVote => table_fragment(view),
+        Screen::Explore(query) => Some(query.to_fragment()),
         Screen::Change(mistake) => Some(mistake.to_fragment()),
         Screen::Practice(exercise) if exercise.lesson != Some(LessonForm::Watch) => {
             Some(exercise.to_fragment())

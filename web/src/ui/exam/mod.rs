@@ -1,12 +1,14 @@
-//! The destination *Exam practice*: tables of logs, changed rules, and generated questions.
+//! The destination *Exam practice*: tables of logs, changed rules, generated questions, and the exhaustive search.
+
+use std::rc::Rc;
 
 use glassraft_core::practice::{Kind, Record, Topic};
 use glassraft_core::systems::raft::RuleChange::{CommitByCounting, ForgetVote, SkipLogCheck};
 use yew::prelude::*;
 
 use crate::model::Mistake;
-use crate::session::{ChangeCommand, PracticeCommand, Store, use_store, use_view};
-use crate::texts::{self, exam, phrase};
+use crate::session::{ChangeCommand, ExploreCommand, PracticeCommand, Store, use_store, use_view};
+use crate::texts::{self, exam, explore, phrase};
 use crate::ui::what_if::TableTile;
 use crate::ui::widgets::{Button, Hub, Tile};
 use crate::words::changes::{label, rule_of};
@@ -21,6 +23,9 @@ pub(crate) fn ExamPage() -> Html {
             if let Some(draft) = table { <TableTile {draft} /> }
             { changes(&store) }
             { questions(&store, &progress.practice) }
+            <Tile title={explore::title()} note={explore::note()}>
+                <Button test_id="open-explore" label={explore::open()} onclick={store.on_click(ExploreCommand::Show(Rc::default()))} />
+            </Tile>
         </Hub>
     }
 }

@@ -139,6 +139,7 @@ pub(crate) fn step_class(step: usize, present: usize) -> &'static str {
 /// The label and the command of the button that ends a lesson which nothing follows.
 fn way_out(screen: &Screen) -> (String, SessionCommand) {
     let label = match screen {
+        Screen::ExploreLesson(_) => texts::explore::back(),
         Screen::ChangeLesson(_) => texts::changes::back(),
         Screen::TableExample | Screen::TableVote => texts::what_if::back(),
         Screen::Practice(_) => texts::practice::back(),

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Asked, TableDraft, TableTopic};
-use crate::session::{Store, TableCommand, View, use_store, use_view};
-use crate::texts::what_if;
+use crate::model::{Asked, Query, TableDraft, TableTopic};
+use crate::session::{ExploreCommand, Store, TableCommand, View, use_store, use_view};
+use crate::texts::{explore, what_if};
 use crate::ui::widgets::Button;
 use crate::words::{self, what_if::Card};
 
@@ -34,6 +34,8 @@ pub(crate) fn AnswersPanel() -> Html {
     } else {
         (what_if::reveal_all(), Vec::new())
     };
+    let search =
+        ExploreCommand::Show(Query::of_table(draft.table(), draft.variants.broken()).into());
     html! {
         <div class={classes!("table-answers", draft.error.is_some().then_some("stale"))} data-testid="table-answers">
             <h2>{ what_if::heading() }</h2>
@@ -45,6 +47,7 @@ pub(crate) fn AnswersPanel() -> Html {
             <div class="class-buttons">
                 <Button test_id="cover-answers" {label} onclick={store.on_click(TableCommand::Cover(covered))} />
                 <button type="button" data-testid="ask-class" disabled={!has_vote} onclick={store.on_click(TableCommand::AskClass)}>{ what_if::ask_class() }</button>
+                <Button test_id="explore-from-table" label={explore::start()} title={explore::from_table()} onclick={store.on_click(search)} />
                 <PrintButton draft={Rc::clone(&draft)} />
             </div>
         </div>

@@ -54,7 +54,7 @@ macro_rules! groups {
     )+};
 }
 groups!(Learn: LearnCommand, Table: TableCommand, Change: ChangeCommand, Practice: PracticeCommand);
-groups!(Assignment: AssignmentCommand, Plan: PlanCommand, Lecture: LectureCommand);
+groups!(Assignment: AssignmentCommand, Plan: PlanCommand, Lecture: LectureCommand, Explore: ExploreCommand);
 
 impl Store {
     /// Opens a text or a backup.

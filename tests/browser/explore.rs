@@ -1,0 +1,59 @@
+//! The exhaustive search.
+
+use anyhow::{Result, ensure};
+
+use crate::page::with_page;
+
+/// The answer outlasts its lesson, but not an edit of the question.
+#[test]
+fn a_violation_of_combined_changes_is_found_and_played() -> Result<()> {
+    with_page("explore", "#change=forget-vote", |page| {
+        page.click("explore-change")?;
+        page.click("explore-changes")?;
+        page.click("with-keep-commit-index")?;
+        page.click("explore-start")?;
+        page.wait_for_text("explore-answer", "Election Safety can be violated")?;
+        page.wait_for_text("storyboard", "has forgotten its vote")?;
+        page.wait_for(
+            "the address",
+            "location.hash === '#explore&break=forget-vote,keep-commit-index'",
+        )?;
+        page.check_accessibility()?;
+
+        page.click("play-finding")?;
+        page.wait_for_text("modified", "modified Raft")?;
+        page.click("leave-scene")?;
+        page.wait_for_text("storyboard", "has forgotten its vote")?;
+
+        page.click("explore-changes")?;
+        page.click("with-forget-vote")?;
+        page.wait_for_text("explore-answer", "the search tries every order")?;
+        ensure!(page.count("storyboard")? == 0);
+        Ok(())
+    })
+}
+
+/// The page takes clicks during a search that is far too large to end.
+#[test]
+fn a_search_from_a_table_can_be_cancelled_and_given_a_goal() -> Result<()> {
+    with_page("explore-table", "#logs=124+12+12+1+13", |page| {
+        page.click("explore-from-table")?;
+        page.wait_for_attribute("bound-nodes", "placeholder", "5")?;
+        page.click("explore-start")?;
+        page.wait_for_text("explore-progress", "States found")?;
+        page.click("explore-start")?;
+        page.wait_for_text("explore-answer", "You have cancelled")?;
+
+        for (parameters, answer) in [
+            ("goal=n3+is+leader&logs=1+-+-", "The goal can be reached"),
+            ("goal=rain", "rain"),
+            ("terms=1&entries=1&messages=0", "There is no violation in"),
+        ] {
+            page.open(&format!("#explore&{parameters}"))?;
+            page.wait_for_text("explore-answer", "the search tries every order")?;
+            page.click("explore-start")?;
+            page.wait_for_text("explore-answer", answer)?;
+        }
+        Ok(())
+    })
+}

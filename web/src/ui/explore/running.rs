@@ -1,0 +1,88 @@
+//! A search in short slices, between which the page draws and takes input.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use glassraft_core::base::Wording;
+use glassraft_explore::{Budget, Question, Search};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::Searched;
+use crate::texts::{explore, numbers, phrase};
+
+/// The most memory that the states may take, because a browser ends a tab that asks for too much.
+const MAX_BYTES: u64 = 500_000_000;
+
+/// How long the search runs before it lets the page respond, in ms.
+const SLICE_MS: f64 = 25.0;
+
+/// The same in a hidden tab, whose timers fire at most once a second.
+const HIDDEN_SLICE_MS: f64 = 400.0;
+
+/// How often the progress is renewed, in ms.
+const PROGRESS_MS: f64 = 250.0;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct RunningProps {
+    pub(super) question: Question,
+    /// Called with the outcome, or with the reason why the search cannot start.
+    pub(super) on_end: Callback<Result<Searched, Wording>>,
+}
+
+/// Searches for as long as it is shown, so removing it cancels the search and frees its states.
+#[component]
+pub(super) fn Running(props: &RunningProps) -> Html {
+    let progress = use_state(String::new);
+    let (on_end, shown) = (props.on_end.clone(), progress.setter());
+    use_effect_with(props.question.clone(), move |asked| {
+        let cancel = Rc::new(Cell::new(false));
+        let (question, is_cancelled) = (asked.clone(), Rc::clone(&cancel));
+        spawn_local(async move {
+            if let Some(result) = search(question, &is_cancelled, &shown).await.transpose() {
+                on_end.emit(result);
+            }
+        });
+        move || cancel.set(true)
+    });
+    html! { <p data-testid="explore-progress">{ progress.as_str() }</p> }
+}
+
+/// `None` if it is cancelled.
+async fn search(
+    question: Question,
+    is_cancelled: &Cell<bool>,
+    shown: &UseStateSetter<String>,
+) -> Result<Option<Searched>, Wording> {
+    let budget = Budget {
+        bytes: MAX_BYTES,
+        ..Budget::default()
+    };
+    let mut search = Search::new(&question, budget).map_err(|error| error.wording().clone())?;
+    let mut shown_at_ms = browser::now_ms();
+    while !is_cancelled.get() {
+        let end_ms = browser::now_ms()
+            + if browser::is_hidden() {
+                HIDDEN_SLICE_MS
+            } else {
+                SLICE_MS
+            };
+        while browser::now_ms() < end_ms {
+            if let Some(outcome) = search.advance(Search::SLICE) {
+                return Ok(Some(Searched { question, outcome }));
+            }
+        }
+        if end_ms - shown_at_ms >= PROGRESS_MS {
+            shown_at_ms = end_ms;
+            let progress = search.progress();
+            let (states, waiting) = (
+                numbers::grouped(progress.states),
+                numbers::grouped(progress.waiting),
+            );
+            shown.set(phrase!(explore::Progress, states, waiting).text());
+        }
+        browser::sleep(0).await;
+    }
+    Ok(None)
+}

@@ -21,7 +21,7 @@ use crate::words::{self, promises};
 use super::verdict::{client_rule, damage, description, rule_of};
 
 /// The most columns that remain legible in a panel of the storyboard.
-const MAX_COLUMNS: usize = 6;
+const MAX_COLUMNS: usize = 4;
 
 /// A harmful run, and the correct one beside it.
 pub(crate) struct HarmStory {

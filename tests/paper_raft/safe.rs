@@ -55,7 +55,13 @@ fn safe_states(changes: &[RuleChange], bounds: Bounds) -> u64 {
     let outcome = all.finish();
     assert_eq!(outcome.ending, Ending::Exhausted, "{changes:?}, {bounds}");
     all.visit(&mut |nodes| has_commit |= nodes.iter().any(|node| node.commit > 0));
-    assert!(has_commit, "{changes:?} commit nothing with {bounds}");
+    // With the first, a leader needs an inherited entry, and with the second, it never gets past that entry.
+    let is_hopeless = changes
+        == [
+            RuleChange::VoteForBetterLogOnly,
+            RuleChange::StopAtOlderTerm,
+        ];
+    assert_eq!(has_commit, !is_hopeless, "{changes:?}, {bounds}");
     outcome.states
 }
 
@@ -114,7 +120,16 @@ fn two_safe_changes_are_safe_together() {
         .flat_map(|one| seen.iter().map(move |other| [one, other]));
     for pair in sample(2, pairs.filter(|[one, other]| one <= other)) {
         safe_states(&pair, FINGERPRINT);
-        safe_states(&pair, FIGURE_8);
+        // The search for this change begins with an entry, and needs room for a new one.
+        let entries =
+            FIGURE_8.entries + u64::from(pair.contains(&RuleChange::VoteForBetterLogOnly));
+        safe_states(
+            &pair,
+            Bounds {
+                entries,
+                ..FIGURE_8
+            },
+        );
     }
 }
 

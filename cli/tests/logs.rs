@@ -170,7 +170,7 @@ fn rules_are_broken_on_the_command_line() {
     assert!(names.contains("\nvote-twice") && !names.contains("read-by-lease"));
     let mut lines = names.lines();
     let listed = lines.find(|line| line.starts_with("stand-once ")).unwrap();
-    assert!(listed.contains("can stop progress  That happens if"));
+    assert!(listed.contains("can stop progress  That can happen if"));
     assert!(listed.contains("states within these bounds"));
     assert_eq!(printed(&[&exec[..], &["list"]].concat(), b""), names);
     for (line, reason) in [

@@ -109,6 +109,16 @@ fn a_start_fills_in_what_the_table_leaves_open() {
 }
 
 #[test]
+fn an_unknown_log_votes_for_any_node_with_the_log_of_its_leader() {
+    let answers = Answers::of(&table("12 12 ?; n1 leads term 2"));
+    assert!(
+        answers.candidates()[..2]
+            .iter()
+            .all(|each| each.voters().len() == 2)
+    );
+}
+
+#[test]
 fn nodes_that_are_down_or_unknown_change_who_can_win() {
     use Verdict::{No, Unknown, Yes};
     for (text, expected) in [
@@ -140,6 +150,8 @@ fn an_entry_of_the_latest_term_on_a_majority_is_certain_whatever_is_unknown() {
     ] {
         let answers = Answers::of(&table(text));
         assert_eq!(answers.survival().unwrap().safe_prefix(), safe, "{text}");
+        let first = answers.survival().unwrap().caveats()[0].to_string();
+        assert_eq!(first.contains("not exact"), safe == 0, "{text}");
     }
 }
 

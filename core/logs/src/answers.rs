@@ -45,9 +45,10 @@ impl Candidate {
             (None, Some(log)) => {
                 // No entry is later than its node's term, and a leader has all entries of its own.
                 let (last, term) = (rank(log).0, state.terms[other]);
-                (state.is_dated
-                    && (term < last || term == last && state.leader_of(term) == Some(row)))
-                .then_some(true)
+                let leading = state
+                    .leader_of(term)
+                    .and_then(|leader| state.logs[leader].as_deref());
+                (state.is_dated && (term < last || term == last && leading == own)).then_some(true)
             }
             (_, None) => None,
         };

@@ -93,11 +93,14 @@ impl Survival {
         self.start.is_some()
     }
 
-    /// What the answer assumes, and why it is not exact, in whole sentences.
+    /// What the answer assumes, and why it leaves the fate of an entry open, in whole sentences.
     #[doc(hidden)]
     #[must_use]
     pub fn caveats(&self) -> Vec<Wording> {
-        let inexact = (!self.is_exact()).then(|| {
+        let mut known = self.table.whole_logs().into_iter().flatten();
+        let has_open_fate =
+            known.any(|log| log.len() > self.safe.len() && log.starts_with(&self.safe));
+        let inexact = (!self.is_exact() && has_open_fate).then(|| {
             wording!("This is not exact: some logs are unknown, so further entries may be certain.")
         });
         let assumption = wording!(

@@ -186,7 +186,7 @@ pub(crate) fn cards(draft: &TableDraft) -> Vec<Card> {
     let of_leader = [Card::of_commit(answered), Card::of_repairs(answered)]
         .into_iter()
         .flatten()
-        .filter(|_| draft.covered.is_empty());
+        .filter(|_| draft.covered.is_empty() && !answered.is_impossible());
     topics.into_iter().chain(entry).chain(of_leader).collect()
 }
 

@@ -28,7 +28,7 @@ pub(crate) struct Searched {
 
 impl Query {
     /// The first word of the address.
-    const NAME: &str = "explore";
+    pub(super) const NAME: &str = "explore";
 
     pub(crate) fn of_change(change: RuleChange) -> Self {
         let Question {

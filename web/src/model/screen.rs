@@ -61,13 +61,14 @@ impl Screen {
         *self == Self::Run || self.is_lesson()
     }
 
-    /// The address of a screen that only offers others.
+    /// The name in the address of a screen that is never presented, such as one that only offers others.
     pub(crate) fn name(&self) -> Option<&'static str> {
         match self {
             Self::Learn => Some("learn"),
             Self::Exam => Some("exam"),
             Self::Teach => Some("teach"),
             Self::Changes => Some("changes"),
+            Self::Explore(_) => Some(Query::NAME),
             _ => None,
         }
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::assignment::Work;
 use glassraft_core::scene::SceneSource;
 
-use crate::model::{Destination, Exercise, Mistake, Screen};
+use crate::model::{Destination, Exercise, Mistake, Query, Screen};
 
 use super::view::View;
 
@@ -22,6 +22,14 @@ impl View {
     pub(crate) fn work_of_task(&self) -> Option<&Work> {
         self.progress
             .work_with(self.throttled.task.as_ref()?.variant?)
+    }
+
+    /// What the form of the search holds. Its handlers read it here, because a key can come before the next render.
+    pub(crate) fn query(&self) -> Rc<Query> {
+        match &self.screen {
+            Screen::Explore(query) => Rc::clone(query),
+            _ => Rc::default(),
+        }
     }
 
     pub(crate) fn side_by_side(&self) -> Option<&Rc<SceneSource>> {

@@ -126,7 +126,7 @@ fn Page() -> Html {
         _ if is_real => html! { <Attached /> },
         (Screen::Learn, _) => html! { <LearnPage /> },
         (Screen::Exam, _) => html! { <ExamPage /> },
-        (Screen::Explore(query), _) => html! { <ExplorePage {query} /> },
+        (Screen::Explore(_), _) => html! { <ExplorePage /> },
         (Screen::Teach, _) => html! { <TeachPage /> },
         (Screen::Changes, _) => html! { <AllChanges /> },
         (Screen::SideBySide(source), _) => {

@@ -1,7 +1,5 @@
 //! The fields of a query. Each edit goes to the store, so that the address follows it.
 
-use std::rc::Rc;
-
 use glassraft_core::logs::{Reading, Table};
 use glassraft_core::systems::raft::{PaperRule, RuleChange};
 use glassraft_explore::{Goal, Question};
@@ -15,14 +13,14 @@ use crate::texts::{explore, told};
 
 pub(super) struct Fields<'a> {
     pub(super) store: &'a Store,
-    pub(super) query: &'a Rc<Query>,
+    pub(super) query: &'a Query,
 }
 
 impl Fields<'_> {
     fn on_edit(&self, edit: impl Fn(&mut Query, &InputEvent) + 'static) -> Callback<InputEvent> {
-        let shown = Rc::clone(self.query);
+        let store = self.store.clone();
         self.store.on(move |event| {
-            let mut edited = Query::clone(&shown);
+            let mut edited = Query::clone(&store.view().query());
             edited.ignored.clear();
             edit(&mut edited, &event);
             ExploreCommand::Show(edited.into())
@@ -91,7 +89,7 @@ impl Fields<'_> {
             changes,
             goal,
             ..
-        } = &**self.query;
+        } = self.query;
         let usual = Question::new(table.parse().ok(), *changes, Goal::read(goal).ok()).bounds;
         let field = |bound: &'static Bound| {
             let oninput = self.on_edit(|query, event| {

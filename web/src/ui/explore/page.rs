@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Query, Searched};
-use crate::session::{ExploreCommand, Store, use_store, use_view};
+use crate::session::{ExploreCommand, Store, View, use_store, use_view};
 use crate::texts::{explore, told, what_if};
 use crate::ui::what_if::Storyboard;
 use crate::ui::widgets::{Button, Hub};
@@ -16,11 +16,6 @@ use crate::words::explore::ToldAnswer;
 
 use super::fields::Fields;
 use super::running::Running;
-
-#[derive(PartialEq, Properties)]
-pub(crate) struct ExploreProps {
-    pub(crate) query: Rc<Query>,
-}
 
 /// What has become of the latest click on the button, unless it has led to an answer.
 #[derive(Clone)]
@@ -32,8 +27,11 @@ enum Attempt {
 
 /// A search, an error or an answer is shown only while the form asks its question, so editing cancels a search.
 #[component]
-pub(crate) fn ExplorePage(props: &ExploreProps) -> Html {
-    let (store, query, list) = (use_store(), &props.query, use_node_ref());
+pub(crate) fn ExplorePage() -> Html {
+    let (store, list) = (use_store(), use_node_ref());
+    // The selected query may be an equal copy, whereas an attempt belongs to the very one in the store.
+    let _renders_after_edits = use_view(View::query);
+    let query = &store.view().query();
     let question = query.question();
     let latest = use_state(|| None::<(Rc<Query>, Attempt)>);
     let attempt = latest
@@ -47,23 +45,22 @@ pub(crate) fn ExplorePage(props: &ExploreProps) -> Html {
     });
     let is_running = matches!(attempt, Some(Attempt::Running));
 
-    let (asked, setter) = (Rc::clone(query), latest.setter());
+    let (current, setter) = (store.clone(), latest.setter());
     let set_attempt = Callback::from(move |next: Option<Attempt>| {
-        setter.set(next.map(|made| (Rc::clone(&asked), made)));
+        setter.set(next.map(|made| (current.view().query(), made)));
         browser::scroll_to_named_once_drawn("explore-answer");
     });
-    let next = match &question {
-        Ok(_) if is_running => Attempt::Cancelled,
-        Ok(_) => Attempt::Running,
-        Err(reason) => Attempt::Refused(reason.clone()),
-    };
-    let (unfolded, keeper) = (list.clone(), store.clone());
+    let (unfolded, reader, keeper) = (list.clone(), store.clone(), store.clone());
     let onsubmit = set_attempt.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let _never_fails = unfolded
             .cast()
             .map(|details: Element| details.remove_attribute("open"));
-        Some(next.clone())
+        Some(match reader.view().query().question() {
+            Ok(_) if is_running => Attempt::Cancelled,
+            Ok(_) => Attempt::Running,
+            Err(reason) => Attempt::Refused(reason),
+        })
     });
     let on_end = set_attempt.reform(move |result: Result<Searched, Wording>| {
         let kept = result.map(|ended| keeper.send(ExploreCommand::Keep(ended.into()).into()));

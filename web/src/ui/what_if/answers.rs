@@ -47,7 +47,7 @@ pub(crate) fn AnswersPanel() -> Html {
             <div class="class-buttons">
                 <Button test_id="cover-answers" {label} onclick={store.on_click(TableCommand::Cover(covered))} />
                 <button type="button" data-testid="ask-class" disabled={!has_vote} onclick={store.on_click(TableCommand::AskClass)}>{ what_if::ask_class() }</button>
-                <Button test_id="explore-from-table" label={explore::start()} title={explore::from_table()} onclick={store.on_click(search)} />
+                <Button test_id="explore-from-table" label={explore::title()} title={explore::from_table()} onclick={store.on_click(search)} />
                 <PrintButton draft={Rc::clone(&draft)} />
             </div>
         </div>

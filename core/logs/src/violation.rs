@@ -37,7 +37,6 @@ pub enum Property {
     /// Only a leader has a nextIndex, between 1 and just after its last entry.
     NextIndex,
     /// A commit index goes back to a leader that had a majority for an entry of its own term.
-    #[doc(hidden)]
     CommitRule,
 }
 

@@ -51,7 +51,7 @@ pub enum Order {
         once: bool,
     },
     /// The network holds the node's next message to a peer until the user releases it.
-    #[doc(hidden)]
+    #[non_exhaustive]
     Hold {
         /// The peer.
         to: NodeId,
@@ -59,7 +59,6 @@ pub enum Order {
         copies: u64,
     },
     /// The leader appends an entry with another command than [`Self::Propose`] gives its index and term.
-    #[doc(hidden)]
     ProposeRival,
 }
 
@@ -110,6 +109,13 @@ pub enum Request {
 }
 
 impl Order {
+    /// Makes an [`Self::Hold`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn hold(to: NodeId, copies: u64) -> Self {
+        Self::Hold { to, copies }
+    }
+
     /// The order to start from a table, with its unknown logs filled in and its defaults resolved.
     ///
     /// # Errors

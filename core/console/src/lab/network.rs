@@ -254,5 +254,5 @@ fn hold_next(args: &mut Arguments<'_>) -> LabResult {
         args.number("a number of copies")?
     };
     args.end()?;
-    Ok(LabCommand::act([Order::Hold { to, copies }.at(node)]))
+    Ok(LabCommand::act([Order::hold(to, copies).at(node)]))
 }

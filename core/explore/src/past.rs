@@ -110,7 +110,7 @@ impl Past {
         self.watched.extend(&deeds.watched);
     }
 
-    /// Forgets what no longer matters once nobody can lead a term below this one, so that more states are equal.
+    /// Forgets what no longer matters once no node can lead a term below this one, so that more states are equal.
     pub(crate) fn forget_before(&mut self, lowest: u64) {
         self.leaders.retain(|term, _| *term >= lowest);
         for (_, term) in &mut self.committed {

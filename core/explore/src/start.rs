@@ -1,6 +1,6 @@
 //! The messages that may still be in flight at a table.
 //!
-//! A table does not say which there are, so only those are assumed that its entries vouch for. Whoever created an entry
+//! A table does not list them, so the search infers them from its entries. The node that created an entry
 //! was the leader of its term, and may have sent it to a node that lacks it and has not moved on to a later term.
 
 use std::collections::BTreeSet;

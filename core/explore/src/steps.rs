@@ -125,7 +125,7 @@ impl<'a, V: Visitor> Steps<'a, V> {
         }
     }
 
-    /// Gives the node at an index an input, and goes on from there.
+    /// Gives the node at an index an input, and continues the step from the resulting state.
     #[inline]
     fn give(&mut self, at: usize, input: Id, go_on: fn(&mut Self)) -> Option<&'a Transition> {
         let model = self.model;

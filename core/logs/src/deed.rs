@@ -42,7 +42,7 @@ pub enum Deed {
         to: NodeId,
         /// The last index that it may send.
         through: usize,
-        /// Whether replies arrive, so that it goes on until the follower accepts. Otherwise it sends one request.
+        /// Whether replies arrive, so that the leader retries until the follower accepts. Otherwise it sends one request.
         is_answered: bool,
     },
     /// A node crashes and starts again.

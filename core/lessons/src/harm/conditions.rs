@@ -42,7 +42,7 @@ fn explanation(change: RuleChange) -> Option<Wording> {
             "That can happen if collecting the votes takes longer than the shortened timeout."
         ),
         RuleChange::StandOnce => wording!(
-            "That can happen if all running nodes become candidates in the same term, so that nobody is left to start the next election."
+            "That can happen if all running nodes become candidates in the same term, which leaves no follower to start the next election."
         ),
         RuleChange::FixedTimeout => wording!(
             "That can happen if the clocks run equally fast, and each node times out before another's request can reach it, so that every vote is split."

@@ -76,7 +76,7 @@ impl Stories {
         Some(latest.story(self.system, events))
     }
 
-    /// A story that was told earlier, as it stands after the first `events` events.
+    /// Brings an earlier story up to date with the first `events` events.
     #[must_use]
     pub fn continued(&self, story: &Story, events: u64) -> Option<Story> {
         let begun = self.courses().filter(|course| course.start == story.start);

@@ -148,7 +148,7 @@ impl Exchange {
         let (goal, just_sent) = (self.goal, self.just_sent.take());
         match event {
             EventKind::Sent { packet, .. } => self.just_sent = Some(*packet),
-            // The user has asked beforehand to hold this message, so nobody waits for it.
+            // The network holds this message on the user's order, so the command does not wait for it.
             EventKind::Rerouted {
                 arrives_at: None, ..
             } => {

@@ -71,6 +71,8 @@ struct Call {
     is_sent: bool,
     /// Whether the last node was only a hint of the one before.
     is_redirected: bool,
+    /// The nodes to which hints have led.
+    hinted: Vec<NodeId>,
 }
 
 /// A running client.
@@ -91,6 +93,9 @@ pub(crate) struct Cluster {
     pub(crate) nodes: u8,
     /// How long a client waits for a response.
     pub(crate) patience_us: Micros,
+    /// Whether some node has been outside a configuration. It hears from no leader then, so its hint may be wrong for
+    /// ever, and a client follows each hint only once.
+    pub(crate) has_outsiders: bool,
 }
 
 impl Cluster {
@@ -163,7 +168,9 @@ impl ProgramHandler<PaperRaft> for Client {
                 let (text, outcome) = printed(&response);
                 finish(env, id, text, outcome);
             }
-            Answer::NotLeader(hint) if call.is_sent && call.server == heard.from => {
+            Answer::NotLeader(named) if call.is_sent && call.server == heard.from => {
+                let hint = named.filter(|leader| !call.hinted.contains(leader));
+                call.hinted.extend(hint.filter(|_| cluster.has_outsiders));
                 // Hints can be out of date and lead in a circle, so only the first is followed at once.
                 let is_fresh = hint.is_some() && !call.is_redirected;
                 call.server = hint.unwrap_or(cluster.after(heard.from));
@@ -254,6 +261,7 @@ fn begin(world: &mut World<PaperRaft>, id: RequestId, words: &[String], timeout_
                 server: node,
                 is_sent: false,
                 is_redirected: false,
+                hinted: Vec::new(),
             });
             go_on(world, id);
         }

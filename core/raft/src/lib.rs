@@ -1,46 +1,66 @@
 //! Raft as in the paper: the algorithm of Figure 2 in "In Search of an Understandable Consensus Algorithm" (Ongaro and
-//! Ousterhout, 2014), with a plain key-value store and the clients of §8.
+//! Ousterhout, 2014), with a plain key-value store, and with the membership changes, snapshots and clients of §6 to §8.
 //!
 //! The raft crate makes every decision about votes, logs and commits. It is written for production, so it is adjusted
 //! from outside wherever it differs from the paper.
 //!
-//! - `rpc.rs`: the four messages;
-//! - `adjusted.rs`: the raft crate with its adjustments;
-//! - `server.rs`, `machine.rs`: a running node, with its timers, its disk and its clients, and what it runs on;
+//! - `rpc.rs`: the six messages;
+//! - `adjusted/`: the raft crate with its adjustments;
+//! - `server.rs`, `timers.rs`, `log.rs`, `machine.rs`: a running node, its timers, its disk, and what it runs on;
+//! - `membership.rs`, `configuration.rs`: changes of the membership (§6);
+//! - `snapshots.rs`, `queries.rs`: snapshots (§7) and read-only queries (§8);
 //! - `replication.rs`: when a leader sends what;
-//! - `store.rs`: the state machine;
+//! - `store.rs`, `status.rs`: the state machine, and what a node shows beside it;
 //! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
-//! - `settings.rs`, `order.rs`, `operator.rs`: the variants, tables and hand-made messages;
+//! - `settings.rs`, `order.rs`, `words.rs`, `operator.rs`: the variants, and the user's orders;
+//! - `row.rs`, `hand_made.rs`: the rows of tables, and hand-made messages;
 //! - `changes/`: the rules that a user can break on purpose;
 //! - `stepper/`: single nodes, as an exhaustive search calls them;
 //! - `node.rs`, `system.rs`: a node and the whole system, as the world calls them.
 //!
 //! # Simplifications
-//! The members of a cluster never change, and there are no snapshots. Reads go through the log. The store remembers
-//! every client for ever.
+//! A configuration is a subset of the nodes with which the run began. A snapshot travels in one chunk. The store
+//! remembers every client for ever.
 
 mod adjusted;
 mod changes;
 mod client;
 mod commands;
+mod configuration;
+mod hand_made;
+mod log;
 mod machine;
+mod membership;
 mod name;
 mod node;
 mod operator;
 mod order;
+mod queries;
 mod replication;
+mod row;
 mod rpc;
 mod server;
 mod settings;
+mod snapshots;
+mod status;
 mod stepper;
 mod store;
 mod system;
+mod timers;
+mod words;
 
 pub use changes::{PaperRule, RuleChange, RuleChanges};
+pub use configuration::{configuration_of, has_majority};
 pub use node::inspect;
-pub use order::{LoadedNode, Order, Request};
+pub use order::{Order, Request};
+pub use row::LoadedNode;
+pub use rpc::answers_snapshot;
 pub use settings::{Setting, Settings};
-pub use stepper::{EntryId, Envelope, Input, NodeState, Reaction, SteppedNode, Stepper};
+pub use status::{PendingQuery, SnapshotInfo};
+pub use stepper::{
+    EntryId, Envelope, Input, Members, NodeSet, NodeState, Reaction, Room, SnapshotId, SteppedNode,
+    Stepper,
+};
 pub use store::{RaftContents, TABLE_KEYS};
 
 use glassraft_world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
@@ -65,7 +85,7 @@ pub const INFO: SystemInfo = SystemInfo {
     split_line: Some(commands::split_line),
     help: "\
 put KEY VALUE               write a key, as the client at the node in the prompt
-get KEY                     read a key; the read goes through the log
+get KEY                     read a key; by default, the read goes through the log
 append KEY VALUE            add to the end of a value, and print the result
 del KEY                     delete a key
 kv put KEY VALUE            send one command as a new client

@@ -1,8 +1,9 @@
 //! The machine on which a node runs.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use glassraft_base::{Clock, NodeId};
+use glassraft_base::{Clock, Configuration, Micros, NodeId};
 use glassraft_world::{RandomPurpose, RandomStream, Setup};
 
 use crate::settings::Settings;
@@ -22,6 +23,12 @@ pub(crate) struct Machine {
     pub(crate) store: RaftContents,
     /// The peers to which the network holds the next message, each with the number of copies.
     pub(crate) copies_to_hold: BTreeMap<NodeId, u64>,
+    /// The configuration before the first entry.
+    pub(crate) members: Rc<Configuration>,
+    /// Whether the node will crash between saving its next snapshot and shortening its log.
+    pub(crate) crashes_in_snapshot: bool,
+    /// The election timeouts that the user has given, from the present one on. The last is never used up.
+    pub(crate) timeouts: Vec<Micros>,
 }
 
 impl Machine {
@@ -36,6 +43,9 @@ impl Machine {
             random: RandomStream::new(seed, RandomPurpose::Program, node),
             store: RaftContents::default(),
             copies_to_hold: BTreeMap::new(),
+            members: Rc::new(Configuration::of_first(setup.nodes)),
+            crashes_in_snapshot: false,
+            timeouts: Vec::new(),
         }
     }
 

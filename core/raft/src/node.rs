@@ -1,22 +1,24 @@
 //! A node, running or not, as the world calls it.
 
 use std::any::Any;
+use std::rc::Rc;
 
 use raft::eraftpb::{Entry, HardState};
 
-use glassraft_base::{Clock, HaltReason, Micros, NodeId};
-use glassraft_world::raft_log::LogEntry;
+use glassraft_base::{Clock, HaltReason, Micros, NodeId, Role};
 use glassraft_world::{Node, PeerProgress};
 
-use crate::adjusted::{Adjusted, Log, durable_log, empty_log};
+use crate::adjusted::Adjusted;
 use crate::changes::RuleChanges;
 use crate::client::ClientRequest;
+use crate::configuration::{configuration_of, of_members};
+use crate::log::{Log, durable_log, empty_log};
 use crate::machine::Machine;
 use crate::name::PaperRaft;
-use crate::order::LoadedNode;
+use crate::row::LoadedNode;
 use crate::rpc::Rpc;
 use crate::server::{Host, Server};
-use crate::store::{Proposal, RaftContents};
+use crate::store::RaftContents;
 
 /// A node. Exactly one of its two fields is set.
 pub(crate) struct RaftNode {
@@ -28,12 +30,17 @@ impl RaftNode {
     /// Starts a node with an empty disk.
     pub(crate) fn start(machine: Machine, host: &mut Host<'_>) -> Self {
         let log = empty_log(machine.nodes);
-        let server = Server::start(machine, log, host);
+        let mut server = Server::start(machine, log, host);
         server.end_step(host);
         Self {
             server: Some(server),
             stopped: None,
         }
+    }
+
+    pub(crate) fn machine(&self) -> Option<&Machine> {
+        let running = self.server.as_ref().map(|server| &server.machine);
+        running.or(self.stopped.as_ref().map(|(machine, _)| machine))
     }
 
     pub(crate) fn machine_mut(&mut self) -> Option<&mut Machine> {
@@ -51,7 +58,11 @@ impl RaftNode {
             return;
         };
         input(server, host);
-        if server.must_halt() {
+        if server.has_crashed {
+            // The snapshot is saved, and with it everything that was written earlier.
+            self.crash(usize::MAX, host);
+            host.report_crash();
+        } else if server.must_halt() {
             self.halt(HaltReason::LogLost, host);
         } else {
             server.end_step(host);
@@ -63,10 +74,13 @@ impl RaftNode {
         let Some(server) = &mut self.server else {
             return;
         };
+        if let Some(members) = &row.members {
+            server.machine.members = Rc::new(of_members(members.clone()));
+        }
         let made_up = (1..).zip(&row.log).map(|(index, &term)| Entry {
             index,
             term,
-            data: Proposal::made_up(index, term).encode().into(),
+            data: row.command(index, term).into(),
             ..Entry::default()
         });
         let state = HardState {
@@ -76,12 +90,12 @@ impl RaftNode {
         };
         let pool = &mut host.environment.pool;
         let log = durable_log(server.machine.nodes, state, made_up.collect(), pool);
-        let mut raft = Adjusted::new(server.machine.node, log);
-        raft.assume(row.commit, row.next_index.as_deref());
+        let mut raft = Adjusted::new(&server.machine, log);
+        raft.assume(row);
         // The nodes start from the table as it is, so no changed rule acts yet.
         let settings = server.machine.settings;
         server.machine.settings = settings.with_broken(RuleChanges::default());
-        server.load(raft, host);
+        server.load(raft, row, host);
         if row.is_down {
             self.stop(0, host);
         }
@@ -104,19 +118,40 @@ impl RaftNode {
 }
 
 /// What a node of the world really holds, for tests that compare a frame with it; `None` for a node of another system.
+/// The terms that it has discarded are 0.
 #[doc(hidden)]
 #[must_use]
 pub fn inspect(node: &dyn Any) -> Option<LoadedNode> {
     let node: &RaftNode = node.downcast_ref()?;
     let (log, server) = (node.log()?, node.server.as_ref());
     let leader = server.filter(|server| server.is_leader());
+    let candidate = server.filter(|server| server.raft.role() == Role::Candidate);
+    let machine = node.machine()?;
+    let members = &machine.members.voters;
     Some(LoadedNode {
-        log: log.entries().iter().map(LogEntry::term).collect(),
+        log: (1..=log.last())
+            .map(|index| log.term_at(index).unwrap_or(0))
+            .collect(),
         term: log.hard_state().term,
         vote: NodeId::from_raft(log.hard_state().vote),
         commit: server.map_or(log.hard_state().commit, |server| server.raft.commit_index()),
         next_index: leader.map(|leader| leader.progress().map(|of| of.next_index()).collect()),
         is_down: server.is_none(),
+        members: (members.len() < machine.nodes.into()).then(|| members.clone()),
+        configurations: log
+            .entries()
+            .iter()
+            .filter_map(|entry| Some((entry.index(), configuration_of(entry)?)))
+            .collect(),
+        snapshot: log.snapshot_index(),
+        applied: server.map_or(0, |server| server.last_applied),
+        match_index: leader.map(|leader| leader.progress().map(|of| of.match_index()).collect()),
+        votes: candidate.map(|server| {
+            machine
+                .peers()
+                .filter(|peer| server.raft.has_vote_of(*peer))
+                .collect()
+        }),
     })
 }
 
@@ -126,13 +161,14 @@ impl Node<PaperRaft> for RaftNode {
     }
 
     fn progress(&self) -> Vec<PeerProgress> {
-        self.server.iter().flat_map(Server::progress).collect()
+        self.server
+            .iter()
+            .flat_map(Server::shown_progress)
+            .collect()
     }
 
     fn next_tick_us(&self) -> Micros {
-        let running = self.server.as_ref().map(|server| &server.machine);
-        let machine = running.or(self.stopped.as_ref().map(|(machine, _)| machine));
-        machine.map_or(0, |machine| machine.clock.tick_us())
+        self.machine().map_or(0, |machine| machine.clock.tick_us())
     }
 
     fn tick(&mut self, clock: Clock, host: &mut Host<'_>) {
@@ -144,13 +180,17 @@ impl Node<PaperRaft> for RaftNode {
 
     fn set_clock(&mut self, clock: Clock, host: &mut Host<'_>) {
         if let Some(server) = &mut self.server {
+            server.change_rate(clock.rate_ppm(), host.now());
             server.machine.clock = clock;
             server.report_timer(host);
         }
     }
 
-    /// The timers count ticks, and the world adds those of a jump.
-    fn jump_clock(&mut self, _: Micros) {}
+    fn jump_clock(&mut self, span_us: Micros) {
+        if let Some(server) = &mut self.server {
+            server.jump_clock(span_us);
+        }
+    }
 
     fn deliver(&mut self, from: NodeId, message: &mut Rpc, host: &mut Host<'_>) {
         let rpc = std::mem::take(message);
@@ -165,7 +205,9 @@ impl Node<PaperRaft> for RaftNode {
         self.step(host, |server, host| server.on_synced(writes, is_lie, host));
     }
 
-    fn wake(&mut self, _: &mut Host<'_>) {}
+    fn wake(&mut self, host: &mut Host<'_>) {
+        self.step(host, Server::wake);
+    }
 
     fn crash(&mut self, synced: usize, host: &mut Host<'_>) {
         self.stop(synced, host);

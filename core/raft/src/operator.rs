@@ -3,19 +3,22 @@
 //! The raft crate trusts its disk and its peers, and panics on much that no correct node would write or send. An order
 //! can come from a forged link, so everything that would lead to such a panic is refused here.
 
-use raft::eraftpb::Entry;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
 
-use glassraft_base::{NodeId, TimerKind};
+use glassraft_base::{Micros, NodeId, Role, TimerKind};
 use glassraft_world::{ActionError, Node as _, NodeEvent, World, ensure, ensure_valid};
 
 use crate::changes::changes_timer;
+use crate::configuration::{is_joint, of_members};
+use crate::hand_made::rpc_of;
+use crate::membership::MemberChange;
 use crate::name::PaperRaft;
-use crate::order::{LoadedNode, Order, Request};
+use crate::order::{Order, Request};
 use crate::replication::Occasion;
-use crate::rpc::{Body, Rpc};
+use crate::row::LoadedNode;
 use crate::server::Server;
 use crate::settings::Setting;
-use crate::store::Proposal;
 
 /// The highest term or index in an order. The refusals below repeat these limits in words.
 const MAX_NUMBER: u64 = 1_000_000;
@@ -28,6 +31,10 @@ const MAX_TIMEOUTS: u64 = 1_000;
 const MAX_COPIES: u64 = 64;
 /// The highest value of [`Setting::MaxEntries`].
 const MAX_ENTRY_LIMIT: u32 = 1_000;
+/// The maximum number of timeouts in one [`Order::Timeouts`].
+const MAX_GIVEN_TIMEOUTS: usize = 8;
+/// The durations that a user can give to a timer.
+const TIMER_US: RangeInclusive<Micros> = 1_000..=3_600_000_000;
 
 type Checked = Result<(), ActionError>;
 
@@ -42,11 +49,45 @@ fn check_leader(world: &World<PaperRaft>, node: NodeId) -> Checked {
     ensure(leads, ActionError::NotLeader(node))
 }
 
-/// A leader has no election timer.
+/// A leader has no election timer, and neither has a node outside the cluster.
 pub(crate) fn check_candidate(world: &World<PaperRaft>, node: NodeId) -> Checked {
     let leads = active(world, node)?.is_leader();
     let allowed = "a follower or a candidate";
-    ensure_valid(!leads, "a node that starts an election", allowed)
+    let what = "a node that starts an election";
+    ensure_valid(!leads, what, allowed)?;
+    ensure_valid(
+        active(world, node)?.may_stand(),
+        what,
+        "a member of its own latest configuration, unless its removal is not yet committed",
+    )
+}
+
+fn check_members(world: &World<PaperRaft>, members: &[NodeId]) -> Checked {
+    for (at, member) in members.iter().enumerate() {
+        world.member(*member)?;
+        ensure_valid(
+            !members[..at].contains(member),
+            "a member",
+            "named only once",
+        )?;
+    }
+    ensure_valid(!members.is_empty(), "the number of members", "at least 1")
+}
+
+fn check_change(world: &World<PaperRaft>, node: NodeId, change: &MemberChange) -> Checked {
+    match change {
+        MemberChange::Joint(members) => check_members(world, members)?,
+        MemberChange::Add(member) | MemberChange::Remove(member) => {
+            check_members(world, &[*member])?
+        }
+    }
+    active(world, node)?.next_configuration(change).map(drop)
+}
+
+/// Whether all nodes run, and none has seen an election.
+fn is_untouched(world: &World<PaperRaft>) -> bool {
+    let is_new = |server: &Server| server.raft.term() == 0 && server.raft.last_index() == 0;
+    NodeId::first(world.setup.nodes).all(|node| active(world, node).is_ok_and(is_new))
 }
 
 fn check_peer(world: &World<PaperRaft>, node: NodeId, peer: NodeId) -> Checked {
@@ -63,7 +104,43 @@ pub(crate) fn check(world: &World<PaperRaft>, node: NodeId, order: &Order) -> Ch
             "the limit of entries in a message",
             "1 to 1000",
         ),
-        Order::Set(_) => Ok(()),
+        Order::Set(Setting::SnapshotEntries(Some(count))) => ensure_valid(
+            *count > 0,
+            "the number of entries between two snapshots",
+            "at least 1",
+        ),
+        Order::Set(Setting::Heartbeat(Some(span_us))) => ensure_valid(
+            TIMER_US.contains(&Micros::from(*span_us)),
+            "the heartbeat interval",
+            "1 ms to 1 h",
+        ),
+        Order::Set(_) | Order::CrashInSnapshot => Ok(()),
+        Order::Members(members) => {
+            ensure_valid(
+                is_untouched(world),
+                "the initial configuration",
+                "set before the first election, while all nodes are up",
+            )?;
+            check_members(world, members)
+        }
+        Order::Reconfigure(members) => {
+            check_change(world, node, &MemberChange::Joint(members.clone()))
+        }
+        Order::AddMember(member) => check_change(world, node, &MemberChange::Add(*member)),
+        Order::RemoveMember(member) => check_change(world, node, &MemberChange::Remove(*member)),
+        Order::Snapshot(through) => {
+            let server = active(world, node)?;
+            server.check_snapshot(through.unwrap_or(server.last_to_include()))
+        }
+        Order::Timeouts(spans) => {
+            ensure_valid(
+                spans.len() <= MAX_GIVEN_TIMEOUTS,
+                "the number of a node's timeouts",
+                "at most 8",
+            )?;
+            let is_allowed = spans.iter().all(|span_us| TIMER_US.contains(span_us));
+            ensure_valid(is_allowed, "an election timeout", "1 ms to 1 h")
+        }
         Order::Hand { from, request } => {
             check_peer(world, node, *from)?;
             check_request(active(world, node)?, request)?;
@@ -71,9 +148,10 @@ pub(crate) fn check(world: &World<PaperRaft>, node: NodeId, order: &Order) -> Ch
         }
         Order::Stand { term, asks } => {
             check_candidate(world, node)?;
-            let own = active(world, node)?.raft.term();
+            let raft = &active(world, node)?.raft;
+            let least = raft.term() + u64::from(raft.role() != Role::Candidate);
             ensure_valid(
-                (own + 1..=own + MAX_TIMEOUTS).contains(term),
+                (least..=raft.term() + MAX_TIMEOUTS).contains(term),
                 "the term of an election",
                 "higher than the node's current term, by at most 1000",
             )?;
@@ -105,9 +183,8 @@ pub(crate) fn check(world: &World<PaperRaft>, node: NodeId, order: &Order) -> Ch
 
 fn check_load(world: &World<PaperRaft>, rows: &[LoadedNode]) -> Checked {
     let nodes = || NodeId::first(world.setup.nodes);
-    let is_new = |node| active(world, node).is_ok_and(|server| server.raft.term() == 0);
     ensure_valid(
-        world.environment.now == 0 && nodes().all(is_new),
+        world.environment.now == 0 && is_untouched(world),
         "a table",
         "loaded before anything else happens",
     )?;
@@ -124,6 +201,27 @@ fn check_load(world: &World<PaperRaft>, rows: &[LoadedNode]) -> Checked {
         ensure_valid(row.term <= MAX_NUMBER, "a term", "at most 1000000")?;
         ensure_valid(row.commit <= last, "commitIndex", "within the node's log")?;
         world.member(row.vote.unwrap_or(node))?;
+        ensure_valid(
+            row.members == rows[0].members,
+            "the initial configuration",
+            "the same on all nodes",
+        )?;
+        check_configurations(world, row)?;
+        ensure_valid(
+            (row.snapshot..=row.commit).contains(&row.applied),
+            "lastApplied",
+            "from the end of the node's snapshot to its commitIndex",
+        )?;
+        if let Some(votes) = &row.votes {
+            ensure_valid(
+                row.term > 0 && row.vote == Some(node) && row.next_index.is_none(),
+                "a candidate",
+                "no leader, and have its own vote in a term above 0",
+            )?;
+            votes
+                .iter()
+                .try_for_each(|voter| check_peer(world, node, *voter))?;
+        }
         let Some(next_index) = &row.next_index else {
             continue;
         };
@@ -138,6 +236,27 @@ fn check_load(world: &World<PaperRaft>, rows: &[LoadedNode]) -> Checked {
             "the nextIndex of each node",
             "from 1 to the index after the leader's last entry",
         )?;
+        let mut pairs = row.match_index.iter().flatten().zip(next_index);
+        ensure_valid(
+            pairs.all(|(matched, next)| matched < next),
+            "the matchIndex of each node",
+            "below its nextIndex",
+        )?;
+    }
+    Ok(())
+}
+
+fn check_configurations(world: &World<PaperRaft>, row: &LoadedNode) -> Checked {
+    if let Some(members) = &row.members {
+        check_members(world, members)?;
+    }
+    for (index, configuration) in &row.configurations {
+        let is_in_log = (1..=row.log.len() as u64).contains(index);
+        ensure_valid(is_in_log, "a configuration entry", "within the node's log")?;
+        check_members(world, &configuration.voters)?;
+        if is_joint(configuration) {
+            check_members(world, &configuration.outgoing)?;
+        }
     }
     Ok(())
 }
@@ -166,6 +285,11 @@ fn check_request(receiver: &Server, request: &Request) -> Checked {
             last_log_index,
             last_log_term,
         } => (term, last_log_index, last_log_term, 0),
+        Request::InstallSnapshot {
+            term,
+            last_included_index,
+            last_included_term,
+        } => (term, last_included_index, last_included_term, 0),
     };
     ensure_valid(term > 0, "the term of a request", "at least 1")?;
     let is_small = term.max(index).max(log_term).max(commit) <= MAX_NUMBER;
@@ -176,15 +300,27 @@ fn check_request(receiver: &Server, request: &Request) -> Checked {
         "the term at an index",
         "0 for index 0, and at least 1 for any other",
     )?;
-    let Request::AppendEntries { entries, .. } = request else {
-        return Ok(());
+    let what = match request {
+        Request::RequestVote { .. } => return Ok(()),
+        Request::AppendEntries { entries, .. } => {
+            let is_short = entries.len() as u64 <= MAX_NEW_ENTRIES;
+            ensure_valid(is_short, "the number of entries", "at most 64")?;
+            check_terms(log_term.max(1), entries, term)?;
+            "the term of an AppendEntries to a leader"
+        }
+        Request::InstallSnapshot { .. } => {
+            ensure_valid(index > 0, "lastIncludedIndex", "at least 1")?;
+            ensure_valid(
+                log_term <= term,
+                "lastIncludedTerm",
+                "at most the term of the request",
+            )?;
+            "the term of an InstallSnapshot to a leader"
+        }
     };
-    let is_short = entries.len() as u64 <= MAX_NEW_ENTRIES;
-    ensure_valid(is_short, "the number of entries", "at most 64")?;
-    check_terms(log_term.max(1), entries, term)?;
     ensure_valid(
         !receiver.is_leader() || receiver.raft.term() != term,
-        "the term of an AppendEntries to a leader",
+        what,
         "different from that leader's term, because a term has only one leader",
     )
 }
@@ -194,8 +330,32 @@ pub(crate) fn execute(world: &mut World<PaperRaft>, node: NodeId, order: Order) 
     match order {
         Order::Load(rows) => load(world, &rows),
         Order::Set(setting) => set(world, setting),
+        Order::Members(members) => {
+            let configuration = Rc::new(of_members(members));
+            for each in NodeId::first(world.setup.nodes) {
+                let (member, mut host) = world.member_and_host(each);
+                if let Some(server) = &mut member.server {
+                    server.begin_with(&configuration, &mut host);
+                }
+            }
+        }
+        Order::Reconfigure(members) => change_members(world, node, &MemberChange::Joint(members)),
+        Order::AddMember(member) => change_members(world, node, &MemberChange::Add(member)),
+        Order::RemoveMember(member) => change_members(world, node, &MemberChange::Remove(member)),
+        Order::Snapshot(through) => {
+            let (member, mut host) = world.member_and_host(node);
+            member.step(&mut host, |server, host| {
+                server.take_snapshot(through.unwrap_or(server.last_to_include()), host);
+            });
+        }
+        Order::CrashInSnapshot => {
+            if let Some(machine) = world.members[node.index()].machine_mut() {
+                machine.crashes_in_snapshot = true;
+            }
+        }
+        Order::Timeouts(spans) => set_timeouts(world, node, spans),
         Order::Hand { from, request } => {
-            let mut rpc = rpc_of(world, &request);
+            let mut rpc = rpc_of(world, node, &request);
             world.hand_over(from, node, &mut rpc);
         }
         Order::Stand { term, asks } => stand(world, node, term, &asks),
@@ -222,6 +382,32 @@ pub(crate) fn execute(world: &mut World<PaperRaft>, node: NodeId, order: Order) 
     }
 }
 
+fn change_members(world: &mut World<PaperRaft>, node: NodeId, change: &MemberChange) {
+    let (member, mut host) = world.member_and_host(node);
+    member.step(&mut host, |server, host| {
+        if let Ok(next) = server.next_configuration(change) {
+            server.append_configuration(&next, host);
+            server.conclude(host);
+        }
+    });
+}
+
+fn set_timeouts(world: &mut World<PaperRaft>, node: NodeId, spans: Vec<Micros>) {
+    // Whoever gives exact timeouts expects exact latencies, too.
+    world
+        .environment
+        .network
+        .links
+        .allow_simultaneous_arrivals();
+    let (member, mut host) = world.member_and_host(node);
+    if let Some(machine) = member.machine_mut() {
+        machine.timeouts = spans;
+    }
+    if let Some(server) = member.server.as_mut().filter(|server| !server.is_leader()) {
+        server.reset_timer(&mut host);
+    }
+}
+
 fn load(world: &mut World<PaperRaft>, rows: &[LoadedNode]) {
     let nodes: Vec<NodeId> = NodeId::first(world.setup.nodes).collect();
     for (&node, row) in nodes.iter().zip(rows) {
@@ -235,6 +421,9 @@ fn load(world: &mut World<PaperRaft>, rows: &[LoadedNode]) {
         let (member, mut host) = world.member_and_host(node);
         if let Some(server) = &mut member.server {
             server.replicate_to_all(Occasion::Elected, &mut host);
+            if server.raft.role() == Role::Candidate && server.machine.settings.sending() {
+                server.ask_again(|_| true, &mut host);
+            }
         }
     }
     // No node has decided any of this, so these events form no Raft step. Empty steps record the leaders' progress.
@@ -254,8 +443,14 @@ fn set(world: &mut World<PaperRaft>, setting: Setting) {
         let (before, after) = (machine.settings, machine.settings.with(setting));
         machine.settings = after;
         let starts_timer = after.timers() && !before.timers() || changes_timer(before, after);
-        if let Some(server) = member.server.as_mut().filter(|_| starts_timer) {
+        let Some(server) = &mut member.server else {
+            continue;
+        };
+        if starts_timer || server.is_leader() && before.heartbeat_us() != after.heartbeat_us() {
             server.reset_timer(&mut host);
+        } else if server.is_leader() {
+            // Its deadline may have passed while it was not allowed to send.
+            server.report_timer(&mut host);
         }
     }
 }
@@ -263,6 +458,11 @@ fn set(world: &mut World<PaperRaft>, setting: Setting) {
 fn stand(world: &mut World<PaperRaft>, node: NodeId, term: u64, asks: &[NodeId]) {
     let first = active(world, node).map_or(term, |server| server.raft.term() + 1);
     let (member, mut host) = world.member_and_host(node);
+    if first > term {
+        member.step(&mut host, |server, host| {
+            server.ask_again(|peer| asks.contains(&peer), host);
+        });
+    }
     for next in first..=term {
         member.step(&mut host, |server, host| {
             if next > first {
@@ -270,54 +470,5 @@ fn stand(world: &mut World<PaperRaft>, node: NodeId, term: u64, asks: &[NodeId])
             }
             server.stand(|peer| next == term && asks.contains(&peer), host);
         });
-    }
-}
-
-fn rpc_of(world: &World<PaperRaft>, request: &Request) -> Rpc {
-    match *request {
-        Request::RequestVote {
-            term,
-            last_log_index,
-            last_log_term,
-        } => Rpc {
-            term,
-            body: Body::RequestVote {
-                last_log_index,
-                last_log_term,
-            },
-        },
-        Request::AppendEntries {
-            term,
-            prev_log_index,
-            prev_log_term,
-            ref entries,
-            leader_commit,
-        } => {
-            let terms = (prev_log_index + 1..).zip(entries);
-            let made = terms.map(|(index, of_entry)| entry_at(world, index, *of_entry));
-            let body = Body::AppendEntries {
-                prev_log_index,
-                prev_log_term,
-                entries: made.collect(),
-                leader_commit,
-            };
-            Rpc { term, body }
-        }
-    }
-}
-
-/// A hand-made entry. If a node has one with this index and term, Log Matching demands the same command.
-fn entry_at(world: &World<PaperRaft>, index: u64, term: u64) -> Entry {
-    let logs = world.members.iter().filter_map(|member| member.log());
-    let mut entries = logs.filter_map(|log| log.entry(index));
-    let data = match entries.find(|entry| entry.term() == term) {
-        Some(known) => known.data().clone(),
-        None => Proposal::made_up(index, term).encode().into(),
-    };
-    Entry {
-        index,
-        term,
-        data,
-        ..Entry::default()
     }
 }

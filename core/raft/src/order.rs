@@ -7,11 +7,13 @@
 
 use std::fmt;
 
-use glassraft_base::NodeId;
+use glassraft_base::{Micros, NodeId};
 use glassraft_logs::{Table, TableError};
 use glassraft_world::{Action, ORDER_PROGRAM};
 
+use crate::row::LoadedNode;
 use crate::settings::Setting;
+use crate::words::{list, number, read_list, read_optional};
 
 /// An order to a cluster of the paper's Raft. The cluster refuses one that makes no sense.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +30,7 @@ pub enum Order {
         /// The request.
         request: Request,
     },
-    /// The node times out until it is a candidate in a term.
+    /// The node times out until it is a candidate in a term. If it already is, it only sends its requests.
     Stand {
         /// That term.
         term: u64,
@@ -40,7 +42,8 @@ pub enum Order {
         /// The number of entries.
         count: u64,
     },
-    /// The leader sends a follower AppendEntries.
+    /// The leader sends a follower AppendEntries, or InstallSnapshot if it has discarded the entries. A node outside
+    /// the configuration catches up without a vote.
     Replicate {
         /// The follower.
         to: NodeId,
@@ -60,27 +63,24 @@ pub enum Order {
     },
     /// The leader appends an entry with another command than [`Self::Propose`] gives its index and term.
     ProposeRival,
+    /// These nodes are the initial configuration, before any node has stood.
+    Members(Vec<NodeId>),
+    /// The leader goes over to these members by joint consensus.
+    Reconfigure(Vec<NodeId>),
+    /// The leader adds one member, without a joint configuration.
+    AddMember(NodeId),
+    /// The leader removes one member, without a joint configuration.
+    RemoveMember(NodeId),
+    /// The node takes a snapshot up to an index; `None` for its lastApplied.
+    Snapshot(Option<u64>),
+    /// The node will crash between saving its next snapshot, its own or a leader's, and shortening its log.
+    CrashInSnapshot,
+    /// The node restarts its election timer, and uses these timeouts in µs, each until it has expired once and the last
+    /// for ever. Without any, they are random again.
+    Timeouts(Vec<Micros>),
 }
 
-/// A node in a table, with nothing left open.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct LoadedNode {
-    /// The terms of its entries, from index 1.
-    pub log: Vec<u64>,
-    /// Its currentTerm.
-    pub term: u64,
-    /// Its votedFor.
-    pub vote: Option<NodeId>,
-    /// Its commitIndex.
-    pub commit: u64,
-    /// If it leads, its nextIndex for each node, by [`NodeId::index`].
-    pub next_index: Option<Vec<u64>>,
-    /// Whether it has crashed.
-    pub is_down: bool,
-}
-
-/// A hand-made request, with the fields of Figure 2.
+/// A hand-made request, with the fields of Figure 2 or 13.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Request {
@@ -105,6 +105,16 @@ pub enum Request {
         last_log_index: u64,
         /// The term of that entry.
         last_log_term: u64,
+    },
+    /// A leader's snapshot, in one chunk.
+    #[non_exhaustive]
+    InstallSnapshot {
+        /// The leader's term.
+        term: u64,
+        /// The index of the last entry that the snapshot replaces.
+        last_included_index: u64,
+        /// The term of that entry.
+        last_included_term: u64,
     },
 }
 
@@ -132,7 +142,7 @@ impl Order {
         Action::StartProgram { node, words }
     }
 
-    /// The action for an order to the whole cluster: [`Self::Load`] or [`Self::Set`].
+    /// The action for an order to the whole cluster: [`Self::Load`], [`Self::Members`] or [`Self::Set`].
     #[must_use]
     pub fn action(&self) -> Action {
         self.at(const { NodeId::new(1).expect("numbers start at 1") })
@@ -164,6 +174,13 @@ impl Order {
                 to: NodeId::parse(to)?,
                 copies: number(copies)?,
             },
+            ["members", nodes] => Self::Members(read_list(nodes, NodeId::parse)?),
+            ["reconfigure", nodes] => Self::Reconfigure(read_list(nodes, NodeId::parse)?),
+            ["add-member", node] => Self::AddMember(NodeId::parse(node)?),
+            ["remove-member", node] => Self::RemoveMember(NodeId::parse(node)?),
+            ["snapshot", through] => Self::Snapshot(read_optional(through, number)?),
+            ["crash-in-snapshot"] => Self::CrashInSnapshot,
+            ["timeouts", spans] => Self::Timeouts(read_list(spans, number)?),
             ["propose-rival"] => Self::ProposeRival,
             ["propose", count] => Self::Propose {
                 count: number(count)?,
@@ -189,6 +206,13 @@ impl fmt::Display for Order {
             Self::Hand { from, request } => write!(f, "hand {from} {}", request.words()),
             Self::Stand { term, asks } => write!(f, "stand {term} {}", list(asks)),
             Self::Hold { to, copies } => write!(f, "hold {to} {copies}"),
+            Self::Members(nodes) => write!(f, "members {}", list(nodes)),
+            Self::Reconfigure(nodes) => write!(f, "reconfigure {}", list(nodes)),
+            Self::AddMember(node) => write!(f, "add-member {node}"),
+            Self::RemoveMember(node) => write!(f, "remove-member {node}"),
+            Self::Snapshot(through) => write!(f, "snapshot {}", list(through.as_slice())),
+            Self::CrashInSnapshot => f.write_str("crash-in-snapshot"),
+            Self::Timeouts(spans) => write!(f, "timeouts {}", list(spans)),
             Self::ProposeRival => f.write_str("propose-rival"),
             Self::Propose { count } => write!(f, "propose {count}"),
             Self::Replicate { to, through, once } => {
@@ -199,48 +223,18 @@ impl fmt::Display for Order {
     }
 }
 
-impl LoadedNode {
-    pub(crate) fn rows_of(table: &Table) -> Result<Vec<Self>, TableError> {
-        let starts = table.to_start()?;
-        let rows = starts.iter().map(|start| Self {
-            log: start.log().to_vec(),
-            term: start.term(),
-            vote: start.vote(),
-            commit: start.commit(),
-            next_index: start
-                .leads()
-                .then(|| table.nodes().map(|peer| start.next_index(peer)).collect()),
-            is_down: start.is_down(),
-        });
-        Ok(rows.collect())
-    }
-
-    /// For example `1,2,4/4/n1/1/4,4,3/up`: the fields in their order.
-    fn word(&self) -> String {
-        let (log, vote) = (list(&self.log), list(self.vote.as_slice()));
-        let next_index = list(self.next_index.as_deref().unwrap_or_default());
-        let state = if self.is_down { "down" } else { "up" };
-        let Self { term, commit, .. } = self;
-        format!("{log}/{term}/{vote}/{commit}/{next_index}/{state}")
-    }
-
-    fn read(word: &str) -> Option<Self> {
-        let fields: Vec<&str> = word.split('/').collect();
-        let [log, term, vote, commit, next, state @ ("up" | "down")] = fields[..] else {
-            return None;
-        };
-        Some(Self {
-            log: read_list(log, number)?,
-            term: number(term)?,
-            vote: read_optional(vote, NodeId::parse)?,
-            commit: number(commit)?,
-            next_index: read_optional(next, |all| read_list(all, number))?,
-            is_down: state == "down",
-        })
-    }
-}
-
 impl Request {
+    /// Makes an [`Self::InstallSnapshot`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn install_snapshot(term: u64, last_included_index: u64, last_included_term: u64) -> Self {
+        Self::InstallSnapshot {
+            term,
+            last_included_index,
+            last_included_term,
+        }
+    }
+
     fn words(&self) -> String {
         match self {
             Self::AppendEntries {
@@ -258,6 +252,11 @@ impl Request {
                 last_log_index,
                 last_log_term,
             } => format!("request-vote {term} {last_log_index} {last_log_term}"),
+            Self::InstallSnapshot {
+                term,
+                last_included_index,
+                last_included_term,
+            } => format!("install-snapshot {term} {last_included_index} {last_included_term}"),
         }
     }
 
@@ -270,6 +269,9 @@ impl Request {
                 entries: read_list(entries, number)?,
                 leader_commit: number(commit)?,
             },
+            ["install-snapshot", term, index, log_term] => {
+                Self::install_snapshot(number(term)?, number(index)?, number(log_term)?)
+            }
             ["request-vote", term, index, log_term] => Self::RequestVote {
                 term: number(term)?,
                 last_log_index: number(index)?,
@@ -278,32 +280,4 @@ impl Request {
             _ => return None,
         })
     }
-}
-
-/// Stands for an empty list or a missing value.
-const NOTHING: &str = "-";
-
-fn list<T: ToString>(items: &[T]) -> String {
-    if items.is_empty() {
-        return NOTHING.to_owned();
-    }
-    let items: Vec<String> = items.iter().map(T::to_string).collect();
-    items.join(",")
-}
-
-fn number(word: &str) -> Option<u64> {
-    word.parse().ok()
-}
-
-fn read_list<T>(word: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
-    let items = word.split(',').filter(|_| word != NOTHING);
-    items.map(read).collect()
-}
-
-/// `None` if the word cannot be read, and `Some(None)` if it stands for nothing.
-fn read_optional<T>(word: &str, read: impl Fn(&str) -> Option<T>) -> Option<Option<T>> {
-    if word == NOTHING {
-        return Some(None);
-    }
-    read(word).map(Some)
 }

@@ -19,6 +19,8 @@ pub(crate) enum Occasion {
     Elected,
     /// Its heartbeat timer has expired.
     Idle,
+    /// A heartbeat is due even if a reply is awaited: for a read-only query, or at an interval that the user has given.
+    Urgent,
     /// It has appended entries.
     Appended,
     /// The follower has replied, which has changed its nextIndex or matchIndex, or has not.
@@ -36,6 +38,8 @@ pub(crate) struct Replication {
     awaited: BTreeMap<NodeId, u32>,
     /// The last index that the user has asked to send to each follower.
     ordered: BTreeMap<NodeId, u64>,
+    /// The nodes outside the configuration that the user has asked to catch up (§6).
+    pub(crate) non_voters: Vec<NodeId>,
 }
 
 impl Replication {
@@ -45,6 +49,7 @@ impl Replication {
             patience: election_ticks / 2,
             awaited: BTreeMap::new(),
             ordered: BTreeMap::new(),
+            non_voters: Vec::new(),
         }
     }
 
@@ -53,6 +58,11 @@ impl Replication {
             *ticks = ticks.saturating_sub(1);
             *ticks > 0
         });
+    }
+
+    /// Whether the leader keeps a node up to date.
+    pub(crate) fn serves(&self, raft: &Adjusted, node: NodeId) -> bool {
+        raft.configuration().is_voter(node) || self.non_voters.contains(&node)
     }
 
     /// The request for a follower, if one is due on this occasion.
@@ -64,6 +74,12 @@ impl Replication {
         settings: Settings,
     ) -> Option<Rpc> {
         let progress = raft.progress(follower)?;
+        if !self.serves(raft, follower) {
+            if !matches!(occasion, Occasion::Ordered { .. }) {
+                return None;
+            }
+            self.non_voters.push(follower);
+        }
         let next_index = progress.next_index();
         let last_index = raft.last_index();
         let through = self.last_to_send(follower, occasion, settings)?;
@@ -79,7 +95,7 @@ impl Replication {
             return None;
         }
         let is_probe = next_index != progress.match_index() + 1;
-        if missing > 0 || is_probe {
+        if missing > 0 || is_probe || raft.needs_snapshot(follower) {
             self.awaited.insert(follower, self.patience);
         }
         let limit = settings.max_entries().map_or(u64::MAX, u64::from);
@@ -110,6 +126,7 @@ impl Replication {
             Occasion::Replied {
                 is_rejection: true, ..
             } => None,
+            Occasion::Urgent => settings.sending().then_some(0),
             _ if !settings.sending() || self.awaited.contains_key(&follower) => None,
             Occasion::Idle => Some(0),
             Occasion::Elected | Occasion::Appended | Occasion::Replied { .. } => Some(u64::MAX),

@@ -1,9 +1,13 @@
-//! The two calls of Figure 2 and their replies. Each is a datagram, so it can be lost, duplicated or overtaken.
+//! The calls of Figures 2 and 13 and their replies. Each is a datagram, so it can be lost, duplicated or overtaken.
+
+use std::rc::Rc;
 
 use raft::eraftpb::Entry;
 
 use glassraft_base::NodeId;
 use glassraft_world::{MessageKind, Packet, RaftMessage};
+
+use crate::log::Snapshot;
 
 /// The bytes of a message without entries, and those of an entry without its command.
 const HEADER_BYTES: u64 = 40;
@@ -15,11 +19,30 @@ pub(crate) struct Rpc {
     /// The sender's current term.
     pub(crate) term: u64,
     pub(crate) body: Body,
+    /// How many read-only queries the leader had received when it sent the request. A reply repeats the number, as a
+    /// real call would tell by its connection.
+    pub(crate) round: u64,
+}
+
+impl Rpc {
+    pub(crate) fn new(term: u64, body: Body) -> Self {
+        Self {
+            term,
+            body,
+            round: 0,
+        }
+    }
+}
+
+/// Whether a packet of the paper's Raft is the reply to InstallSnapshot.
+#[must_use]
+pub fn answers_snapshot(packet: &Packet) -> bool {
+    packet.kind == MessageKind::AppendResponse && packet.commit > 0
 }
 
 /// What a message says. A reply to AppendEntries names its request, as a real call would by its connection.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Body<E = Entry> {
+pub(crate) enum Body<E = Entry, S = Rc<Snapshot>> {
     RequestVote {
         last_log_index: u64,
         last_log_term: u64,
@@ -42,12 +65,33 @@ pub(crate) enum Body<E = Entry> {
         prev_log_index: u64,
         conflict: Option<Conflict>,
     },
+    /// The whole snapshot is one chunk, so its offset is 0 and it is done.
+    InstallSnapshot(S),
+    /// The reply to a snapshot up to `last_index`. Only a request from an earlier term is refused.
+    Installed {
+        last_index: u64,
+        is_refused: bool,
+    },
 }
 
-impl<E> Body<E> {
-    /// The same message with another form of entries. `convert` gets each of them with its index.
-    pub(crate) fn map<F>(&self, mut convert: impl FnMut(u64, &E) -> F) -> Body<F> {
+impl<E, S> Body<E, S> {
+    /// The same message with another form of entries and snapshots. `convert` gets each entry with its index.
+    pub(crate) fn map<F, T>(
+        &self,
+        mut convert: impl FnMut(u64, &E) -> F,
+        convert_snapshot: impl FnOnce(&S) -> T,
+    ) -> Body<F, T> {
         match *self {
+            Self::InstallSnapshot(ref snapshot) => {
+                Body::InstallSnapshot(convert_snapshot(snapshot))
+            }
+            Self::Installed {
+                last_index,
+                is_refused,
+            } => Body::Installed {
+                last_index,
+                is_refused,
+            },
             Self::RequestVote {
                 last_log_index,
                 last_log_term,
@@ -129,7 +173,12 @@ impl glassraft_world::Message for Rpc {
                 prev_log_term,
                 ..
             } => (MessageKind::Append, prev_log_index, prev_log_term),
-            Body::Accepted { last_index, .. } => (MessageKind::AppendResponse, last_index, 0),
+            Body::InstallSnapshot(ref snapshot) => {
+                (MessageKind::Snapshot, snapshot.index, snapshot.term)
+            }
+            Body::Accepted { last_index, .. } | Body::Installed { last_index, .. } => {
+                (MessageKind::AppendResponse, last_index, 0)
+            }
             Body::Rejected {
                 prev_log_index,
                 conflict,
@@ -145,6 +194,8 @@ impl glassraft_world::Message for Rpc {
                 ..
             } => (entries.len(), *leader_commit),
             Body::Accepted { entries, .. } => (*entries, 0),
+            // This sets it apart from the reply to AppendEntries.
+            Body::Installed { last_index, .. } => (0, *last_index),
             _ => (0, 0),
         };
         Packet {
@@ -153,7 +204,12 @@ impl glassraft_world::Message for Rpc {
             to,
             reject: matches!(
                 self.body,
-                Body::Vote { is_granted: false } | Body::Rejected { .. }
+                Body::Vote { is_granted: false }
+                    | Body::Rejected { .. }
+                    | Body::Installed {
+                        is_refused: true,
+                        ..
+                    }
             ),
             term: narrow(self.term),
             index: narrow(index),
@@ -174,10 +230,12 @@ impl glassraft_world::Message for Rpc {
     }
 
     fn size(&self) -> u64 {
-        let Body::AppendEntries { entries, .. } = &self.body else {
-            return HEADER_BYTES;
-        };
         let size = |entry: &Entry| ENTRY_BYTES + entry.data.len() as u64;
-        HEADER_BYTES + entries.iter().map(size).sum::<u64>()
+        HEADER_BYTES
+            + match &self.body {
+                Body::AppendEntries { entries, .. } => entries.iter().map(size).sum(),
+                Body::InstallSnapshot(snapshot) => snapshot.store.bytes(),
+                _ => 0,
+            }
     }
 }

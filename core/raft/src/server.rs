@@ -1,4 +1,4 @@
-//! A running node: its timers, its disk and its clients, around the decisions of [`Adjusted`].
+//! A running node: its disk, its messages and its clients, around the decisions of [`Adjusted`].
 //!
 //! Every input takes the same course. Raft decides; the server reports what has changed, writes it to the disk and
 //! applies what is committed; then the messages leave, or wait until the disk has synced.
@@ -9,17 +9,22 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use glassraft_base::etcd_api::Changes;
-use glassraft_base::{Configuration, Contents, NodeId, RequestId, Role, TimerKind};
+use glassraft_base::{Configuration, Contents, Micros, NodeId, RequestId, Role};
 use glassraft_world::raft_log::Entries;
-use glassraft_world::{DurableState, Message as _, NodeEvent, NodeHost, Note, PeerProgress};
+use glassraft_world::{
+    DurableState, Message as _, NodeEvent, NodeHost, Note, PeerProgress, Ruling,
+};
 
-use crate::adjusted::{Adjusted, Log};
+use crate::adjusted::Adjusted;
 use crate::changes;
 use crate::client::{Answer, ClientRequest, Heard};
+use crate::log::{Log, Shortening, configurations_in, recover, status_of};
 use crate::machine::Machine;
 use crate::name::PaperRaft;
 use crate::replication::{Occasion, Replication};
+use crate::row::LoadedNode;
 use crate::rpc::{Body, Rpc};
+use crate::status::{PendingQuery, Status};
 use crate::store::{Proposal, RaftContents, shown};
 
 pub(crate) type Host<'a> = NodeHost<'a, PaperRaft>;
@@ -42,6 +47,28 @@ struct Reported {
     vote: Option<NodeId>,
 }
 
+/// The heartbeat timer of a leader, and the election timer of others.
+#[derive(Default)]
+pub(crate) struct Timer {
+    /// The ticks since it was reset.
+    pub(crate) elapsed: u32,
+    /// A term and its election timeout in ticks.
+    pub(crate) timeout: Option<(u64, u32)>,
+    /// When it expires, if the user has given its duration. Ticks then do not count.
+    pub(crate) deadline: Option<Micros>,
+    /// When the node last heard from the leader of its term.
+    pub(crate) heard_at: Option<Micros>,
+}
+
+/// A read-only query at a leader.
+pub(crate) struct Query {
+    pub(crate) program: RequestId,
+    pub(crate) serial: u64,
+    /// The lowest [`Rpc::round`] of the requests that were sent after its arrival.
+    pub(crate) round: u64,
+    pub(crate) state: PendingQuery,
+}
+
 pub(crate) struct Server {
     pub(crate) machine: Machine,
     pub(crate) raft: Adjusted,
@@ -49,11 +76,16 @@ pub(crate) struct Server {
     pub(crate) last_applied: u64,
     reported: Reported,
     reported_commit: u64,
-    /// The ticks since the timer was reset. It is the heartbeat timer of a leader, and the election timer of others.
-    elapsed: u32,
-    /// A term and its election timeout in ticks.
-    timeout: Option<(u64, u32)>,
-    replication: Replication,
+    /// The configuration that the events have told, and whether the node could stand then.
+    pub(crate) reported_members: Option<(Rc<Configuration>, bool)>,
+    reported_status: Rc<Status>,
+    pub(crate) timer: Timer,
+    /// A leader's read-only queries, oldest first, and the number of all that it has received.
+    pub(crate) queries: Vec<Query>,
+    pub(crate) round: u64,
+    /// Whether it has crashed in the middle of the present step.
+    pub(crate) has_crashed: bool,
+    pub(crate) replication: Replication,
     /// For each client, the serial number and the program of the request that this leader has yet to answer.
     pub(crate) callers: BTreeMap<String, (u64, RequestId)>,
     waiting: VecDeque<Waiting>,
@@ -65,7 +97,7 @@ pub(crate) struct Server {
 impl Server {
     /// A follower with what the disk has.
     fn new(machine: Machine, log: Log) -> Self {
-        let raft = Adjusted::new(machine.node, log);
+        let raft = Adjusted::new(&machine, log);
         Self {
             store: machine.store.clone(),
             last_applied: 0,
@@ -76,8 +108,12 @@ impl Server {
                 vote: raft.vote(),
             },
             reported_commit: raft.commit_index(),
-            elapsed: 0,
-            timeout: None,
+            reported_members: None,
+            reported_status: Rc::default(),
+            timer: Timer::default(),
+            queries: Vec::new(),
+            round: 0,
+            has_crashed: false,
             replication: Replication::new(machine.election_ticks),
             callers: BTreeMap::new(),
             waiting: VecDeque::new(),
@@ -92,6 +128,7 @@ impl Server {
     /// Starts a node with what its disk has.
     pub(crate) fn start(machine: Machine, mut log: Log, host: &mut Host<'_>) -> Self {
         changes::before_start(&mut log, &machine, &mut host.environment.pool);
+        let was_interrupted = recover(&mut log);
         let mut server = Self::new(machine, log);
         let Reported { term, vote, .. } = server.reported;
         host.emit(NodeEvent::Started {
@@ -99,16 +136,24 @@ impl Server {
             vote,
             commit: server.reported_commit,
         });
-        let configuration = Rc::new(Configuration::of_first(server.machine.nodes));
-        host.emit(NodeEvent::Configured { configuration });
-        host.emit(NodeEvent::Updated(Contents::new(server.store.clone())));
+        if let Some(snapshot) = server.raft.log().snapshot_state().cloned() {
+            server.restore(&snapshot, host);
+        }
+        if was_interrupted {
+            server.note(Ruling::SnapshotRecovered, host);
+            server.report_compaction(host);
+            let through = server.raft.last_index();
+            host.emit(NodeEvent::Synced { through });
+        }
+        server.report_configuration(host);
+        server.report_contents(host);
         server.reset_timer(host);
         server.apply_committed(host);
         server
     }
 
     /// Puts a node that has done nothing yet into the state of a table's row.
-    pub(crate) fn load(&mut self, raft: Adjusted, host: &mut Host<'_>) {
+    pub(crate) fn load(&mut self, raft: Adjusted, row: &LoadedNode, host: &mut Host<'_>) {
         self.raft = raft;
         self.report_role(host);
         let entries: Entries = self.raft.log().entries().iter().map(shown).collect();
@@ -117,7 +162,21 @@ impl Server {
             let through = self.raft.last_index();
             host.emit(NodeEvent::Synced { through });
         }
-        self.apply_committed(host);
+        self.report_configuration(host);
+        self.apply_through(row.applied, host);
+        if row.snapshot > 0
+            && let Some(snapshot) = self.snapshot_through(row.snapshot)
+        {
+            self.raft.save_snapshot(&snapshot, Shortening::Prefix);
+            self.raft.on_synced(1, false);
+            self.report_compaction(host);
+        }
+        self.report_status(host);
+        if self.is_leader() {
+            self.reset_heartbeat_timer(host);
+        } else if !self.raft.configuration().is_voter(self.machine.node) {
+            self.report_timer(host);
+        }
     }
 
     /// Stops the node without warning. The oldest `synced` of its pending writes are durable.
@@ -133,11 +192,21 @@ impl Server {
             commit: log.hard_state().commit,
             from: rollback.from,
             restored: rollback.entries.iter().map(shown).collect(),
-            first: 1,
-            snapshot: 0,
+            first: log.first(),
+            snapshot: log.snapshot_index(),
             database: None,
         })));
-        host.emit(NodeEvent::Updated(Contents::new(RaftContents::default())));
+        let (index, configuration) = configurations_in(&log, &self.machine.members)
+            .pop()
+            .unwrap_or_default();
+        if self
+            .reported_members
+            .is_none_or(|(reported, _)| reported != configuration)
+        {
+            host.emit(NodeEvent::Configured { configuration });
+        }
+        let contents = RaftContents::default().with_status(Rc::new(status_of(&log, index)));
+        host.emit(NodeEvent::Updated(Contents::new(contents)));
         (self.machine, log)
     }
 
@@ -159,67 +228,24 @@ impl Server {
         NodeId::first(self.machine.nodes).filter_map(|node| self.raft.progress(node))
     }
 
+    /// A leader's progress for itself and for the nodes to which it sends.
+    pub(crate) fn shown_progress(&self) -> impl Iterator<Item = PeerProgress> {
+        self.progress().filter(|of| {
+            of.peer() == self.machine.node || self.replication.serves(&self.raft, of.peer())
+        })
+    }
+
+    pub(crate) fn note(&self, ruling: Ruling, host: &mut Host<'_>) {
+        host.note(Note::Ruled(self.machine.node, ruling));
+    }
+
     /// Marks the end of what the node has done in response to one input.
-    pub(crate) fn end_step(&self, host: &mut Host<'_>) {
+    pub(crate) fn end_step(&mut self, host: &mut Host<'_>) {
+        self.report_status(host);
         if self.is_leader() {
-            host.end_leader_step(self.progress());
+            host.end_leader_step(self.shown_progress());
         } else {
             host.end_raft_step();
-        }
-    }
-
-    pub(crate) fn tick(&mut self, host: &mut Host<'_>) {
-        let settings = changes::timer_settings(self.machine.settings, self.raft.role());
-        if self.is_leader() {
-            self.replication.tick();
-            self.elapsed = self.elapsed.saturating_add(1);
-            if settings.sending() && self.elapsed >= self.machine.heartbeat_ticks {
-                self.elapsed = 0;
-                host.emit(NodeEvent::TimedOut(TimerKind::Heartbeat));
-                self.replicate_to_all(Occasion::Idle, host);
-            }
-        } else if settings.timers() {
-            self.elapsed += 1;
-            if self
-                .timeout_ticks()
-                .is_some_and(|ticks| self.elapsed >= ticks)
-            {
-                host.emit(NodeEvent::TimedOut(TimerKind::Election));
-                self.stand(|_| true, host);
-            }
-        }
-    }
-
-    /// Restarts the election timer. Each term has a random timeout, from `election_ticks` to just below twice that.
-    pub(crate) fn reset_timer(&mut self, host: &mut Host<'_>) {
-        self.elapsed = 0;
-        let term = self.raft.term();
-        if self.timeout.is_none_or(|(drawn_in, _)| drawn_in != term) {
-            let least = self.machine.election_ticks;
-            self.timeout = Some((term, least + self.machine.random.below(least)));
-        }
-        self.report_timer(host);
-    }
-
-    fn timeout_ticks(&self) -> Option<u32> {
-        let (_, drawn) = self.timeout?;
-        Some(changes::election_timeout(drawn, &self.machine))
-    }
-
-    /// Replaces the election timeout of the current term.
-    pub(crate) fn set_timeout(&mut self, ticks: u32, host: &mut Host<'_>) {
-        self.timeout = Some((self.raft.term(), ticks));
-        self.report_timer(host);
-    }
-
-    /// Tells when the election timer will expire, if it runs.
-    pub(crate) fn report_timer(&self, host: &mut Host<'_>) {
-        let settings = changes::timer_settings(self.machine.settings, self.raft.role());
-        let runs = settings.timers() && !self.is_leader();
-        if let Some(ticks) = self.timeout_ticks().filter(|_| runs) {
-            let earlier_ticks = ticks.saturating_sub(self.elapsed + 1);
-            let expires_at = self.machine.clock.tick_at(earlier_ticks.into());
-            host.emit(NodeEvent::TimerReset { expires_at });
         }
     }
 
@@ -228,8 +254,26 @@ impl Server {
         let request = changes::start_election(&mut self.raft, self.machine.settings);
         self.settle(host);
         self.reset_timer(host);
-        if let Some(request) = request {
-            for peer in self.machine.peers() {
+        if let Some(rpc) = request {
+            self.ask_voters(&rpc, reaches, host);
+        }
+    }
+
+    /// Lets a candidate send the requests of its present election, for the first time if it comes from a table.
+    pub(crate) fn ask_again(&mut self, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
+        let last_log_index = self.raft.last_index();
+        let last_log_term = self.raft.log().term_at(last_log_index).unwrap_or(0);
+        let body = Body::RequestVote {
+            last_log_index,
+            last_log_term,
+        };
+        self.ask_voters(&Rpc::new(self.raft.term(), body), reaches, host);
+        self.count_own_vote(host);
+    }
+
+    fn ask_voters(&mut self, request: &Rpc, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
+        for peer in self.machine.peers() {
+            if self.raft.configuration().is_voter(peer) {
                 self.send_when_synced(peer, request.clone(), !reaches(peer), host);
             }
         }
@@ -237,9 +281,15 @@ impl Server {
 
     /// Handles a message of another node.
     pub(crate) fn deliver(&mut self, from: NodeId, rpc: Rpc, host: &mut Host<'_>) {
+        if matches!(rpc.body, Body::RequestVote { .. }) && self.disregards(from, host.now()) {
+            return self.note(Ruling::VoteDisregarded, host);
+        }
+        let (term, round) = (rpc.term, rpc.round);
+        self.on_arrival(&rpc, host);
         let (had_led, before) = (self.is_leader(), self.raft.progress(from));
         let is_rejection = matches!(rpc.body, Body::Rejected { .. });
-        let is_reply = is_rejection || matches!(rpc.body, Body::Accepted { .. });
+        let is_reply =
+            is_rejection || matches!(rpc.body, Body::Accepted { .. } | Body::Installed { .. });
         let is_current_reply = is_reply && rpc.term == self.raft.term();
         let decision = if self.machine.settings.broken().is_empty() {
             self.raft.receive(from, rpc, self.machine.settings)
@@ -250,17 +300,25 @@ impl Server {
             return;
         }
         self.settle(host);
+        if let Some(snapshot) = &decision.offered {
+            self.install(snapshot, host);
+            if self.has_crashed {
+                return;
+            }
+        }
         if decision.resets_timer || had_led && !self.is_leader() {
             self.reset_timer(host);
         }
-        if let Some(reply) = decision.reply {
+        if let Some(mut reply) = decision.reply {
+            // The sender may lead again by now, and must not take the refusal of an old request for a confirmation.
+            reply.round = if reply.term == term { round } else { 0 };
             if matches!(reply.body, Body::Rejected { .. }) {
                 host.note(Note::Rejected(self.machine.node));
             }
             self.send_when_synced(from, reply, false, host);
         }
         if self.is_leader() && !had_led {
-            self.elapsed = 0;
+            self.reset_heartbeat_timer(host);
             self.replicate_to_all(Occasion::Elected, host);
         } else if is_current_reply {
             let is_news = self.raft.progress(from) != before;
@@ -269,12 +327,41 @@ impl Server {
                 is_news,
             };
             self.replicate(from, occasion, host);
+            self.confirm_queries(from, round, host);
         }
+        self.conclude(host);
+    }
+
+    /// Notes a request from the current leader.
+    fn on_arrival(&mut self, rpc: &Rpc, host: &mut Host<'_>) {
+        let is_from_leader = matches!(
+            rpc.body,
+            Body::AppendEntries { .. } | Body::InstallSnapshot(_)
+        );
+        if !is_from_leader || rpc.term < self.raft.term() {
+            return;
+        }
+        self.timer.heard_at = Some(host.now());
+        if let Body::AppendEntries { prev_log_index, .. } = rpc.body
+            && prev_log_index + 1 < self.raft.log().first()
+        {
+            self.note(Ruling::PrefixCompacted, host);
+        }
+    }
+
+    /// Does what sections 6 to 8 ask for once entries are committed and applied.
+    pub(crate) fn conclude(&mut self, host: &mut Host<'_>) {
+        if self.has_crashed {
+            return;
+        }
+        self.answer_queries(host);
+        self.continue_change(host);
+        self.take_snapshot_if_due(host);
     }
 
     /// Handles the request of a client. Only a leader takes it, and it answers after it has applied the entry.
     pub(crate) fn serve(&mut self, request: ClientRequest, host: &mut Host<'_>) {
-        if self.serve_changed(&request, host) {
+        if self.serve_changed(&request, host) || self.serve_query(&request, host) {
             return;
         }
         let ClientRequest { program, proposal } = request;
@@ -301,6 +388,7 @@ impl Server {
         }
         self.settle(host);
         self.replicate_to_all(Occasion::Appended, host);
+        self.conclude(host);
     }
 
     /// Appends entries for which no client waits.
@@ -326,6 +414,7 @@ impl Server {
     pub(crate) fn replicate(&mut self, to: NodeId, occasion: Occasion, host: &mut Host<'_>) {
         let (why, settings) = changes::sending(occasion, self.machine.settings);
         if let Some(mut request) = self.replication.request(&mut self.raft, to, why, settings) {
+            request.round = self.round;
             send(&mut self.machine, to, &mut request, host);
         }
     }
@@ -337,12 +426,16 @@ impl Server {
         host.emit(NodeEvent::Synced { through });
         self.apply_committed(host);
         self.send_synced(host);
-        if changes::may_win_alone(&self.machine) && self.raft.role() == Role::Candidate {
-            // In a cluster of one, its own vote is a majority.
-            let vote = Rpc {
-                term: self.raft.term(),
-                body: Body::Vote { is_granted: true },
-            };
+        self.count_own_vote(host);
+        self.conclude(host);
+    }
+
+    /// In a configuration of one, a candidate's own vote is a majority.
+    fn count_own_vote(&mut self, host: &mut Host<'_>) {
+        if self.raft.role() == Role::Candidate
+            && (self.raft.is_alone() || changes::may_win_alone(&self.machine))
+        {
+            let vote = Rpc::new(self.raft.term(), Body::Vote { is_granted: true });
             self.deliver(self.machine.node, vote, host);
         }
     }
@@ -387,10 +480,41 @@ impl Server {
                 let entries = written.iter().map(shown).collect();
                 host.emit(NodeEvent::Appended { entries });
             }
-            self.started_writes += 1;
-            host.start_write();
+            self.start_write(host);
         }
+        self.report_configuration(host);
         self.apply_committed(host);
+    }
+
+    pub(crate) fn start_write(&mut self, host: &mut Host<'_>) {
+        self.started_writes += 1;
+        host.start_write();
+    }
+
+    fn status(&self) -> Status {
+        Status {
+            queries: self
+                .queries
+                .iter()
+                .map(|query| query.state.clone())
+                .collect(),
+            ..status_of(self.raft.log(), self.raft.configuration_index())
+        }
+    }
+
+    fn report_status(&mut self, host: &mut Host<'_>) {
+        if self.status() != *self.reported_status {
+            self.report_contents(host);
+        }
+    }
+
+    pub(crate) fn report_contents(&mut self, host: &mut Host<'_>) {
+        let status = self.status();
+        if status != *self.reported_status {
+            self.reported_status = Rc::new(status);
+        }
+        let contents = self.store.with_status(Rc::clone(&self.reported_status));
+        host.emit(NodeEvent::Updated(Contents::new(contents)));
     }
 
     fn report_role(&mut self, host: &mut Host<'_>) {
@@ -407,6 +531,7 @@ impl Server {
             host.emit(NodeEvent::Became { role, term, leader });
             // A deposed leader owes its clients nothing: they will try again.
             self.callers.clear();
+            self.queries.clear();
             self.replication = Replication::new(self.machine.election_ticks);
         }
         if let Some(candidate) = vote.filter(|_| (term, vote) != (last.term, last.vote)) {
@@ -415,12 +540,15 @@ impl Server {
     }
 
     fn apply_committed(&mut self, host: &mut Host<'_>) {
+        self.apply_through(self.last_to_apply(), host);
+    }
+
+    fn apply_through(&mut self, last: u64, host: &mut Host<'_>) {
         if self.reported_commit != self.raft.commit_index() {
             self.reported_commit = self.raft.commit_index();
             let index = self.reported_commit;
             host.emit(NodeEvent::Committed { index });
         }
-        let last = self.last_to_apply();
         if last <= self.last_applied {
             return;
         }
@@ -436,7 +564,7 @@ impl Server {
             host.emit(NodeEvent::Applied { index, changes });
         }
         self.last_applied = last;
-        host.emit(NodeEvent::Updated(Contents::new(self.store.clone())));
+        self.report_contents(host);
         for ((client, serial), response) in responses {
             if let Some(&(asked, program)) = self.callers.get(&client)
                 && asked == serial

@@ -22,6 +22,12 @@ pub enum Setting {
     Break(RuleChange),
     /// They no longer do.
     Keep(RuleChange),
+    /// After how many applied entries a node takes a snapshot by itself (§7); `None` for never.
+    SnapshotEntries(Option<u32>),
+    /// Whether leaders answer reads without a log entry (§8).
+    ReadIndex(bool),
+    /// The exact time between two heartbeats, in µs; `None` for the ticks of the setup.
+    Heartbeat(Option<u32>),
 }
 
 impl Setting {
@@ -34,6 +40,11 @@ impl Setting {
             ("sending", "on" | "off") => Self::Sending(value == "on"),
             ("max-entries", "off") => Self::MaxEntries(None),
             ("max-entries", _) => Self::MaxEntries(Some(value.parse().ok()?)),
+            ("snapshot-entries", "off") => Self::SnapshotEntries(None),
+            ("snapshot-entries", _) => Self::SnapshotEntries(Some(value.parse().ok()?)),
+            ("read-index", "on" | "off") => Self::ReadIndex(value == "on"),
+            ("heartbeat-us", "off") => Self::Heartbeat(None),
+            ("heartbeat-us", _) => Self::Heartbeat(Some(value.parse().ok()?)),
             ("break", _) => Self::Break(RuleChange::from_name(value)?),
             ("keep", _) => Self::Keep(RuleChange::from_name(value)?),
             _ => return None,
@@ -50,6 +61,11 @@ impl fmt::Display for Setting {
             Self::Sending(is_on) => ("sending", is_on),
             Self::MaxEntries(None) => ("max-entries", false),
             Self::MaxEntries(Some(count)) => return write!(f, "max-entries {count}"),
+            Self::SnapshotEntries(None) => ("snapshot-entries", false),
+            Self::SnapshotEntries(Some(count)) => return write!(f, "snapshot-entries {count}"),
+            Self::ReadIndex(is_on) => ("read-index", is_on),
+            Self::Heartbeat(None) => ("heartbeat-us", false),
+            Self::Heartbeat(Some(span_us)) => return write!(f, "heartbeat-us {span_us}"),
             Self::Break(change) => return write!(f, "break {change}"),
             Self::Keep(change) => return write!(f, "keep {change}"),
         };
@@ -65,6 +81,9 @@ pub struct Settings {
     max_entries: Option<u32>,
     timers: bool,
     sending: bool,
+    snapshot_entries: Option<u32>,
+    read_index: bool,
+    heartbeat_us: Option<u32>,
     broken: RuleChanges,
 }
 
@@ -76,6 +95,9 @@ impl Default for Settings {
             max_entries: None,
             timers: true,
             sending: true,
+            snapshot_entries: None,
+            read_index: false,
+            heartbeat_us: None,
             broken: RuleChanges::default(),
         }
     }
@@ -112,6 +134,27 @@ impl Settings {
         self.sending
     }
 
+    /// See [`Setting::SnapshotEntries`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn snapshot_entries(self) -> Option<u32> {
+        self.snapshot_entries
+    }
+
+    /// See [`Setting::ReadIndex`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn read_index(self) -> bool {
+        self.read_index
+    }
+
+    /// See [`Setting::Heartbeat`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn heartbeat_us(self) -> Option<u32> {
+        self.heartbeat_us
+    }
+
     /// The changed rules that are in force.
     #[must_use]
     pub fn broken(self) -> RuleChanges {
@@ -139,6 +182,9 @@ impl Settings {
             Setting::MaxEntries(count) => self.max_entries = count,
             Setting::Timers(is_on) => self.timers = is_on,
             Setting::Sending(is_on) => self.sending = is_on,
+            Setting::SnapshotEntries(count) => self.snapshot_entries = count,
+            Setting::ReadIndex(is_on) => self.read_index = is_on,
+            Setting::Heartbeat(span_us) => self.heartbeat_us = span_us,
             Setting::Break(change) => self.broken = self.broken.with(change),
             Setting::Keep(change) => self.broken = self.broken.without(change),
         }
@@ -154,6 +200,9 @@ impl Settings {
             Setting::MaxEntries(self.max_entries),
             Setting::Timers(self.timers),
             Setting::Sending(self.sending),
+            Setting::SnapshotEntries(self.snapshot_entries),
+            Setting::ReadIndex(self.read_index),
+            Setting::Heartbeat(self.heartbeat_us),
         ];
         let is_change = |setting: &Setting| Self::default().with(*setting) != Self::default();
         let broken = self.broken.iter().map(Setting::Break);

@@ -9,6 +9,8 @@ use serde::{Deserialize, Serialize};
 use glassraft_base::{Fact, NodeContents, wording};
 use glassraft_world::raft_log::LogEntry;
 
+use crate::status::{PendingQuery, SnapshotInfo, Status};
+
 /// The maximum length of a key or a value.
 pub(crate) const MAX_TEXT_BYTES: usize = 4_096;
 
@@ -45,7 +47,7 @@ pub(crate) enum Response {
     TooLong,
 }
 
-/// What an entry of the log holds, unless it is a no-op entry.
+/// What an entry of the log holds, unless it is a no-op entry or a configuration.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Proposal {
     /// The client and its serial number for this command; `None` in the entries of a table.
@@ -83,8 +85,11 @@ impl Proposal {
 
 /// An entry of the log, as events show it.
 pub(crate) fn shown(entry: &LogEntry) -> LogEntry {
-    let proposal = Proposal::of(entry);
-    let text = proposal.map_or_else(|| "noop".to_owned(), |known| known.command.to_string());
+    let text = match Proposal::of(entry) {
+        Some(proposal) => proposal.command.to_string(),
+        None if entry.data().is_empty() => "noop".to_owned(),
+        None => String::from_utf8_lossy(entry.data()).into_owned(),
+    };
     LogEntry::command(entry.index(), entry.term(), text)
 }
 
@@ -95,6 +100,8 @@ pub struct RaftContents {
     /// The latest serial number of each client, and the response to it.
     clients: OrdMap<Rc<str>, (u64, Response)>,
     duplicates: u64,
+    /// It is filled in only in the copies that events carry.
+    status: Rc<Status>,
 }
 
 impl RaftContents {
@@ -113,6 +120,57 @@ impl RaftContents {
     #[must_use]
     pub fn duplicates(&self) -> u64 {
         self.duplicates
+    }
+
+    /// The snapshot on the node's disk.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn snapshot(&self) -> Option<&SnapshotInfo> {
+        self.status.snapshot.as_ref()
+    }
+
+    /// The term of the last entry that the node has discarded for a snapshot, or 0.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn term_before_log(&self) -> u64 {
+        self.status.term_before_log
+    }
+
+    /// The index of the entry or the snapshot that holds the node's configuration; 0 for the initial one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn configuration_index(&self) -> u64 {
+        self.status.configuration_index
+    }
+
+    /// The read-only queries that wait at a leader, oldest first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn queries(&self) -> &[PendingQuery] {
+        &self.status.queries
+    }
+
+    /// The state machine alone, which is equal on all nodes that have applied the same entries.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn state(&self) -> Self {
+        self.with_status(Rc::default())
+    }
+
+    pub(crate) fn with_status(&self, status: Rc<Status>) -> Self {
+        Self {
+            status,
+            ..self.clone()
+        }
+    }
+
+    /// The size of the state machine in a snapshot.
+    pub(crate) fn bytes(&self) -> u64 {
+        let keys = self.keys().map(|(key, value)| key.len() + value.len());
+        let clients = self
+            .serial_numbers()
+            .map(|(name, _)| name.len() + size_of::<u64>());
+        keys.chain(clients).sum::<usize>() as u64
     }
 
     /// Applies a committed entry. A client that got no response sends its command again, so the log can have it twice.

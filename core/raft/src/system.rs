@@ -22,6 +22,8 @@ impl Parts for PaperRaft {
     type Pool = EntryPool;
     type ClientMessage = ClientRequest;
     type Timer = Timer;
+
+    const CAN_BE_INSTANT: bool = true;
 }
 
 impl System for PaperRaft {
@@ -39,6 +41,7 @@ impl System for PaperRaft {
         host.environment.clients = Cluster {
             nodes: setup.nodes,
             patience_us: setup.options.election_timeout_us(),
+            has_outsiders: false,
         };
         RaftNode::start(Machine::new(node, setup, seed, clock), host)
     }

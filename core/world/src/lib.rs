@@ -84,7 +84,7 @@ pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};
 pub use nodes::{
     Deadlines, LazyContents, ListsDeadlines, Node, NodeClock, NodeHost, ShownContents, report_start,
 };
-pub use note::{Note, PeerProgress, ProgressState};
+pub use note::{Note, PeerProgress, ProgressState, Ruling};
 pub use packet::{MessageKind, Packet, RaftMessage};
 pub use raft_message::{LEASE_REQUEST, LEASE_RESPONSE, notes_of_outgoing};
 pub use run::Simulation;

@@ -24,6 +24,39 @@ pub enum Note {
         /// Whether more has changed than the leader's record of its own disk.
         is_about_others: bool,
     },
+    /// A node of the paper's Raft has followed a rule of sections 6 to 8.
+    Ruled(NodeId, Ruling),
+}
+
+/// What a node has done by a rule of sections 6 to 8 of the paper.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ruling {
+    /// It has disregarded a RequestVote from outside its configuration, because it knows a working leader.
+    VoteDisregarded,
+    /// The joint configuration is committed, so the leader has appended the new one.
+    JointCommitted,
+    /// A configuration without the leader is committed, so it has stepped down.
+    Resigned,
+    /// It has taken a snapshot of its own.
+    SnapshotTaken,
+    /// It has ignored a snapshot that would take it backwards.
+    SnapshotIgnored,
+    /// Its log has the snapshot's last entry, so it has kept the entries after that.
+    SnapshotKeptLog,
+    /// Its log lacks the snapshot's last entry, so it has discarded the log.
+    SnapshotReplacedLog,
+    /// It has saved a snapshot, and crashed before shortening its log.
+    SnapshotInterrupted,
+    /// It has restarted after such a crash, and shortened its log.
+    SnapshotRecovered,
+    /// It has received an AppendEntries that begins within its snapshot.
+    PrefixCompacted,
+    /// The leader has received a read-only query.
+    QueryReceived,
+    /// One more node has confirmed the leader for a query.
+    QueryConfirmed,
+    /// The leader has answered a query.
+    QueryAnswered,
 }
 
 /// How a leader sends entries to a member.

@@ -28,6 +28,9 @@ pub trait Parts: Sized + 'static {
     /// Whether the nodes talk over TCP connections, so that no link loses a message for good.
     const KEEPS_CONNECTIONS: bool = false;
 
+    /// Whether a user can give disks and links a duration of 0, as exercises do.
+    const CAN_BE_INSTANT: bool = false;
+
     /// The longest pause before such a connection sends a lost message again (Linux: `TCP_RTO_MAX`).
     /// Programs that soon replace a silent connection wait less.
     const MAX_RESEND_PAUSE_US: Micros = 120_000_000;

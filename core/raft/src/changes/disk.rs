@@ -7,7 +7,7 @@ use glassraft_world::raft_log::{CrashRollback, Entries, EntryPool, LogEntry};
 use super::RuleChange::{
     AcknowledgeUnsynced, ForgetLastEntry, ForgetLog, ForgetTerm, ForgetVote, KeepCommitIndex,
 };
-use crate::adjusted::{Log, durable_log};
+use crate::log::{Log, durable_log};
 use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
 use crate::settings::Settings;

@@ -8,7 +8,8 @@ use super::RuleChange::{
     VoteForLongestLog, VoteTwice, WinWithFewerVotes,
 };
 use super::leader;
-use crate::adjusted::{Adjusted, Decision, Log};
+use crate::adjusted::{Adjusted, Decision};
+use crate::log::Log;
 use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
 use crate::settings::{Setting, Settings};
@@ -123,7 +124,7 @@ pub(super) fn on_vote(raft: &mut Adjusted, machine: &Machine, from: NodeId, rpc:
     let settings = machine.settings;
     let counts = matches!(rpc.body, Body::Vote { is_granted: true })
         && raft.role() == Role::Candidate
-        && !raft.log().is_writing()
+        && !raft.is_writing()
         && !(from == machine.node && settings.breaks(NoSelfVote));
     if !counts {
         return Decision::default();

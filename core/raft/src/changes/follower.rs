@@ -11,7 +11,8 @@ use super::RuleChange::{
     TruncateNever,
 };
 use super::levers::renumber;
-use crate::adjusted::{Adjusted, Decision, Log};
+use crate::adjusted::{Adjusted, Decision};
+use crate::log::Log;
 use crate::rpc::{Body, Rpc};
 use crate::settings::Settings;
 

@@ -67,7 +67,8 @@ fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -
         Body::AppendEntries { .. } => follower::on_append_entries(raft, from, rpc, settings)?,
         Body::RequestVote { .. } => election::on_request_vote(raft, from, rpc, settings),
         Body::Vote { .. } => election::on_vote(raft, machine, from, rpc),
-        Body::Accepted { .. } | Body::Rejected { .. } => leader::on_reply(raft, machine, from, rpc),
+        Body::InstallSnapshot(_) => raft.receive(from, rpc, settings),
+        Body::Accepted { .. } | Body::Rejected { .. } | Body::Installed { .. } => leader::on_reply(raft, machine, from, rpc),
     })
 }
 
@@ -91,12 +92,12 @@ fn on_higher_term(raft: &mut Adjusted, rpc: &Rpc, settings: Settings) -> bool {
 }
 
 /// Whether a node overlooks that a message is from an earlier term.
-pub(crate) fn passes_for_current<E>(body: &Body<E>, role: Role, settings: Settings) -> bool {
+pub(crate) fn passes_for_current<E, S>(body: &Body<E, S>, role: Role, settings: Settings) -> bool {
     match body {
         Body::AppendEntries { .. } => settings.breaks(AcceptOldLeader) && role != Role::Leader,
         Body::RequestVote { .. } => settings.breaks(VoteInOldTerm),
         Body::Vote { .. } => settings.breaks(CountOldVotes),
         Body::Accepted { .. } => settings.breaks(CountOldAcknowledgements),
-        Body::Rejected { .. } => false,
+        Body::Rejected { .. } | Body::InstallSnapshot(_) | Body::Installed { .. } => false,
     }
 }

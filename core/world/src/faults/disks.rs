@@ -14,9 +14,11 @@ impl<S: System> World<S> {
     ) -> Result<(), ActionError> {
         self.member(node)?;
         match change {
-            DiskChange::Sync(sync) => {
-                ensure_valid(sync.is_valid(1), "disk.sync", DURATIONS_ALLOWED)
-            }
+            DiskChange::Sync(sync) => ensure_valid(
+                sync.is_valid((!S::CAN_BE_INSTANT).into()),
+                "disk.sync",
+                DURATIONS_ALLOWED,
+            ),
             DiskChange::Full(_) | DiskChange::Lies(_) => Ok(()),
         }
     }

@@ -19,7 +19,7 @@ impl<S: System> World<S> {
         let chance = |ppm: u32, what| ensure_valid(ppm <= 1_000_000, what, "0 to 1000000");
         match change {
             LinkChange::Latency(latency) => ensure_valid(
-                latency.range().is_valid(1),
+                latency.range().is_valid((!S::CAN_BE_INSTANT).into()),
                 "link.latency",
                 DURATIONS_ALLOWED,
             ),

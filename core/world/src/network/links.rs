@@ -30,6 +30,8 @@ const US_PER_S: u64 = 1_000_000;
 #[derive(Clone, Copy, Debug)]
 struct Link {
     latency: Latency,
+    /// Whether each message arrives at least 1 µs after the one before it.
+    keeps_distance: bool,
     loss_ppm: u32,
     duplicate_ppm: u32,
     reorder_ppm: u32,
@@ -57,7 +59,8 @@ impl Link {
 
     /// Delays an arrival until after that of the message before it.
     fn in_order(&mut self, arrives_at: Micros) -> Micros {
-        self.last_arrival_at = arrives_at.max(self.last_arrival_at + 1);
+        self.last_arrival_at =
+            arrives_at.max(self.last_arrival_at + Micros::from(self.keeps_distance));
         self.last_arrival_at
     }
 
@@ -147,6 +150,7 @@ impl Links {
         let network = &setup.network;
         let mut link = Link {
             latency: network.latency,
+            keeps_distance: true,
             loss_ppm: network.loss_ppm,
             duplicate_ppm: network.duplicate_ppm,
             reorder_ppm: network.reorder_ppm,
@@ -234,6 +238,13 @@ impl Links {
             arrives_at,
             copy_arrives_at,
             outcome: TransmissionOutcome::Arrives,
+        }
+    }
+
+    /// Lets messages on one link arrive at the same time, so that a fixed latency is exact.
+    pub fn allow_simultaneous_arrivals(&mut self) {
+        for link in &mut self.links {
+            link.keeps_distance = false;
         }
     }
 

@@ -181,6 +181,12 @@ impl<S: Parts> NodeHost<'_, S> {
         }
     }
 
+    /// Tells the world that the program has crashed in the middle of the present call.
+    pub fn report_crash(&mut self) {
+        let node = self.node;
+        self.environment.failed_node = Some(FailedNode { node, halt: None });
+    }
+
     /// Sends a message to another node. The content is moved out of `message`.
     pub fn send(&mut self, to: NodeId, message: &mut S::Message) {
         let environment = &mut *self.environment;

@@ -225,6 +225,7 @@ impl<S: LogSnapshot> LogStorage<S> {
             installed,
             entries,
             saved: None,
+            adopted: None,
         };
         let mut waiting = MessageBatches::new();
         if !messages.is_empty() {
@@ -241,6 +242,30 @@ impl<S: LogSnapshot> LogStorage<S> {
             ..LogChange::default()
         };
         self.start_write(MessageBatches::new(), change);
+    }
+
+    /// Like [`Self::save_snapshot`], but the node sees the snapshot and the shorter log at once.
+    pub fn adopt_snapshot(&mut self, adopted: OwnSnapshot<S>) {
+        self.current.adopt(adopted.clone());
+        let change = LogChange {
+            adopted: Some(Box::new(adopted)),
+            ..LogChange::default()
+        };
+        self.start_write(MessageBatches::new(), change);
+    }
+
+    /// A durable copy with another hard state, and without the entries after `last`. It keeps the snapshot.
+    #[must_use]
+    pub fn rewritten(&self, hard_state: HardState, last: u64) -> Self {
+        let mut disk = self.current.clone();
+        disk.truncate(last);
+        Self {
+            current: disk.clone(),
+            disk,
+            synced_hard_state: hard_state.clone(),
+            hard_state,
+            ..Self::new(self.initial_conf_state.clone())
+        }
     }
 
     fn start_write(&mut self, messages: MessageBatches, change: LogChange<S>) {
@@ -408,7 +433,8 @@ impl<S: LogSnapshot> Storage for LogStorage<S> {
     /// the message leaves, as etcd does (`etcdserver/snapshot_merge.go`): a node that was added
     /// after the newest snapshot would not find itself in it.
     fn snapshot(&self, _request_index: u64, _to: u64) -> raft::Result<Snapshot> {
-        let snapshot = self.snapshot_state().ok_or(raft::Error::Store(
+        let offered = self.snapshot_state().filter(|_| S::IS_SENT_BY_CRATE);
+        let snapshot = offered.ok_or(raft::Error::Store(
             StorageError::SnapshotTemporarilyUnavailable,
         ))?;
         self.snapshot_requested.set(true);

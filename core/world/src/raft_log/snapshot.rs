@@ -6,6 +6,9 @@ use glassraft_base::{Configuration, NodeId};
 
 /// A snapshot, as far as a log knows it. Each system has a type of its own.
 pub trait LogSnapshot: Clone {
+    /// Whether the raft crate decides when to send it. Otherwise the crate never gets to see it.
+    const IS_SENT_BY_CRATE: bool = true;
+
     /// The last index that it includes.
     fn index(&self) -> u64;
 

@@ -34,6 +34,8 @@ pub(crate) struct LogChange<S> {
     pub(crate) entries: Entries,
     /// A snapshot of the node's own. It compacts the log.
     pub(crate) saved: Option<OwnSnapshot<S>>,
+    /// A snapshot that the node uses before it is durable.
+    pub(crate) adopted: Option<Box<OwnSnapshot<S>>>,
 }
 
 impl<S> Default for LogState<S> {
@@ -53,6 +55,7 @@ impl<S> Default for LogChange<S> {
             installed: None,
             entries: Entries::new(),
             saved: None,
+            adopted: None,
         }
     }
 }
@@ -117,6 +120,11 @@ impl<S: LogSnapshot> LogState<S> {
         debug_assert_eq!(last, Some(self.last()), "an index is skipped");
     }
 
+    /// Removes the entries after an index.
+    pub(crate) fn truncate(&mut self, last: u64) {
+        self.entries.truncate(self.offset(last + 1).unwrap_or(0));
+    }
+
     /// Replaces the whole log by a leader's snapshot.
     pub(crate) fn install(&mut self, snapshot: Rc<S>) {
         self.compacted_index = snapshot.index();
@@ -131,6 +139,12 @@ impl<S: LogSnapshot> LogState<S> {
         if saved.state.index() <= self.snapshot_index() {
             return false;
         }
+        self.adopt(saved);
+        true
+    }
+
+    /// Replaces the snapshot, and discards the entries that are not to be kept.
+    pub(crate) fn adopt(&mut self, saved: OwnSnapshot<S>) {
         let compacted = saved.first_kept.saturating_sub(1);
         if let (Some(term), Some(end)) = (self.term(compacted), self.offset(saved.first_kept)) {
             self.entries.drain(..end.min(self.entries.len()));
@@ -139,7 +153,6 @@ impl<S: LogSnapshot> LogState<S> {
         }
         self.snapshot = Some(saved.state);
         debug_assert!(self.snapshot_index() >= self.compacted_index);
-        true
     }
 
     /// Applies the changes of a write. Moves the snapshots out of `change`.
@@ -150,6 +163,9 @@ impl<S: LogSnapshot> LogState<S> {
         self.append(&change.entries);
         if let Some(saved) = change.saved.take() {
             self.compact(saved);
+        }
+        if let Some(adopted) = change.adopted.take() {
+            self.adopt(*adopted);
         }
     }
 }

@@ -1,6 +1,6 @@
-//! The raft crate, adjusted from outside so that it follows Figure 2 of the paper.
+//! The raft crate, adjusted from outside so that it follows Figures 2 and 13 of the paper.
 //!
-//! The crate differs from the figure in twelve ways. Each adjustment has its number and its reason beside it:
+//! The crate differs from the paper in fifteen ways. Each adjustment has its number and its reason beside it:
 //!
 //! | | the crate | the paper |
 //! |---|---|---|
@@ -16,85 +16,59 @@
 //! | 10 | gives up an election that a majority has refused | remains a candidate |
 //! | 11 | refuses its vote if it knows a leader of the term | looks only at votedFor and the log |
 //! | 12 | keeps commitIndex on its disk | starts from 0 |
+//! | 13 | uses a configuration once it is applied | does so once it is in the log |
+//! | 14 | forgets the nodes outside its configuration | lets them lead, and catch up |
+//! | 15 | drops a snapshot that its log covers, or that does not name it | saves it |
 //!
 //! It calls `Raft` without `RawNode`, because it changes fields of which `RawNode` keeps copies.
 //!
-//! Apart from `changes/levers.rs`, no other file touches the fields of the raft crate, so check these two when it is
+//! Apart from `changes/levers.rs`, nothing outside this folder touches the fields of the raft crate, so check both when it is
 //! updated.
 
-use raft::eraftpb::{ConfState, Entry, HardState, Message, MessageType};
+mod compaction;
+mod members;
+
+use std::rc::Rc;
+
+use raft::eraftpb::{Entry, HardState, Message, MessageType};
 use raft::{CAMPAIGN_ELECTION, Config, INVALID_ID, Raft, StateRole};
 
-use glassraft_base::{NodeId, Role};
-use glassraft_world::raft_log::{Entries, EntryPool, LogSnapshot, LogStorage};
+use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_world::raft_log::{Entries, EntryPool};
 use glassraft_world::{PeerProgress, ProgressState};
 
+use crate::log::{Configurations, Log, Snapshot, all_voters, configurations_in};
+use crate::machine::Machine;
+use crate::row::LoadedNode;
 use crate::rpc::{Body, Conflict, Rpc};
 use crate::settings::Settings;
 
 /// The maximum size of the entries in one AppendEntries.
 const MAX_APPEND_BYTES: u64 = 64 * 1_024;
 
-/// What a node has on its disk: currentTerm, votedFor and the log.
-pub(crate) type Log = LogStorage<NoSnapshot>;
-
-/// This system takes no snapshots.
-#[derive(Clone, Debug)]
-pub(crate) enum NoSnapshot {}
-
-impl LogSnapshot for NoSnapshot {
-    fn index(&self) -> u64 {
-        match *self {}
-    }
-
-    fn term(&self) -> u64 {
-        match *self {}
-    }
-
-    fn conf_state(&self) -> &ConfState {
-        match *self {}
-    }
-}
-
-/// The empty disk of a node in a cluster of this size.
-pub(crate) fn empty_log(nodes: u8) -> Log {
-    Log::new(ConfState {
-        voters: NodeId::first(nodes).map(NodeId::raft_id).collect(),
-        ..ConfState::default()
-    })
-}
-
-/// A disk on which all of this is durable.
-pub(crate) fn durable_log(
-    nodes: u8,
-    state: HardState,
-    mut entries: Vec<Entry>,
-    pool: &mut EntryPool,
-) -> Log {
-    let mut log = empty_log(nodes);
-    log.set_hard_state(state);
-    log.write(None, &mut entries, Vec::new(), pool);
-    log.sync(1, false);
-    log
-}
-
 /// What a node has decided about a message.
 #[derive(Debug, Default)]
 pub(crate) struct Decision {
     pub(crate) reply: Option<Rpc>,
     pub(crate) resets_timer: bool,
+    /// The current leader's snapshot, which the node has to deal with before it replies.
+    pub(crate) offered: Option<Rc<Snapshot>>,
 }
 
 /// One node of the raft crate.
 pub(crate) struct Adjusted {
     pub(crate) raft: Raft<Log>,
+    pub(crate) configurations: Configurations,
+    /// The number of pending disk writes, and how many of them at the end only save a snapshot.
+    pending_writes: usize,
+    pending_snapshots: usize,
 }
 
 impl Adjusted {
     /// A follower with what the disk has.
-    pub(crate) fn new(node: NodeId, log: Log) -> Self {
+    pub(crate) fn new(machine: &Machine, mut log: Log) -> Self {
         let config = Config {
-            id: node.raft_id(),
+            id: machine.node.raft_id(),
             // 4. These protect a cluster against disruptions, but they change who is elected and who steps down.
             check_quorum: false,
             pre_vote: false,
@@ -105,9 +79,26 @@ impl Adjusted {
             ..Config::default()
         };
         let logger = slog::Logger::root(slog::Discard, slog::o!());
-        let raft = Raft::new(&config, log, &logger)
+        let configurations = configurations_in(&log, &machine.members);
+        let state = log.hard_state().clone();
+        // 14. The crate starts with all nodes, so that it keeps a nextIndex and a matchIndex for each of them.
+        log.continue_after(
+            log.snapshot_index().min(log.last()),
+            all_voters(machine.nodes),
+        );
+        let mut raft = Raft::new(&config, log, &logger)
             .expect("a constant configuration, and a commit index within the log");
-        Self { raft }
+        raft.mut_store().set_hard_state(state);
+        let mut adjusted = Self {
+            raft,
+            configurations,
+            pending_writes: 0,
+            pending_snapshots: 0,
+        };
+        if **adjusted.configuration() != Configuration::of_first(machine.nodes) {
+            adjusted.use_latest_configuration();
+        }
+        adjusted
     }
 
     /// Handles a message.
@@ -126,6 +117,20 @@ impl Adjusted {
                 prev_log_index,
                 conflict: None,
             }),
+            Body::InstallSnapshot(snapshot) if is_stale => self.refuse(Body::Installed {
+                last_index: snapshot.index,
+                is_refused: true,
+            }),
+            Body::InstallSnapshot(snapshot) => self.on_install_snapshot(message, snapshot),
+            Body::Installed {
+                last_index,
+                is_refused,
+            } => {
+                // A refusal tells nothing but its term.
+                message.index = if is_refused { 0 } else { last_index };
+                self.on_append_reply(message);
+                Decision::default()
+            }
             // 6. The fields of a vote request that the paper lacks remain empty.
             Body::RequestVote {
                 last_log_index,
@@ -170,7 +175,7 @@ impl Adjusted {
     pub(crate) fn refuse(&self, body: Body) -> Decision {
         Decision {
             reply: Some(self.rpc(body)),
-            resets_timer: false,
+            ..Decision::default()
         }
     }
 
@@ -188,6 +193,7 @@ impl Adjusted {
             // 9. The crate never gets a tick, and the server runs the timers. With the crate's own timer, a candidate
             // that cannot win could keep all others from standing.
             resets_timer: is_granted,
+            offered: None,
         }
     }
 
@@ -196,7 +202,7 @@ impl Adjusted {
         let is_refusal = vote.reject;
         // A candidate asks only after its disk has synced, so an earlier vote answers a request that it never sent. The
         // crate would panic if it won with an unwritten log.
-        let is_unasked = self.log().is_writing();
+        let is_unasked = self.is_writing();
         if vote.term == self.term() && (is_refusal || is_unasked) {
             return;
         }
@@ -215,8 +221,9 @@ impl Adjusted {
         unwritten.entries_size = 0;
     }
 
-    fn on_append_entries(&mut self, request: Message, settings: Settings) -> Decision {
+    fn on_append_entries(&mut self, mut request: Message, settings: Settings) -> Decision {
         let (prev_log_index, entries) = (request.index, request.entries.len());
+        self.skip_compacted(&mut request);
         // 7. The crate's shortcut is safe, but it hides the consistency check, and the harm of a broken rule.
         let commit_index = std::mem::take(&mut self.raft.raft_log.committed);
         let reply = self.step(MessageType::MsgAppend, request);
@@ -232,7 +239,7 @@ impl Adjusted {
                 }
             } else {
                 Body::Accepted {
-                    last_index: reply.index,
+                    last_index: prev_log_index + entries as u64,
                     entries,
                 }
             }
@@ -240,6 +247,7 @@ impl Adjusted {
         Decision {
             resets_timer: body.is_some(),
             reply: body.map(|body| self.rpc(body)),
+            offered: None,
         }
     }
 
@@ -283,10 +291,10 @@ impl Adjusted {
         }
     }
 
-    /// The index of the last entry whose term is at most this one.
+    /// The index of the last entry whose term is at most this one, or else of the last compacted one.
     fn last_index_up_to(&self, term: u64) -> u64 {
         let entries = self.log().entries();
-        entries.partition_point(|entry| entry.term() <= term) as u64
+        self.log().first() - 1 + entries.partition_point(|entry| entry.term() <= term) as u64
     }
 
     /// Lets the crate handle a message, and returns its reply. What a leader sends in this step is dropped: the server
@@ -300,8 +308,7 @@ impl Adjusted {
     }
 
     fn rpc(&self, body: Body) -> Rpc {
-        let term = self.term();
-        Rpc { term, body }
+        Rpc::new(self.term(), body)
     }
 
     /// Becomes a candidate in the next term. Returns the request for the other nodes, if there are any.
@@ -332,10 +339,15 @@ impl Adjusted {
         self.step(MessageType::MsgPropose, proposal);
     }
 
-    /// A leader's AppendEntries for a follower, with at most `max_entries` from nextIndex on.
+    /// A leader's AppendEntries for a follower, with at most `max_entries` from nextIndex on, or
+    /// InstallSnapshot if it has discarded those entries.
     ///
     /// 3\. A heartbeat is such a message, too, so that it checks the follower's log and can start a repair.
     pub(crate) fn append_entries(&mut self, follower: NodeId, max_entries: u64) -> Option<Rpc> {
+        if self.needs_snapshot(follower) {
+            let snapshot = Rc::clone(self.log().snapshot_state()?);
+            return Some(self.rpc(Body::InstallSnapshot(snapshot)));
+        }
         self.raft.mut_prs().get_mut(follower.raft_id())?.resume();
         self.raft.max_msg_size = if max_entries > 1 { MAX_APPEND_BYTES } else { 0 };
         self.raft.send_append(follower.raft_id());
@@ -366,13 +378,22 @@ impl Adjusted {
         }
         let log = self.raft.mut_store();
         log.set_hard_state(state);
-        Some(log.write(None, &mut entries, Vec::new(), pool))
+        let written = log.write(None, &mut entries, Vec::new(), pool);
+        (self.pending_writes, self.pending_snapshots) = (self.pending_writes + 1, 0);
+        self.follow_configurations(&written);
+        Some(written)
+    }
+
+    /// Whether a change of currentTerm, votedFor or the end of the log is not durable yet.
+    pub(crate) fn is_writing(&self) -> bool {
+        self.pending_writes > self.pending_snapshots
     }
 
     /// The oldest `writes` are durable, or the disk says so. Returns the index up to which the log is. A leader counts
     /// its own entries from now on.
     pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool) -> u64 {
         self.raft.mut_store().sync(writes, is_lie);
+        self.pending_writes = self.pending_writes.saturating_sub(writes);
         let index = self.log().synced_through();
         let term = self.log().term_at(index).unwrap_or(0);
         self.raft.on_persist_entries(index, term);
@@ -380,20 +401,31 @@ impl Adjusted {
         index
     }
 
-    /// Gives a node that starts from a table its commitIndex and, if it leads, the nextIndex of each node.
-    pub(crate) fn assume(&mut self, commit_index: u64, next_index: Option<&[u64]>) {
-        self.raft.raft_log.committed = commit_index;
-        let Some(next_index) = next_index else {
+    /// Gives a node the volatile state of a table's row.
+    pub(crate) fn assume(&mut self, row: &LoadedNode) {
+        self.raft.raft_log.committed = row.commit;
+        let own = self.raft.id;
+        if let Some(votes) = &row.votes {
+            // `become_candidate` would raise the term.
+            self.raft.state = StateRole::Candidate;
+            for voter in votes.iter().map(|voter| voter.raft_id()).chain([own]) {
+                self.raft.mut_prs().record_vote(voter, true);
+            }
+        }
+        let Some(next_index) = &row.next_index else {
             return;
         };
-        // `become_candidate` would raise the term.
         self.raft.state = StateRole::Candidate;
         self.raft.become_leader();
         self.remove_no_op();
-        let own = self.raft.id;
-        for (id, next) in (1..).zip(next_index).filter(|(id, _)| *id != own) {
-            if let Some(progress) = self.raft.mut_prs().get_mut(id) {
-                progress.next_idx = *next;
+        let match_index = row
+            .match_index
+            .iter()
+            .flatten()
+            .chain(std::iter::repeat(&0));
+        for (id, (next, matched)) in (1..).zip(next_index.iter().zip(match_index)) {
+            if let Some(progress) = self.raft.mut_prs().get_mut(id).filter(|_| id != own) {
+                (progress.next_idx, progress.matched) = (*next, *matched);
             }
         }
     }
@@ -404,10 +436,6 @@ impl Adjusted {
 
     pub(crate) fn log(&self) -> &Log {
         self.raft.store()
-    }
-
-    pub(crate) fn is_alone(&self) -> bool {
-        self.raft.prs().is_singleton()
     }
 
     pub(crate) fn role(&self) -> Role {

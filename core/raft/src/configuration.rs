@@ -1,0 +1,56 @@
+//! Configurations as entries of the log, and their majorities (§6).
+
+use glassraft_base::{Configuration, NodeId};
+use glassraft_world::raft_log::LogEntry;
+
+const PREFIX: &str = "members ";
+
+/// The configuration with exactly these members.
+pub(crate) fn of_members(mut voters: Vec<NodeId>) -> Configuration {
+    voters.sort_unstable();
+    voters.dedup();
+    Configuration {
+        voters,
+        ..Configuration::default()
+    }
+}
+
+/// The command of a configuration's entry: `members n1 n2`, or `members n1 n2 + n2 n3` with the old members first.
+pub(crate) fn encode(configuration: &Configuration) -> Vec<u8> {
+    let old = configuration.outgoing.iter().map(NodeId::to_string);
+    let plus = is_joint(configuration).then(|| "+".to_owned());
+    let new = configuration.voters.iter().map(NodeId::to_string);
+    let words: Vec<String> = old.chain(plus).chain(new).collect();
+    format!("{PREFIX}{}", words.join(" ")).into_bytes()
+}
+
+/// Reads what [`encode`] has written.
+pub(crate) fn decode(command: &[u8]) -> Option<Configuration> {
+    let names = str::from_utf8(command.strip_prefix(PREFIX.as_bytes())?).ok()?;
+    let mut configuration = Configuration::default();
+    for word in names.split(' ') {
+        match word {
+            "+" => configuration.outgoing = std::mem::take(&mut configuration.voters),
+            _ => configuration.voters.push(NodeId::parse(word)?),
+        }
+    }
+    Some(configuration)
+}
+
+/// The configuration in an entry of the paper's Raft, if it holds one.
+#[must_use]
+pub fn configuration_of(entry: &LogEntry) -> Option<Configuration> {
+    decode(entry.data())
+}
+
+pub(crate) fn is_joint(configuration: &Configuration) -> bool {
+    !configuration.outgoing.is_empty()
+}
+
+/// Whether a majority agrees. A joint configuration needs one among its old members and one among its new members.
+pub fn has_majority(configuration: &Configuration, agrees: impl Fn(NodeId) -> bool) -> bool {
+    let is_won = |voters: &[NodeId]| {
+        2 * voters.iter().filter(|voter| agrees(**voter)).count() > voters.len()
+    };
+    is_won(&configuration.voters) && (!is_joint(configuration) || is_won(&configuration.outgoing))
+}

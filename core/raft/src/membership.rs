@@ -1,0 +1,153 @@
+//! Changes of the membership: joint consensus (§6), and the single-server changes of Ongaro's dissertation (§4.1).
+
+use std::rc::Rc;
+
+use glassraft_base::{Configuration, Micros, NodeId};
+use glassraft_world::{ActionError, NodeEvent, Ruling, ensure, ensure_valid};
+
+use crate::configuration::{encode, is_joint, of_members};
+use crate::replication::Occasion;
+use crate::server::{Host, Server};
+
+/// What a leader is asked to do with its configuration.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum MemberChange {
+    /// It goes over to these members by joint consensus.
+    Joint(Vec<NodeId>),
+    Add(NodeId),
+    Remove(NodeId),
+}
+
+impl Server {
+    /// The configuration with which a leader begins a change, or the reason why it must not.
+    pub(crate) fn next_configuration(
+        &self,
+        change: &MemberChange,
+    ) -> Result<Configuration, ActionError> {
+        ensure(self.is_leader(), ActionError::NotLeader(self.machine.node))?;
+        let present = self.raft.configuration();
+        let is_settled = self.raft.is_configuration_committed() && !is_joint(present);
+        ensure_valid(
+            is_settled,
+            "the previous membership change",
+            "complete and committed before the next one begins",
+        )?;
+        let mut members = present.voters.clone();
+        match change {
+            MemberChange::Joint(new) => members.clone_from(new),
+            MemberChange::Add(node) => {
+                ensure_valid(
+                    !members.contains(node),
+                    "the node to add",
+                    "outside the configuration",
+                )?;
+                members.push(*node);
+            }
+            MemberChange::Remove(node) => {
+                ensure_valid(members.contains(node), "the node to remove", "a member")?;
+                members.retain(|member| member != node);
+            }
+        }
+        let mut next = of_members(members);
+        ensure_valid(
+            !next.voters.is_empty(),
+            "the number of members",
+            "at least 1",
+        )?;
+        ensure_valid(
+            next.voters != present.voters,
+            "the new configuration",
+            "different from the present one",
+        )?;
+        if matches!(change, MemberChange::Joint(_)) {
+            next.outgoing.clone_from(&present.voters);
+        } else {
+            // An earlier leader may have begun another change, whose majorities need not overlap with this one's. After a
+            // commit in this term, no node with that entry can be elected (Ongaro, 2015).
+            let is_established = self.raft.has_committed_in_term();
+            ensure_valid(
+                is_established,
+                "an entry from the leader's own term",
+                "committed before it adds or removes a single member",
+            )?;
+        }
+        Ok(next)
+    }
+
+    /// Appends a configuration to a leader's log, where it counts at once.
+    pub(crate) fn append_configuration(
+        &mut self,
+        configuration: &Configuration,
+        host: &mut Host<'_>,
+    ) {
+        self.replication
+            .non_voters
+            .retain(|node| !configuration.is_voter(*node));
+        self.raft.propose(encode(configuration));
+        self.settle(host);
+        self.replicate_to_all(Occasion::Appended, host);
+    }
+
+    /// Lets a leader take the next step of a change once its configuration is committed, whoever has begun the change.
+    pub(crate) fn continue_change(&mut self, host: &mut Host<'_>) {
+        if !self.is_leader() || !self.raft.is_configuration_committed() {
+            return;
+        }
+        let present = self.raft.configuration();
+        if is_joint(present) {
+            self.note(Ruling::JointCommitted, host);
+            self.append_configuration(&of_members(present.voters.clone()), host);
+        } else if !present.is_voter(self.machine.node) {
+            self.resign(host);
+        }
+    }
+
+    pub(crate) fn resign(&mut self, host: &mut Host<'_>) {
+        self.note(Ruling::Resigned, host);
+        self.raft.resign();
+        self.settle(host);
+        self.reset_timer(host);
+    }
+
+    /// Whether the node may start an election. One that is being removed may until it knows that its removal is
+    /// committed, because it can be the only node whose log is good enough (dissertation §4.2.2).
+    pub(crate) fn may_stand(&self) -> bool {
+        let (raft, node) = (&self.raft, self.machine.node);
+        raft.configuration().is_voter(node)
+            || !raft.is_configuration_committed()
+                && raft
+                    .configuration_at(raft.configuration_index() - 1)
+                    .is_voter(node)
+    }
+
+    /// Whether the node disregards a RequestVote. A removed node gets no heartbeats, so it stands again and again, and
+    /// each new term would depose the leader. Members are always heard, as in Figure 2, and so is everybody while the
+    /// timers are off, because no timeout passes then.
+    pub(crate) fn disregards(&self, candidate: NodeId, now: Micros) -> bool {
+        self.machine.settings.timers()
+            && !self.raft.configuration().is_voter(candidate)
+            && (self.is_leader() || self.hears_leader(now))
+    }
+
+    /// Gives a node with an empty log its initial configuration.
+    pub(crate) fn begin_with(&mut self, members: &Rc<Configuration>, host: &mut Host<'_>) {
+        self.machine.members = Rc::clone(members);
+        self.raft.configurations = vec![(0, Rc::clone(members))];
+        self.raft.use_latest_configuration();
+        self.report_configuration(host);
+        self.reset_timer(host);
+    }
+
+    /// Reports a new configuration. The event also stops the timer of a node outside it, so it is repeated when that
+    /// node may no longer stand.
+    pub(crate) fn report_configuration(&mut self, host: &mut Host<'_>) {
+        let configuration = Rc::clone(self.raft.configuration());
+        let present = Some((Rc::clone(&configuration), self.may_stand()));
+        if present != self.reported_members {
+            self.reported_members = present;
+            host.environment.clients.has_outsiders |=
+                configuration.voters.len() < self.machine.nodes.into();
+            host.emit(NodeEvent::Configured { configuration });
+        }
+    }
+}

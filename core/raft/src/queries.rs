@@ -1,0 +1,111 @@
+//! Read-only queries, which a leader answers without a log entry (§8; dissertation §6.4).
+
+use std::rc::Rc;
+
+use glassraft_base::{NodeContents as _, NodeId};
+use glassraft_world::Ruling;
+
+use crate::client::{Answer, ClientRequest};
+use crate::configuration::has_majority;
+use crate::replication::Occasion;
+use crate::server::{Host, Query, Server};
+use crate::status::PendingQuery;
+use crate::store::{Command, Response};
+
+/// The maximum number of queries that wait at a leader. The oldest makes room, and its client tries again.
+const MAX_QUERIES: usize = 256;
+
+impl Server {
+    /// The first safeguard: a new leader knows which entries are committed only once it has committed one itself.
+    fn knows_commit_index(&self) -> bool {
+        self.raft.has_committed_in_term()
+    }
+
+    /// The second safeguard: if a majority still followed the leader after the query had arrived, no later leader can
+    /// have committed anything before that.
+    fn is_confirmed(&self, query: &PendingQuery) -> bool {
+        has_majority(self.raft.configuration(), |node| {
+            query.confirmed.contains(&node)
+        })
+    }
+
+    /// Returns whether the node has taken a request as a read-only query.
+    pub(crate) fn serve_query(&mut self, request: &ClientRequest, host: &mut Host<'_>) -> bool {
+        let ClientRequest { program, proposal } = request;
+        let (Command::Get(key), Some((_, serial))) = (&proposal.command, &proposal.origin) else {
+            return false;
+        };
+        if !self.machine.settings.read_index() || !self.is_leader() {
+            return false;
+        }
+        // A client that has ended, or has asked again, no longer waits for its earlier query.
+        let programs = &host.environment.programs;
+        self.queries
+            .retain(|query| query.program != *program && programs.get(query.program).is_some());
+        if self.queries.len() == MAX_QUERIES {
+            self.queries.remove(0);
+        }
+        self.round += 1;
+        let state = PendingQuery {
+            key: key.clone(),
+            read_index: self.read_index(),
+            confirmed: vec![self.machine.node],
+        };
+        let needs_heartbeats = !self.is_confirmed(&state);
+        self.queries.push(Query {
+            program: *program,
+            serial: *serial,
+            round: self.round,
+            state,
+        });
+        self.note(Ruling::QueryReceived, host);
+        self.report_contents(host);
+        let last_term = self.raft.log().term_at(self.raft.last_index());
+        if !self.knows_commit_index() && last_term != Some(self.raft.term()) {
+            // Without a no-op entry, the query would have to wait for the next write.
+            self.raft.propose(Vec::new());
+            self.settle(host);
+            self.replicate_to_all(Occasion::Appended, host);
+        } else if needs_heartbeats {
+            self.replicate_to_all(Occasion::Urgent, host);
+        }
+        self.settle(host);
+        self.answer_queries(host);
+        true
+    }
+
+    fn read_index(&self) -> Option<u64> {
+        self.knows_commit_index().then(|| self.raft.commit_index())
+    }
+
+    /// A follower has replied in the leader's term. Even a rejection shows that it knows of no later one.
+    pub(crate) fn confirm_queries(&mut self, follower: NodeId, round: u64, host: &mut Host<'_>) {
+        let mut is_news = false;
+        for query in &mut self.queries {
+            if query.round <= round && !query.state.confirmed.contains(&follower) {
+                query.state.confirmed.push(follower);
+                is_news = true;
+            }
+        }
+        if is_news {
+            self.note(Ruling::QueryConfirmed, host);
+        }
+    }
+
+    pub(crate) fn answer_queries(&mut self, host: &mut Host<'_>) {
+        for mut query in std::mem::take(&mut self.queries) {
+            let state = &mut query.state;
+            state.read_index = state.read_index.or(self.read_index());
+            let is_applied = state
+                .read_index
+                .is_some_and(|index| index <= self.last_applied);
+            if is_applied && self.is_confirmed(state) {
+                let response = Response::Value(self.store.value(&state.key).map(Rc::from));
+                self.note(Ruling::QueryAnswered, host);
+                self.answer(query.program, query.serial, Answer::Applied(response), host);
+            } else {
+                self.queries.push(query);
+            }
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! The election timer and the heartbeat timer. They count the ticks of the node's clock, unless the user has given
+//! their durations, which then hold to the microsecond.
+
+use glassraft_base::{Micros, TimerKind, shown_us, virtual_us};
+use glassraft_world::NodeEvent;
+
+use crate::changes;
+use crate::replication::Occasion;
+use crate::server::{Host, Server};
+
+impl Server {
+    pub(crate) fn tick(&mut self, host: &mut Host<'_>) {
+        let counts_ticks = self.timer.deadline.is_none();
+        if self.is_leader() {
+            self.replication.tick();
+            self.timer.elapsed = self.timer.elapsed.saturating_add(1);
+            if counts_ticks
+                && self.timer_runs()
+                && self.timer.elapsed >= self.machine.heartbeat_ticks
+            {
+                self.send_heartbeats(Occasion::Idle, host);
+            }
+        } else if counts_ticks && self.timer_runs() {
+            self.timer.elapsed += 1;
+            if self
+                .timeout_ticks()
+                .is_some_and(|ticks| self.timer.elapsed >= ticks)
+            {
+                self.time_out(host);
+            }
+        }
+        // Only a node that starts from a table can have left committed entries unapplied.
+        if self.machine.settings.timers() && self.last_applied < self.raft.commit_index() {
+            self.settle(host);
+        }
+    }
+
+    /// Lets a timer with a given duration expire, if its time has come.
+    pub(crate) fn wake(&mut self, host: &mut Host<'_>) {
+        if !self.timer_runs() || self.timer.deadline.is_none_or(|at| at > host.now()) {
+            return;
+        }
+        if self.is_leader() {
+            self.send_heartbeats(Occasion::Urgent, host);
+        } else {
+            self.time_out(host);
+        }
+    }
+
+    fn timer_runs(&self) -> bool {
+        let settings = changes::timer_settings(self.machine.settings, self.raft.role());
+        if self.is_leader() {
+            settings.sending()
+        } else {
+            settings.timers() && self.may_stand()
+        }
+    }
+
+    fn send_heartbeats(&mut self, occasion: Occasion, host: &mut Host<'_>) {
+        host.emit(NodeEvent::TimedOut(TimerKind::Heartbeat));
+        self.reset_heartbeat_timer(host);
+        self.replicate_to_all(occasion, host);
+    }
+
+    fn time_out(&mut self, host: &mut Host<'_>) {
+        if self.machine.timeouts.len() > 1 {
+            self.machine.timeouts.remove(0);
+        }
+        host.emit(NodeEvent::TimedOut(TimerKind::Election));
+        self.stand(|_| true, host);
+    }
+
+    pub(crate) fn reset_heartbeat_timer(&mut self, host: &mut Host<'_>) {
+        self.restart_timer(self.machine.settings.heartbeat_us().map(Micros::from), host);
+    }
+
+    /// Restarts the election timer. Each term has a random timeout, from `election_ticks` to just below twice that.
+    pub(crate) fn reset_timer(&mut self, host: &mut Host<'_>) {
+        let term = self.raft.term();
+        if self
+            .timer
+            .timeout
+            .is_none_or(|(drawn_in, _)| drawn_in != term)
+        {
+            let least = self.machine.election_ticks;
+            self.timer.timeout = Some((term, least + self.machine.random.below(least)));
+        }
+        if self.is_leader() {
+            self.reset_heartbeat_timer(host);
+        } else {
+            self.restart_timer(self.machine.timeouts.first().copied(), host);
+        }
+    }
+
+    fn restart_timer(&mut self, given_us: Option<Micros>, host: &mut Host<'_>) {
+        let rate = self.machine.clock.rate_ppm();
+        self.timer.elapsed = 0;
+        self.timer.deadline = given_us.map(|span_us| host.now() + virtual_us(span_us, rate));
+        self.report_timer(host);
+    }
+
+    fn timeout_ticks(&self) -> Option<u32> {
+        let (_, drawn) = self.timer.timeout?;
+        Some(changes::election_timeout(drawn, &self.machine))
+    }
+
+    /// Replaces the election timeout of the current term.
+    pub(crate) fn set_timeout(&mut self, ticks: u32, host: &mut Host<'_>) {
+        self.timer.timeout = Some((self.raft.term(), ticks));
+        self.report_timer(host);
+    }
+
+    /// Moves the deadline for a clock that is about to get another rate.
+    pub(crate) fn change_rate(&mut self, rate_ppm: i32, now: Micros) {
+        if let Some(at) = &mut self.timer.deadline {
+            let left_us = shown_us(at.saturating_sub(now), self.machine.clock.rate_ppm());
+            *at = now + virtual_us(left_us, rate_ppm);
+        }
+    }
+
+    /// Moves the deadline for a clock that jumps ahead. The world adds the ticks of the jump.
+    pub(crate) fn jump_clock(&mut self, span_us: Micros) {
+        if let Some(at) = &mut self.timer.deadline {
+            *at = at.saturating_sub(virtual_us(span_us, self.machine.clock.rate_ppm()));
+        }
+    }
+
+    /// Tells the world when the timer will expire, if it runs.
+    pub(crate) fn report_timer(&self, host: &mut Host<'_>) {
+        if !self.timer_runs() {
+            return;
+        }
+        if let Some(ticks) = self.timeout_ticks().filter(|_| !self.is_leader()) {
+            let earlier_ticks = ticks.saturating_sub(self.timer.elapsed + 1);
+            let last_tick_at = self.machine.clock.tick_at(earlier_ticks.into());
+            let expires_at = self.timer.deadline.unwrap_or(last_tick_at);
+            host.emit(NodeEvent::TimerReset { expires_at });
+        }
+        if let Some(at) = self.timer.deadline {
+            host.wake_at(at);
+        }
+    }
+
+    /// Whether the node has heard from the leader of its term within the minimum election timeout.
+    pub(crate) fn hears_leader(&self, now: Micros) -> bool {
+        let (machine, clock) = (&self.machine, self.machine.clock);
+        let given_us = machine.timeouts.iter().min().copied();
+        let least_us = given_us.unwrap_or(u64::from(machine.election_ticks) * clock.tick_us());
+        let is_recent = |at| shown_us(now - at, clock.rate_ppm()) < least_us;
+        self.raft.leader().is_some() && self.timer.heard_at.is_some_and(is_recent)
+    }
+}

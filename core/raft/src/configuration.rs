@@ -52,5 +52,12 @@ pub fn has_majority(configuration: &Configuration, agrees: impl Fn(NodeId) -> bo
     let is_won = |voters: &[NodeId]| {
         2 * voters.iter().filter(|voter| agrees(**voter)).count() > voters.len()
     };
-    is_won(&configuration.voters) && (!is_joint(configuration) || is_won(&configuration.outgoing))
+    voter_sets(configuration).all(is_won)
+}
+
+/// The one or two sets of which a decision needs a majority.
+pub(crate) fn voter_sets(configuration: &Configuration) -> impl Iterator<Item = &[NodeId]> {
+    [&configuration.voters[..], &configuration.outgoing[..]]
+        .into_iter()
+        .filter(|voters| !voters.is_empty())
 }

@@ -60,13 +60,25 @@ fn entry_at(world: &World<PaperRaft>, index: u64, term: u64) -> Entry {
     let mut entries = logs.filter_map(|log| log.entry(index));
     let data = match entries.find(|entry| entry.term() == term) {
         Some(known) => known.data().clone(),
-        None => Proposal::made_up(index, term).encode().into(),
+        None => command_in_table(world, index, term).into(),
     };
     Entry {
         index,
         term,
         data,
         ..Entry::default()
+    }
+}
+
+/// The command of an entry that no log holds. The table may have had a configuration there.
+fn command_in_table(world: &World<PaperRaft>, index: u64, term: u64) -> Vec<u8> {
+    let mut rows = world
+        .members
+        .iter()
+        .filter_map(|member| member.machine()?.row.as_ref());
+    match rows.find(|row| (1..).zip(&row.log).any(|entry| entry == (index, &term))) {
+        Some(row) => row.command(index, term),
+        None => Proposal::made_up(index, term).encode(),
     }
 }
 

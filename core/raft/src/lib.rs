@@ -9,10 +9,10 @@
 //! - `server.rs`, `timers.rs`, `log.rs`, `machine.rs`: a running node, its timers, its disk, and what it runs on;
 //! - `membership.rs`, `configuration.rs`: changes of the membership (§6);
 //! - `snapshots.rs`, `queries.rs`: snapshots (§7) and read-only queries (§8);
-//! - `replication.rs`: when a leader sends what;
+//! - `candidate.rs`, `replication.rs`: whom a candidate asks, and when a leader sends what;
 //! - `store.rs`, `status.rs`: the state machine, and what a node shows beside it;
 //! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
-//! - `settings.rs`, `order.rs`, `words.rs`, `operator.rs`: the variants, and the user's orders;
+//! - `settings.rs`, `order.rs`, `words.rs`, `deferral.rs`, `operator.rs`: the variants, and the user's orders;
 //! - `row.rs`, `hand_made.rs`: the rows of tables, and hand-made messages;
 //! - `changes/`: the rules that a user can break on purpose;
 //! - `stepper/`: single nodes, as an exhaustive search calls them;
@@ -23,10 +23,12 @@
 //! remembers every client for ever.
 
 mod adjusted;
+mod candidate;
 mod changes;
 mod client;
 mod commands;
 mod configuration;
+mod deferral;
 mod hand_made;
 mod log;
 mod machine;
@@ -51,6 +53,7 @@ mod words;
 
 pub use changes::{PaperRule, RuleChange, RuleChanges};
 pub use configuration::{configuration_of, has_majority};
+pub use deferral::Deferral;
 pub use node::inspect;
 pub use order::{Order, Request};
 pub use row::LoadedNode;

@@ -6,6 +6,8 @@ use std::rc::Rc;
 use glassraft_base::{Clock, Configuration, Micros, NodeId};
 use glassraft_world::{RandomPurpose, RandomStream, Setup};
 
+use crate::deferral::Deferred;
+use crate::row::LoadedNode;
 use crate::settings::Settings;
 use crate::store::RaftContents;
 
@@ -29,6 +31,9 @@ pub(crate) struct Machine {
     pub(crate) crashes_in_snapshot: bool,
     /// The election timeouts that the user has given, from the present one on. The last is never used up.
     pub(crate) timeouts: Vec<Micros>,
+    /// The row of the table from which the node has started.
+    pub(crate) row: Option<LoadedNode>,
+    pub(crate) deferred: Deferred,
 }
 
 impl Machine {
@@ -46,6 +51,8 @@ impl Machine {
             members: Rc::new(Configuration::of_first(setup.nodes)),
             crashes_in_snapshot: false,
             timeouts: Vec::new(),
+            row: None,
+            deferred: Deferred::default(),
         }
     }
 

@@ -5,6 +5,11 @@ use std::rc::Rc;
 use glassraft_base::{Configuration, Micros, NodeId};
 use glassraft_world::{ActionError, NodeEvent, Ruling, ensure, ensure_valid};
 
+use crate::changes;
+use crate::changes::RuleChange::{
+    ChangeBeforeOwnCommit, HearRemovedNodes, LeaveJointEarly, OverlapChanges, ResignBeforeCommit,
+    StandOnlyAsMember, SwitchDirectly,
+};
 use crate::configuration::{encode, is_joint, of_members};
 use crate::replication::Occasion;
 use crate::server::{Host, Server};
@@ -26,9 +31,19 @@ impl Server {
     ) -> Result<Configuration, ActionError> {
         ensure(self.is_leader(), ActionError::NotLeader(self.machine.node))?;
         let present = self.raft.configuration();
+        if let MemberChange::Joint(new) = change
+            && is_joint(present)
+            && self.raft.is_configuration_committed()
+        {
+            // This is the second step of a change, which the leader has not yet taken by itself.
+            let next = of_members(new.clone());
+            if next.voters == present.voters {
+                return Ok(next);
+            }
+        }
         let is_settled = self.raft.is_configuration_committed() && !is_joint(present);
         ensure_valid(
-            is_settled,
+            is_settled || self.breaks(OverlapChanges),
             "the previous membership change",
             "complete and committed before the next one begins",
         )?;
@@ -60,13 +75,15 @@ impl Server {
             "different from the present one",
         )?;
         if matches!(change, MemberChange::Joint(_)) {
-            next.outgoing.clone_from(&present.voters);
+            if !self.breaks(SwitchDirectly) {
+                next.outgoing.clone_from(&present.voters);
+            }
         } else {
             // An earlier leader may have begun another change, whose majorities need not overlap with this one's. After a
             // commit in this term, no node with that entry can be elected (Ongaro, 2015).
             let is_established = self.raft.has_committed_in_term();
             ensure_valid(
-                is_established,
+                is_established || self.breaks(ChangeBeforeOwnCommit),
                 "an entry from the leader's own term",
                 "committed before it adds or removes a single member",
             )?;
@@ -90,19 +107,31 @@ impl Server {
 
     /// Lets a leader take the next step of a change once its configuration is committed, whoever has begun the change.
     pub(crate) fn continue_change(&mut self, host: &mut Host<'_>) {
-        if !self.is_leader() || !self.raft.is_configuration_committed() {
+        if !self.is_leader() {
             return;
         }
-        let present = self.raft.configuration();
-        if is_joint(present) {
+        let (latest, is_committed) = (
+            self.raft.configuration_at(u64::MAX),
+            self.raft.is_configuration_committed(),
+        );
+        if is_joint(latest)
+            && !self.machine.deferred.finishing
+            && (is_committed || self.breaks(LeaveJointEarly))
+        {
             self.note(Ruling::JointCommitted, host);
-            self.append_configuration(&of_members(present.voters.clone()), host);
-        } else if !present.is_voter(self.machine.node) {
+            self.append_configuration(&of_members(latest.voters.clone()), host);
+        }
+        if !self
+            .raft
+            .configuration_at(u64::MAX)
+            .is_voter(self.machine.node)
+            && (self.raft.is_configuration_committed() || self.breaks(ResignBeforeCommit))
+        {
             self.resign(host);
         }
     }
 
-    pub(crate) fn resign(&mut self, host: &mut Host<'_>) {
+    fn resign(&mut self, host: &mut Host<'_>) {
         self.note(Ruling::Resigned, host);
         self.raft.resign();
         self.settle(host);
@@ -115,6 +144,7 @@ impl Server {
         let (raft, node) = (&self.raft, self.machine.node);
         raft.configuration().is_voter(node)
             || !raft.is_configuration_committed()
+                && !self.breaks(StandOnlyAsMember)
                 && raft
                     .configuration_at(raft.configuration_index() - 1)
                     .is_voter(node)
@@ -125,6 +155,7 @@ impl Server {
     /// timers are off, because no timeout passes then.
     pub(crate) fn disregards(&self, candidate: NodeId, now: Micros) -> bool {
         self.machine.settings.timers()
+            && !self.breaks(HearRemovedNodes)
             && !self.raft.configuration().is_voter(candidate)
             && (self.is_leader() || self.hears_leader(now))
     }
@@ -133,9 +164,18 @@ impl Server {
     pub(crate) fn begin_with(&mut self, members: &Rc<Configuration>, host: &mut Host<'_>) {
         self.machine.members = Rc::clone(members);
         self.raft.configurations = vec![(0, Rc::clone(members))];
-        self.raft.use_latest_configuration();
-        self.report_configuration(host);
+        self.adopt_configuration(host);
         self.reset_timer(host);
+    }
+
+    /// Counts by the latest configuration from now on. Entries that lacked a majority may have one among its members.
+    pub(crate) fn adopt_configuration(&mut self, host: &mut Host<'_>) {
+        while self.raft.use_latest_configuration() || std::mem::take(&mut self.owes_commit) {
+            let before = self.raft.commit_index();
+            self.raft.count_replicas();
+            changes::commit(&mut self.raft, &self.machine, before);
+        }
+        self.report_configuration(host);
     }
 
     /// Reports a new configuration. The event also stops the timer of a node outside it, so it is repeated when that

@@ -146,10 +146,10 @@ pub fn inspect(node: &dyn Any) -> Option<LoadedNode> {
         snapshot: log.snapshot_index(),
         applied: server.map_or(0, |server| server.last_applied),
         match_index: leader.map(|leader| leader.progress().map(|of| of.match_index()).collect()),
-        votes: candidate.map(|server| {
+        votes: candidate.map(|candidate| {
             machine
                 .peers()
-                .filter(|peer| server.raft.has_vote_of(*peer))
+                .filter(|peer| candidate.raft.has_vote_of(*peer))
                 .collect()
         }),
     })

@@ -78,7 +78,7 @@ fn check_change(world: &World<PaperRaft>, node: NodeId, change: &MemberChange) -
     match change {
         MemberChange::Joint(members) => check_members(world, members)?,
         MemberChange::Add(member) | MemberChange::Remove(member) => {
-            check_members(world, &[*member])?
+            check_members(world, &[*member])?;
         }
     }
     active(world, node)?.next_configuration(change).map(drop)
@@ -114,7 +114,7 @@ pub(crate) fn check(world: &World<PaperRaft>, node: NodeId, order: &Order) -> Ch
             "the heartbeat interval",
             "1 ms to 1 h",
         ),
-        Order::Set(_) | Order::CrashInSnapshot => Ok(()),
+        Order::Set(_) | Order::CrashInSnapshot | Order::Defer(_) => Ok(()),
         Order::Members(members) => {
             ensure_valid(
                 is_untouched(world),
@@ -353,6 +353,11 @@ pub(crate) fn execute(world: &mut World<PaperRaft>, node: NodeId, order: Order) 
                 machine.crashes_in_snapshot = true;
             }
         }
+        Order::Defer(deferral) => {
+            if let Some(machine) = world.members[node.index()].machine_mut() {
+                machine.deferred.add(deferral);
+            }
+        }
         Order::Timeouts(spans) => set_timeouts(world, node, spans),
         Order::Hand { from, request } => {
             let mut rpc = rpc_of(world, node, &request);
@@ -413,6 +418,9 @@ fn load(world: &mut World<PaperRaft>, rows: &[LoadedNode]) {
     for (&node, row) in nodes.iter().zip(rows) {
         let (member, mut host) = world.member_and_host(node);
         member.load(row, &mut host);
+        if let Some(machine) = member.machine_mut() {
+            machine.row = Some(row.clone());
+        }
         if !member.is_running() {
             world.disconnect_node(node);
         }
@@ -446,7 +454,17 @@ fn set(world: &mut World<PaperRaft>, setting: Setting) {
         let Some(server) = &mut member.server else {
             continue;
         };
-        if starts_timer || server.is_leader() && before.heartbeat_us() != after.heartbeat_us() {
+        let could_stand = server
+            .reported_members
+            .as_ref()
+            .is_some_and(|(_, could)| *could);
+        server.raft.broken = after.broken();
+        server.raft.use_latest_configuration();
+        server.report_configuration(&mut host);
+        if starts_timer
+            || server.may_stand() && !could_stand
+            || server.is_leader() && before.heartbeat_us() != after.heartbeat_us()
+        {
             server.reset_timer(&mut host);
         } else if server.is_leader() {
             // Its deadline may have passed while it was not allowed to send.

@@ -11,6 +11,7 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_logs::{Table, TableError};
 use glassraft_world::{Action, ORDER_PROGRAM};
 
+use crate::deferral::Deferral;
 use crate::row::LoadedNode;
 use crate::settings::Setting;
 use crate::words::{list, number, read_list, read_optional};
@@ -78,6 +79,9 @@ pub enum Order {
     /// The node restarts its election timer, and uses these timeouts in µs, each until it has expired once and the last
     /// for ever. Without any, they are random again.
     Timeouts(Vec<Micros>),
+    /// The node puts off one of its duties, also after a restart.
+    #[doc(hidden)]
+    Defer(Deferral),
 }
 
 /// A hand-made request, with the fields of Figure 2 or 13.
@@ -181,6 +185,10 @@ impl Order {
             ["snapshot", through] => Self::Snapshot(read_optional(through, number)?),
             ["crash-in-snapshot"] => Self::CrashInSnapshot,
             ["timeouts", spans] => Self::Timeouts(read_list(spans, number)?),
+            ["defer", "applying", index] => Self::Defer(Deferral::Applying(number(index)?)),
+            ["defer", "committing"] => Self::Defer(Deferral::Committing),
+            ["defer", "finishing"] => Self::Defer(Deferral::Finishing),
+            ["defer", "nothing"] => Self::Defer(Deferral::Nothing),
             ["propose-rival"] => Self::ProposeRival,
             ["propose", count] => Self::Propose {
                 count: number(count)?,
@@ -213,6 +221,10 @@ impl fmt::Display for Order {
             Self::Snapshot(through) => write!(f, "snapshot {}", list(through.as_slice())),
             Self::CrashInSnapshot => f.write_str("crash-in-snapshot"),
             Self::Timeouts(spans) => write!(f, "timeouts {}", list(spans)),
+            Self::Defer(Deferral::Applying(index)) => write!(f, "defer applying {index}"),
+            Self::Defer(Deferral::Committing) => f.write_str("defer committing"),
+            Self::Defer(Deferral::Finishing) => f.write_str("defer finishing"),
+            Self::Defer(Deferral::Nothing) => f.write_str("defer nothing"),
             Self::ProposeRival => f.write_str("propose-rival"),
             Self::Propose { count } => write!(f, "propose {count}"),
             Self::Replicate { to, through, once } => {

@@ -5,6 +5,9 @@ use std::rc::Rc;
 use glassraft_base::{NodeContents as _, NodeId};
 use glassraft_world::Ruling;
 
+use crate::changes::RuleChange::{
+    CountEarlierHeartbeats, ReadBeforeOwnCommit, ReadWithoutConfirmation,
+};
 use crate::client::{Answer, ClientRequest};
 use crate::configuration::has_majority;
 use crate::replication::Occasion;
@@ -18,15 +21,16 @@ const MAX_QUERIES: usize = 256;
 impl Server {
     /// The first safeguard: a new leader knows which entries are committed only once it has committed one itself.
     fn knows_commit_index(&self) -> bool {
-        self.raft.has_committed_in_term()
+        self.raft.has_committed_in_term() || self.breaks(ReadBeforeOwnCommit)
     }
 
     /// The second safeguard: if a majority still followed the leader after the query had arrived, no later leader can
     /// have committed anything before that.
     fn is_confirmed(&self, query: &PendingQuery) -> bool {
-        has_majority(self.raft.configuration(), |node| {
-            query.confirmed.contains(&node)
-        })
+        self.breaks(ReadWithoutConfirmation)
+            || has_majority(&self.raft.deciding_members(), |node| {
+                query.confirmed.contains(&node)
+            })
     }
 
     /// Returns whether the node has taken a request as a read-only query.
@@ -35,7 +39,15 @@ impl Server {
         let (Command::Get(key), Some((_, serial))) = (&proposal.command, &proposal.origin) else {
             return false;
         };
-        if !self.machine.settings.read_index() || !self.is_leader() {
+        // Whoever removes a safeguard means to read without the log.
+        let changes = [
+            ReadBeforeOwnCommit,
+            ReadWithoutConfirmation,
+            CountEarlierHeartbeats,
+        ];
+        let skips_log = self.machine.settings.read_index()
+            || changes.into_iter().any(|change| self.breaks(change));
+        if !skips_log || !self.is_leader() {
             return false;
         }
         // A client that has ended, or has asked again, no longer waits for its earlier query.
@@ -80,9 +92,9 @@ impl Server {
 
     /// A follower has replied in the leader's term. Even a rejection shows that it knows of no later one.
     pub(crate) fn confirm_queries(&mut self, follower: NodeId, round: u64, host: &mut Host<'_>) {
-        let mut is_news = false;
+        let (mut is_news, counts_any) = (false, self.breaks(CountEarlierHeartbeats));
         for query in &mut self.queries {
-            if query.round <= round && !query.state.confirmed.contains(&follower) {
+            if (query.round <= round || counts_any) && !query.state.confirmed.contains(&follower) {
                 query.state.confirmed.push(follower);
                 is_news = true;
             }

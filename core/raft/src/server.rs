@@ -16,7 +16,7 @@ use glassraft_world::{
 };
 
 use crate::adjusted::Adjusted;
-use crate::changes;
+use crate::changes::{self, RuleChange};
 use crate::client::{Answer, ClientRequest, Heard};
 use crate::log::{Log, Shortening, configurations_in, recover, status_of};
 use crate::machine::Machine;
@@ -76,6 +76,8 @@ pub(crate) struct Server {
     pub(crate) last_applied: u64,
     reported: Reported,
     reported_commit: u64,
+    /// Whether a leader's matchIndex may allow a commit that it has not made: in a table, or after a deferral.
+    pub(crate) owes_commit: bool,
     /// The configuration that the events have told, and whether the node could stand then.
     pub(crate) reported_members: Option<(Rc<Configuration>, bool)>,
     reported_status: Rc<Status>,
@@ -114,6 +116,7 @@ impl Server {
             queries: Vec::new(),
             round: 0,
             has_crashed: false,
+            owes_commit: false,
             replication: Replication::new(machine.election_ticks),
             callers: BTreeMap::new(),
             waiting: VecDeque::new(),
@@ -127,9 +130,10 @@ impl Server {
 
     /// Starts a node with what its disk has.
     pub(crate) fn start(machine: Machine, mut log: Log, host: &mut Host<'_>) -> Self {
-        changes::before_start(&mut log, &machine, &mut host.environment.pool);
+        changes::before_start(&mut log, &machine);
         let was_interrupted = recover(&mut log);
         let mut server = Self::new(machine, log);
+        server.raft.after_start(&server.machine.members);
         let Reported { term, vote, .. } = server.reported;
         host.emit(NodeEvent::Started {
             term,
@@ -155,6 +159,7 @@ impl Server {
     /// Puts a node that has done nothing yet into the state of a table's row.
     pub(crate) fn load(&mut self, raft: Adjusted, row: &LoadedNode, host: &mut Host<'_>) {
         self.raft = raft;
+        self.owes_commit = row.match_index.is_some();
         self.report_role(host);
         let entries: Entries = self.raft.log().entries().iter().map(shown).collect();
         if !entries.is_empty() {
@@ -182,10 +187,10 @@ impl Server {
     /// Stops the node without warning. The oldest `synced` of its pending writes are durable.
     pub(crate) fn crash(mut self, synced: usize, host: &mut Host<'_>) -> (Machine, Log) {
         self.machine.store = self.store_after_crash();
-        let (commit_index, pool) = (self.reported_commit, &mut host.environment.pool);
         let mut log = self.raft.into_log();
         log.sync(synced, false);
-        let rollback = changes::lose_in_crash(&mut log, commit_index, &self.machine, pool);
+        let lost = changes::lose_in_crash(&mut log, self.reported_commit, &self.machine);
+        let rollback = self.changed.whole_rollback(&log, host).unwrap_or(lost);
         host.emit(NodeEvent::Crashed(Box::new(DurableState {
             term: log.hard_state().term,
             vote: NodeId::from_raft(log.hard_state().vote),
@@ -208,6 +213,10 @@ impl Server {
         let contents = RaftContents::default().with_status(Rc::new(status_of(&log, index)));
         host.emit(NodeEvent::Updated(Contents::new(contents)));
         (self.machine, log)
+    }
+
+    pub(crate) fn breaks(&self, change: RuleChange) -> bool {
+        self.machine.settings.breaks(change)
     }
 
     pub(crate) fn is_leader(&self) -> bool {
@@ -246,36 +255,6 @@ impl Server {
             host.end_leader_step(self.shown_progress());
         } else {
             host.end_raft_step();
-        }
-    }
-
-    /// Starts an election. The network loses the requests to the nodes that it does not `reach`.
-    pub(crate) fn stand(&mut self, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
-        let request = changes::start_election(&mut self.raft, self.machine.settings);
-        self.settle(host);
-        self.reset_timer(host);
-        if let Some(rpc) = request {
-            self.ask_voters(&rpc, reaches, host);
-        }
-    }
-
-    /// Lets a candidate send the requests of its present election, for the first time if it comes from a table.
-    pub(crate) fn ask_again(&mut self, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
-        let last_log_index = self.raft.last_index();
-        let last_log_term = self.raft.log().term_at(last_log_index).unwrap_or(0);
-        let body = Body::RequestVote {
-            last_log_index,
-            last_log_term,
-        };
-        self.ask_voters(&Rpc::new(self.raft.term(), body), reaches, host);
-        self.count_own_vote(host);
-    }
-
-    fn ask_voters(&mut self, request: &Rpc, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
-        for peer in self.machine.peers() {
-            if self.raft.configuration().is_voter(peer) {
-                self.send_when_synced(peer, request.clone(), !reaches(peer), host);
-            }
         }
     }
 
@@ -430,18 +409,14 @@ impl Server {
         self.conclude(host);
     }
 
-    /// In a configuration of one, a candidate's own vote is a majority.
-    fn count_own_vote(&mut self, host: &mut Host<'_>) {
-        if self.raft.role() == Role::Candidate
-            && (self.raft.is_alone() || changes::may_win_alone(&self.machine))
-        {
-            let vote = Rpc::new(self.raft.term(), Body::Vote { is_granted: true });
-            self.deliver(self.machine.node, vote, host);
-        }
-    }
-
     /// Sends a message once everything that it could reveal is on the disk.
-    fn send_when_synced(&mut self, to: NodeId, mut rpc: Rpc, is_lost: bool, host: &mut Host<'_>) {
+    pub(crate) fn send_when_synced(
+        &mut self,
+        to: NodeId,
+        mut rpc: Rpc,
+        is_lost: bool,
+        host: &mut Host<'_>,
+    ) {
         if changes::skips_disk(&rpc, self.machine.settings) {
             return send(&mut self.machine, to, &mut rpc, host);
         }
@@ -482,7 +457,6 @@ impl Server {
             }
             self.start_write(host);
         }
-        self.report_configuration(host);
         self.apply_committed(host);
     }
 
@@ -540,7 +514,14 @@ impl Server {
     }
 
     fn apply_committed(&mut self, host: &mut Host<'_>) {
-        self.apply_through(self.last_to_apply(), host);
+        self.adopt_configuration(host);
+        let deferred = self.machine.deferred;
+        if deferred.committing && self.is_leader() {
+            self.raft.defer_commit(self.reported_commit);
+            self.owes_commit = true;
+        }
+        let limit = deferred.applying_after.unwrap_or(u64::MAX);
+        self.apply_through(self.last_to_apply().min(limit), host);
     }
 
     fn apply_through(&mut self, last: u64, host: &mut Host<'_>) {

@@ -7,12 +7,16 @@ use std::rc::Rc;
 
 use glassraft_world::{ActionError, NodeEvent, RestoredState, Ruling, ensure_valid};
 
+use crate::changes::RuleChange::{SkipSnapshotState, SnapshotUncommitted};
 use crate::log::{Shortening, Snapshot};
 use crate::server::{Host, Server};
 
 impl Server {
     /// The highest index that a snapshot can include.
     pub(crate) fn last_to_include(&self) -> u64 {
+        if self.breaks(SnapshotUncommitted) {
+            return self.raft.last_index();
+        }
         self.last_applied.min(self.raft.commit_index())
     }
 
@@ -43,7 +47,7 @@ impl Server {
         } else {
             Snapshot::of_log(log, index, &self.machine.members)?
         };
-        Some(Rc::new(snapshot))
+        Some(Rc::new(self.changed_snapshot(snapshot)))
     }
 
     pub(crate) fn take_snapshot(&mut self, through: u64, host: &mut Host<'_>) {
@@ -51,7 +55,7 @@ impl Server {
             && self.save(&snapshot, Shortening::Prefix, host)
         {
             self.note(Ruling::SnapshotTaken, host);
-            self.report_compaction(host);
+            self.continue_after(&snapshot, Shortening::Prefix, host);
         }
     }
 
@@ -74,23 +78,28 @@ impl Server {
 
     /// Steps 5 to 8 of Figure 13.
     pub(crate) fn install(&mut self, snapshot: &Rc<Snapshot>, host: &mut Host<'_>) {
-        let Some(shortening) = self.fate_of_log(snapshot) else {
+        let fate = self.fate_of_log(snapshot);
+        if self.install_changed(snapshot, fate, host) {
+            return;
+        }
+        let Some(shortening) = fate else {
             return self.note(Ruling::SnapshotIgnored, host);
         };
         if !self.save(snapshot, shortening, host) {
             return;
         }
-        let keeps_log = shortening != Shortening::All;
-        self.note(
-            if keeps_log {
-                Ruling::SnapshotKeptLog
-            } else {
-                Ruling::SnapshotReplacedLog
-            },
-            host,
-        );
+        let ruling = match shortening {
+            Shortening::All => Ruling::SnapshotReplacedLog,
+            _ => Ruling::SnapshotKeptLog,
+        };
+        self.note(ruling, host);
+        self.continue_after(snapshot, shortening, host);
+    }
+
+    /// Brings the state machine and the configuration in line with a snapshot that has just been saved.
+    fn continue_after(&mut self, snapshot: &Snapshot, shortening: Shortening, host: &mut Host<'_>) {
         // Even a node that keeps its log has just discarded the entries up to here, so it cannot apply them any more.
-        if !keeps_log || self.last_applied < snapshot.index {
+        if shortening == Shortening::All || self.last_applied < snapshot.index {
             self.restore(snapshot, host);
         }
         self.report_compaction(host);
@@ -107,7 +116,8 @@ impl Server {
     ) -> bool {
         self.has_crashed = std::mem::take(&mut self.machine.crashes_in_snapshot);
         if self.has_crashed {
-            self.raft.save_snapshot(snapshot, Shortening::Nothing);
+            let (saved, shortened) = self.first_write(snapshot, shortening);
+            self.raft.save_snapshot(&saved, shortened);
             self.note(Ruling::SnapshotInterrupted, host);
         } else {
             self.raft.save_snapshot(snapshot, shortening);
@@ -118,7 +128,10 @@ impl Server {
 
     /// Replaces the state machine by that of a snapshot.
     pub(crate) fn restore(&mut self, snapshot: &Snapshot, host: &mut Host<'_>) {
-        (self.store, self.last_applied) = (snapshot.store.clone(), snapshot.index);
+        self.last_applied = snapshot.index;
+        if !self.breaks(SkipSnapshotState) {
+            self.store = snapshot.store.clone();
+        }
         // The event carries the snapshot's configuration, but the log may have a later one.
         self.reported_members = None;
         host.emit(NodeEvent::Restored(Rc::new(RestoredState {

@@ -29,7 +29,7 @@ impl Server {
                 self.time_out(host);
             }
         }
-        // Only a node that starts from a table can have left committed entries unapplied.
+        // Only a node that starts from a table, or has deferred them, can have left committed entries unapplied.
         if self.machine.settings.timers() && self.last_applied < self.raft.commit_index() {
             self.settle(host);
         }

@@ -56,7 +56,6 @@ impl Adjusted {
 
     /// Starts a write that saves a snapshot and shortens the log. Everything else must have been written.
     pub(crate) fn save_snapshot(&mut self, snapshot: &Rc<Snapshot>, shortening: Shortening) {
-        let before = Rc::clone(self.configuration());
         save(self.raft.mut_store(), Rc::clone(snapshot), shortening);
         self.pending_snapshots = self.pending_snapshots.min(self.pending_writes) + 1;
         self.pending_writes += 1;
@@ -65,10 +64,7 @@ impl Adjusted {
             (log.unstable.offset, log.persisted) = (snapshot.index + 1, 0);
             self.pending_snapshots = 0;
         }
-        log.committed = log.committed.max(snapshot.index).min(log.last_index());
+        log.committed = log.committed.clamp(log.first_index() - 1, log.last_index());
         self.configurations = configurations_in(self.log(), &snapshot.configuration);
-        if *self.configuration() != before {
-            self.use_latest_configuration();
-        }
     }
 }

@@ -15,7 +15,7 @@ use crate::log::indexed_configuration;
 impl Adjusted {
     /// The latest configuration in the log, whether or not it is committed.
     pub(crate) fn configuration(&self) -> &Rc<Configuration> {
-        self.configuration_at(u64::MAX)
+        self.configuration_at(self.last_in_effect())
     }
 
     /// The latest configuration up to an index, as far as the node still knows it.
@@ -34,7 +34,7 @@ impl Adjusted {
 
     /// Whether the node's own vote is a majority.
     pub(crate) fn is_alone(&self) -> bool {
-        has_majority(self.configuration(), |node| node.raft_id() == self.raft.id)
+        has_majority(&self.counted, |node| node.raft_id() == self.raft.id)
     }
 
     pub(crate) fn has_committed_in_term(&self) -> bool {
@@ -46,22 +46,26 @@ impl Adjusted {
         let Some(first) = written.first() else {
             return;
         };
-        let before = Rc::clone(self.configuration());
+        self.before_overwriting(first.index());
         let kept = self
             .configurations
             .partition_point(|(index, _)| *index < first.index());
         self.configurations.truncate(kept.max(1));
+        let known = self.configuration_index();
+        let later = written.iter().filter(|entry| entry.index() > known);
         self.configurations
-            .extend(written.iter().filter_map(indexed_configuration));
-        if *self.configuration() != before {
-            self.use_latest_configuration();
-        }
+            .extend(later.filter_map(indexed_configuration));
     }
 
-    pub(crate) fn use_latest_configuration(&mut self) {
-        self.count_by(&Rc::clone(self.configuration()));
-        // Entries that lacked a majority may have one among the new members.
-        self.count_replicas();
+    /// Returns whether the majorities have changed.
+    pub(crate) fn use_latest_configuration(&mut self) -> bool {
+        let latest = self.deciding_members();
+        let is_new = latest != self.counted;
+        if is_new {
+            self.count_by(&latest);
+        }
+        self.counted = latest;
+        is_new
     }
 
     /// Lets a leader raise its commitIndex as far as its matchIndex allows.
@@ -71,9 +75,14 @@ impl Adjusted {
         }
     }
 
+    /// Takes back a rise of commitIndex before anything has seen it.
+    pub(crate) fn defer_commit(&mut self, known: u64) {
+        self.raft.raft_log.committed = known.max(self.log().first() - 1);
+    }
+
     /// Replaces the crate's majorities. It can reach a configuration only by valid changes, so these are made on a blank
     /// tracker.
-    pub(crate) fn count_by(&mut self, configuration: &Configuration) {
+    fn count_by(&mut self, configuration: &Configuration) {
         const VALID: &str = "a configuration has a member";
         let change = |kind: ConfChangeType| {
             move |node: &NodeId| ConfChangeSingle {

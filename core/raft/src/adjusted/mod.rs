@@ -37,6 +37,7 @@ use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_world::raft_log::{Entries, EntryPool};
 use glassraft_world::{PeerProgress, ProgressState};
 
+use crate::changes::RuleChanges;
 use crate::log::{Configurations, Log, Snapshot, all_voters, configurations_in};
 use crate::machine::Machine;
 use crate::row::LoadedNode;
@@ -59,6 +60,10 @@ pub(crate) struct Decision {
 pub(crate) struct Adjusted {
     pub(crate) raft: Raft<Log>,
     pub(crate) configurations: Configurations,
+    /// The configuration by which the crate counts.
+    counted: Rc<Configuration>,
+    /// A copy of the changed rules in the settings.
+    pub(crate) broken: RuleChanges,
     /// The number of pending disk writes, and how many of them at the end only save a snapshot.
     pending_writes: usize,
     pending_snapshots: usize,
@@ -92,12 +97,12 @@ impl Adjusted {
         let mut adjusted = Self {
             raft,
             configurations,
+            counted: Rc::new(Configuration::of_first(machine.nodes)),
+            broken: machine.settings.broken(),
             pending_writes: 0,
             pending_snapshots: 0,
         };
-        if **adjusted.configuration() != Configuration::of_first(machine.nodes) {
-            adjusted.use_latest_configuration();
-        }
+        adjusted.use_latest_configuration();
         adjusted
     }
 
@@ -404,6 +409,7 @@ impl Adjusted {
     /// Gives a node the volatile state of a table's row.
     pub(crate) fn assume(&mut self, row: &LoadedNode) {
         self.raft.raft_log.committed = row.commit;
+        self.use_latest_configuration();
         let own = self.raft.id;
         if let Some(votes) = &row.votes {
             // `become_candidate` would raise the term.

@@ -2,12 +2,12 @@
 
 use raft::eraftpb::HardState;
 
-use glassraft_world::raft_log::{CrashRollback, Entries, EntryPool, LogEntry};
+use glassraft_world::raft_log::{CrashRollback, Entries};
 
 use super::RuleChange::{
     AcknowledgeUnsynced, ForgetLastEntry, ForgetLog, ForgetTerm, ForgetVote, KeepCommitIndex,
 };
-use crate::log::{Log, durable_log};
+use crate::log::Log;
 use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
 use crate::settings::Settings;
@@ -18,18 +18,13 @@ pub(crate) fn skips_disk(rpc: &Rpc, settings: Settings) -> bool {
 }
 
 /// [`Log::crash`], for a node with this commitIndex.
-pub(crate) fn lose_in_crash(
-    log: &mut Log,
-    commit_index: u64,
-    machine: &Machine,
-    pool: &mut EntryPool,
-) -> CrashRollback {
+pub(crate) fn lose_in_crash(log: &mut Log, commit_index: u64, machine: &Machine) -> CrashRollback {
     let rollback = log.crash();
     let kept = if machine.settings.breaks(ForgetLog) {
-        0
+        log.first() - 1
     } else {
         let lost = machine.settings.breaks(ForgetLastEntry);
-        log.last().saturating_sub(lost.into())
+        log.last().saturating_sub(lost.into()).max(log.first() - 1)
     };
     let from = rollback.from.min(kept + 1);
     // The disk may have other entries in place of those that were not synced.
@@ -45,34 +40,21 @@ pub(crate) fn lose_in_crash(
         commit,
         ..log.hard_state().clone()
     };
-    *log = rewritten(log, state, kept, machine, pool);
+    *log = log.rewritten(state, kept);
     let restored = (from..=kept).filter_map(|index| log.entry(index));
     let entries: Entries = restored.cloned().collect();
     CrashRollback { from, entries }
 }
 
 /// Removes from a disk what a node that starts does not read.
-pub(crate) fn before_start(log: &mut Log, machine: &Machine, pool: &mut EntryPool) {
+pub(crate) fn before_start(log: &mut Log, machine: &Machine) {
     if machine.settings.breaks(ForgetTerm) {
         let state = HardState {
             commit: log.hard_state().commit,
             ..HardState::default()
         };
-        *log = rewritten(log, state, log.last(), machine, pool);
+        *log = log.rewritten(state, log.last());
     } else if machine.settings.breaks(ForgetVote) {
         log.forget_vote();
     }
-}
-
-/// A disk with another hard state, and with a log up to an index.
-fn rewritten(
-    log: &Log,
-    state: HardState,
-    last: u64,
-    machine: &Machine,
-    pool: &mut EntryPool,
-) -> Log {
-    let kept = (1..=last).filter_map(|index| log.entry(index));
-    let entries = kept.map(LogEntry::to_raft).collect();
-    durable_log(machine.nodes, state, entries, pool)
 }

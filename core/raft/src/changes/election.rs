@@ -9,7 +9,7 @@ use super::RuleChange::{
 };
 use super::leader;
 use crate::adjusted::{Adjusted, Decision};
-use crate::log::Log;
+use crate::configuration::voter_sets;
 use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
 use crate::settings::{Setting, Settings};
@@ -62,16 +62,22 @@ pub(crate) fn start_election(raft: &mut Adjusted, settings: Settings) -> Option<
     if settings.breaks(StandInSameTerm) && raft.term() > 0 && !raft.is_alone() {
         raft.set_term(raft.term() - 1);
     }
-    let request = raft.start_election();
+    let mut request = raft.start_election();
+    if raft.has_lost_last_term()
+        && let Some(Body::RequestVote { last_log_term, .. }) =
+            request.as_mut().map(|rpc| &mut rpc.body)
+    {
+        *last_log_term = 0;
+    }
     if settings.breaks(NoSelfVote) {
         raft.forget_votes();
     }
     request
 }
 
-/// Whether a candidate's own vote may be all that it needs.
+/// Whether a candidate's own vote may be all that it needs, although it is no majority.
 pub(crate) fn may_win_alone(machine: &Machine) -> bool {
-    machine.nodes == 1 || machine.settings.breaks(WinWithFewerVotes)
+    machine.settings.breaks(WinWithFewerVotes)
 }
 
 /// Handles a request of the node's own term.
@@ -87,7 +93,7 @@ pub(super) fn on_request_vote(
         last_log_index,
         last_log_term,
     } = &mut rpc.body
-        && let Some(passes) = compare_logs((*last_log_term, *last_log_index), raft.log(), settings)
+        && let Some(passes) = compare_logs((*last_log_term, *last_log_index), raft, settings)
     {
         is_refused |= !passes;
         // The crate's own comparison must not object.
@@ -105,8 +111,12 @@ pub(super) fn on_request_vote(
 }
 
 /// Whether a candidate's last term and index pass every changed comparison; `None` if none is changed.
-fn compare_logs(candidate: (u64, u64), log: &Log, settings: Settings) -> Option<bool> {
-    let own = (log.term_at(log.last()).unwrap_or(0), log.last());
+fn compare_logs(candidate: (u64, u64), raft: &Adjusted, settings: Settings) -> Option<bool> {
+    let last_term = raft
+        .log()
+        .term_at(raft.last_index())
+        .filter(|_| !raft.has_lost_last_term());
+    let own = (last_term.unwrap_or(0), raft.last_index());
     let comparisons = [
         (VoteForAnyLog, true),
         (VoteForLongestLog, candidate.1 >= own.1),
@@ -116,7 +126,9 @@ fn compare_logs(candidate: (u64, u64), log: &Log, settings: Settings) -> Option<
     let results = comparisons
         .into_iter()
         .filter_map(|(change, passes)| settings.breaks(change).then_some(passes));
-    results.reduce(|all, passes| all && passes)
+    results
+        .reduce(|all, passes| all && passes)
+        .or(raft.has_lost_last_term().then_some(candidate >= own))
 }
 
 /// Handles a reply of the node's own term.
@@ -129,8 +141,14 @@ pub(super) fn on_vote(raft: &mut Adjusted, machine: &Machine, from: NodeId, rpc:
     if !counts {
         return Decision::default();
     }
-    let (half, last_index) = (usize::from(machine.nodes / 2), raft.last_index());
-    if settings.breaks(WinWithFewerVotes) && raft.count_vote(from) >= half {
+    let last_index = raft.last_index();
+    let has_half = |voters: &[NodeId]| {
+        let granted = voters
+            .iter()
+            .filter(|voter| **voter == from || raft.has_vote_of(**voter));
+        granted.count() >= voters.len() / 2
+    };
+    if settings.breaks(WinWithFewerVotes) && voter_sets(&raft.deciding_members()).all(has_half) {
         for voter in NodeId::first(machine.nodes) {
             raft.count_vote(voter);
         }

@@ -6,9 +6,9 @@ use glassraft_base::{NodeId, Role};
 use glassraft_world::raft_log::LogEntry;
 
 use super::RuleChange::{
-    AppendAgain, AppendAtEnd, CommitOnRejection, CommitToEndOfLog, IgnoreNewLeader, KeepTail,
-    SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit, TruncateAlways,
-    TruncateNever,
+    AppendAgain, AppendAtEnd, AppendCompactedAgain, CommitOnRejection, CommitToEndOfLog,
+    IgnoreNewLeader, KeepTail, SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit,
+    TruncateAlways, TruncateNever,
 };
 use super::levers::renumber;
 use crate::adjusted::{Adjusted, Decision};
@@ -42,6 +42,14 @@ pub(super) fn on_append_entries(
     };
     let (leaders_end, leaders_commit) = (*prev_log_index + entries.len() as u64, *leader_commit);
     let log = raft.log();
+    let compacted = log.first() - 1;
+    if *prev_log_index < compacted {
+        if settings.breaks(AppendCompactedAgain) {
+            renumber(entries, compacted + 1);
+        }
+        entries.retain(|entry| entry.index > compacted);
+        (*prev_log_index, *prev_log_term) = (compacted, log.term_at(compacted).unwrap_or(0));
+    }
     if skips_check(log, *prev_log_index, entries, settings) {
         if *prev_log_index > log.last() && !entries.is_empty() && !settings.breaks(AppendAtEnd) {
             return None;

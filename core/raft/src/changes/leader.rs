@@ -3,11 +3,12 @@
 use glassraft_base::{NodeId, Role};
 
 use super::RuleChange::{
-    CommitByCounting, CommitWithFewerReplicas, MatchFromNextIndex, MatchIndexFromEnd,
-    MatchOwnLastIndex, NeverBackUp, NextIndexFromStart, NoHeartbeats, SendWithHeartbeats,
-    StopAtOlderTerm, WaitForAllReplicas,
+    CommitByCounting, CommitWithFewerReplicas, CountRemovedLeader, MatchEndAfterSnapshot,
+    MatchFromNextIndex, MatchIndexFromEnd, MatchOwnLastIndex, NeverBackUp, NextIndexFromStart,
+    NoHeartbeats, SendWithHeartbeats, StopAtOlderTerm, WaitForAllReplicas,
 };
 use crate::adjusted::{Adjusted, Decision};
+use crate::configuration::voter_sets;
 use crate::machine::Machine;
 use crate::replication::Occasion;
 use crate::rpc::{Body, Rpc};
@@ -67,6 +68,9 @@ pub(super) fn on_reply(
             let derived = progress.next_index() - 1 + *entries as u64;
             *last_index = derived.min(raft.last_index());
         }
+        Body::Installed { last_index, .. } if settings.breaks(MatchEndAfterSnapshot) => {
+            *last_index = raft.last_index();
+        }
         Body::Rejected { .. } if settings.breaks(NeverBackUp) => return Decision::default(),
         _ => {}
     }
@@ -89,28 +93,38 @@ pub(crate) fn on_synced(
 }
 
 /// If a rule for commits is changed, decides again how far a leader's commitIndex has risen from what it was `before`.
-fn commit(raft: &mut Adjusted, machine: &Machine, before: u64) {
+pub(crate) fn commit(raft: &mut Adjusted, machine: &Machine, before: u64) {
     let breaks = |change| machine.settings.breaks(change);
     let changes = [
         CommitWithFewerReplicas,
         WaitForAllReplicas,
         CommitByCounting,
         StopAtOlderTerm,
+        CountRemovedLeader,
     ];
     if !changes.into_iter().any(breaks) || raft.role() != Role::Leader {
         return;
     }
-    let all = NodeId::first(machine.nodes).filter_map(|node| raft.progress(node));
-    let mut matched: Vec<u64> = all.map(|progress| progress.match_index()).collect();
-    matched.sort_unstable();
-    let replicas = if breaks(CommitWithFewerReplicas) {
-        (matched.len() / 2).max(1)
-    } else if breaks(WaitForAllReplicas) {
-        matched.len()
-    } else {
-        matched.len() / 2 + 1
-    };
-    let replicated = before + 1..=matched[matched.len() - replicas];
+    let members = raft.deciding_members();
+    let outsider =
+        (breaks(CountRemovedLeader) && !members.is_voter(machine.node)).then_some(machine.node);
+    let reached = voter_sets(&members).map(|voters| {
+        let all = voters
+            .iter()
+            .chain(&outsider)
+            .filter_map(|node| raft.progress(*node));
+        let mut matched: Vec<u64> = all.map(|progress| progress.match_index()).collect();
+        matched.sort_unstable();
+        let replicas = if breaks(CommitWithFewerReplicas) {
+            (voters.len() / 2).max(1)
+        } else if breaks(WaitForAllReplicas) {
+            voters.len()
+        } else {
+            voters.len() / 2 + 1
+        };
+        matched[matched.len() - replicas]
+    });
+    let replicated = before + 1..=reached.min().unwrap_or(0);
     let is_own = |index: &u64| raft.log().term_at(*index) == Some(raft.term());
     let found = if breaks(CommitByCounting) {
         replicated.last()

@@ -1,4 +1,4 @@
-//! What the changes do to the raft crate. Like `adjusted.rs`, this file needs checking when that crate is updated.
+//! What the changes do to the raft crate. Like `adjusted/`, this file needs checking when that crate is updated.
 
 use raft::INVALID_ID;
 use raft::eraftpb::Entry;
@@ -35,10 +35,9 @@ impl Adjusted {
         log.persisted = log.persisted.min(index - 1);
     }
 
-    /// The number of votes that a candidate has, with that of one more voter.
-    pub(super) fn count_vote(&mut self, voter: NodeId) -> usize {
+    /// Gives a candidate the vote of one more voter.
+    pub(super) fn count_vote(&mut self, voter: NodeId) {
         self.raft.mut_prs().record_vote(voter.raft_id(), true);
-        self.raft.prs().tally_votes().0
     }
 
     pub(super) fn forget_votes(&mut self) {

@@ -9,7 +9,7 @@ macro_rules! changes {
     ($($(#[$about:meta])+ $rule:ident $rule_name:literal {
         $($change:ident $name:literal: $label:expr, $description:expr;)+
     })+) => {
-        /// A rule of Figure 2 of the paper, or one of its rules for clients (§8).
+        /// A rule of Figure 2 of the paper, or of its sections 6 to 8.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         #[non_exhaustive]
         pub enum PaperRule { $($(#[$about])+ $rule),+ }
@@ -249,12 +249,94 @@ changes! {
         FilterOnArrival "filter-on-arrival": wording!("Filter duplicates only on arrival"),
             wording!("A leader filters out requests that it has already applied, but nobody checks again when an entry is applied.");
     }
-    /// A read goes through the log (§8).
+    /// A read goes through the log, or has two safeguards (§8).
     Reads "reads" {
         ReadLocally "read-locally": wording!("Read at any node"),
             wording!("Every node answers reads from its own state machine, without using the log.");
         ReadAtLeader "read-at-leader": wording!("Read at the leader"),
             wording!("A leader answers reads from its own state machine, without using the log.");
+        ReadBeforeOwnCommit "read-before-own-commit": wording!("Read before the first commit"),
+            wording!("A leader answers read-only queries before it has committed an entry from its own term.");
+        ReadWithoutConfirmation "read-without-confirmation": wording!("Read without heartbeats"),
+            wording!("A leader answers read-only queries without asking a majority whether it still leads.");
+        CountEarlierHeartbeats "count-earlier-heartbeats": wording!("Count earlier heartbeats"),
+            wording!("A leader lets any reply confirm a read-only query, even if it sent the request before the query arrived.");
+    }
+    /// A change of several members goes through a joint configuration, which needs two majorities (§6).
+    JointConsensus "joint-consensus" {
+        SwitchDirectly "switch-directly": wording!("Skip joint consensus"),
+            wording!("A leader appends the new configuration directly, however many members change.");
+        CountOldMembersOnly "count-old-members-only": wording!("Count only the old members"),
+            wording!("Under a joint configuration, a majority of the old members decides alone.");
+        CountNewMembersOnly "count-new-members-only": wording!("Count only the new members"),
+            wording!("Under a joint configuration, a majority of the new members decides alone.");
+        LeaveJointEarly "leave-joint-early": wording!("Leave joint consensus early"),
+            wording!("A leader appends the new configuration before the joint one is committed.");
+    }
+    /// A node uses the latest configuration in its log (§6).
+    LatestConfiguration "latest-configuration" {
+        UseCommittedConfiguration "use-committed-configuration": wording!("Wait for the commit of a configuration"),
+            wording!("A node uses a configuration only while it knows that the entry is committed.");
+        KeepOverwrittenConfiguration "keep-overwritten-configuration": wording!("Keep an overwritten configuration"),
+            wording!("A node goes on using a configuration whose entry has been overwritten.");
+        ForgetConfiguration "forget-configuration": wording!("Forget the configuration"),
+            wording!("A node restarts with the initial configuration, whatever its log says.");
+    }
+    /// A leader begins a membership change only when no other can be under way.
+    OneChange "one-change" {
+        ChangeBeforeOwnCommit "change-before-own-commit": wording!("Change members before the first commit"),
+            wording!("A leader adds or removes a member before it has committed an entry from its own term.");
+        OverlapChanges "overlap-changes": wording!("Let membership changes overlap"),
+            wording!("A leader begins a membership change before the previous one is committed.");
+    }
+    /// A node that is being removed serves until that is committed, but neither counts nor disrupts (§6).
+    RemovedNodes "removed-nodes" {
+        CountRemovedLeader "count-removed-leader": wording!("Count a removed leader"),
+            wording!("A leader outside the new configuration still counts its own replica.");
+        ResignBeforeCommit "resign-before-commit": wording!("Step down too early"),
+            wording!("A leader outside the new configuration steps down as soon as that entry is in its log.");
+        StandOnlyAsMember "stand-only-as-member": wording!("Stand only as a member"),
+            wording!("A node outside its latest configuration never stands, even if that entry is not committed.");
+        HearRemovedNodes "hear-removed-nodes": wording!("Listen to removed nodes"),
+            wording!("A node handles a RequestVote from outside its configuration even while it hears from a leader.");
+    }
+    /// A snapshot replaces applied entries, and keeps all that a node still needs of them (§7).
+    TakeSnapshot "take-snapshot" {
+        ForgetLastIncludedTerm "forget-last-included-term": wording!("Forget lastIncludedTerm"),
+            wording!("In elections, a node whose whole log is in its snapshot takes its last term to be 0.");
+        SnapshotWithoutSessions "snapshot-without-sessions": wording!("Leave out the serial numbers"),
+            wording!("A snapshot lacks the serial numbers of the clients.");
+        SnapshotWithoutConfiguration "snapshot-without-configuration": wording!("Leave out the configuration"),
+            wording!("A snapshot lacks the configuration, so a node falls back to the initial one.");
+        SnapshotUncommitted "snapshot-uncommitted": wording!("Include uncommitted entries"),
+            wording!("A node takes a snapshot of its whole log, including entries that are not committed.");
+        ShortenBeforeSaving "shorten-before-saving": wording!("Shorten the log first"),
+            wording!("A node shortens its log before it saves the snapshot, so a crash between the two loses the effect of those entries.");
+    }
+    /// The receiver of InstallSnapshot keeps exactly the entries that follow the snapshot, and loads its state.
+    InstallSnapshot "install-snapshot" {
+        DiscardLogOnSnapshot "discard-log-on-snapshot": wording!("Always discard the log"),
+            wording!("A follower that installs a snapshot discards its whole log, even if the snapshot covers only a prefix of it.");
+        KeepLogOnSnapshot "keep-log-on-snapshot": wording!("Keep a log that does not match"),
+            wording!("A follower saves and acknowledges a snapshot that its log does not match, but goes on with that log.");
+        KeepTailOnSnapshot "keep-tail-on-snapshot": wording!("Keep entries after a conflict"),
+            wording!("A follower keeps the entries after a snapshot even if its log conflicts with the snapshot.");
+        InstallOldSnapshot "install-old-snapshot": wording!("Install an outdated snapshot"),
+            wording!("A follower installs a snapshot that is older than its own, and thus moves backwards.");
+        SkipSnapshotState "skip-snapshot-state": wording!("Do not load the snapshot"),
+            wording!("A node moves lastApplied to the end of a snapshot without loading it into its state machine.");
+    }
+    /// A leader sends its snapshot in place of discarded entries, and goes on after its last index.
+    SendSnapshot "send-snapshot" {
+        MatchEndAfterSnapshot "match-end-after-snapshot": wording!("Overrate an installed snapshot"),
+            wording!("When a follower acknowledges a snapshot, the leader sets its matchIndex to the end of its own log.");
+    }
+    /// A follower skips the entries of an AppendEntries that its snapshot covers.
+    CompactedPrefix "compacted-prefix" {
+        ConflictInSnapshot "conflict-in-snapshot": wording!("Take compacted entries for a conflict"),
+            wording!("A follower that has compacted the entry at prevLogIndex sees a conflict, and deletes its log.");
+        AppendCompactedAgain "append-compacted-again": wording!("Append compacted entries again"),
+            wording!("If an AppendEntries begins within its snapshot, a follower puts all of its entries after the snapshot.");
     }
 }
 

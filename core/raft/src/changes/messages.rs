@@ -22,6 +22,9 @@ impl Server {
         rpc: Rpc,
         host: &mut Host<'_>,
     ) -> Decision {
+        if let Some(rejection) = self.conflict_in_snapshot(&rpc, host) {
+            return rejection;
+        }
         let settings = self.machine.settings;
         let asks_for_vote = matches!(rpc.body, Body::RequestVote { .. });
         let commit_index = self.raft.commit_index();
@@ -68,7 +71,9 @@ fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -
         Body::RequestVote { .. } => election::on_request_vote(raft, from, rpc, settings),
         Body::Vote { .. } => election::on_vote(raft, machine, from, rpc),
         Body::InstallSnapshot(_) => raft.receive(from, rpc, settings),
-        Body::Accepted { .. } | Body::Rejected { .. } | Body::Installed { .. } => leader::on_reply(raft, machine, from, rpc),
+        Body::Accepted { .. } | Body::Rejected { .. } | Body::Installed { .. } => {
+            leader::on_reply(raft, machine, from, rpc)
+        }
     })
 }
 

@@ -1,13 +1,15 @@
 //! The ways to get a rule of the paper wrong on purpose. To read the correct algorithm, skip this folder.
 //!
 //! A change rewrites a message before the node decides about it, or corrects the node's state afterwards. The server
-//! calls this module in a few places, and without changes none of those calls does anything.
+//! calls this module in a few places, and without changes none of those calls does anything. Where a change only drops
+//! one condition of sections 6 to 8, it is named beside that condition.
 //!
 //! - `list.rs`, `set.rs`: the changes with their names, and sets of them;
 //! - `messages.rs`: the way of a message through a changed node, and the changes of terms;
 //! - `follower.rs`, `election.rs`, `leader.rs`: the changes of each part of Figure 2;
 //! - `disk.rs`: what a node forgets or keeps when it crashes;
 //! - `clients.rs`: the changes of the state machine and of responses;
+//! - `members.rs`, `snapshots.rs`: the changes of sections 6 and 7;
 //! - `levers.rs`: what the changes do to the fields of the raft crate.
 
 mod clients;
@@ -17,15 +19,17 @@ mod follower;
 mod leader;
 mod levers;
 mod list;
+mod members;
 mod messages;
 mod set;
+mod snapshots;
 
 pub(crate) use disk::{before_start, lose_in_crash, skips_disk};
 pub(crate) use election::{
     changes_timer, election_timeout, may_time_out, may_win_alone, reuses_terms, start_election,
     timer_settings,
 };
-pub(crate) use leader::{on_synced, sending};
+pub(crate) use leader::{commit, on_synced, sending};
 pub use list::{PaperRule, RuleChange};
 pub(crate) use messages::passes_for_current;
 pub use set::RuleChanges;
@@ -39,6 +43,8 @@ use crate::client::ClientRequest;
 pub(crate) struct Memory {
     /// Whether its log would have a gap, or ends before its commitIndex.
     pub(crate) is_stuck: bool,
+    /// Whether a snapshot has taken its log backwards.
+    has_rewound: bool,
     /// The request for which it has appended an entry at each index that it has not applied yet.
     requests: BTreeMap<u64, ClientRequest>,
 }

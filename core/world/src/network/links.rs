@@ -30,8 +30,8 @@ const US_PER_S: u64 = 1_000_000;
 #[derive(Clone, Copy, Debug)]
 struct Link {
     latency: Latency,
-    /// Whether each message arrives at least 1 µs after the one before it.
-    keeps_distance: bool,
+    /// How many more messages may arrive at the same time as the one before them. Others follow it by 1 µs.
+    ties_left: u16,
     loss_ppm: u32,
     duplicate_ppm: u32,
     reorder_ppm: u32,
@@ -59,8 +59,11 @@ impl Link {
 
     /// Delays an arrival until after that of the message before it.
     fn in_order(&mut self, arrives_at: Micros) -> Micros {
-        self.last_arrival_at =
-            arrives_at.max(self.last_arrival_at + Micros::from(self.keeps_distance));
+        if arrives_at == self.last_arrival_at && self.ties_left > 0 {
+            self.ties_left -= 1;
+        } else {
+            self.last_arrival_at = arrives_at.max(self.last_arrival_at + 1);
+        }
         self.last_arrival_at
     }
 
@@ -150,7 +153,7 @@ impl Links {
         let network = &setup.network;
         let mut link = Link {
             latency: network.latency,
-            keeps_distance: true,
+            ties_left: 0,
             loss_ppm: network.loss_ppm,
             duplicate_ppm: network.duplicate_ppm,
             reorder_ppm: network.reorder_ppm,
@@ -241,10 +244,11 @@ impl Links {
         }
     }
 
-    /// Lets messages on one link arrive at the same time, so that a fixed latency is exact.
+    /// Lets messages on one link arrive at the same time, so that a fixed latency is exact. Their number is limited, because
+    /// an endless exchange over a link without latency would otherwise stop the time.
     pub fn allow_simultaneous_arrivals(&mut self) {
         for link in &mut self.links {
-            link.keeps_distance = false;
+            link.ties_left = u16::MAX;
         }
     }
 

@@ -1,0 +1,52 @@
+//! The changes of which configuration a node uses, and of whom it counts.
+
+use std::rc::Rc;
+
+use glassraft_base::Configuration;
+
+use super::RuleChange::{
+    CountNewMembersOnly, CountOldMembersOnly, ForgetConfiguration, KeepOverwrittenConfiguration,
+    UseCommittedConfiguration,
+};
+use crate::adjusted::Adjusted;
+use crate::configuration::{is_joint, of_members};
+
+impl Adjusted {
+    /// The index up to which the configurations in the log take effect.
+    pub(crate) fn last_in_effect(&self) -> u64 {
+        if self.broken.contains(UseCommittedConfiguration) {
+            self.commit_index()
+        } else {
+            u64::MAX
+        }
+    }
+
+    /// The configuration whose majorities decide.
+    pub(crate) fn deciding_members(&self) -> Rc<Configuration> {
+        let present = self.configuration();
+        if is_joint(present) && self.broken.contains(CountOldMembersOnly) {
+            Rc::new(of_members(present.outgoing.clone()))
+        } else if is_joint(present) && self.broken.contains(CountNewMembersOnly) {
+            Rc::new(of_members(present.voters.clone()))
+        } else {
+            Rc::clone(present)
+        }
+    }
+
+    /// The entries from an index on are about to be overwritten.
+    pub(crate) fn before_overwriting(&mut self, first: u64) {
+        if self.broken.contains(KeepOverwrittenConfiguration) {
+            for (index, _) in &mut self.configurations {
+                *index = (first - 1).min(*index);
+            }
+        }
+    }
+
+    /// The node has read the configurations on its disk.
+    pub(crate) fn after_start(&mut self, initial: &Rc<Configuration>) {
+        if self.broken.contains(ForgetConfiguration) {
+            self.configurations = vec![(0, Rc::clone(initial))];
+            self.use_latest_configuration();
+        }
+    }
+}

@@ -2,8 +2,8 @@
 
 use anyhow::{Result, ensure};
 
-use crate::keyboard::{FOCUSED, press, press_until, retype};
-use crate::page::with_page;
+use crate::keyboard::{FOCUSED, press, press_until, retype, tab_to};
+use crate::page::{Page, with_page};
 
 /// A late AppendEntries deletes nothing, although the follower has entries after those that it brings.
 #[test]
@@ -33,7 +33,10 @@ fn a_hand_made_message_is_refused_beside_the_form_or_explained_by_its_rule() -> 
         page.open("#system=raft&nodes=3&seed=7&view=embed")?;
         page.click("show-rules")?;
         page.wait_for_attribute("show-rules", "aria-expanded", "true")?;
-        ensure!(page.count("rule-group")? == 6, "only the rules of Figure 2");
+        ensure!(
+            page.count("rule-group")? == 9,
+            "Figure 2, and sections 6 to 8"
+        );
         Ok(())
     })
 }
@@ -59,5 +62,36 @@ fn manual_mode_is_in_sight_and_a_node_times_out_on_request() -> Result<()> {
         ensure!(page.count("manual-mode")? == 0, "the line has gone");
         page.click("picture-cluster")?;
         page.leader_after(leader.term).map(drop)
+    })
+}
+
+fn choose_at(page: &Page, node: u64, item: &str) -> Result<()> {
+    tab_to(page, &format!("node-{node}"))?;
+    press(page, "Shift+Enter")?;
+    page.click(item)
+}
+
+#[test]
+fn snapshots_and_membership_changes_need_no_console() -> Result<()> {
+    with_page("whole-paper", "#nodes=3&seed=7", |page| {
+        page.click_in_menu("run-menu", "system-raft")?;
+        let leader = page.leader_after(0)?.id;
+        let follower = leader % 3 + 1;
+        page.click("picture-logs")?;
+        choose_at(page, follower, "menu-crash-in-snapshot")?;
+        choose_at(page, follower, "menu-hand-message")?;
+        page.session()
+            .click("[data-testid=\"hand-call\"] option[value=\"InstallSnapshot\"]")?;
+        page.click("hand-deliver")?;
+        page.wait_for_attribute("rules-step", "data-rule", "save_snapshot")?;
+        page.wait_for_text("arrival", "lastIncludedTerm")?;
+        page.wait_for_text("picture", "log has not been shortened")?;
+        choose_at(page, leader, "menu-change-members")?;
+        page.wait_for("the focus", &format!("{FOCUSED} === 'voters-voters'"))?;
+        retype(page, "n1 n2")?;
+        press(page, "Enter")?;
+        page.wait_for_text("picture", "{1–3}+{1,2}")?;
+        page.wait_for_text("majorities", "of 2 new")?;
+        page.check_accessibility()
     })
 }

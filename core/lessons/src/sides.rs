@@ -134,7 +134,16 @@ impl SideVoters {
     pub fn of(frame: &Frame, side: &[NodeId], bridge: Option<NodeId>) -> Self {
         // What a leader counts is its own configuration.
         let members = side.iter().filter_map(|node| frame.node(*node));
-        let leader = members.max_by_key(|node| (node.role() == Some(Role::Leader), node.term));
+        let leader = members.max_by_key(|node| match node.role() {
+            Some(Role::Leader) => (true, node.term, 0),
+            // The most up-to-date log has the latest configuration.
+            _ if node.has_paper_raft() => (
+                false,
+                node.term_at(node.last_index()).unwrap_or(0),
+                node.last_index(),
+            ),
+            _ => (false, node.term, 0),
+        });
         let configuration =
             leader.map_or_else(Rc::default, |leader| Rc::clone(&leader.configuration));
         let Configuration {

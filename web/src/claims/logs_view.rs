@@ -54,6 +54,7 @@ fn moments(run: &Run) -> Vec<u64> {
                 .count(),
             nodes().any(|node| node.first_index > 1),
             nodes().any(|node| !node.configuration.outgoing.is_empty()),
+            step.after.has_paper_raft() && step.after.snapshot_index >= step.after.first_index,
             step.after.last_index() < step.before.last_index(),
             frame.events * 4 / EVENTS,
         );
@@ -107,6 +108,28 @@ fn every_cell_mark_and_number_is_true_in_random_runs() {
                 screen,
                 &format!("{system:?}, seed {seed}, event {events}"),
             );
+            unseen.retain(|mark| !html.contains(mark));
+        }
+    }
+    assert!(unseen.is_empty(), "no picture has {unseen:?}");
+}
+
+#[test]
+fn configurations_and_snapshots_of_the_whole_paper_are_true() {
+    let mut screens = SCREENS.into_iter().chain(SMALL_SCREENS).cycle();
+    let mut unseen = vec![
+        "class=\"saved\"",
+        "class=\"snapshot\"",
+        "data-field=\"configuration\"",
+        "of 2 new",
+    ];
+    for (name, run) in super::whole_paper::runs(super::sampled_seeds(2, 0..20)) {
+        let moments = moments(&run);
+        let store = Store::still(run);
+        for (events, screen) in moments.into_iter().zip(&mut screens) {
+            store.show_still(events);
+            store.show_as(Picture::Logs);
+            let html = checked(&store, screen, &format!("{name}, event {events}"));
             unseen.retain(|mark| !html.contains(mark));
         }
     }

@@ -22,6 +22,7 @@
 //! - `played`: the runs and the moments in them;
 //! - `lectures`: runs with few faults, and time to look;
 //! - `tables`: runs of the paper's Raft that start from a table;
+//! - `whole_paper`: such runs with membership changes, snapshots and read-only queries;
 //! - `kubernetes`: runs in which kube-apiserver writes objects;
 //! - `programs`: runs with programs of students.
 //!
@@ -45,6 +46,7 @@ mod sequence;
 mod stepping;
 mod tables;
 mod what_if;
+mod whole_paper;
 
 use std::ops::Range;
 
@@ -133,6 +135,16 @@ fn sentences_and_pictures_of_the_papers_raft_are_true() {
         check_run(run, &[0, end], scope, &name, &mut findings);
     }
     conclude("Raft", findings);
+}
+
+#[test]
+fn sentences_and_pictures_of_the_whole_paper_are_true() {
+    let mut findings = Findings::default();
+    for (name, run) in whole_paper::runs(sampled_seeds(2, 0..20)) {
+        let end = run.now();
+        check_run(run, &[end], Scope::HeadlineAndPicture, &name, &mut findings);
+    }
+    conclude("The whole paper", findings);
 }
 
 #[test]

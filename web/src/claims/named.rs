@@ -1,5 +1,6 @@
 //! How sentences name an entry of a log or a request.
 
+use glassraft_core::base::Configuration;
 use glassraft_core::etcd_api::{Operation, Request, RequestUnion, TxnRequest, lock_name};
 use glassraft_core::kubernetes::ObjectWrite;
 use glassraft_core::raft_log::LogEntry;
@@ -42,12 +43,30 @@ pub(super) fn is_entry(text: &str, entry: &LogEntry) -> bool {
     }
 }
 
+/// Whether a text such as `{1–3}+{2,4}` names the old and the new voters of a configuration.
+pub(super) fn is_configuration(text: &str, real: &Configuration) -> bool {
+    let numbers = |half: &str| -> Vec<u8> {
+        let parts = half.trim_matches(['{', '}']).split(',');
+        let ranges = parts.filter_map(|part| {
+            let (first, last) = part.split_once('–').unwrap_or((part, part));
+            Some(first.parse::<u8>().ok()?..=last.parse().ok()?)
+        });
+        ranges.flatten().collect()
+    };
+    let (old, new) = text.split_once('+').unwrap_or(("", text));
+    [(old, &real.outgoing), (new, &real.voters)]
+        .iter()
+        .all(|(half, voters)| voters.iter().map(|voter| voter.number()).eq(numbers(half)))
+}
+
 /// Whether a text names this command of ZooKeeper or Consul: by the value that it writes, or by what it does.
 fn is_command(text: &str, command: &str, term: u64) -> bool {
     let first = format!("no-op entry of term {term}");
     let text = text.trim_end_matches('…');
     let lower = text.to_lowercase();
     match lower.trim_start_matches("the ").trim_start_matches("a ") {
+        "joint configuration" => command.starts_with("members ") && command.contains(" + "),
+        "new configuration" => command.starts_with("members ") && !command.contains(" + "),
         "new session" => command.starts_with("createSession "),
         "end of a session" => command.starts_with("closeSession "),
         "rejected request" => command.starts_with("refused: "),

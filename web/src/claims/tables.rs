@@ -1,6 +1,7 @@
 //! Runs of the paper's Raft that start from a table, with faults, orders and hand-made messages.
 
 use glassraft_core::base::{Micros, NodeId};
+use glassraft_core::console::Console;
 use glassraft_core::logs::Table;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::raft::{Order, Request, RuleChange, Setting};
@@ -16,6 +17,9 @@ const RANDOM_STREAM: u64 = 0x7ab1;
 const ACTIONS: usize = 40;
 const MAX_GAP_US: Micros = 600_000;
 
+/// The longest wait for a console line to finish.
+const MAX_WAIT_US: Micros = 30_000_000;
+
 pub(super) fn start(table: &Table, settings: &[Setting], seed: u64) -> Run {
     let mut setup = Setup::of_system(SystemKind::Raft);
     setup.nodes = table.nodes().last().expect("a table has rows").number();
@@ -23,6 +27,19 @@ pub(super) fn start(table: &Table, settings: &[Setting], seed: u64) -> Run {
     let load = Order::load(table).expect("Raft can reach the table");
     for order in settings.iter().copied().map(Order::Set).chain([load]) {
         run.act(order.action()).expect("nothing has happened yet");
+    }
+    run
+}
+
+/// A run from a typed table, in which these lines are typed at n1.
+pub(super) fn scripted(typed: &str, lines: &[&str]) -> Run {
+    let table = Table::read(typed).expect("the table is valid").into_table();
+    let mut run = start(&table, &[], 1);
+    let mut console = Console::new();
+    for line in lines {
+        console.submit(&mut run, NodeId::new(1).expect("numbers start at 1"), line);
+        let limit = run.now() + MAX_WAIT_US;
+        console.advance_until_idle(&mut run, limit, || false);
     }
     run
 }

@@ -1,13 +1,13 @@
 //! A table of logs as it is drawn, without a run: in the editor, in a storyboard, and while a class votes.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::logs::{Cell, Fate, Possibility, Row, Verdict};
-use glassraft_core::practice::{Question, ShownNode};
+use glassraft_core::base::{Configuration, NodeId, Role};
+use glassraft_core::logs::{Fate, Verdict};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_lessons::paper::{configuration_entries, snapshot_of};
 
+use super::members::members_label;
 use super::node::DisplayState;
-use super::table_draft::{Answered, TableTopic};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Figure {
@@ -21,6 +21,10 @@ pub(crate) struct FigureRow {
     pub(crate) state: DisplayState,
     /// `None` if the log is unknown.
     pub(crate) entries: Option<Vec<FigureEntry>>,
+    /// Its lastIncludedIndex and lastIncludedTerm. The log may still have entries that it covers.
+    pub(crate) snapshot: Option<(u64, u64)>,
+    /// The configuration entries by their indexes. The configuration in a snapshot has the snapshot's index.
+    pub(crate) configurations: Vec<(u64, Configuration)>,
     /// Whether the node can become leader, if the figure tells.
     pub(crate) can_win: Option<Verdict>,
     /// Its currentTerm and votedFor, if the figure is a moment of a run.
@@ -61,77 +65,39 @@ impl FigureEntry {
 }
 
 impl FigureRow {
-    /// A node of a practice question with this log.
-    pub(crate) fn of_shown(shown: &ShownNode, log: &[u64]) -> Self {
-        let entry = |(index, term): (u64, &u64)| FigureEntry::plain(index, *term, shown.commit());
+    /// A row with nothing but its entries.
+    pub(crate) fn new(
+        node: NodeId,
+        state: DisplayState,
+        entries: Option<Vec<FigureEntry>>,
+    ) -> Self {
         Self {
-            node: shown.node(),
-            state: state_of(shown.is_leader(), false),
-            entries: Some((1..).zip(log).map(entry).collect()),
+            node,
+            state,
+            entries,
+            snapshot: None,
+            configurations: Vec::new(),
             can_win: None,
             ballot: None,
         }
     }
+
+    pub(crate) fn configuration_at(&self, index: u64) -> Option<&Configuration> {
+        let found = self.configurations.iter().find(|(at, _)| *at == index);
+        found.map(|(_, configuration)| configuration)
+    }
+
+    /// The last index in the log or the snapshot; 0 if there is none.
+    pub(crate) fn last_index(&self) -> u64 {
+        let indexes = self.entries.iter().flatten().map(|entry| entry.index);
+        indexes
+            .chain(self.snapshot.map(|(index, _)| index))
+            .max()
+            .unwrap_or(0)
+    }
 }
 
 impl Figure {
-    /// The logs that a practice question shows.
-    pub(crate) fn of_question(question: &Question) -> Self {
-        let rows = question.rows().iter();
-        Self {
-            first_index: 1,
-            rows: rows
-                .map(|row| FigureRow::of_shown(row, row.log()))
-                .collect(),
-        }
-    }
-
-    /// A table with the marks of the answers on some topics. All replicas of the entry in `named` stand out.
-    pub(crate) fn of(
-        answered: &Answered,
-        shows: impl Fn(TableTopic) -> bool,
-        named: Option<Cell>,
-    ) -> Self {
-        let table = &answered.table;
-        let violation = match answered.answers.possible() {
-            Possibility::No(violation) if shows(TableTopic::Reach) => Some(violation),
-            _ => None,
-        };
-        let ring = |cell: Cell| match violation {
-            Some(violation) if violation.cells().contains(&cell) => Some(Ring::Offending),
-            Some(violation) => violation.context().contains(&cell).then_some(Ring::Named),
-            None => named
-                .filter(|named| {
-                    named.index == cell.index && table.term_at(*named) == table.term_at(cell)
-                })
-                .map(|_| Ring::Named),
-        };
-        let row = |(node, row): (NodeId, &Row)| {
-            let entry = |(index, term): (u64, &u64)| FigureEntry {
-                fate: answered
-                    .fate(Cell { node, index })
-                    .filter(|_| shows(TableTopic::Survival)),
-                ring: ring(Cell { node, index }),
-                ..FigureEntry::plain(index, *term, row.commit())
-            };
-            FigureRow {
-                node,
-                state: state_of(row.leads(), row.is_down()),
-                entries: row
-                    .log()
-                    .map(|log| (table.first_index()..).zip(log).map(entry).collect()),
-                can_win: answered
-                    .can_win(node)
-                    .filter(|_| shows(TableTopic::Leaders)),
-                ballot: None,
-            }
-        };
-        Self {
-            first_index: table.first_index(),
-            rows: table.nodes().zip(table.rows()).map(row).collect(),
-        }
-    }
-
     /// The logs of a run. As in the Logs view, what conflicts with the leader's log is struck. A committed entry stands
     /// out if the leader lacks it.
     pub(crate) fn of_frame(frame: &Frame) -> Self {
@@ -139,7 +105,9 @@ impl Figure {
         let row = |own: &NodeFrame| {
             let entry = |entry: &LogEntry| {
                 let (index, term) = (entry.index(), entry.term());
-                let leaders = leader.map(|it| it.entry(index).map(LogEntry::term));
+                // A snapshot does not tell which entries it has replaced.
+                let comparable = leader.filter(|other| index >= other.first_index);
+                let leaders = comparable.map(|other| other.entry(index).map(LogEntry::term));
                 let is_committed = index <= own.commit;
                 let is_lacking = leaders.is_some_and(|other| other != Some(term));
                 FigureEntry {
@@ -156,10 +124,15 @@ impl Figure {
                     .then_some(Ring::Offending),
                 }
             };
-            let entries = (1..=own.last_index()).filter_map(|index| own.entry(index));
+            let entries = (own.first_index..=own.last_index()).filter_map(|index| own.entry(index));
             FigureRow {
                 node: own.node,
-                state: own.role().map_or(DisplayState::Crashed, DisplayState::Up),
+                state: match DisplayState::among(frame, own) {
+                    DisplayState::Paused(role) => DisplayState::Up(role),
+                    state => state,
+                },
+                snapshot: snapshot_of(own),
+                configurations: configuration_entries(own).collect(),
                 entries: Some(entries.map(entry).collect()),
                 can_win: None,
                 ballot: Some((own.term, own.vote)),
@@ -171,24 +144,27 @@ impl Figure {
         }
     }
 
-    /// The number of entries in the longest log. An unknown log takes the room of one.
+    /// The number of indexes up to the end of the longest log. An unknown log takes the room of one.
     pub(crate) fn columns(&self) -> usize {
-        let lengths = self
-            .rows
-            .iter()
-            .map(|row| row.entries.as_ref().map_or(1, Vec::len));
+        let lengths = self.rows.iter().map(|row| match row.entries {
+            Some(_) => (self.first_index..=row.last_index()).count(),
+            None => 1,
+        });
         lengths.max().unwrap_or(0)
     }
 
     /// The logs in words for a screen reader, node by node.
     pub(crate) fn to_text(&self) -> String {
         let row = |row: &FigureRow| {
-            let terms = row
-                .entries
-                .iter()
-                .flatten()
-                .map(|entry| format!(" {}", entry.term));
-            format!("{}:{}", row.node, terms.collect::<String>())
+            let mut words = vec![format!("{}:", row.node)];
+            words.extend(row.snapshot.map(|(index, term)| {
+                format!("(lastIncludedIndex {index}, lastIncludedTerm {term})")
+            }));
+            for entry in row.entries.iter().flatten() {
+                words.push(entry.term.to_string());
+                words.extend(row.configuration_at(entry.index).map(members_label));
+            }
+            words.join(" ")
         };
         self.rows.iter().map(row).collect::<Vec<_>>().join("; ")
     }

@@ -36,6 +36,8 @@ pub(crate) enum FormField {
     FastBackUp,
     MaxEntries,
     Manual,
+    Queries,
+    Snapshots,
     // Clients.
     Clients,
     Keys,
@@ -75,8 +77,8 @@ impl FormField {
             Self::Delay => "delay",
             Self::PreVote => "pre-vote",
             Self::CheckQuorum => "check-quorum",
-            Self::ReadMode => "read-mode",
-            Self::SnapshotEntries => "snapshot-entries",
+            Self::ReadMode | Self::Queries => "read-mode",
+            Self::SnapshotEntries | Self::Snapshots => "snapshot-entries",
             Self::CatchUpEntries => "catch-up-entries",
             Self::MaxInflight => "max-inflight",
             Self::MaxMessageSize => "max-message-size",
@@ -122,6 +124,7 @@ impl FormField {
                 ON_OFF
             }
             Self::ReadMode => &["read-index", "lease"],
+            Self::Queries => &["log", "read-index"],
             Self::Verb => &["put", "get", "del"],
             _ => return None,
         })
@@ -146,6 +149,7 @@ impl FormField {
             Self::SnapshotEntries => &["10", "100", "1000", "100000"],
             Self::CatchUpEntries => &["0", "5", "50", "5000"],
             Self::MaxInflight => &["1", "8", "512"],
+            Self::Snapshots => &["off", "3", "10"],
             Self::MaxEntries => &["1", "2", "unlimited"],
             Self::MaxMessageSize => &["0B", "1KiB", "1MiB"],
             Self::Quota => &["10kB", "64MiB"],

@@ -11,21 +11,27 @@ const MAX_PREFILLED: usize = 32;
 /// The field with the terms of the entries. All others are numbers.
 const ENTRIES: &str = "entries";
 
-/// One of the two calls of Figure 2.
+/// A call of Figure 2 or Figure 13.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Call {
     AppendEntries,
     RequestVote,
+    InstallSnapshot,
 }
 
 impl Call {
-    pub(crate) const ALL: [Self; 2] = [Self::AppendEntries, Self::RequestVote];
+    pub(crate) const ALL: [Self; 3] = [
+        Self::AppendEntries,
+        Self::RequestVote,
+        Self::InstallSnapshot,
+    ];
 
     /// The same in the paper, in the console and in every language.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::AppendEntries => "AppendEntries",
             Self::RequestVote => "RequestVote",
+            Self::InstallSnapshot => "InstallSnapshot",
         }
     }
 }
@@ -45,7 +51,7 @@ impl HandMade {
     /// first other node. `None` if there is no other node.
     pub(crate) fn new(frame: &Frame, call: Call, from: Option<NodeId>, to: NodeId) -> Option<Self> {
         let role = match call {
-            Call::AppendEntries => Role::Leader,
+            Call::AppendEntries | Call::InstallSnapshot => Role::Leader,
             Call::RequestVote => Role::Candidate,
         };
         let others = frame.nodes.iter().rev().filter(|node| node.node != to);
@@ -55,13 +61,20 @@ impl HandMade {
         })?;
         let receiver = frame.node(to)?;
         let is_new_term = match call {
-            Call::AppendEntries => receiver.role() == Some(role) && receiver.term == sender.term,
+            Call::AppendEntries | Call::InstallSnapshot => {
+                receiver.role() == Some(role) && receiver.term == sender.term
+            }
             Call::RequestVote => sender.role() != Some(role),
         };
         let term = (sender.term + u64::from(is_new_term)).max(1);
         let mut fields = vec![("term", term.to_string())];
         fields.extend(match call {
             Call::AppendEntries => append_entries(frame, sender, to),
+            Call::InstallSnapshot => {
+                let mut ends = [sender.first_index - 1, sender.commit].into_iter();
+                let index = ends.find(|end| *end > 0).unwrap_or(sender.last_index());
+                place(["lastIncludedIndex", "lastIncludedTerm"], sender, index)
+            }
             Call::RequestVote => {
                 place(["lastLogIndex", "lastLogTerm"], sender, sender.last_index())
             }
@@ -102,7 +115,7 @@ pub(crate) fn is_made_up(entry: &LogEntry) -> bool {
 }
 
 fn place(names: [&'static str; 2], node: &NodeFrame, index: u64) -> Vec<(&'static str, String)> {
-    let term = node.entry(index).map_or(0, LogEntry::term);
+    let term = node.term_at(index).unwrap_or(0);
     let values = [index, term].map(|value| value.to_string());
     names.into_iter().zip(values).collect()
 }
@@ -110,7 +123,9 @@ fn place(names: [&'static str; 2], node: &NodeFrame, index: u64) -> Vec<(&'stati
 /// The entries from nextIndex on. A node that does not lead has none to send.
 fn append_entries(frame: &Frame, sender: &NodeFrame, to: NodeId) -> Vec<(&'static str, String)> {
     let progress = frame.progress(sender.node, to);
-    let next = progress.map_or(sender.last_index() + 1, |it| it.next_index());
+    let next = progress.map_or(sender.last_index() + 1, |peer| {
+        peer.next_index().max(sender.first_index)
+    });
     let entries = (next..).map_while(|index| sender.entry(index));
     let all = entries.map(|entry| entry.term().to_string());
     let terms: Vec<String> = all.take(MAX_PREFILLED).collect();

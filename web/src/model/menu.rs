@@ -67,6 +67,13 @@ pub(crate) enum MenuAction {
     SendRequest,
     /// Open the form for a hand-made message.
     HandMessage,
+    TakeSnapshot,
+    /// Crash between saving the next snapshot and shortening the log.
+    CrashInSnapshot,
+    /// Have the leader add the node (`true`) or remove it, in a single-server change.
+    Member(bool),
+    /// Open the form for a change by joint consensus.
+    ChangeMembers,
     DiskSlow,
     /// Reset the disk's speed to that of the run's setup.
     DiskDefault,
@@ -106,7 +113,11 @@ impl MenuAction {
             Self::TakeLeadership | Self::TransferLeadership | Self::NodeSettings => {
                 system == SystemKind::Etcd
             }
-            Self::HandMessage => system == SystemKind::Raft,
+            Self::HandMessage
+            | Self::TakeSnapshot
+            | Self::CrashInSnapshot
+            | Self::Member(_)
+            | Self::ChangeMembers => system == SystemKind::Raft,
             // The messages of the other systems are parts of TCP connections, which keep their order.
             Self::Campaign
             | Self::ElectionTimeout

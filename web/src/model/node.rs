@@ -52,6 +52,8 @@ pub(crate) enum DisplayState {
     Learner,
     /// Running, but not yet contacted by a leader of the cluster that it joins.
     Waiting,
+    /// A follower of the paper's Raft that is not in the configuration.
+    Outside,
     /// The process is paused.
     Paused(Role),
     /// Down; it can be restarted.
@@ -76,6 +78,24 @@ impl DisplayState {
         }
     }
 
+    /// The same, but a node is [`Self::Outside`] if neither it nor any leader or candidate counts it as a member.
+    pub(crate) fn among(frame: &Frame, node: &NodeFrame) -> Self {
+        let counts = |other: &NodeFrame| other.configuration.is_voter(node.node);
+        let mut counting = frame
+            .nodes
+            .iter()
+            .filter(|other| other.role().is_some_and(|role| role != Role::Follower));
+        let is_outside = node.state == NodeState::Up(Role::Follower)
+            && !counts(node)
+            && node.has_paper_raft()
+            && !counting.any(|other| counts(other));
+        if is_outside {
+            Self::Outside
+        } else {
+            Self::of(node)
+        }
+    }
+
     /// Whether the node is crashed or removed.
     pub(crate) fn is_down(self) -> bool {
         matches!(self, Self::Crashed | Self::Removed)
@@ -87,6 +107,7 @@ impl DisplayState {
             Self::Up(role) => role.name(),
             Self::Learner => "learner",
             Self::Waiting => "waiting",
+            Self::Outside => "outside",
             Self::Paused(_) => "paused",
             Self::Crashed => "crashed",
             Self::Removed => "removed",

@@ -7,8 +7,10 @@ use glassraft_core::etcd_api::Operation;
 use glassraft_core::narration::{Subject, Tally};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{LinkOverrides, NodeFrame, NodeState};
+use glassraft_raft::configuration_of;
 use yew::prelude::*;
 
+use crate::model::members_label;
 use crate::session::use_view;
 use crate::words::{self, EntryCopies, shortened};
 
@@ -37,6 +39,9 @@ impl EntryId {
 
 /// The value that an entry writes, or else its operation.
 pub(crate) fn value(entry: &LogEntry, max_chars: usize) -> String {
+    if let Some(configuration) = configuration_of(entry) {
+        return members_label(&configuration);
+    }
     let subject = Subject::of_entry(entry);
     match (subject.value(), &subject) {
         (_, Subject::Object(object)) => shortened(object.head.name.as_bytes(), max_chars),
@@ -106,11 +111,10 @@ pub(crate) fn copies(
     let has_copy =
         |node: NodeId| find(node).is_some_and(|node| node.has_on_disk(entry.index, entry.term));
     let outgoing = &configuration.outgoing;
-    let missing = configuration
-        .voters
+    let missing = nodes
         .iter()
-        .copied()
-        .filter(|node| !has_copy(*node));
+        .map(|node| node.node)
+        .filter(|node| configuration.is_voter(*node) && !has_copy(*node));
     let (cut, reachable): (Vec<_>, Vec<_>) =
         missing.partition(|node| links.get(source.node, *node).cut);
     let is_down = |node: &NodeId| find(*node).is_some_and(|node| node.role().is_none());

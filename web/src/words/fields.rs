@@ -3,8 +3,9 @@
 //! The raft crate has one struct for all messages, so `index`, `log_term` and `commit` mean something else in each kind.
 
 use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemKind};
+use glassraft_raft::answers_snapshot;
 
-use crate::texts::raft_rules;
+use crate::texts::{logs_view, raft_rules, whole_paper};
 
 /// A message in the paper's terms.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +28,13 @@ pub(crate) struct Field {
 /// Raft log, since the others use the kinds of messages for their own.
 pub(crate) fn of(system: SystemKind, message: &RaftMessage) -> Option<Fields> {
     let packet = &message.packet;
+    if system == SystemKind::Raft && answers_snapshot(packet) {
+        return Some(Fields {
+            name: whole_paper::snapshot_reply(),
+            fields: vec![field("term", packet.term)],
+            is_refusal: packet.reject,
+        });
+    }
     Some(Fields {
         name: name(packet.kind).filter(|_| packet.label == 0)?,
         fields: fields(system, message),
@@ -109,11 +117,21 @@ fn fields(system: SystemKind, message: &RaftMessage) -> Vec<Field> {
         }
         // Not leaderCommit: the leader lowers it to the receiver's matchIndex.
         MessageKind::Heartbeat => vec![term, field("commit", commit)],
-        MessageKind::Snapshot => vec![
-            term,
-            field("lastIncludedIndex", index),
-            field("lastIncludedTerm", log_term),
-        ],
+        MessageKind::Snapshot => {
+            let mut all = vec![
+                term,
+                field("lastIncludedIndex", index),
+                field("lastIncludedTerm", log_term),
+            ];
+            if system == SystemKind::Raft {
+                all.extend([
+                    field("offset", 0),
+                    field("data", logs_view::snapshot()),
+                    field("done", true),
+                ]);
+            }
+            all
+        }
         MessageKind::ReadIndexResponse => vec![term, field("readIndex", index)],
         MessageKind::HeartbeatResponse | MessageKind::TimeoutNow | MessageKind::TransferLeader => {
             vec![term]

@@ -61,7 +61,10 @@ pub(crate) fn label_and_hint(field: FormField) -> (&'static str, &'static str) {
         FormField::PreVote => (fields::pre_vote(), fields::pre_vote_hint()),
         FormField::CheckQuorum => (fields::check_quorum(), fields::check_quorum_hint()),
         FormField::ReadMode => (fields::read_mode(), fields::read_mode_hint()),
-        FormField::SnapshotEntries => (fields::snapshot_entries(), fields::snapshot_entries_hint()),
+        FormField::Queries => (fields::read_mode(), texts::whole_paper::read_mode_hint()),
+        FormField::SnapshotEntries | FormField::Snapshots => {
+            (fields::snapshot_entries(), fields::snapshot_entries_hint())
+        }
         FormField::CatchUpEntries => (fields::catch_up_entries(), fields::catch_up_entries_hint()),
         FormField::MaxInflight => (fields::max_inflight(), fields::max_inflight_hint()),
         FormField::MaxMessageSize => (fields::max_message_size(), fields::max_message_size_hint()),

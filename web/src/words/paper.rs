@@ -1,12 +1,14 @@
 //! Sentences about the paper's Raft, where they differ from those about etcd.
 
-use glassraft_core::base::{HaltReason, NodeId, Role};
+use glassraft_core::base::{Configuration, HaltReason, NodeId, Role};
 use glassraft_core::narration::Sentence;
 use glassraft_core::systems::raft::{Order, Request, Setting, Settings};
 use glassraft_core::world::{Action, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use crate::model::{Call, Voice, as_shown};
-use crate::texts::{Phrase, Piece, actions, changes, events, list, messages, paper, phrase};
+use crate::texts::{
+    Phrase, Piece, actions, changes, events, list, messages, paper, phrase, raft_rules, whole_paper,
+};
 
 use super::systems;
 
@@ -24,6 +26,16 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
             node,
             reason: HaltReason::LogLost,
         } => Some(changes::halts(*node)),
+        Sentence::MembershipChanged {
+            node,
+            configuration: used,
+        } => Some(configuration(*node, used)),
+        // The snapshot may also be the leader's.
+        Sentence::CompactedLog {
+            node,
+            snapshot,
+            first,
+        } => Some(phrase!(raft_rules::Compacts, node, index = snapshot, first)),
         Sentence::MessageSent { packet, to } => {
             let (from, to, message) = (packet.from, list(to.iter().copied()), message(packet)?);
             Some(phrase!(events::Sent, voice = VOICE, from, to, message))
@@ -50,6 +62,16 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
     }
 }
 
+/// Which configuration a node uses.
+pub(crate) fn configuration(node: NodeId, used: &Configuration) -> Phrase {
+    let [old, new] = [&used.outgoing, &used.voters].map(|voters| list(voters.iter().copied()));
+    if used.outgoing.is_empty() {
+        phrase!(whole_paper::Uses, node, new)
+    } else {
+        phrase!(whole_paper::UsesJoint, node, old, new)
+    }
+}
+
 fn message(packet: &Packet) -> Option<Phrase> {
     Some(match as_shown(SystemKind::Raft, packet).kind {
         MessageKind::Heartbeat => messages::with_heartbeat(VOICE).into(),
@@ -60,13 +82,14 @@ fn message(packet: &Packet) -> Option<Phrase> {
     })
 }
 
-fn order(node: NodeId, order: Order) -> Option<Phrase> {
+pub(super) fn order(node: NodeId, order: Order) -> Option<Phrase> {
     Some(match order {
         Order::Load(_) => paper::loaded().into(),
         Order::Set(changed) => setting(changed)?,
         Order::Hand { from, request } => {
             let name = match request {
                 Request::RequestVote { .. } => Call::RequestVote.name(),
+                Request::InstallSnapshot { .. } => Call::InstallSnapshot.name(),
                 _ => Call::AppendEntries.name(),
             };
             phrase!(paper::Handed, node, name, from)
@@ -74,6 +97,15 @@ fn order(node: NodeId, order: Order) -> Option<Phrase> {
         Order::Stand { .. } => actions::campaign(VOICE, node),
         Order::Propose { count } => phrase!(paper::Propose, node, count),
         Order::ProposeRival => phrase!(paper::Propose, node, count = 1_u64),
+        Order::Members(members) => whole_paper::first_members(list(members)),
+        Order::Reconfigure(members) => {
+            phrase!(whole_paper::Reconfigure, node, members = list(members))
+        }
+        Order::AddMember(member) => phrase!(whole_paper::Add, node, member),
+        Order::RemoveMember(member) => phrase!(whole_paper::Remove, node, member),
+        Order::Snapshot(_) => whole_paper::snapshot(node),
+        Order::CrashInSnapshot => whole_paper::will_crash(node),
+        Order::Timeouts(_) => whole_paper::set_timeout(node),
         Order::Hold { to, .. } => phrase!(paper::HoldNext, node, to),
         Order::Replicate { to, .. } => phrase!(paper::Replicate, node, to),
         _ => return None,
@@ -85,6 +117,11 @@ fn setting(setting: Setting) -> Option<Phrase> {
         Setting::NoOp(is_on) => paper::set_no_op(is_on),
         Setting::FastBackUp(is_on) => paper::set_fast_back_up(is_on),
         Setting::MaxEntries(count) => paper::set_max_entries(count.unwrap_or(0)),
+        Setting::SnapshotEntries(None) => whole_paper::set_no_snapshots().into(),
+        Setting::SnapshotEntries(Some(count)) => whole_paper::set_snapshots(count),
+        Setting::ReadIndex(true) => whole_paper::set_read_index().into(),
+        Setting::ReadIndex(false) => whole_paper::set_read_log().into(),
+        Setting::Heartbeat(_) => whole_paper::set_heartbeat().into(),
         Setting::Timers(is_on) => paper::set_timers(is_on),
         Setting::Sending(is_on) => paper::set_sending(is_on),
         Setting::Break(change) | Setting::Keep(change) => {

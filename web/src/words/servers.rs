@@ -52,8 +52,12 @@ pub(super) fn addition(system: SystemKind, situation: &Situation) -> Option<Phra
     // It is not known what a program needs the others for.
     let commits = system != SystemKind::Maelstrom;
     Some(match situation {
-        Situation::NoMajority { up, .. } => {
-            let running = phrase!(situations::NodesRun, voice, all = up.of, count = up.count);
+        Situation::NoMajority { up, all_vote } => {
+            let running = if system == SystemKind::Raft && !all_vote {
+                phrase!(situations::VotersRun, voice, all = up.of, count = up.count)
+            } else {
+                phrase!(situations::NodesRun, voice, all = up.of, count = up.count)
+            };
             if commits {
                 running.then(situations::no_commit(voice))
             } else {

@@ -6,7 +6,7 @@ use glassraft_core::kubernetes::name_of;
 use glassraft_core::narration::Subject;
 
 use crate::model::Voice;
-use crate::texts::{Phrase, Piece, common, entries, phrase};
+use crate::texts::{Phrase, Piece, common, entries, phrase, whole_paper};
 use crate::words::kubernetes;
 use crate::words::text::{beginning, readable};
 
@@ -97,6 +97,8 @@ pub(super) fn entry(voice: Voice, subject: &Subject) -> Phrase {
 /// A command of ZooKeeper or Consul that writes no value.
 fn without_value(voice: Voice, command: &str) -> Phrase {
     match command.split(' ').next() {
+        Some("members") if command.contains('+') => whole_paper::joint_entry().into(),
+        Some("members") => whole_paper::new_entry().into(),
         Some(CREATE_SESSION) => entries::new_session(voice).into(),
         Some(CLOSE_SESSION) => entries::end_of_session(voice).into(),
         Some(REFUSED_WRITE) => entries::refusal(voice).into(),

@@ -265,6 +265,7 @@ pub(crate) fn role(voice: Voice, system: SystemKind, state: DisplayState) -> &'s
         DisplayState::Up(Role::Candidate) => nodes::candidate(voice),
         DisplayState::Learner => nodes::learner(voice),
         DisplayState::Waiting => nodes::joining(voice),
+        DisplayState::Outside => crate::texts::whole_paper::outside(),
         DisplayState::Paused(_) => nodes::paused(voice),
         DisplayState::Crashed => nodes::crashed(voice),
         DisplayState::Removed => nodes::removed(voice),

@@ -763,3 +763,57 @@ resumes = { $node } arbeitet die Nachrichten ab, die eingetroffen sind, während
 
 # holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
 holds-back = { $node } bereitet eine Nachricht an { $to } vor, hält sie aber zurück, bis das Schreiben auf die Platte beendet ist.
+
+# group-queries = Read-only queries
+group-queries = Leseanfragen
+
+# source-section = Raft paper, { $section }
+source-section = Raft-Paper, { $section }
+
+# covered = Skip the entries that the snapshot covers, because they are committed.
+covered = Überspringe die Einträge, die der Snapshot abdeckt, denn sie sind committet.
+
+# covered-short = Skip what the snapshot covers
+covered-short = Überspringe, was der Snapshot abdeckt
+
+# known-snapshot = Ignore a snapshot that is no newer than the node's own, or that contradicts a committed entry.
+known-snapshot = Ignoriere einen Snapshot, der nicht neuer als der eigene ist oder einem committeten Eintrag widerspricht.
+
+# save-snapshot = Once a snapshot is complete, save it in place of the previous one, and only then shorten the log.
+save-snapshot = Speichere einen vollständigen Snapshot anstelle des vorigen und kürze erst dann das Log.
+
+# save-snapshot-short = Save the snapshot, then shorten the log
+save-snapshot-short = Erst speichern, dann das Log kürzen
+
+# recover = After a restart, load the snapshot and set commitIndex and lastApplied to its last index. Keep only entries that continue it.
+recover = Lade nach einem Neustart den Snapshot und setze commitIndex und lastApplied auf seinen letzten Index. Behalte nur Einträge, die ihn fortsetzen.
+
+# recover-short = Start from the snapshot
+recover-short = Starte mit dem Snapshot
+
+# latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
+latest = Verwende die neueste Konfiguration in Log oder Snapshot, auch vor ihrem Commit. Wird ihr Eintrag gelöscht, kehre zur vorigen zurück.
+
+# latest-short = Use the newest configuration
+latest-short = Verwende die neueste Konfiguration
+
+# one-change = Begin a change only once the previous one is committed. A single-server change also needs a committed entry from the current term.
+one-change = Beginne eine Änderung erst, wenn die vorige committet ist. Die Änderung eines einzelnen Servers braucht zudem einen committeten Eintrag aus dem aktuellen Term.
+
+# one-change-short = Make one change at a time
+one-change-short = Eine Änderung nach der anderen
+
+# disregard = When the members change, ignore candidates while the leader is in contact, so that removed nodes cannot depose it.
+disregard = Ignoriere bei wechselnden Mitgliedern Kandidaten, solange Kontakt zum Leader besteht, damit entfernte Knoten ihn nicht absetzen.
+
+# know-commit = Answer a query only after committing an entry from the current term, because until then commitIndex may be too low.
+know-commit = Beantworte eine Anfrage erst nach dem Commit eines Eintrags aus dem aktuellen Term, denn bis dahin kann commitIndex zu niedrig sein.
+
+# know-commit-short = First commit an entry of this term
+know-commit-short = Committe zuerst im aktuellen Term
+
+# confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
+confirm = Beantworte eine Anfrage erst, wenn eine Mehrheit auf danach gesendete Nachrichten geantwortet hat, denn es kann einen neueren Leader geben.
+
+# confirm-short = A majority must confirm the leader
+confirm-short = Eine Mehrheit muss den Leader bestätigen

@@ -306,3 +306,24 @@ goes-down = { $node } goes down and keeps only what is on its disk: *term { $ter
 starts = { $node } starts as a follower in *term { $term }*, and its log ends at index { $last }.
 resumes = { $node } works through the messages that arrived while it could not run.
 holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
+
+## The rules of sections 6 to 8 that only the paper's Raft has.
+
+group-queries = Read-only queries
+source-section = Raft paper, { $section }
+covered = Skip the entries that the snapshot covers, because they are committed.
+covered-short = Skip what the snapshot covers
+known-snapshot = Ignore a snapshot that is no newer than the node's own, or that contradicts a committed entry.
+save-snapshot = Once a snapshot is complete, save it in place of the previous one, and only then shorten the log.
+save-snapshot-short = Save the snapshot, then shorten the log
+recover = After a restart, load the snapshot and set commitIndex and lastApplied to its last index. Keep only entries that continue it.
+recover-short = Start from the snapshot
+latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
+latest-short = Use the newest configuration
+one-change = Begin a change only once the previous one is committed. A single-server change also needs a committed entry from the current term.
+one-change-short = Make one change at a time
+disregard = When the members change, ignore candidates while the leader is in contact, so that removed nodes cannot depose it.
+know-commit = Answer a query only after committing an entry from the current term, because until then commitIndex may be too low.
+know-commit-short = First commit an entry of this term
+confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
+confirm-short = A majority must confirm the leader

@@ -763,3 +763,57 @@ resumes = { $node } procesa los mensajes que llegaron mientras no podía ejecuta
 
 # holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
 holds-back = { $node } prepara un mensaje para { $to }, pero lo retiene hasta que termine su propia escritura en disco.
+
+# group-queries = Read-only queries
+group-queries = Consultas de solo lectura
+
+# source-section = Raft paper, { $section }
+source-section = Artículo de Raft, { $section }
+
+# covered = Skip the entries that the snapshot covers, because they are committed.
+covered = Omite las entradas que cubre el snapshot, porque están confirmadas.
+
+# covered-short = Skip what the snapshot covers
+covered-short = Omite lo que cubre el snapshot
+
+# known-snapshot = Ignore a snapshot that is no newer than the node's own, or that contradicts a committed entry.
+known-snapshot = Ignora un snapshot que no sea más reciente que el propio o que contradiga una entrada confirmada.
+
+# save-snapshot = Once a snapshot is complete, save it in place of the previous one, and only then shorten the log.
+save-snapshot = Cuando un snapshot esté completo, guárdalo en lugar del anterior, y solo entonces acorta el log.
+
+# save-snapshot-short = Save the snapshot, then shorten the log
+save-snapshot-short = Guarda el snapshot y luego acorta el log
+
+# recover = After a restart, load the snapshot and set commitIndex and lastApplied to its last index. Keep only entries that continue it.
+recover = Tras un reinicio, carga el snapshot y pon commitIndex y lastApplied en su último índice. Conserva solo las entradas que lo continúan.
+
+# recover-short = Start from the snapshot
+recover-short = Arranca desde el snapshot
+
+# latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
+latest = Usa la configuración más reciente del log o del snapshot, aun sin confirmar. Si se borra su entrada, vuelve a la anterior.
+
+# latest-short = Use the newest configuration
+latest-short = Usa la configuración más reciente
+
+# one-change = Begin a change only once the previous one is committed. A single-server change also needs a committed entry from the current term.
+one-change = Empieza un cambio solo cuando el anterior esté confirmado. El cambio de un solo servidor exige además una entrada confirmada del mandato actual.
+
+# one-change-short = Make one change at a time
+one-change-short = Haz los cambios de uno en uno
+
+# disregard = When the members change, ignore candidates while the leader is in contact, so that removed nodes cannot depose it.
+disregard = Si cambian los miembros, ignora a los candidatos mientras haya contacto con el líder, para que los nodos eliminados no lo destituyan.
+
+# know-commit = Answer a query only after committing an entry from the current term, because until then commitIndex may be too low.
+know-commit = Responde a una consulta solo tras confirmar una entrada del mandato actual, porque hasta entonces commitIndex puede ser demasiado bajo.
+
+# know-commit-short = First commit an entry of this term
+know-commit-short = Confirma antes una entrada del mandato
+
+# confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
+confirm = Responde a una consulta solo cuando una mayoría haya contestado a mensajes enviados tras su llegada, porque puede haber un líder más reciente.
+
+# confirm-short = A majority must confirm the leader
+confirm-short = Una mayoría debe ratificar al líder

@@ -763,3 +763,57 @@ resumes = { $node } traite les messages arrivés pendant qu’il ne pouvait pas 
 
 # holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
 holds-back = { $node } prépare un message pour { $to }, mais le retient jusqu’à la fin de sa propre écriture sur disque.
+
+# group-queries = Read-only queries
+group-queries = Requêtes en lecture seule
+
+# source-section = Raft paper, { $section }
+source-section = Article sur Raft, { $section }
+
+# covered = Skip the entries that the snapshot covers, because they are committed.
+covered = Sauter les entrées que couvre le snapshot, car elles sont validées.
+
+# covered-short = Skip what the snapshot covers
+covered-short = Sauter ce que couvre le snapshot
+
+# known-snapshot = Ignore a snapshot that is no newer than the node's own, or that contradicts a committed entry.
+known-snapshot = Ignorer un snapshot qui n’est pas plus récent que celui du nœud, ou qui contredit une entrée validée.
+
+# save-snapshot = Once a snapshot is complete, save it in place of the previous one, and only then shorten the log.
+save-snapshot = Une fois le snapshot complet, l’enregistrer à la place du précédent, et ensuite seulement raccourcir le journal.
+
+# save-snapshot-short = Save the snapshot, then shorten the log
+save-snapshot-short = Enregistrer, puis raccourcir le journal
+
+# recover = After a restart, load the snapshot and set commitIndex and lastApplied to its last index. Keep only entries that continue it.
+recover = Au redémarrage, charger le snapshot et fixer commitIndex et lastApplied à son dernier index. Ne garder que les entrées qui le prolongent.
+
+# recover-short = Start from the snapshot
+recover-short = Démarrer à partir du snapshot
+
+# latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
+latest = Utiliser la dernière configuration du journal ou du snapshot, même non validée. Si son entrée est supprimée, revenir à la précédente.
+
+# latest-short = Use the newest configuration
+latest-short = Utiliser la dernière configuration
+
+# one-change = Begin a change only once the previous one is committed. A single-server change also needs a committed entry from the current term.
+one-change = Ne commencer un changement qu’une fois le précédent validé. Le changement d’un seul serveur exige aussi une entrée validée du mandat actuel.
+
+# one-change-short = Make one change at a time
+one-change-short = Un seul changement à la fois
+
+# disregard = When the members change, ignore candidates while the leader is in contact, so that removed nodes cannot depose it.
+disregard = Quand les membres changent, ignorer les candidats tant que le leader est en contact, pour que les nœuds retirés ne le destituent pas.
+
+# know-commit = Answer a query only after committing an entry from the current term, because until then commitIndex may be too low.
+know-commit = Ne répondre à une requête qu’après avoir validé une entrée du mandat actuel, car d’ici là commitIndex peut être trop bas.
+
+# know-commit-short = First commit an entry of this term
+know-commit-short = Valider d’abord une entrée du mandat
+
+# confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
+confirm = Ne répondre à une requête que lorsqu’une majorité a répondu à des messages envoyés après son arrivée, car un leader plus récent peut exister.
+
+# confirm-short = A majority must confirm the leader
+confirm-short = Une majorité doit confirmer le leader

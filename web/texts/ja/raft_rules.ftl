@@ -763,3 +763,57 @@ resumes = { $node }は、動けなかった間に届いたメッセージを順�
 
 # holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
 holds-back = { $node }は{ $to }へのメッセージを用意しますが、自分のディスクへの書き込みが終わるまで送りません。
+
+# group-queries = Read-only queries
+group-queries = 読み取り専用クエリ
+
+# source-section = Raft paper, { $section }
+source-section = Raft論文、{ $section }
+
+# covered = Skip the entries that the snapshot covers, because they are committed.
+covered = スナップショットに含まれるエントリはコミット済みなので、読み飛ばします。
+
+# covered-short = Skip what the snapshot covers
+covered-short = スナップショットの範囲は読み飛ばす
+
+# known-snapshot = Ignore a snapshot that is no newer than the node's own, or that contradicts a committed entry.
+known-snapshot = 自分のものより新しくないスナップショットや、コミット済みのエントリと矛盾するものは無視します。
+
+# save-snapshot = Once a snapshot is complete, save it in place of the previous one, and only then shorten the log.
+save-snapshot = スナップショットがそろったら前のものと置き換えて保存し、その後でログを短縮します。
+
+# save-snapshot-short = Save the snapshot, then shorten the log
+save-snapshot-short = 保存してからログを短縮する
+
+# recover = After a restart, load the snapshot and set commitIndex and lastApplied to its last index. Keep only entries that continue it.
+recover = 再起動後はスナップショットを読み込み、commitIndexとlastAppliedをその末尾に合わせます。それに続くエントリだけを残します。
+
+# recover-short = Start from the snapshot
+recover-short = スナップショットから起動する
+
+# latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
+latest = コミット前でも、ログまたはスナップショットの最新の構成を使います。そのエントリが削除されたら、前の構成に戻ります。
+
+# latest-short = Use the newest configuration
+latest-short = 最新の構成を使う
+
+# one-change = Begin a change only once the previous one is committed. A single-server change also needs a committed entry from the current term.
+one-change = 前の変更がコミットされてから次を始めます。1台ずつの変更には、現在の任期のコミット済みエントリも必要です。
+
+# one-change-short = Make one change at a time
+one-change-short = 変更は一度に1つだけ
+
+# disregard = When the members change, ignore candidates while the leader is in contact, so that removed nodes cannot depose it.
+disregard = メンバーが変わる場合、削除されたノードがリーダーを退任させないよう、リーダーと連絡が取れている間は候補者を無視します。
+
+# know-commit = Answer a query only after committing an entry from the current term, because until then commitIndex may be too low.
+know-commit = 現在の任期のエントリをコミットしてからクエリに応答します。それまではcommitIndexが小さすぎる可能性があるためです。
+
+# know-commit-short = First commit an entry of this term
+know-commit-short = まず現在の任期でコミットする
+
+# confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
+confirm = 新しいリーダーがいるかもしれないので、クエリの到着後に送ったメッセージに過半数が答えてから応答します。
+
+# confirm-short = A majority must confirm the leader
+confirm-short = 過半数がリーダーを確認する

@@ -763,3 +763,57 @@ resumes = { $node } processa as mensagens que chegaram enquanto ele não podia e
 
 # holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
 holds-back = { $node } prepara uma mensagem para { $to }, mas a retém até terminar sua própria gravação em disco.
+
+# group-queries = Read-only queries
+group-queries = Consultas somente de leitura
+
+# source-section = Raft paper, { $section }
+source-section = Artigo do Raft, { $section }
+
+# covered = Skip the entries that the snapshot covers, because they are committed.
+covered = Pule as entradas que o snapshot cobre, porque estão efetivadas.
+
+# covered-short = Skip what the snapshot covers
+covered-short = Pule o que o snapshot cobre
+
+# known-snapshot = Ignore a snapshot that is no newer than the node's own, or that contradicts a committed entry.
+known-snapshot = Ignore um snapshot que não seja mais recente que o próprio ou que contradiga uma entrada efetivada.
+
+# save-snapshot = Once a snapshot is complete, save it in place of the previous one, and only then shorten the log.
+save-snapshot = Quando um snapshot estiver completo, salve-o no lugar do anterior, e só então encurte o log.
+
+# save-snapshot-short = Save the snapshot, then shorten the log
+save-snapshot-short = Salve o snapshot e depois encurte o log
+
+# recover = After a restart, load the snapshot and set commitIndex and lastApplied to its last index. Keep only entries that continue it.
+recover = Ao reiniciar, carregue o snapshot e ajuste commitIndex e lastApplied ao seu último índice. Mantenha só as entradas que o continuam.
+
+# recover-short = Start from the snapshot
+recover-short = Inicie a partir do snapshot
+
+# latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
+latest = Use a configuração mais recente do log ou do snapshot, mesmo não efetivada. Se a entrada for apagada, volte à anterior.
+
+# latest-short = Use the newest configuration
+latest-short = Use a configuração mais recente
+
+# one-change = Begin a change only once the previous one is committed. A single-server change also needs a committed entry from the current term.
+one-change = Comece uma mudança só depois de efetivada a anterior. A mudança de um único servidor exige também uma entrada efetivada do mandato atual.
+
+# one-change-short = Make one change at a time
+one-change-short = Faça uma mudança de cada vez
+
+# disregard = When the members change, ignore candidates while the leader is in contact, so that removed nodes cannot depose it.
+disregard = Quando os membros mudam, ignore candidatos enquanto houver contato com o líder, para que nós removidos não o destituam.
+
+# know-commit = Answer a query only after committing an entry from the current term, because until then commitIndex may be too low.
+know-commit = Responda a uma consulta só após efetivar uma entrada do mandato atual, porque até lá commitIndex pode estar baixo demais.
+
+# know-commit-short = First commit an entry of this term
+know-commit-short = Efetive antes uma entrada do mandato
+
+# confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
+confirm = Responda a uma consulta só quando a maioria tiver respondido a mensagens enviadas após sua chegada, porque pode haver um líder mais recente.
+
+# confirm-short = A majority must confirm the leader
+confirm-short = A maioria deve confirmar o líder

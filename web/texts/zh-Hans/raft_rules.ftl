@@ -763,3 +763,57 @@ resumes = { $node } 逐一处理在它无法运行期间到达的消息。
 
 # holds-back = { $node } prepares a message for { $to }, but holds it back until its own disk write has finished.
 holds-back = { $node } 准备好了发给 { $to } 的消息，但要等自己写盘完成后才发出。
+
+# group-queries = Read-only queries
+group-queries = 只读查询
+
+# source-section = Raft paper, { $section }
+source-section = Raft 论文，{ $section }
+
+# covered = Skip the entries that the snapshot covers, because they are committed.
+covered = 跳过快照已涵盖的条目，因为它们已提交。
+
+# covered-short = Skip what the snapshot covers
+covered-short = 跳过快照已涵盖的条目
+
+# known-snapshot = Ignore a snapshot that is no newer than the node's own, or that contradicts a committed entry.
+known-snapshot = 如果快照不比自己的新，或与已提交的条目矛盾，就忽略它。
+
+# save-snapshot = Once a snapshot is complete, save it in place of the previous one, and only then shorten the log.
+save-snapshot = 快照完整后，先保存它以取代旧快照，然后才截短日志。
+
+# save-snapshot-short = Save the snapshot, then shorten the log
+save-snapshot-short = 先保存快照，再截短日志
+
+# recover = After a restart, load the snapshot and set commitIndex and lastApplied to its last index. Keep only entries that continue it.
+recover = 重启后加载快照，把 commitIndex 和 lastApplied 设为它的最后一个索引。只保留与它衔接的条目。
+
+# recover-short = Start from the snapshot
+recover-short = 从快照启动
+
+# latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
+latest = 使用日志或快照中最新的配置，即使它尚未提交。如果该条目被删除，就退回上一份配置。
+
+# latest-short = Use the newest configuration
+latest-short = 使用最新的配置
+
+# one-change = Begin a change only once the previous one is committed. A single-server change also needs a committed entry from the current term.
+one-change = 上一次变更提交后才能开始下一次。单节点变更还要求当前任期已有条目提交。
+
+# one-change-short = Make one change at a time
+one-change-short = 一次只做一个变更
+
+# disregard = When the members change, ignore candidates while the leader is in contact, so that removed nodes cannot depose it.
+disregard = 成员发生变更时，只要与领导者保持联系就忽略候选者，以免被移除的节点迫使它卸任。
+
+# know-commit = Answer a query only after committing an entry from the current term, because until then commitIndex may be too low.
+know-commit = 提交当前任期的条目之后才回答查询，因为在此之前 commitIndex 可能偏小。
+
+# know-commit-short = First commit an entry of this term
+know-commit-short = 先提交当前任期的条目
+
+# confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
+confirm = 多数节点回复了查询到达后发出的消息，才回答查询，因为可能已有新的领导者。
+
+# confirm-short = A majority must confirm the leader
+confirm-short = 多数节点必须确认领导者

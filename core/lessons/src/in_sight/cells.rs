@@ -63,8 +63,15 @@ pub fn compared(frame: &Frame, step: &RaftStep) -> Option<Vec<(NodeId, u64)>> {
     );
     let is_paper = before.has_paper_raft();
     let own = match packet.kind {
+        // What a snapshot has replaced cannot be compared.
+        MessageKind::Append if is_paper && index < before.snapshot_index => return None,
         // The raft crate trusts what it has committed without looking.
         MessageKind::Append if term >= before.term && (index >= before.commit || is_paper) => index,
+        MessageKind::Snapshot
+            if is_paper && term >= before.term && index > before.snapshot_index =>
+        {
+            index
+        }
         MessageKind::VoteRequest | MessageKind::PreVoteRequest => {
             let is_free = before.vote.is_none() && (before.leader.is_none() || is_paper);
             let may_vote = is_free || before.vote == Some(packet.from);
@@ -77,5 +84,11 @@ pub fn compared(frame: &Frame, step: &RaftStep) -> Option<Vec<(NodeId, u64)>> {
     let is_senders = !is_paper || named.is_some_and(|it| it.term() == u64::from(packet.log_term));
     let senders = is_senders.then_some((packet.from, index));
     let cells = senders.into_iter().chain([(packet.to, own)]);
-    Some(cells.filter(|(_, at)| *at > 0).collect())
+    let is_in_log =
+        |node, at| !is_paper || frame.node(node).is_some_and(|row| at >= row.first_index);
+    Some(
+        cells
+            .filter(|(node, at)| *at > 0 && is_in_log(*node, *at))
+            .collect(),
+    )
 }

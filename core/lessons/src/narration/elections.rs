@@ -2,7 +2,6 @@
 
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_run::{Frame, NodeFrame};
-use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind, Packet};
 
 use super::{Refusal, Sentence, Tally};
@@ -116,7 +115,7 @@ pub(super) fn refusal(voter: &NodeFrame, request: &Packet) -> Option<Refusal> {
         }
     }
     let last = voter.last_index();
-    let own = voter.entry(last).map(LogEntry::term)?;
+    let own = voter.term_at(last)?;
     let candidate = u64::from(request.log_term);
     if own > candidate {
         return Some(Refusal::LaterTerm { own, candidate });

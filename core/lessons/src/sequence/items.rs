@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::{Configuration, Micros, NodeId};
 use glassraft_run::{Frame, NodeState};
 use glassraft_world::{Action, LinkChange, Packet, Service};
 
@@ -107,6 +107,10 @@ pub enum Remark {
     Leads(u64),
     /// The leader commits this entry.
     Commits(Payload),
+    /// A leader of the paper's Raft appends this configuration.
+    Configures(Rc<Configuration>),
+    /// A node of the paper's Raft replaces its log up to this index by a snapshot.
+    Snapshot(u64),
     /// A running node crashes.
     Crashes,
     /// A node halts by itself.

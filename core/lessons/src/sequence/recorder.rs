@@ -5,10 +5,12 @@ use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role, TimerKind};
 use glassraft_maelstrom::line::MessageLine;
-use glassraft_run::{BranchId, Frame, NodeState, Run, Trace};
+use glassraft_run::{BranchId, Frame, NodeFrame, NodeState, Run, Trace};
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, ServiceMessage, SystemKind,
 };
+
+use crate::narration::Tally;
 
 use super::axis::{SLANT_EM, Scale, Step};
 use super::chart::Chart;
@@ -16,7 +18,7 @@ use super::clients::{Clients, Exchange};
 use super::heartbeat::as_shown;
 use super::items::{Arrow, Content, Fault, Note, Party, Remark, Span};
 use super::payload::Payload;
-use super::routine::{Routine, is_change};
+use super::routine::{Routine, confirms_query, is_change};
 
 /// After each this many events, the chart notes which messages are under way.
 const UNDER_WAY_EVERY: u64 = 512;
@@ -163,6 +165,9 @@ impl Recorder {
             EventKind::Node { event: inner, .. } => self.node_event(trace, step, id.0, inner),
             EventKind::Acted { action, .. } => self.act(trace, step, id.0, action),
             _ => {}
+        }
+        if confirms_query(event) {
+            self.show_trigger(trace);
         }
         if let Some(exchange) = exchange {
             self.show_trigger(trace);
@@ -322,9 +327,11 @@ impl Recorder {
         let Some(node) = self.frame.node(step.node) else {
             return;
         };
-        let (count, of) = (node.votes.len(), node.configuration.voters.len());
+        let Tally { count, of } = Tally::of(&node.configuration.voters, |voter| {
+            node.votes.contains(&voter)
+        });
         // In a joint configuration, one number does not tell how far a candidate has come.
-        if count > before && node.configuration.outgoing.is_empty() {
+        if node.votes.len() > before && node.configuration.outgoing.is_empty() {
             self.end_count(step.node, event);
             let votes = Remark::Votes { count, of };
             self.note(step, event, Party::Node(step.node), votes);
@@ -373,6 +380,17 @@ impl Recorder {
                 ran.then_some(Remark::Crashes)
             }
             NodeEvent::Halted { .. } => Some(Remark::Stops),
+            NodeEvent::Compacted { snapshot, .. } if trace.system_kind() == SystemKind::Raft => {
+                Some(Remark::Snapshot(*snapshot))
+            }
+            NodeEvent::Configured { configuration } => {
+                let leads =
+                    |own: &&Rc<NodeFrame>| own.has_paper_raft() && own.role() == Some(Role::Leader);
+                self.frame
+                    .node(node)
+                    .filter(leads)
+                    .map(|_| Remark::Configures(Rc::clone(configuration)))
+            }
             NodeEvent::Started { .. } => before.filter(|span| span.stops).map(|_| Remark::Restarts),
             NodeEvent::Service(message) => return self.call(step, id, message),
             _ => None,

@@ -1,7 +1,7 @@
 //! The recorded course of a write or an election, and how it reads at a given moment.
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_run::Frame;
+use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{EventId, SystemKind};
 
@@ -183,6 +183,13 @@ pub(super) fn is_called_off(lines: &[Line]) -> bool {
     bids.peek().is_some() && bids.all(|bid| bid.nodes.iter().all(|node| follows(node, bid.event)))
 }
 
+/// Whether a node of the paper's Raft has a configuration without any other node.
+fn is_only_member(own: &NodeFrame) -> bool {
+    own.has_paper_raft()
+        && own.configuration.voters == [own.node]
+        && own.configuration.outgoing.is_empty()
+}
+
 #[derive(Debug)]
 struct Record {
     event: EventId,
@@ -210,7 +217,8 @@ impl Course {
             topic,
             records: Vec::new(),
             decided_at: None,
-            has_followers: frame.nodes.len() > 1,
+            has_followers: frame.nodes.len() > 1
+                && !frame.leader().is_some_and(|leader| is_only_member(leader)),
         }
     }
 

@@ -140,6 +140,11 @@ impl Stop<'_> {
             } => output.outcome != Some(Outcome::Done),
             EventKind::Node { event: inner, .. } => match inner {
                 NodeEvent::Appended { .. } => self.leads(),
+                // A leader that is not in the new configuration steps down when it commits it.
+                NodeEvent::Became { term, .. } => {
+                    self.was.role() == Some(Role::Leader) && *term == self.was.term
+                }
+                NodeEvent::Compacted { .. } => self.is.has_paper_raft(),
                 NodeEvent::Started { .. }
                 | NodeEvent::Crashed(_)
                 | NodeEvent::Halted { .. }

@@ -65,7 +65,7 @@ pub(crate) fn is_notable<'a>(node: NodeId, mut events: impl Iterator<Item = &'a 
         let is_noted = event.notes().iter().any(|note| match note {
             Note::Message(_) => false,
             Note::Waiting(message) => is_refusal(&message.packet),
-            Note::Rejected(by) => *by == node,
+            Note::Rejected(by) | Note::Ruled(by, _) => *by == node,
             Note::Progress {
                 leader,
                 is_about_others,

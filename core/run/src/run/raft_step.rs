@@ -7,8 +7,10 @@ use crate::events::{is_hand_made, is_notable, is_of_raft};
 use crate::{Frame, NodeFrame};
 use glassraft_base::{Micros, NodeId, Role, TimerKind};
 use glassraft_raft::RuleChanges;
+use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
-    Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage,
+    Action, Event, EventId, EventKind, MessageKind, NodeEvent, Note, PeerProgress, RaftMessage,
+    Ruling,
 };
 
 use super::Run;
@@ -43,6 +45,7 @@ pub enum RaftTrigger {
 /// - it sends or receives entries, a snapshot or the order to start an election;
 /// - it receives a vote request, a vote or a rejection;
 /// - it rejects a leader's message;
+/// - in the paper's Raft, it works on a read-only query;
 /// - it follows an order of the user, or receives a hand-made message.
 ///
 /// So neither an idle heartbeat is a step, nor a sync that merely lets the [waiting](Self::waiting) messages leave.
@@ -73,6 +76,12 @@ pub struct RaftStep {
     pub waiting: Vec<RaftMessage>,
     /// The changes to the paper's Raft that were in force.
     pub changes: RuleChanges,
+    /// What a node of the paper's Raft has decided by sections 6 to 8.
+    #[doc(hidden)]
+    pub rulings: Vec<Ruling>,
+    /// The entries that the node has written. A snapshot may have replaced them by the end of the step.
+    #[doc(hidden)]
+    pub written: Vec<LogEntry>,
 }
 
 impl RaftStep {
@@ -148,6 +157,8 @@ impl OpenStep {
             sent: self.sent(),
             waiting: self.waiting(),
             changes: after.raft_settings().broken(),
+            rulings: self.rulings(),
+            written: self.written(),
             before: self.before,
             progress_before: self.progress_before,
         })
@@ -193,6 +204,27 @@ impl OpenStep {
             }
         }
         sent
+    }
+
+    fn rulings(&self) -> Vec<Ruling> {
+        let notes = self.events.iter().flat_map(Event::notes);
+        notes
+            .filter_map(|note| match note {
+                Note::Ruled(_, ruling) => Some(*ruling),
+                _ => None,
+            })
+            .collect()
+    }
+
+    fn written(&self) -> Vec<LogEntry> {
+        let entries = self.events.iter().flat_map(|event| match &event.kind {
+            EventKind::Node {
+                event: NodeEvent::Appended { entries },
+                ..
+            } => &entries[..],
+            _ => &[],
+        });
+        entries.cloned().collect()
     }
 
     fn event(&self, id: EventId) -> Option<&Event> {

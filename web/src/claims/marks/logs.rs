@@ -7,6 +7,8 @@ use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use scraper::ElementRef;
 
+use crate::claims::named::is_configuration;
+
 use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
 use super::nodes::known_commit;
 use super::rendered::{Rendered, is_acknowledged};
@@ -136,6 +138,9 @@ fn check_entry(
 
 /// Whether a text is the value that an entry writes, or says what else it does.
 pub(super) fn names(text: &str, entry: &LogEntry) -> bool {
+    if let Some(configuration) = glassraft_raft::configuration_of(entry) {
+        return is_configuration(text, &configuration);
+    }
     match Subject::of_entry(entry) {
         Subject::Empty(_) => text == "no-op",
         Subject::Object(object) => is_part_of(text, object.head.name.as_bytes()),

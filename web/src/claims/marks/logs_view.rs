@@ -8,6 +8,7 @@ use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use regex::Regex;
 use scraper::ElementRef;
 
+use crate::claims::named::is_configuration;
 use crate::session::SceneView;
 
 use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
@@ -49,6 +50,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
             }),
             check_fields(row, rendered, node),
             check_log(row, rendered, node, &columns),
+            check_saved(row, node),
             check_marks(row, frame, node, &columns),
             check_sentences(attribute(row, "aria-label"), frame, node),
         ];
@@ -56,6 +58,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         result.map_err(|error| format!("the row of {}: {error}", node.node))?;
     }
     check_badges(rendered)?;
+    check_majorities(rendered)?;
     check_network(rendered)
 }
 
@@ -139,6 +142,7 @@ fn check_fields(
                 };
                 !halves[0].is_empty() && shown == part
             }),
+            "configuration" => is_configuration(&shown, &node.configuration),
             "catalog" => match node.held(keys.next().ok_or("a value without a key")?.as_bytes()) {
                 None => ["none", "deleted"].contains(&&*shown),
                 Some(value) if value.is_empty() => ["empty", "locked", "waits"].contains(&&*shown),
@@ -152,6 +156,7 @@ fn check_fields(
         let is_so = match word.as_str() {
             "crashed" => node.state == NodeState::Down,
             "learner" => node.configuration.learners.contains(&node.node),
+            "non-member" => !node.configuration.is_voter(node.node),
             "joining" => node.configuration.voters.is_empty(),
             "old leader" => {
                 node.role() == Some(Role::Leader)
@@ -206,6 +211,14 @@ fn check_log(
             .map_or(0.0, |it| number(*it, "x"));
         let marks = [
             ("in its column", column.edges.contains(&left), true),
+            (
+                "a configuration",
+                has_class(chip, "members"),
+                !is_fold
+                    && entry
+                        .as_command()
+                        .is_some_and(|command| command.starts_with("members ")),
+            ),
             ("a fold", has_class(chip, "fold"), is_fold),
             (
                 "of one term",
@@ -375,6 +388,66 @@ fn check_sentences(said: &str, frame: &Frame, node: &NodeFrame) -> Result<(), St
 
 thread_local! {
     static RUN: Regex = Regex::new(r"entr(?:y|ies) (\d+)(?: to (\d+))? of term (\d+)").expect("the expression is valid");
+}
+
+/// A snapshot that the log still overlaps is framed.
+fn check_saved(row: ElementRef<'_>, node: &NodeFrame) -> Result<(), String> {
+    let shown: Option<u64> = inside(row, ".saved")
+        .pop()
+        .map(|block| number(block, "data-last"));
+    let overlaps = node.has_paper_raft() && node.snapshot_index >= node.first_index;
+    ensure(shown == overlaps.then_some(node.snapshot_index), || {
+        format!("no snapshot is saved up to {shown:?}")
+    })
+}
+
+/// Each half of the named node's configuration has a meter, which counts only its own voters.
+fn check_majorities(rendered: &Rendered<'_>) -> Result<(), String> {
+    let Some(line) = rendered.read(".majorities").pop() else {
+        return Ok(());
+    };
+    let (frame, heading) = (rendered.frame, texts(line, ".heading").concat());
+    let is_named = |own: &NodeFrame| {
+        heading
+            == match own.role() {
+                Some(Role::Leader) => format!("{}, entry {}:", own.node, own.last_index()),
+                _ => format!("Votes for {}:", own.node),
+            }
+    };
+    let node = frame
+        .nodes
+        .iter()
+        .find(|own| is_named(own))
+        .ok_or("nobody counts")?;
+    let is_counted = |voter: &&NodeId| match node.role() {
+        Some(Role::Leader) => frame
+            .progress(node.node, **voter)
+            .is_some_and(|peer| peer.match_index() >= node.last_index()),
+        _ => node.votes.contains(voter),
+    };
+    let halves = match (
+        &node.configuration.outgoing[..],
+        &node.configuration.voters[..],
+    ) {
+        ([], voters) => vec![(voters, "")],
+        (old, new) => vec![(old, " old"), (new, " new")],
+    };
+    let meters = inside(line, ".tally");
+    let is_so = meters.len() == halves.len()
+        && meters
+            .into_iter()
+            .zip(halves)
+            .all(|(meter, (voters, name))| {
+                let counted: Vec<String> = voters
+                    .iter()
+                    .filter(is_counted)
+                    .map(NodeId::to_string)
+                    .collect();
+                texts(meter, ".said") == [format!("{} of {}{name}", counted.len(), voters.len())]
+                    && has_class(meter, "yes") == (2 * counted.len() > voters.len())
+                    && (!has(meter, ".pip") || texts(meter, ".on text") == counted)
+            });
+    ensure(is_so, || format!("“{}” is miscounted", text(line)))
 }
 
 fn check_badges(rendered: &Rendered<'_>) -> Result<(), String> {

@@ -113,10 +113,15 @@ fn check_side(
     let newest = nodes()
         .filter(|node| members.contains(&node.node))
         .max_by_key(|node| {
-            (
+            let (leads, last) = (
                 node.role() == Some(glassraft_core::base::Role::Leader),
-                node.term,
-            )
+                node.last_index(),
+            );
+            if node.has_paper_raft() && !leads {
+                (false, node.term_at(last), last)
+            } else {
+                (leads, Some(node.term), 0)
+            }
         });
     let configuration = newest
         .map(|node| Rc::clone(&node.configuration))

@@ -103,6 +103,11 @@ fn role_words(frame: &Frame, node: &NodeFrame) -> &'static [&'static str] {
         NodeState::Up(Role::Candidate) => &["candidate", "applicant"],
         NodeState::Up(Role::PreCandidate) => &["pre-candidate", "canvassing"],
         NodeState::Up(Role::Follower) if is_learner => &["learner"],
+        NodeState::Up(Role::Follower)
+            if node.has_paper_raft() && !node.configuration.is_voter(node.node) =>
+        {
+            &["non-member", "follower"]
+        }
         NodeState::Up(Role::Follower) if node.configuration.voters.is_empty() => &["joining"],
         NodeState::Up(Role::Follower) => &["follower", "assistant", "replica"],
     }

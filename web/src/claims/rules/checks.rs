@@ -3,6 +3,7 @@
 use glassraft_core::base::{Role, TimerKind};
 use glassraft_core::trace::NodeState;
 use glassraft_core::world::{MessageKind as Kind, ProgressState};
+use glassraft_raft::configuration_of;
 
 use crate::words::raft::Rule;
 
@@ -73,7 +74,7 @@ const NEVER_LEFT_OUT: [Rule; 12] = [
     Rule::Install,
 ];
 
-/// The rules of Figure 2, which are all that the paper's Raft has.
+/// The rules of Figure 2.
 pub(super) const FIGURE_2: [Rule; 24] = [
     Rule::AppendTerm,
     Rule::LogMatch,
@@ -101,6 +102,29 @@ pub(super) const FIGURE_2: [Rule; 24] = [
     Rule::OwnTerm,
 ];
 
+/// The other rules of the paper's Raft.
+pub(super) const SECTIONS_6_TO_8: [Rule; 19] = [
+    Rule::Covered,
+    Rule::Compact,
+    Rule::SendSnapshot,
+    Rule::SnapshotTerm,
+    Rule::KnownSnapshot,
+    Rule::SaveSnapshot,
+    Rule::KeepLog,
+    Rule::Install,
+    Rule::Recover,
+    Rule::EnterJoint,
+    Rule::Latest,
+    Rule::BothMajorities,
+    Rule::LeaveJoint,
+    Rule::SingleChange,
+    Rule::OneChange,
+    Rule::Removed,
+    Rule::Disregard,
+    Rule::KnowCommit,
+    Rule::Confirm,
+];
+
 /// The rule by which etcd does what the paper's Raft has done in a step for which Figure 2 has none.
 pub(super) fn implied(facts: &Facts<'_>) -> Option<Rule> {
     let rule = match facts.got {
@@ -118,8 +142,12 @@ pub(super) fn judge(shown: &[Rule], deciding: Option<Rule>, facts: &Facts<'_>) -
     if deciding.map_or(!shown.is_empty(), |rule| !shown.contains(&rule)) {
         errors.push(format!("{deciding:?} decides, but is not among the checks"));
     }
-    if facts.is_paper() && !shown.iter().all(|rule| FIGURE_2.contains(rule)) {
-        errors.push(format!("{shown:?} are not all in Figure 2"));
+    if facts.is_paper()
+        && !shown
+            .iter()
+            .all(|rule| FIGURE_2.contains(rule) || SECTIONS_6_TO_8.contains(rule))
+    {
+        errors.push(format!("{shown:?} are not all in the paper"));
     }
     for order in ORDERS {
         let places = shown
@@ -144,6 +172,38 @@ pub(super) fn judge(shown: &[Rule], deciding: Option<Rule>, facts: &Facts<'_>) -
 }
 
 fn is_made(rule: Rule, f: &Facts<'_>) -> bool {
+    let own = f.is_paper().then(|| is_made_in_paper(rule, f)).flatten();
+    own.unwrap_or_else(|| is_made_anywhere(rule, f))
+}
+
+/// `None` for a rule that works as in the other systems.
+fn is_made_in_paper(rule: Rule, f: &Facts<'_>) -> Option<bool> {
+    let (was, is) = (f.was, f.is);
+    let has_saved = is.snapshot_index > was.snapshot_index;
+    let is_covered = f.handles(Kind::Append) && f.index() < was.snapshot_index;
+    let restores = f.handles(Kind::Snapshot) && has_saved;
+    Some(match rule {
+        Rule::Covered => is_covered,
+        Rule::LogMatch if is_covered => false,
+        Rule::KnownSnapshot => f.handles(Kind::Snapshot) && is.snapshot_index == was.snapshot_index,
+        Rule::SaveSnapshot => has_saved,
+        Rule::KeepLog => restores,
+        Rule::Install => restores && f.own_term(f.index()) != Some(f.log_term()),
+        Rule::Recover => was.role().is_none() && is.snapshot_index > 0,
+        Rule::Latest => was.configuration != is.configuration,
+        Rule::OneChange => {
+            let mut open = (was.commit + 1..=was.last_index()).filter_map(|index| was.entry(index));
+            f.led() && open.all(|entry| configuration_of(entry).is_none())
+        }
+        Rule::Removed => f.has_resigned(),
+        Rule::Majority | Rule::OwnTerm if f.has_resigned() => f.has_raised_any(),
+        Rule::Disregard => f.asks_for_vote() && f.answer().is_none(),
+        Rule::KnowCommit | Rule::Confirm => f.takes_queries(),
+        _ => return None,
+    })
+}
+
+fn is_made_anywhere(rule: Rule, f: &Facts<'_>) -> bool {
     let (was, is) = (f.was, f.is);
     let is_current = f.term() >= was.term;
     let checks_log = f.handles(Kind::Append) && !f.skips_check();
@@ -236,5 +296,6 @@ fn is_made(rule: Rule, f: &Facts<'_>) -> bool {
         }
         Rule::Removed => is.state == NodeState::Removed,
         Rule::MembersOnly => f.got.is_some() && f.written().is_none() && !f.has_installed(),
+        _ => false,
     }
 }

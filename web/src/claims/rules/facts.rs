@@ -8,12 +8,13 @@ use glassraft_core::base::{
 };
 use glassraft_core::etcd_api::RestoreConfig;
 use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::Settings;
+use glassraft_core::systems::raft::{PaperRule, Settings};
 use glassraft_core::trace::{Frame, NodeFrame, RaftStep, Run};
 use glassraft_core::world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage,
     SystemKind,
 };
+use glassraft_lessons::paper::queries;
 
 use crate::claims::moment::is_majority;
 
@@ -336,6 +337,7 @@ impl<'a> Facts<'a> {
         match self.was.entry(index) {
             Some(entry) => Some(entry.term()),
             None if index == 0 => Some(0),
+            None if self.is_paper() && index + 1 == self.was.first_index => self.was.term_at(index),
             None if index < self.was.first_index => self.history.terms.get(&index).copied(),
             None => None,
         }
@@ -377,6 +379,30 @@ impl<'a> Facts<'a> {
 
     pub(super) fn has_role(&self, role: Role) -> bool {
         self.is.role() == Some(role)
+    }
+
+    /// Whether a leader reads without the log. Some changed rules imply that.
+    pub(super) fn takes_queries(&self) -> bool {
+        let mut changes = self.settings().broken().iter();
+        self.led()
+            && (self.settings().read_index()
+                || !queries(self.was).is_empty()
+                || changes.any(|change| change.rule() == PaperRule::Reads))
+    }
+
+    /// Whether a leader has become a follower in its own term.
+    pub(super) fn has_resigned(&self) -> bool {
+        self.led() && self.has_role(Role::Follower) && self.is.term == self.was.term
+    }
+
+    /// The term of an entry after the step, which may have put it into a snapshot.
+    pub(super) fn final_term(&self, index: u64) -> Option<u64> {
+        let committed = self
+            .history
+            .terms
+            .get(&index)
+            .filter(|_| index < self.is.first_index);
+        self.is.term_at(index).or(committed.copied())
     }
 
     pub(super) fn has_campaigned(&self) -> bool {

@@ -1,6 +1,5 @@
 //! The fields of the messages that a step produces, held to what their sender has.
 
-use glassraft_core::raft_log::LogEntry;
 use glassraft_core::world::{MessageKind as Kind, RaftMessage};
 
 use crate::words::fields::{Field, of};
@@ -46,7 +45,7 @@ pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
     errors
 }
 
-/// The fields of Figure 2 without the sender, and those of the fast back-up.
+/// The fields of Figures 2 and 13 without the sender, and those of the fast back-up.
 fn in_paper(message: &RaftMessage, f: &Facts<'_>) -> &'static [&'static str] {
     let packet = message.packet;
     let has_conflict = packet.reject && f.term() >= f.was.term && f.settings().fast_back_up();
@@ -58,6 +57,15 @@ fn in_paper(message: &RaftMessage, f: &Facts<'_>) -> &'static [&'static str] {
             "entries",
             "leaderCommit",
         ],
+        Kind::Snapshot => &[
+            "term",
+            "lastIncludedIndex",
+            "lastIncludedTerm",
+            "offset",
+            "data",
+            "done",
+        ],
+        Kind::AppendResponse if f.is(Kind::Snapshot) => &["term"],
         Kind::AppendResponse if !has_conflict => &["term", "success"],
         Kind::AppendResponse if f.index() > f.was.last_index() => &["term", "success", "XLen"],
         Kind::AppendResponse => &["term", "success", "XTerm", "XIndex"],
@@ -70,7 +78,7 @@ fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
     let (packet, is) = (message.packet, f.is);
     let index = u64::from(packet.index);
     let number = || field.value.parse::<u64>().ok();
-    let term_of = |at| is.entry(at).map(LogEntry::term).or_else(|| f.own_term(at));
+    let term_of = |at| f.final_term(at).or_else(|| f.own_term(at));
     let is_flag = |real: bool| field.value == real.to_string();
     let commits = f.was.commit..=is.commit;
     Some(match (field.name, packet.kind) {
@@ -100,13 +108,17 @@ fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
                 .any(|real| Some(real) == number())
         }
         ("success", Kind::AppendResponse) => {
-            let matches = f.skips_check() || f.own_term(f.index()) == Some(f.log_term());
+            let matches = f.skips_check()
+                || f.index() < f.was.snapshot_index
+                || f.own_term(f.index()) == Some(f.log_term());
             let is_current = f.term() >= f.was.term;
             (is_current || f.is_paper()) && is_flag(is_current && (f.is(Kind::Snapshot) || matches))
         }
         ("XTerm", Kind::AppendResponse) => number()? == term_of(f.index())?,
         ("XIndex", Kind::AppendResponse) => {
-            number() == (1..=f.index()).find(|it| term_of(*it) == term_of(f.index()))
+            number()
+                == (f.was.first_index.min(f.index())..=f.index())
+                    .find(|it| term_of(*it) == term_of(f.index()))
         }
         ("matchIndex", Kind::AppendResponse) => {
             number()? <= is.last_index() && [f.last_new(), is.commit].contains(&number()?)
@@ -125,6 +137,9 @@ fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
         ("lastLogTerm", Kind::VoteRequest | Kind::PreVoteRequest) => {
             number()? == term_of(is.last_index())?
         }
+        ("offset", Kind::Snapshot) => number()? == 0,
+        ("data", Kind::Snapshot) => is.snapshot_index > 0,
+        ("done", Kind::Snapshot) => is_flag(true),
         ("transfer", Kind::VoteRequest) => is_flag(f.is(Kind::TimeoutNow)),
         ("voteGranted", Kind::VoteResponse) => {
             is_flag(is.vote == Some(packet.to) && !packet.reject)

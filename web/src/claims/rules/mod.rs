@@ -37,7 +37,7 @@ use crate::session::Store;
 use crate::ui::headline;
 use crate::words::raft::{Group, Note, Reasoning, Rule, explain, uncommitted};
 
-use super::{sampled_seeds, seeds, tables};
+use super::{sampled_seeds, seeds, tables, whole_paper};
 use facts::{Facts, History};
 
 /// A headline has two lines. Large indexes and long lists of voters may make a sentence a little longer than usual.
@@ -161,7 +161,11 @@ fn each_step_of_etcd_is_explained_and_each_rule_is_met() {
     }
     verdicts.judge_run(&runs::with_late_messages(), "late messages");
     verdicts.conclude("etcd");
-    verdicts.assert_met(Group::ALL.iter().flat_map(|group| group.rules()).copied());
+    verdicts.assert_met(
+        Group::ALL
+            .iter()
+            .flat_map(|group| group.rules_of(SystemKind::Etcd)),
+    );
 }
 
 #[test]
@@ -230,7 +234,10 @@ fn each_step_of_the_papers_raft_is_explained_by_figure_2() {
     let listed = Group::ALL
         .iter()
         .flat_map(|it| it.rules_of(SystemKind::Raft));
-    assert_eq!(listed.collect::<Vec<_>>(), checks::FIGURE_2);
+    let (later, basic): (Vec<_>, Vec<_>) =
+        listed.partition(|rule| checks::SECTIONS_6_TO_8.contains(rule));
+    assert_eq!(basic, checks::FIGURE_2);
+    assert_eq!(later, checks::SECTIONS_6_TO_8);
     let mut verdicts = Verdicts::default();
     for seed in seeds(8) {
         let soaked = runs::soaked(SystemKind::Raft, seed, None);
@@ -250,6 +257,16 @@ fn each_step_of_the_papers_raft_is_explained_by_figure_2() {
         let mut said = verdicts.sentences.iter();
         assert!(said.any(|said| said.contains(words)), "{words}");
     }
+}
+
+#[test]
+fn each_step_of_the_whole_paper_is_explained() {
+    let mut verdicts = Verdicts::default();
+    for (name, run) in whole_paper::runs(sampled_seeds(8, 0..100)) {
+        verdicts.judge_run(&run, &name);
+    }
+    verdicts.conclude("The whole paper");
+    verdicts.assert_met(checks::SECTIONS_6_TO_8);
 }
 
 #[test]

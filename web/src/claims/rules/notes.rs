@@ -191,7 +191,7 @@ fn commits_old_entry(f: &Facts<'_>) -> bool {
 }
 
 fn uses_variant(f: &Facts<'_>) -> bool {
-    let appends_no_op = !f.led() && f.has_role(Role::Leader) && f.written().is_some();
+    let appends_no_op = !f.led() && f.has_role(Role::Leader) && f.settings().no_op();
     let backs_up = hint(f).is_some() && f.led() && f.has_role(Role::Leader) && !f.is_unmoved();
     appends_no_op || backs_up || f.answer().is_some_and(|it| it.reject_hint.is_some())
 }
@@ -229,6 +229,7 @@ pub(super) fn judge_title(title: &str, f: &Facts<'_>) -> Option<String> {
         "X has something to replicate" => f.led() && f.written().is_some(),
         "X goes down" => f.is.role().is_none(),
         "X starts" => f.was.role().is_none(),
+        "X receives a query" => f.got.is_none() && f.takes_queries(),
         "X takes a step" => f.got.is_none(),
         other => other.strip_prefix("X receives ").is_some_and(|name| {
             names_message(f, name.trim_start_matches("a ").trim_end_matches(" from Y"))

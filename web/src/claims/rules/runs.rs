@@ -2,7 +2,6 @@
 
 use glassraft_core::base::{BrokenRule, Micros, NodeId};
 use glassraft_core::console::Console;
-use glassraft_core::logs::Table;
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{Frame, Run};
 use glassraft_core::world::{Action, MessageFault, MessageKind, Setup, SystemKind, Workload};
@@ -60,17 +59,8 @@ pub(super) fn exercises() -> impl Iterator<Item = (&'static str, Run)> {
             ],
         ),
     ];
-    all.into_iter().map(|(name, lines)| {
-        let table = Table::read(name).expect("the table is valid").into_table();
-        let mut run = tables::start(&table, &[], 1);
-        let mut console = Console::new();
-        for line in lines {
-            console.submit(&mut run, NodeId::new(1).expect("numbers start at 1"), line);
-            let limit = run.now() + MAX_WAIT_US;
-            console.advance_until_idle(&mut run, limit, || false);
-        }
-        (name, run)
-    })
+    all.into_iter()
+        .map(|(name, lines)| (name, tables::scripted(name, lines)))
 }
 
 /// Five nodes with clients and frequent snapshots, which answer every candidate.

@@ -3,6 +3,7 @@
 use glassraft_core::base::NodeId;
 use glassraft_core::world::MessageKind as Kind;
 use glassraft_core::world::PeerProgress;
+use glassraft_lessons::paper::queries;
 
 use crate::words::raft::Rule;
 
@@ -81,6 +82,10 @@ fn read(line: &str, rule: Rule, f: &Facts<'_>) -> Option<bool> {
                 .into_iter()
                 .eq(real.iter().map(|it| of_node(Some(*it))))
         }
+        ["confirmed", ..] => queries(f.is).iter().any(|query| {
+            let real = query.confirmed.iter().map(|node| of_node(Some(*node)));
+            numbers(&words[1..]) == Some(real.collect())
+        }),
         [name, "←", value] => lookup.state(name, 1)? == number(value)?,
         [name, old, "→", new] => {
             let (old, new) = (number(old)?, number(new)?);
@@ -160,8 +165,9 @@ impl Lookup<'_> {
         };
         if let Some(entry) = name.strip_suffix("].term") {
             return match entry.split_once('[')? {
+                ("log", "commitIndex") => Some(f.final_term(f.is.commit).unwrap_or(0)),
                 ("log", index) => f.own_term(number(index)?),
-                ("entries", index) => Some(f.is.entry(number(index)?)?.term()),
+                ("entries", index) => f.final_term(number(index)?),
                 _ => None,
             };
         }
@@ -202,9 +208,16 @@ impl Lookup<'_> {
             (_, Rule::Send) if name.starts_with("nextIndex") => {
                 self.state(name, 0).or(Some(f.was.last_index()))
             }
-            (_, Rule::Persist | Rule::Start | Rule::Send | Rule::SendSnapshot | Rule::Compact) => {
-                self.state(name, 1)
-            }
+            (
+                _,
+                Rule::Persist
+                | Rule::Start
+                | Rule::Send
+                | Rule::SendSnapshot
+                | Rule::Compact
+                | Rule::Recover
+                | Rule::KnowCommit,
+            ) => self.state(name, 1),
             _ => self.state(name, 0),
         }
     }

@@ -9,6 +9,7 @@ use glassraft_core::world::{
 };
 
 use crate::claims::marks::element::{ensure, is_part_of, node_in, text};
+use crate::claims::named::is_configuration;
 use crate::ui::views::text_em;
 
 use super::diagram::{Diagram, event_in, numbers};
@@ -89,6 +90,8 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
             NodeEvent::Committed { index } => {
                 names_entry(said.trim_start_matches("commits "), &node(), *index)
             }
+            NodeEvent::Compacted { .. } => said == format!("snapshot ≤ {}", node().snapshot_index),
+            NodeEvent::Configured { .. } => is_configuration(said, &node().configuration),
             NodeEvent::Crashed(_) => said == "crashes",
             NodeEvent::Halted { .. } => said == "stops",
             NodeEvent::Started { .. } => said == "restarts",
@@ -98,7 +101,15 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
         EventKind::Sent { packet, .. } => is_carried(diagram, id, packet, said),
         EventKind::Delivered { packet, .. } if packet.kind == MessageKind::VoteResponse => {
             let candidate = node();
-            let (votes, voters) = (candidate.votes.len(), candidate.configuration.voters.len());
+            let all = &candidate.configuration.voters;
+            let (votes, voters) = (
+                candidate
+                    .votes
+                    .iter()
+                    .filter(|voter| all.contains(voter))
+                    .count(),
+                all.len(),
+            );
             said == format!("{votes} of {voters} votes")
         }
         EventKind::Delivered { sent, packet, .. } if sent.0 >= diagram.run.trace().dropped() => {

@@ -86,6 +86,15 @@ fn diagrams_of_runs_from_tables_are_true() {
 }
 
 #[test]
+fn diagrams_of_the_whole_paper_are_true() {
+    let runs = super::whole_paper::runs(super::sampled_seeds(1, 0..20));
+    assert_drawn(
+        &runs.flat_map(|(name, run)| check_run(run, &name)).collect(),
+        &["arrives", "beat"],
+    );
+}
+
+#[test]
 fn diagrams_of_lectures_are_true() {
     let runs = super::seeds(8).map(|seed| check_run(lecture(seed).0, &format!("lecture {seed}")));
     let wanted = [

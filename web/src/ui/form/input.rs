@@ -1,5 +1,8 @@
 //! The input of a form as commands of the console.
 
+use glassraft_core::base::NodeId;
+use glassraft_core::systems::raft::Order;
+use glassraft_core::trace::Frame;
 use glassraft_core::world::{Action, ActionError, DiskChange, LinkChange, Setup, SystemKind};
 
 use crate::model::{FormField, FormSubject, InputError};
@@ -58,6 +61,12 @@ impl<'a> FormInput<'a> {
             FormSubject::Request(node) => SessionCommand::SubmitLine(node, self.request(system)?),
             FormSubject::PeerUrls(_, node) => {
                 SessionCommand::SubmitLine(node, self.address(store)?)
+            }
+            FormSubject::Membership if system == SystemKind::Raft => {
+                let action = self.joint_change(&store.view().frame);
+                SessionCommand::Act(vec![
+                    action.ok_or((FormField::Voters, InputError::Invalid))?,
+                ])
             }
             _ => SessionCommand::Act(self.actions(store)?),
         })
@@ -208,6 +217,24 @@ impl<'a> FormInput<'a> {
             .filter(is_other)
             .map(|field| (*field, self.probe(*field)));
         latency.into_iter().chain(others).collect()
+    }
+
+    /// The order that starts joint consensus in the paper's Raft; `None` without a leader, or unless nodes are named.
+    fn joint_change(&self, frame: &Frame) -> Option<Action> {
+        let names = self
+            .value(FormField::Voters)
+            .split([' ', ','])
+            .filter(|name| !name.is_empty());
+        let nodes = names.map(|name| {
+            let node = NodeId::new(name.trim_start_matches('n').parse().ok()?)?;
+            frame.node(node).map(|_| node)
+        });
+        let mut voters = nodes
+            .collect::<Option<Vec<_>>>()
+            .filter(|all| !all.is_empty())?;
+        voters.sort_unstable();
+        voters.dedup();
+        Some(Order::Reconfigure(voters).at(frame.leader()?.node))
     }
 
     /// The line for a request.

@@ -62,7 +62,7 @@ pub(super) fn rows(subject: FormSubject, view: &View) -> Vec<FormRow> {
         }
         FormSubject::Clients => {
             let mut rows = clients(&frame.workload);
-            // In the paper's Raft, every read goes through the log.
+            // In the paper's Raft, every read is linearizable.
             let is_paper = view.setup.system_kind() == SystemKind::Raft;
             rows.retain(|row| !is_paper || row.field != FormField::Serializable);
             rows
@@ -223,6 +223,19 @@ fn variants(now: Settings) -> Vec<FormRow> {
             let count = settings.max_entries();
             count.map_or_else(|| "unlimited".to_owned(), |count| count.to_string())
         }),
+        of(FormField::Snapshots, |settings| {
+            settings
+                .snapshot_entries()
+                .map_or_else(|| switch(false), |count| count.to_string())
+        }),
+        of(FormField::Queries, |settings| {
+            if settings.read_index() {
+                "read-index"
+            } else {
+                "log"
+            }
+            .to_owned()
+        }),
         of(FormField::Manual, |settings| {
             let parts = [settings.timers(), settings.sending()];
             common(parts.into_iter(), |is_automatic| switch(!is_automatic))
@@ -267,9 +280,10 @@ fn voters(frame: &Frame) -> Vec<FormRow> {
     known.map_or(Vec::new(), |node| {
         let voters = notation::nodes(&node.configuration.voters);
         let learners = notation::nodes(&node.configuration.learners);
-        vec![
-            row(FormField::Voters, voters.clone(), voters),
-            row(FormField::Learners, learners.clone(), learners),
-        ]
+        let mut rows = vec![row(FormField::Voters, voters.clone(), voters)];
+        if !node.has_paper_raft() {
+            rows.push(row(FormField::Learners, learners.clone(), learners));
+        }
+        rows
     })
 }

@@ -41,6 +41,7 @@ pub(crate) fn Lab() -> Html {
         <div class="lab scroller" tabindex="-1">
             if system == SystemKind::Raft {
                 <Section title={texts::paper::settings()}>{ form(FormSubject::Variants) }</Section>
+                if has_links { <Section title={texts::lab::members()}>{ form(FormSubject::Membership) }</Section> }
             }
             if has_links { <Partitions /> }
             if !is_mesh { <Section title={texts::lecture::what_if()}><div class="lab-buttons">{ for faults }</div></Section> }

@@ -2,6 +2,7 @@
 
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::console::presets;
+use glassraft_core::systems::raft::Order;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use glassraft_core::world::{
     Action, ClockChange, DiskChange, EventId, LinkChange, MessageFault, ProgramAction, Setup,
@@ -186,6 +187,9 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
         }
     }
     client_rows(rows, frame, node);
+    if of.has_paper_raft() {
+        paper_rows(rows, frame, of);
+    }
     rows.group();
     let groups = Sides::of(frame).groups;
     let hosts = groups
@@ -210,6 +214,39 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
         );
     }
     machine_rows(rows, of, setup);
+}
+
+/// Snapshots and membership changes.
+fn paper_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame) {
+    let node = of.node;
+    rows.group();
+    if matches!(of.state, NodeState::Up(_)) {
+        if of.applied > of.snapshot_index {
+            rows.act(MenuAction::TakeSnapshot, [Order::Snapshot(None).at(node)]);
+        }
+        rows.act(
+            MenuAction::CrashInSnapshot,
+            [Order::CrashInSnapshot.at(node)],
+        );
+    }
+    let Some(leader) = frame
+        .leader()
+        .filter(|own| own.configuration.outgoing.is_empty())
+    else {
+        return;
+    };
+    if leader.configuration.voters != [node] {
+        let joins = !leader.configuration.is_voter(node);
+        let order = if joins {
+            Order::AddMember(node)
+        } else {
+            Order::RemoveMember(node)
+        };
+        rows.act(MenuAction::Member(joins), [order.at(leader.node)]);
+    }
+    if leader.node == node && frame.nodes.len() > 1 {
+        rows.form(MenuAction::ChangeMembers, FormSubject::Membership);
+    }
 }
 
 fn machine_rows(rows: &mut Rows, of: &NodeFrame, setup: &Setup) {

@@ -1,4 +1,4 @@
-//! The form for a hand-made AppendEntries or RequestVote. It stands below the picture, so that the logs stay in sight.
+//! The form for a hand-made request. It stands below the picture, so that the logs stay in sight.
 
 use glassraft_core::base::{NodeId, Role};
 use glassraft_core::console::parse_actions;

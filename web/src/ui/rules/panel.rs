@@ -64,7 +64,7 @@ fn checks(reasoning: &Reasoning, system: SystemKind, is_open: bool) -> Html {
         return html! { <p class="rules-empty">{ reasoning.sentence.text() }</p> };
     };
     let (deciding, is_kept) = (check.rule, reasoning.changed.is_empty());
-    let others = in_order(reasoning, deciding.group())
+    let others = in_order(reasoning, deciding.group(), system)
         .into_iter()
         .filter(|rule| is_kept && *rule != deciding);
     let rows = others.map(|rule| {
@@ -99,9 +99,9 @@ fn checks(reasoning: &Reasoning, system: SystemKind, is_open: bool) -> Html {
 }
 
 /// The checks in the order in which they were made, with the other basic rules of the group in their places.
-fn in_order(reasoning: &Reasoning, group: Group) -> Vec<Rule> {
+fn in_order(reasoning: &Reasoning, group: Group, system: SystemKind) -> Vec<Rule> {
     let is_left = |rule: &Rule| rule.is_basic() && reasoning.check(*rule).is_none();
-    let mut left = group.rules().iter().copied().filter(is_left).peekable();
+    let mut left = group.rules_of(system).filter(is_left).peekable();
     let mut rules = Vec::new();
     for &Check { rule, .. } in &reasoning.checks {
         while let Some(earlier) = left.next_if(|other| rule.group() == group && *other < rule) {

@@ -10,7 +10,7 @@ pub(super) fn head(node: NodeId, state: DisplayState) -> Html {
     let (class, sign) = match state {
         DisplayState::Up(Role::Leader) => ("leader", "♛"),
         DisplayState::Up(_) => ("", ""),
-        DisplayState::Learner | DisplayState::Waiting => ("", "□"),
+        DisplayState::Learner | DisplayState::Waiting | DisplayState::Outside => ("", "□"),
         DisplayState::Paused(_) => ("", "⏸"),
         DisplayState::Crashed | DisplayState::Removed => ("down", "✕"),
     };

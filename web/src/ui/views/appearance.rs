@@ -62,7 +62,7 @@ impl NodeAppearance {
 
 /// The state in which every view draws a node.
 pub(super) fn display_state(frame: &Frame, node: &NodeFrame) -> DisplayState {
-    match DisplayState::of(node) {
+    match DisplayState::among(frame, node) {
         DisplayState::Learner if is_promoted(frame, node) => DisplayState::Up(Role::Follower),
         state => state,
     }

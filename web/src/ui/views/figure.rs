@@ -5,12 +5,14 @@ use glassraft_core::logs::{Fate, Verdict};
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::model::{DisplayState, Figure, FigureEntry, FigureRow, Ring};
+use crate::model::{DisplayState, Figure, FigureEntry, FigureRow, Ring, members_label};
+use crate::texts;
 use crate::ui::widgets::px;
 
 use super::geometry::{Area, Point};
 use super::logs::{cell_body, cell_rect};
 use super::shapes::node_shape;
+use super::text_width::text_em;
 
 /// The distance between two cells. The figure is drawn in these units, and then scaled to its place.
 pub(super) const PITCH: f64 = 50.0;
@@ -22,29 +24,27 @@ pub(super) const LEFT: f64 = 64.0;
 /// The room for a node's term and vote.
 const BALLOT_WIDTH: f64 = 160.0;
 
+/// The letters of a configuration, and of the word in a snapshot.
+const LABEL_FONT: f64 = 22.0;
+
 /// How much a small table is enlarged at most.
 const MAX_SCALE: f64 = 1.7;
 
 /// The figure with at least so many columns. Without a size, its rows are as high as two lines of text.
 pub(crate) fn figure_svg(figure: &Figure, columns: usize, size: Option<Size>, label: &str) -> Html {
-    let shown = figure.columns().max(columns);
+    let grid = Grid::of(figure, columns);
     // A story without entries is about terms and votes.
-    let has_ballots = shown == 0 && figure.rows.iter().any(|row| row.ballot.is_some());
-    let right = LEFT
-        + if has_ballots {
-            BALLOT_WIDTH
-        } else {
-            PITCH * shown as f64
-        };
+    let has_ballots = grid.edges.len() == 1 && figure.rows.iter().any(|row| row.ballot.is_some());
+    let right = grid.right() + if has_ballots { BALLOT_WIDTH } else { 0.0 };
     let has_verdicts = figure.rows.iter().any(|row| row.can_win.is_some());
     let width = right + if has_verdicts { PITCH } else { 4.0 };
     let height = TOP + PITCH * figure.rows.len() as f64 + 4.0;
     let rows = figure.rows.iter().enumerate().map(|(place, row)| {
         let y = TOP + PITCH * (place as f64 + 0.5);
         let ballot = row.ballot.filter(|_| has_ballots).map(draw_ballot);
-        html! { <g transform={format!("translate(0 {y})")}>{ draw_row(row, right) }{ ballot }</g> }
+        html! { <g transform={format!("translate(0 {y})")}>{ grid.row(row) }{ ballot }</g> }
     });
-    let content = html! { <>{ draw_indexes(figure.first_index, shown) }<g font-size="26">{ for rows }</g></> };
+    let content = html! { <>{ grid.indexes() }<g font-size="26">{ for rows }</g></> };
     framed(content, Size { width, height }, size, label)
 }
 
@@ -72,13 +72,6 @@ pub(super) fn framed(content: Html, drawn: Size, size: Option<Size>, label: &str
     }
 }
 
-pub(super) fn draw_indexes(first: u64, count: usize) -> Html {
-    let indexes = (0..count).zip(first..).map(|(column, index)| {
-        html! { <text x={px(middle_of(column))} y={px(TOP - 7.0)}>{ index }</text> }
-    });
-    html! { <g class="header" font-size="20">{ for indexes }</g> }
-}
-
 fn draw_ballot((term, vote): (u64, Option<NodeId>)) -> Html {
     let (x, voted) = (
         px(LEFT + BALLOT_WIDTH / 2.0),
@@ -92,38 +85,142 @@ fn draw_ballot((term, vote): (u64, Option<NodeId>)) -> Html {
     }
 }
 
-fn middle_of(column: usize) -> f64 {
-    LEFT + PITCH * (column as f64 + 0.5)
+/// The columns of a figure. One with a configuration is wider than the others.
+pub(super) struct Grid {
+    first_index: u64,
+    /// The left edge of each column, and the right edge of the last.
+    edges: Vec<f64>,
 }
 
-pub(super) fn draw_row(row: &FigureRow, right: f64) -> Html {
-    let log = match &row.entries {
-        Some(entries) => entries.iter().enumerate().map(draw_entry).collect(),
-        None => html! { <text x={px(middle_of(0))} dy="0.36em">{ "?" }</text> },
-    };
-    html! {
-        <>
-            <g transform="translate(28 0) scale(0.86)">{ badge(row.node, row.state) }</g>
-            { log }
-            if let Some((class, sign)) = row.can_win.map(verdict_sign) {
-                <text class={classes!("verdict", class)} x={px(right + PITCH / 2.0)} dy="0.36em">{ sign }</text>
-            }
-        </>
+impl Grid {
+    /// It has at least so many columns.
+    pub(super) fn of(figure: &Figure, columns: usize) -> Self {
+        let (mut right, mut edges) = (LEFT, vec![LEFT]);
+        for index in (figure.first_index..).take(figure.columns().max(columns)) {
+            let labels = figure
+                .rows
+                .iter()
+                .filter_map(|row| row.configuration_at(index))
+                .map(members_label);
+            right += PITCH + LABEL_FONT * labels.map(|label| text_em(&label)).fold(0.0, f64::max);
+            edges.push(right);
+        }
+        Self {
+            first_index: figure.first_index,
+            edges,
+        }
+    }
+
+    pub(super) fn right(&self) -> f64 {
+        self.edges[self.edges.len() - 1]
+    }
+
+    /// The place of an index in a row; `None` if it has no column.
+    fn place(&self, index: u64) -> Option<Area> {
+        let column = usize::try_from(index.checked_sub(self.first_index)?).ok()?;
+        Some(between(
+            *self.edges.get(column)?,
+            *self.edges.get(column + 1)?,
+        ))
+    }
+
+    pub(super) fn indexes(&self) -> Html {
+        let indexes = (self.first_index..).map_while(|index| {
+            Some(html! { <text x={px(self.place(index)?.middle().x)} y={px(TOP - 7.0)}>{ index }</text> })
+        });
+        html! { <g class="header" font-size="20">{ for indexes }</g> }
+    }
+
+    pub(super) fn row(&self, row: &FigureRow) -> Html {
+        let cell = |entry: &FigureEntry| {
+            Some(draw_cell(
+                self.place(entry.index)?,
+                entry,
+                row.configuration_at(entry.index).map(members_label),
+            ))
+        };
+        let log = match &row.entries {
+            Some(entries) => entries.iter().filter_map(cell).collect(),
+            None => html! { <text x={px(LEFT + PITCH / 2.0)} dy="0.36em">{ "?" }</text> },
+        };
+        html! {
+            <>
+                <g transform="translate(28 0) scale(0.86)">{ badge(row.node, row.state) }</g>
+                { self.snapshot(row) }
+                { log }
+                if let Some((class, sign)) = row.can_win.map(verdict_sign) {
+                    <text class={classes!("verdict", class)} x={px(self.right() + PITCH / 2.0)} dy="0.36em">{ sign }</text>
+                }
+            </>
+        }
+    }
+
+    /// A block that ends with lastIncludedTerm. Entries that the log has not yet discarded lie on top of it.
+    fn snapshot(&self, row: &FigureRow) -> Option<Html> {
+        let (index, term) = row.snapshot?;
+        let last = self.place(index)?;
+        let whole = between(LEFT, last.right());
+        if row
+            .entries
+            .iter()
+            .flatten()
+            .any(|entry| entry.index <= index)
+        {
+            return Some(cell_rect("block", inset(whole, 0.5)));
+        }
+        let mut words = [texts::logs_view::snapshot(), "S"].into_iter();
+        let word = words.find(|word| text_em(word) * LABEL_FONT < last.x - LEFT);
+        Some(html! {
+            <g class="snapshot">
+                { cell_rect("block", inset(whole, 4.0)) }
+                <text x={px(f64::midpoint(LEFT + 8.0, last.x))} dy="0.36em" font-size={px(LABEL_FONT)}>{ word }</text>
+                { draw_term(last, term, row.configuration_at(index).map(members_label)) }
+            </g>
+        })
     }
 }
 
+fn between(left: f64, right: f64) -> Area {
+    Area::around(
+        Point::new(f64::midpoint(left, right), 0.0),
+        right - left,
+        PITCH,
+    )
+}
+
+fn inset(place: Area, margin: f64) -> Area {
+    Area::around(
+        place.middle(),
+        place.width - 2.0 * margin,
+        place.height - 2.0 * margin,
+    )
+}
+
+/// An entry in a column of the usual width.
 pub(super) fn draw_entry((column, entry): (usize, &FigureEntry)) -> Html {
-    let x = middle_of(column);
-    let square = |side: f64| Area::around(Point::new(x, 0.0), side, side);
+    let left = LEFT + PITCH * column as f64;
+    draw_cell(between(left, left + PITCH), entry, None)
+}
+
+fn draw_cell(place: Area, entry: &FigureEntry, members: Option<String>) -> Html {
     html! {
-        <g class={classes!("chip", entry_classes(entry))}>
+        <g class={classes!("chip", entry_classes(entry), members.is_some().then_some("members"))}>
             if entry.fate == Some(Fate::Certain) {
-                <rect class="safe" x={px(x - PITCH / 2.0)} y={px(-PITCH / 2.0)} width={px(PITCH)} height={px(PITCH)} />
+                <rect class="safe" x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(PITCH)} />
             }
-            { cell_body(square(PITCH - 8.0), true, entry.fate == Some(Fate::Doomed)) }
-            if entry.ring.is_some() { { cell_rect("outline", square(PITCH - 6.0)) } }
-            <text x={px(x)} dy="0.36em" font-size={(entry.term > 99).then_some("18")}>{ entry.term }</text>
+            { cell_body(inset(place, 4.0), true, entry.fate == Some(Fate::Doomed)) }
+            if entry.ring.is_some() { { cell_rect("outline", inset(place, 3.0)) } }
+            { draw_term(place, entry.term, members) }
         </g>
+    }
+}
+
+fn draw_term(place: Area, term: u64, members: Option<String>) -> Html {
+    html! {
+        <text x={px(place.middle().x)} dy="0.36em" font-size={(term > 99).then_some("18")}>
+            { term }
+            if let Some(label) = members { <tspan class="written" dx="7" font-size={px(LABEL_FONT)}>{ label }</tspan> }
+        </text>
     }
 }
 

@@ -27,7 +27,9 @@ pub(crate) fn node_shape(state: DisplayState, r: f64) -> Html {
         },
         DisplayState::Up(Role::Follower) => html! { <circle class="body follower" r={px(r)} /> },
         DisplayState::Learner => html! { <>{ body_square("learner", r) }</> },
-        DisplayState::Waiting => html! { <>{ body_square("waiting", r) }</> },
+        DisplayState::Waiting | DisplayState::Outside => {
+            html! { <>{ body_square("waiting", r) }</> }
+        }
         DisplayState::Paused(role) => html! {
             <>
                 { node_shape(DisplayState::Up(role), r) }

@@ -3,15 +3,17 @@
 use glassraft_core::base::{NodeId, Role, TimerKind};
 use glassraft_core::trace::RaftTrigger;
 use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemKind};
+use glassraft_raft::configuration_of;
 
 use crate::texts::{Phrase, list, phrase, raft_rules};
 use crate::words::fields;
 
-use super::reasoning::{Walk, change, compare, electorates, term_at, vote_of};
+use super::reasoning::{Walk, change, compare, electorates, vote_of};
 use super::rule::Rule;
 use super::state::both_majorities;
 
-/// With CheckQuorum, a node that knows a leader does not answer a candidate of a later term (thesis §4.2.3).
+/// With CheckQuorum, a node that knows a leader does not answer a candidate of a later term (thesis §4.2.3). The
+/// paper's Raft does the same when its members change (§6).
 pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     let packet = &message.packet;
     let asks = matches!(
@@ -20,7 +22,12 @@ pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
     );
     let is_ignored = asks && !message.is_transfer && walk.step.reply().is_none();
     let leader = walk.before.leader.filter(|_| is_ignored)?;
-    walk.decide(Rule::Lease, [format!("leaderId {leader}")]);
+    let rule = if walk.is_paper() {
+        Rule::Disregard
+    } else {
+        Rule::Lease
+    };
+    walk.decide(rule, [format!("leaderId {leader}")]);
     walk.departs(raft_rules::note_lease());
     let (node, from, name) = (walk.node, packet.from, fields::name(packet.kind)?);
     Some(if leader == node {
@@ -82,7 +89,7 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
 fn compare_logs(walk: &mut Walk<'_>, packet: &Packet, refuses: Phrase) -> Phrase {
     let (from, last) = (packet.from, walk.before.last_index());
     let (index, term) = (u64::from(packet.index), u64::from(packet.log_term));
-    let Some(own) = term_at(walk.before, last).or((last == 0).then_some(0)) else {
+    let Some(own) = walk.before.term_at(last).or((last == 0).then_some(0)) else {
         // A frame does not have the term of the last compacted entry.
         let known = [
             format!("lastLogTerm {term}"),
@@ -197,7 +204,12 @@ fn take_office(walk: &mut Walk<'_>) {
         ]
     });
     walk.pass(Rule::TakeOffice, values.into_iter().flatten());
-    if walk.after.last_index() > walk.before.last_index() {
+    if walk
+        .step
+        .written
+        .first()
+        .is_some_and(|entry| configuration_of(entry).is_none())
+    {
         walk.adds(raft_rules::note_no_op());
     }
 }
@@ -256,7 +268,7 @@ pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
             phrase!(raft_rules::AsksFirst, node, term = next)
         });
     }
-    has_timed_out.then(|| {
+    (has_timed_out && !walk.is_paper()).then(|| {
         walk.departs(raft_rules::note_unapplied_change());
         raft_rules::cannot_campaign(node)
     })

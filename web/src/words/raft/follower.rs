@@ -3,13 +3,13 @@
 use glassraft_core::base::Role;
 use glassraft_core::world::Packet;
 
-use crate::texts::{Phrase, paper, phrase, raft_rules};
+use crate::texts::{Phrase, paper, phrase, raft_rules, whole_paper};
 
-use super::reasoning::{Walk, change, compare, entries, named_entries, slice, term_at};
+use super::reasoning::{Walk, change, compare, entries, named_entries, slice};
 use super::rule::Rule;
 
 /// A candidate becomes a follower before it looks at a message from the leader of its term.
-fn concede(walk: &mut Walk<'_>, packet: &Packet) {
+pub(super) fn concede(walk: &mut Walk<'_>, packet: &Packet) {
     let is_candidate = matches!(
         walk.before.role(),
         Some(Role::Candidate | Role::PreCandidate)
@@ -48,10 +48,26 @@ pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     Some(sentence)
 }
 
+/// Whether prevLogIndex lies inside the node's snapshot, so that the paper's Raft cannot check it.
+fn skips_covered(walk: &mut Walk<'_>, index: u64) -> bool {
+    let covered = walk.before.snapshot_index;
+    let is_covered = walk.is_paper() && index < covered;
+    if is_covered {
+        walk.decide(
+            Rule::Covered,
+            [compare(("prevLogIndex", index), ("snapshotIndex", covered))],
+        );
+    }
+    is_covered
+}
+
 fn reject(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
     let (index, term) = (u64::from(packet.index), packet.log_term);
     let (node, last) = (walk.node, walk.before.last_index());
-    let (values, sentence) = match term_at(walk.before, index) {
+    if skips_covered(walk, index) {
+        return whole_paper::contradicts_snapshot(node);
+    }
+    let (values, sentence) = match walk.before.term_at(index) {
         Some(own) => (
             format!("log[{index}].term {own} ≠ prevLogTerm {term}"),
             phrase!(raft_rules::RejectsMismatch, node, index, own, term),
@@ -79,7 +95,9 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
         0 => format!("prevLogIndex {index}"),
         _ => format!("log[{index}].term {term} = prevLogTerm {term}"),
     };
-    walk.decide(Rule::LogMatch, [matches]);
+    if !skips_covered(walk, index) {
+        walk.decide(Rule::LogMatch, [matches]);
+    }
     let stored = (last_new > index).then(|| store(walk, packet, last_new));
     let (leader_commit, commit) = (u64::from(packet.commit), walk.before.commit);
     let raised = change("commitIndex", commit, walk.after.commit);
@@ -106,14 +124,15 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
     }
 }
 
-/// The entries of an accepted request are in the log afterwards, so a conflict is where the log has changed.
+/// A conflict is where the node has written an entry in the place of another.
 fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
     let (before, after) = (walk.before, walk.after);
     let (node, from, last) = (walk.node, packet.from, before.last_index());
     let first = u64::from(packet.index) + 1;
     let overlap = first..=last_new.min(last);
-    let conflict = overlap.clone().find_map(|index| {
-        let (own, term) = (term_at(before, index)?, term_at(after, index)?);
+    let conflict = walk.step.written.iter().find_map(|entry| {
+        let (index, term) = (entry.index(), entry.term());
+        let own = before.term_at(index)?;
         (own != term).then_some((index, own, term))
     });
     if let Some((index, own, term)) = conflict {
@@ -199,7 +218,9 @@ pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
         return Some(raft_rules::ignores_foreign_snapshot(node));
     }
     // The entry before the log is the last one of an earlier snapshot, and so is committed.
-    let own = term_at(before, index).or((index < before.first_index).then_some(term));
+    let own = before
+        .term_at(index)
+        .or((index < before.first_index).then_some(term));
     if own == Some(term) {
         let same = format!("log[{index}].term {term} = lastIncludedTerm {term}");
         let raised = change("commitIndex", commit, walk.after.commit);

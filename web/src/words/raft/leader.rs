@@ -3,10 +3,11 @@
 use glassraft_core::base::{BrokenRule, NodeId, Role, TimerKind};
 use glassraft_core::trace::{RaftStep, RaftTrigger};
 use glassraft_core::world::{MessageKind, Packet, PeerProgress, ProgressState, RaftMessage};
+use glassraft_raft::answers_snapshot;
 
-use crate::texts::{Phrase, paper, phrase, raft_rules};
+use crate::texts::{Phrase, paper, phrase, raft_rules, whole_paper};
 
-use super::reasoning::{Walk, change, compare, electorates, named_entries, set, slice, term_at};
+use super::reasoning::{Walk, change, compare, electorates, named_entries, set, slice};
 use super::rule::Rule;
 use super::state::both_majorities;
 
@@ -14,7 +15,9 @@ use super::state::both_majorities;
 pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     let packet = &message.packet;
     let (node, from, index) = (walk.node, packet.from, u64::from(packet.index));
-    let (Some(before), after) = walk.step.progress(from) else {
+    // A snapshot is refused only for its term, so this one was sent in an earlier one.
+    let is_obsolete = walk.is_paper() && packet.reject && answers_snapshot(packet);
+    let (false, (Some(before), after)) = (is_obsolete, walk.step.progress(from)) else {
         walk.decide(Rule::Outdated, []);
         return Some(phrase!(raft_rules::NoLongerAsks, node, from));
     };
@@ -23,7 +26,10 @@ pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
     }
     let matched = before.match_index();
     // The reply to a heartbeat shows that a follower which is behind can be reached again.
-    if index <= matched && walk.is_paper() && walk.produced(MessageKind::Append).is_some() {
+    let request = walk
+        .produced(MessageKind::Append)
+        .or(walk.produced(MessageKind::Snapshot));
+    if index <= matched && walk.is_paper() && request.is_some() {
         return send(walk);
     }
     if index <= matched {
@@ -153,7 +159,7 @@ fn commit(walk: &mut Walk<'_>, (peer, raised): (NodeId, u64)) -> Option<Phrase> 
     let commit = walk.before.commit;
     values.push(compare(("N", index), ("commitIndex", commit)));
     walk.pass(Rule::Majority, values);
-    let term = term_at(walk.before, index).filter(|_| index > commit)?;
+    let term = walk.before.term_at(index).filter(|_| index > commit)?;
     let sign = if term == current { '=' } else { '≠' };
     let terms = format!("log[{index}].term {term} {sign} currentTerm {current}");
     let advance = change("commitIndex", commit, walk.after.commit.min(index));
@@ -182,7 +188,7 @@ pub(crate) fn uncommitted(step: &RaftStep) -> Option<Phrase> {
     let electorates = electorates(leader).into_iter();
     let on_majority = electorates.map(|(_, voters)| of_majority(&descending(voters, matched)));
     let index = on_majority.min().filter(|index| *index > leader.commit)?;
-    let (term, current) = (term_at(leader, index)?, leader.term);
+    let (term, current) = (leader.term_at(index)?, leader.term);
     (term != current).then(|| phrase!(raft_rules::StillUncommitted, index, term, current))
 }
 
@@ -233,7 +239,11 @@ fn store(walk: &mut Walk<'_>) -> Option<Phrase> {
     walk.departs(raft_rules::note_own_disk());
     Some(commit(walk, (node, index)).unwrap_or_else(|| {
         walk.deciding = Some(Rule::Majority);
-        phrase!(raft_rules::Stores, node, index)
+        if walk.before.configuration.is_voter(node) {
+            phrase!(raft_rules::Stores, node, index)
+        } else {
+            phrase!(whole_paper::StoresUncounted, node, index)
+        }
     }))
 }
 

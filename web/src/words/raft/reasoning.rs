@@ -4,10 +4,10 @@ use std::ops::RangeInclusive;
 
 use glassraft_core::base::{BrokenRule, NodeId};
 use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::raft::RuleChanges;
 use glassraft_core::trace::{NodeFrame, RaftStep};
 use glassraft_core::world::{MessageKind, Packet, Setup, SystemKind};
+use glassraft_world::Ruling;
 
 use crate::model::is_made_up;
 use crate::texts::{Phrase, list, phrase, raft_rules, width};
@@ -103,6 +103,10 @@ impl<'a> Walk<'a> {
         self.setup.system_kind() == SystemKind::Raft
     }
 
+    pub(super) fn has_ruled(&self, ruling: Ruling) -> bool {
+        self.step.rulings.contains(&ruling)
+    }
+
     /// Notes how the raft crate differs from the paper.
     pub(super) fn departs(&mut self, how: impl Into<Phrase>) {
         if !self.is_paper() {
@@ -134,11 +138,6 @@ impl<'a> Walk<'a> {
         let mut packets = messages.map(|message| &message.packet);
         packets.find(|packet| packet.kind == kind)
     }
-}
-
-/// The term of an entry; `None` if the log does not have it, or has compacted it.
-pub(super) fn term_at(node: &NodeFrame, index: u64) -> Option<u64> {
-    node.entry(index).map(LogEntry::term)
 }
 
 /// `commitIndex 3 → 5`, if the value has changed.

@@ -1,6 +1,6 @@
-//! The rules of Raft: those of the paper's Figure 2, snapshots, joint consensus, and what the raft crate adds.
+//! The rules of Raft: those of the paper's Figure 2, snapshots, joint consensus, queries, and what the raft crate adds.
 
-use glassraft_core::systems::raft::PaperRule;
+use glassraft_core::systems::raft::{PaperRule, RuleChange};
 use glassraft_core::world::SystemKind;
 
 use crate::texts::{Phrase, phrase, raft_rules};
@@ -53,6 +53,7 @@ rules! {
     Append, group_append {
         AppendTerm: append_term, append_term_short;
         CommittedPrefix: committed_prefix, committed_prefix_short;
+        Covered: covered, covered_short;
         LogMatch: log_match, log_match_short;
         Conflict: conflict, conflict_short;
         AppendNew: append_new, append_new_short;
@@ -103,16 +104,26 @@ rules! {
         SendSnapshot: send_snapshot, send_snapshot_short;
         SnapshotTerm: snapshot_term, snapshot_term_short;
         OldSnapshot: old_snapshot, old_snapshot_short;
+        KnownSnapshot: known_snapshot, old_snapshot_short;
+        SaveSnapshot: save_snapshot, save_snapshot_short;
         KeepLog: keep_log, keep_log_short;
         Install: install, install_short;
+        Recover: recover, recover_short;
     }
     Members, group_members {
         EnterJoint: enter_joint, enter_joint_short;
+        Latest: latest, latest_short;
         BothMajorities: both_majorities, both_majorities_short;
         LeaveJoint: leave_joint, leave_joint_short;
         SingleChange: single_change, single_change_short;
+        OneChange: one_change, one_change_short;
         Removed: removed, removed_short;
         MembersOnly: members_only, members_only_short;
+        Disregard: disregard, lease_short;
+    }
+    Queries, group_queries {
+        KnowCommit: know_commit, know_commit_short;
+        Confirm: confirm, confirm_short;
     }
 }
 
@@ -133,12 +144,30 @@ impl Group {
             Self::Committing => (2, "§5.3–5.4"),
             Self::Snapshots => (13, "§7"),
             Self::Members => (11, "§6"),
+            Self::Queries => return raft_rules::source_section("§8"),
         };
         phrase!(raft_rules::Source, figure, sections)
     }
 }
 
 impl Rule {
+    /// The rule that a change breaks. Sections 6 to 8 have finer rules here than in [`PaperRule`].
+    pub(crate) fn of_change(change: RuleChange) -> Option<Self> {
+        Some(match change {
+            RuleChange::ReadBeforeOwnCommit => Self::KnowCommit,
+            RuleChange::ReadWithoutConfirmation | RuleChange::CountEarlierHeartbeats => {
+                Self::Confirm
+            }
+            RuleChange::SwitchDirectly => Self::EnterJoint,
+            RuleChange::LeaveJointEarly => Self::LeaveJoint,
+            RuleChange::HearRemovedNodes => Self::Disregard,
+            RuleChange::ShortenBeforeSaving => Self::SaveSnapshot,
+            RuleChange::DiscardLogOnSnapshot => Self::KeepLog,
+            RuleChange::InstallOldSnapshot => Self::KnownSnapshot,
+            _ => return Self::of_paper(change.rule()),
+        })
+    }
+
     /// `None` for a rule about clients, which Figure 2 lacks.
     pub(crate) fn of_paper(rule: PaperRule) -> Option<Self> {
         Some(match rule {
@@ -166,14 +195,33 @@ impl Rule {
             PaperRule::BackUp => Self::BackUp,
             PaperRule::Majority => Self::Majority,
             PaperRule::OwnTerm => Self::OwnTerm,
+            PaperRule::JointConsensus => Self::BothMajorities,
+            PaperRule::LatestConfiguration => Self::Latest,
+            PaperRule::OneChange => Self::OneChange,
+            PaperRule::RemovedNodes => Self::Removed,
+            PaperRule::TakeSnapshot => Self::Compact,
+            PaperRule::InstallSnapshot => Self::Install,
+            PaperRule::SendSnapshot => Self::SendSnapshot,
+            PaperRule::CompactedPrefix => Self::Covered,
             _ => return None,
         })
     }
 
-    /// Whether a system has this rule. The paper's Raft has only those of Figure 2.
+    /// Whether a system has this rule.
     pub(crate) fn is_of(self, system: SystemKind) -> bool {
-        let is_in_figure_2 = !matches!(self.group(), Group::Snapshots | Group::Members);
-        system != SystemKind::Raft || is_in_figure_2 && self.is_basic()
+        match self {
+            Self::Covered
+            | Self::KnownSnapshot
+            | Self::SaveSnapshot
+            | Self::Recover
+            | Self::Latest
+            | Self::OneChange
+            | Self::Disregard
+            | Self::KnowCommit
+            | Self::Confirm => system == SystemKind::Raft,
+            Self::SingleChange => true,
+            _ => system != SystemKind::Raft || self.is_basic(),
+        }
     }
 
     /// Whether it is one of the rules that the paper gives for its group, and not an addition of the raft crate.
@@ -181,6 +229,9 @@ impl Rule {
         !matches!(
             self,
             Self::CommittedPrefix
+                | Self::Covered
+                | Self::KnownSnapshot
+                | Self::OneChange
                 | Self::TakeHeartbeat
                 | Self::ReadIndex
                 | Self::LaterPreVote

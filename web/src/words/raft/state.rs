@@ -61,7 +61,8 @@ pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phra
     };
     // Without an outcome, only a disk write can have held the entries back. Anything else is more than one step.
     let is_single = outcome.is_some() || before.commit == after.commit;
-    if walk.deciding == Some(Rule::Install) || !is_single {
+    let is_loaded = walk.is_paper() && walk.deciding == Some(Rule::KeepLog);
+    if walk.deciding == Some(Rule::Install) || is_loaded || !is_single {
         return outcome;
     }
     walk.pass(Rule::Apply, [applied]);
@@ -104,7 +105,7 @@ pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Phrase> {
 /// `None` if the configuration is the same, or the step has applied several changes.
 fn reconfigure(walk: &mut Walk<'_>) -> Option<Phrase> {
     let (old, new) = (&walk.before.configuration, &walk.after.configuration);
-    if old == new || new.voters.is_empty() {
+    if walk.is_paper() || old == new || new.voters.is_empty() {
         return None;
     }
     let (node, voters) = (walk.node, list(new.voters.iter().copied()));
@@ -138,7 +139,7 @@ fn reconfigure(walk: &mut Walk<'_>) -> Option<Phrase> {
     Some(sentence)
 }
 
-fn configurations(node: &NodeFrame) -> Vec<String> {
+pub(super) fn configurations(node: &NodeFrame) -> Vec<String> {
     let configuration = &node.configuration;
     let lists = [
         ("C_old", &configuration.outgoing),

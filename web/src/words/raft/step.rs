@@ -1,16 +1,17 @@
 //! What a step begins with, and the comparison of terms that every message passes.
 
 use glassraft_core::base::{Role, TimerKind};
-use glassraft_core::systems::raft::RuleChanges;
+use glassraft_core::systems::raft::{Order, RuleChanges};
 use glassraft_core::trace::{RaftStep, RaftTrigger};
 use glassraft_core::world::{MessageKind, Packet, RaftMessage, Setup};
+use glassraft_world::Ruling;
 
-use crate::texts::{Argument, Phrase, phrase, raft_rules};
-use crate::words::fields;
+use crate::texts::{Argument, Phrase, phrase, raft_rules, whole_paper};
+use crate::words::{fields, paper};
 
 use super::reasoning::{Reasoning, Walk};
 use super::rule::Rule;
-use super::{changed, election, follower, leader, state};
+use super::{changed, election, follower, leader, members, queries, snapshots, state};
 
 /// Explains a step of a run with this setup.
 pub(crate) fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
@@ -19,12 +20,16 @@ pub(crate) fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
     if let Some(reasoning) = changed::explain(step, &title) {
         return reasoning;
     }
-    let sentence = state::stop_or_start(&mut walk).unwrap_or_else(|| {
+    let upheaval = snapshots::stop_or_start(&mut walk).or_else(|| state::stop_or_start(&mut walk));
+    let sentence = upheaval.unwrap_or_else(|| {
         let outcome = match step.received() {
             Some(message) => receive(&mut walk, message),
             None => act(&mut walk),
         };
-        let told = state::apply(&mut walk, outcome).or_else(|| state::sync(&mut walk));
+        let applied = state::apply(&mut walk, outcome);
+        let served = queries::serve(&mut walk).or(applied);
+        let reconfigured = members::change(&mut walk).or(served);
+        let told = snapshots::take(&mut walk, reconfigured).or_else(|| state::sync(&mut walk));
         told.unwrap_or_else(|| without_rule(&mut walk))
     });
     // Figure 2 has no rule for a reply that is obsolete, for example, so the sentence alone explains such a step.
@@ -54,6 +59,15 @@ fn without_rule(walk: &mut Walk<'_>) -> Phrase {
             let (from, message) = (packet.from, the_message(packet));
             phrase!(raft_rules::DoesNotAct, node, from, message)
         }
+        None if walk.is_paper() => {
+            let told = match &walk.step.trigger {
+                RaftTrigger::Action(action) => {
+                    Order::of(action).and_then(|order| paper::order(node, order))
+                }
+                _ => None,
+            };
+            told.unwrap_or_else(|| raft_rules::title_as_sentence(title(walk)))
+        }
         None => raft_rules::resumes(node),
     }
 }
@@ -70,6 +84,7 @@ fn title(walk: &Walk<'_>) -> Phrase {
         RaftTrigger::Synced => raft_rules::title_synced(node),
         _ if walk.after.role().is_none() => raft_rules::title_down(node),
         _ if walk.before.role().is_none() => raft_rules::title_start(node),
+        _ if walk.has_ruled(Ruling::QueryReceived) => whole_paper::title_query(node),
         RaftTrigger::Proposal => raft_rules::title_proposal(node),
         _ => raft_rules::title_other(node),
     }
@@ -103,7 +118,10 @@ fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
             packet.kind,
             MessageKind::AppendResponse | MessageKind::HeartbeatResponse
         );
-    if is_reply && !is_member {
+    if walk.has_ruled(Ruling::VoteDisregarded) {
+        return election::lease(walk, message);
+    }
+    if is_reply && !is_member && !walk.is_paper() {
         walk.decide(Rule::MembersOnly, []);
         return Some(phrase!(raft_rules::IgnoresStranger, node, from));
     }
@@ -138,6 +156,7 @@ fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     match packet.kind {
         MessageKind::Append => follower::append(walk, packet),
         MessageKind::Heartbeat => follower::heartbeat(walk, packet),
+        MessageKind::Snapshot if walk.is_paper() => snapshots::install(walk, packet),
         MessageKind::Snapshot => follower::snapshot(walk, packet),
         MessageKind::ReadIndexResponse => follower::read_index(walk, packet),
         MessageKind::VoteRequest | MessageKind::PreVoteRequest => election::vote(walk, packet),

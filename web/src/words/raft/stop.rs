@@ -122,5 +122,9 @@ pub(crate) fn narrow(
         .find(|check| check.rule == Rule::OwnTerm);
     if let Some(check) = commits {
         check.values.insert(0, known);
+        if reached.has_paper_raft() && !is_applying {
+            // A new configuration, or the answer to a query, has to wait for the next stop.
+            reasoning.deciding = Some(Rule::OwnTerm);
+        }
     }
 }

@@ -13,7 +13,7 @@ use super::reading::{Claim, is_named, items, names_message, node};
 pub(super) const OF_VOTERS: &[Claim] = &[
     (
         "X ignores Y's {text} because it still regards {text} as {text} leader.",
-        &[Rule::Lease],
+        &[Rule::Lease, Rule::Disregard],
         |f, a| {
             let whose = if f.led() { "the" } else { "its" };
             names_message(f, a.text(0))

@@ -60,6 +60,7 @@ pub(super) const OF_LEADERS: &[Claim] = &[
         |f, a| {
             f.is.synced == a.number(0)
                 && f.has_raised(f.node)
+                && f.was.configuration.is_voter(f.node)
                 && f.on_majority(&f.was.configuration) <= f.was.commit
         },
     ),

@@ -4,6 +4,7 @@ mod elections;
 mod leaders;
 mod nodes;
 mod reading;
+mod whole_paper;
 
 use std::sync::LazyLock;
 
@@ -25,6 +26,7 @@ static CLAIMS: LazyLock<Vec<(Pattern, Claim)>> = LazyLock::new(|| {
         OF_CANDIDATES,
         OF_LEADERS,
         OF_ALL,
+        whole_paper::CLAIMS,
     ]
     .concat();
     all.into_iter()

@@ -20,7 +20,7 @@ const TERM_RULES: &[Rule] = &[
 pub(super) const OF_TERMS: &[Claim] = &[
     (
         "X rejects the {text} because Y's term {number} is earlier than its own term {number}.",
-        &[Rule::AppendTerm, Rule::VoteTerm],
+        &[Rule::AppendTerm, Rule::VoteTerm, Rule::SnapshotTerm],
         |f, a| {
             is_earlier(f, a)
                 && f.answer()
@@ -109,9 +109,7 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
             f.deleted()
                 .is_some_and(|deleted| deleted.0 == index && names(a.text(0), deleted, f.was))
                 && f.own_term(index) == Some(a.number(2))
-                && f.is
-                    .entry(index)
-                    .is_some_and(|new| new.term() == a.number(3))
+                && f.final_term(index) == Some(a.number(3))
                 && a.number(2) != a.number(3)
         },
     ),
@@ -137,7 +135,7 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
     ),
     (
         "X accepts the empty AppendEntries because its log matches Y's up to index {number}.",
-        &[Rule::LogMatch],
+        &[Rule::LogMatch, Rule::Covered],
         |f, a| {
             f.accepts() == Some(a.number(0))
                 && f.last_new() == f.index()

@@ -1,7 +1,7 @@
 //! The orders to the paper's Raft.
 
 use glassraft_core::base::{HaltReason, Role};
-use glassraft_core::systems::raft::{Order, Request, RuleChange, Settings};
+use glassraft_core::systems::raft::{Order, Request, RuleChange, Setting, Settings};
 use glassraft_core::world::{EventKind, MessageKind, NodeEvent};
 
 use crate::claims::claim::{Args, Claim};
@@ -16,11 +16,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         says: &["{node} is handed a hand-made {text} in {node}'s name."],
         holds: |moment, args| match order(moment, args) {
             Some(Order::Hand { from, request }) => {
-                let is_vote = matches!(request, Request::RequestVote { .. });
-                let name = if is_vote {
-                    "RequestVote"
-                } else {
-                    "AppendEntries"
+                let name = match request {
+                    Request::RequestVote { .. } => "RequestVote",
+                    Request::InstallSnapshot { .. } => "InstallSnapshot",
+                    _ => "AppendEntries",
                 };
                 (name, from) == (args.text(1), args.node(2))
             }
@@ -153,6 +152,88 @@ pub(super) const CLAIMS: &[Claim] = &[
                     packet.kind == MessageKind::Append
                         && (is_changed || u64::from(packet.index) < moment.was(args.node(0)).commit)
                 })
+        },
+    },
+    Claim {
+        says: &["The initial configuration consists of {nodes}."],
+        holds: |moment, args| {
+            moment.action().and_then(Order::of) == Some(Order::Members(args.nodes(0)))
+        },
+    },
+    Claim {
+        says: &["{node} is asked to change the members to {nodes}."],
+        holds: |moment, args| order(moment, args) == Some(Order::Reconfigure(args.nodes(1))),
+    },
+    Claim {
+        says: &["{node} is asked to add {node} to the members."],
+        holds: |moment, args| order(moment, args) == Some(Order::AddMember(args.node(1))),
+    },
+    Claim {
+        says: &["{node} is asked to remove {node} from the members."],
+        holds: |moment, args| order(moment, args) == Some(Order::RemoveMember(args.node(1))),
+    },
+    Claim {
+        says: &["{node} is asked to take a snapshot."],
+        holds: |moment, args| matches!(order(moment, args), Some(Order::Snapshot(_))),
+    },
+    Claim {
+        says: &["{node} will crash between the two disk writes of its next snapshot."],
+        holds: |moment, args| order(moment, args) == Some(Order::CrashInSnapshot),
+    },
+    Claim {
+        says: &["{node} is given a new election timeout."],
+        holds: |moment, args| matches!(order(moment, args), Some(Order::Timeouts(_))),
+    },
+    Claim {
+        says: &["Leaders are given a new heartbeat interval."],
+        holds: |moment, _| {
+            matches!(
+                moment.action().and_then(Order::of),
+                Some(Order::Set(Setting::Heartbeat(_)))
+            )
+        },
+    },
+    Claim {
+        says: &[
+            "From now on, a node takes a snapshot whenever lastApplied has advanced by {number}.",
+        ],
+        holds: |moment, args| {
+            settings(moment).snapshot_entries().map(u64::from) == Some(args.number(0))
+        },
+    },
+    Claim {
+        says: &["From now on, a node takes a snapshot only when it is told to."],
+        holds: |moment, _| settings(moment).snapshot_entries().is_none(),
+    },
+    Claim {
+        says: &["From now on, the leader answers reads without the log."],
+        holds: |moment, _| settings(moment).read_index(),
+    },
+    Claim {
+        says: &["From now on, reads go through the log."],
+        holds: |moment, _| !settings(moment).read_index(),
+    },
+    Claim {
+        says: &["{node} now uses the configuration of {nodes}."],
+        holds: |moment, args| {
+            let used = &moment.node(args.node(0)).configuration;
+            used.outgoing.is_empty() && used.voters == args.nodes(1)
+        },
+    },
+    Claim {
+        says: &["{node} now needs both a majority of {nodes} and a majority of {nodes}."],
+        holds: |moment, args| {
+            let used = &moment.node(args.node(0)).configuration;
+            used.outgoing == args.nodes(1) && used.voters == args.nodes(2)
+        },
+    },
+    Claim {
+        says: &[
+            "{node} has saved a snapshot up to index {number}, and keeps its log from index {number} on.",
+        ],
+        holds: |moment, args| {
+            let own = moment.node(args.node(0));
+            [own.snapshot_index, own.first_index] == [args.number(1), args.number(2)]
         },
     },
 ];

@@ -7,6 +7,8 @@ use glassraft_core::narration::{Sentence, Subject};
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::NodeFrame;
 use glassraft_core::world::SystemKind;
+use glassraft_lessons::paper::configuration_entries;
+use glassraft_raft::has_majority;
 
 use crate::session::View;
 
@@ -45,11 +47,17 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     let entry = indexes.find_map(|index| leader.entry(index))?;
     let index = entry.index();
     let has_entry = |other: &&Rc<NodeFrame>| has_entry(system, leader, other, entry);
-    let mut running = frame.nodes.iter().filter(|other| other.role().is_some());
+    let (configuration, is_paper) = (&leader.configuration, system == SystemKind::Raft);
+    let mut running = frame.nodes.iter().filter(|other| {
+        other.role().is_some() && (!is_paper || configuration.is_voter(other.node))
+    });
     let is_done = followed.is_none()
         && running.all(|other| has_entry(&other) && other.applied_index() >= index);
-    let voters = leader.configuration.voters.len();
-    if is_done || voters < 2 || frame.is_background(&Subject::of_entry(entry)) {
+    let mut voters = configuration.voters.iter().chain(&configuration.outgoing);
+    if is_done
+        || voters.all(|voter| *voter == node)
+        || frame.is_background(&Subject::of_entry(entry))
+    {
         return None;
     }
     let nodes: Vec<NodeId> = if system.has_raft_log() {
@@ -64,8 +72,12 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     };
     // A primary of Redis commits nothing.
     let is_green = system != SystemKind::Redis && index <= leader.commit;
-    // A new leader has no acknowledgements yet for what its predecessor committed.
-    let is_inherited = is_green && entry.term() < leader.term && 2 * nodes.len() <= voters;
+    // A new leader has no acknowledgements yet for what its predecessor committed, and neither has a new
+    // configuration for what the old one committed.
+    let is_earlier =
+        entry.term() < leader.term || configuration_entries(leader).any(|(at, _)| at > index);
+    let is_inherited =
+        is_green && is_earlier && !has_majority(configuration, |voter| nodes.contains(&voter));
     (!is_inherited).then_some(Replicas {
         index,
         nodes,

@@ -29,7 +29,14 @@ const MAX_STRETCH: f64 = 1.35;
 const MAX_RECEIVERS: usize = 4;
 
 /// The fields that say which entry is compared.
-const COMPARED: [&str; 4] = ["prevLogIndex", "prevLogTerm", "lastLogIndex", "lastLogTerm"];
+const COMPARED: [&str; 6] = [
+    "lastIncludedIndex",
+    "lastIncludedTerm",
+    "prevLogIndex",
+    "prevLogTerm",
+    "lastLogIndex",
+    "lastLogTerm",
+];
 
 struct Card {
     message: Fields,
@@ -40,8 +47,13 @@ struct Card {
 impl Card {
     fn of(system: SystemKind, message: &RaftMessage) -> Option<Self> {
         let Packet { from, to, .. } = message.packet;
+        let mut shown = fields::of(system, message)?;
+        // A snapshot always travels in one chunk, and a card has little room.
+        shown
+            .fields
+            .retain(|field| !["offset", "data", "done"].contains(&field.name));
         Some(Self {
-            message: fields::of(system, message)?,
+            message: shown,
             from,
             to: vec![to],
         })

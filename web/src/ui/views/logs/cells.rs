@@ -4,6 +4,8 @@ use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::NodeFrame;
 use glassraft_lessons::in_sight::lagging_applied;
+use glassraft_lessons::paper::{snapshot_of, undiscarded};
+use glassraft_raft::configuration_of;
 use yew::prelude::*;
 
 use crate::texts::{self, phrase};
@@ -38,6 +40,7 @@ pub(super) fn draw(sheet: &Sheet, node: &NodeFrame, on_entry: &Callback<EntryId>
     });
     html! {
         <g font-size={px(sheet.log_font)}>
+            <>{ saved(sheet, node) }</>
             <>{ snapshot(sheet, node) }</>
             <g>{ for cells }</g>
             <g>{ for rings }</g>
@@ -151,6 +154,7 @@ fn cell(
         format!("term-{}", id.term % 8),
         (id.index > node.commit).then_some("uncommitted"),
         is_stressed.then_some("stressed"),
+        configuration_of(entry).map(|_| "members"),
         matches!(Subject::of_entry(entry), Subject::Empty(_)).then_some("no-op"),
     );
     let font = sheet.log_font;
@@ -217,17 +221,44 @@ fn snapshot(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
         ..end
     };
     let word = texts::logs_view::snapshot();
-    let font = sheet.log_font.min(block.width / (text_em(word) + 0.6));
-    let (text, size) = if font >= (sheet.log_font * 0.55).max(sheet.heights.least) {
-        (word, font)
-    } else {
-        ("S", sheet.log_font)
-    };
+    // In the middle of a step, the contents may still describe the previous snapshot.
+    let reported = snapshot_of(node).filter(|(index, _)| *index >= last);
+    let with_term = reported.and(node.term_at(last)).map(|term| {
+        [
+            texts::whole_paper::snapshot_of_term(term).text(),
+            format!("S · {term}"),
+        ]
+    });
+    let mut wordings = with_term.into_iter().flatten().chain([word.to_owned()]);
+    let fitting = wordings.find_map(|text| {
+        let font = sheet.log_font.min(block.width / (text_em(&text) + 0.6));
+        (font >= (sheet.log_font * 0.55).max(sheet.heights.least)).then_some((text, font))
+    });
+    let (text, size) = fitting.unwrap_or(("S".to_owned(), sheet.log_font));
     Some(html! {
         <g class="snapshot" data-last={last.to_string()}>
             <title>{ texts::logs_view::snapshot_hint(last).text() }</title>
             { rect("block", block) }
             <text x={px(block.middle().x)} dy="0.36em" font-size={px(size)}>{ text }</text>
+        </g>
+    })
+}
+
+/// The frame around entries that are in a saved snapshot, but that the log has yet to discard.
+fn saved(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
+    let last = undiscarded(node)?;
+    let (left, width) = sheet.span(sheet.column_of(last).or(sheet.columns.last())?);
+    let (x, height) = (sheet.log_left - 1.0, sheet.heights.cell() * 1.24);
+    let block = Area {
+        x,
+        y: -height / 2.0,
+        width: left + width - x,
+        height,
+    };
+    Some(html! {
+        <g class="saved" data-last={last.to_string()}>
+            <title>{ texts::whole_paper::saved_hint(last).text() }</title>
+            { rect("block", block) }
         </g>
     })
 }

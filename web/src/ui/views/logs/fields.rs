@@ -6,7 +6,7 @@ use glassraft_core::base::{Configuration, Role};
 use glassraft_core::trace::{Frame, NodeFrame};
 use glassraft_core::world::SystemKind;
 
-use crate::model::{DisplayState, Voice};
+use crate::model::{DisplayState, Voice, members_label};
 use crate::{texts, words};
 
 use super::super::appearance::{NodeAppearance, role};
@@ -28,6 +28,8 @@ pub(super) enum Field {
     Selector,
     /// Which of the two halves of a joint configuration a node belongs to.
     Membership(Rc<Configuration>),
+    /// The configuration that a node uses.
+    Configuration,
     CurrentTerm,
     VotedFor,
     CommitIndex,
@@ -60,6 +62,7 @@ impl Field {
             Self::Role(..) => "role",
             Self::Selector => "selector",
             Self::Membership(_) => "membership",
+            Self::Configuration => "configuration",
             Self::CurrentTerm => "currentTerm",
             Self::VotedFor => "votedFor",
             Self::CommitIndex => "commitIndex",
@@ -72,7 +75,7 @@ impl Field {
     pub(super) fn heading(&self, heights: &Heights) -> (&'static str, &'static str) {
         match self {
             Self::Role(..) | Self::Selector | Self::Catalog(..) => ("", ""),
-            Self::Membership(_) => ("", texts::logs_view::configuration()),
+            Self::Membership(_) | Self::Configuration => ("", texts::logs_view::configuration()),
             Self::CurrentTerm if !heights.has_tall_header => ("", "term"),
             Self::VotedFor if !heights.has_tall_header => ("", "vote"),
             Self::CommitIndex if !heights.has_tall_header => ("", "commit"),
@@ -90,6 +93,7 @@ impl Field {
             Self::Role(names, _) => names[node.node.index()].clone(),
             Self::Selector => String::new(),
             Self::Membership(configuration) => membership(configuration, node).to_owned(),
+            Self::Configuration => members_label(&node.configuration),
             Self::CurrentTerm => node.term.to_string(),
             Self::VotedFor => node
                 .vote
@@ -106,7 +110,7 @@ impl Field {
         let wanted = match self {
             Self::Role(..) => (heights.small * 0.85).min(heights.font),
             Self::CurrentTerm => heights.font * 0.95,
-            Self::Membership(_) => heights.small.min(heights.font),
+            Self::Membership(_) | Self::Configuration => heights.small.min(heights.font),
             // Small letters cannot afford to shrink.
             _ => (heights.font * VALUE_EM).max(heights.font.min(12.0)),
         };

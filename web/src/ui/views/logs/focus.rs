@@ -7,6 +7,7 @@ use glassraft_core::world::PeerProgress;
 use glassraft_lessons::in_sight::{
     NamedEntries, compared, first_conflict, first_difference, lagging_applied, leaders, of_users,
 };
+use glassraft_lessons::paper::{configuration_entries, undiscarded};
 
 use super::super::named::Named;
 use super::columns::Wishes;
@@ -75,11 +76,18 @@ impl Focus {
             .chain(difference.map(|index| index - 1))
             .chain(nodes().filter_map(|node| first_conflict(node, reference?)))
             .chain(nodes().map(|node| node.first_index - 1))
+            .chain(nodes().filter_map(|node| undiscarded(node)))
             .chain(nodes().map(|node| node.commit))
             .chain(nodes().filter_map(|node| lagging_applied(node)));
         let mut starts = [Some(oldest), difference].into_iter().flatten();
         let unfolded = starts.find(|start| last < start + MAX_UNFOLDED);
         let exists = |index: &u64| (1..=last).contains(index);
+        let mut configured: Vec<u64> = nodes()
+            .flat_map(|node| configuration_entries(node).take(2))
+            .map(|(index, _)| index)
+            .collect();
+        configured.sort_unstable_by(|one, other| other.cmp(one));
+        configured.dedup();
         Wishes {
             named: by_value.to_vec(),
             essential: essential.filter(exists).collect(),
@@ -89,6 +97,7 @@ impl Focus {
                 .iter()
                 .copied()
                 .chain(of_users(frame))
+                .chain(configured)
                 .collect(),
             useful: edges
                 .filter(exists)

@@ -58,6 +58,8 @@ pub(super) struct Heights {
     pub(super) pitch: f64,
     /// Where the last row ends.
     pub(super) bottom: f64,
+    /// The middle of the line with the majorities.
+    pub(super) majorities: Option<f64>,
     /// The middle of the legend.
     pub(super) legend: Option<f64>,
     pub(super) cards: Option<Cards>,
@@ -81,6 +83,7 @@ impl Heights {
         nodes: usize,
         wants_card: bool,
         has_notice: bool,
+        has_majorities: bool,
     ) -> Self {
         let is_narrow = size.width < NARROW_PX;
         let legible = least_font(kind, size);
@@ -107,7 +110,8 @@ impl Heights {
             };
         let legend = small * LEGEND;
         let rows = nodes.max(1) as f64 + 0.05;
-        let pitch_with = |below: f64| (size.height - header - below) / rows;
+        let meters = if has_majorities { legend } else { 0.0 };
+        let pitch_with = |below: f64| (size.height - header - meters - below) / rows;
         let is_projected = kind == DisplayKind::Projected && !is_narrow;
         let is_wide = size.width >= (TWO_CARDS_WIDTH * small).max(TWO_TIGHT_CARDS_WIDTH * legible);
         let whole = small * (CARD + CARD_GAP) * if is_wide { 1.0 } else { 2.0 };
@@ -135,7 +139,7 @@ impl Heights {
         let cards = Cards {
             first: Area {
                 x: margin,
-                y: (size.height - card).min(bottom + legend + small),
+                y: (size.height - card).min(bottom + meters + legend + small),
                 width: size.width - 2.0 * margin,
                 height: small * height,
             },
@@ -159,7 +163,8 @@ impl Heights {
             has_tall_header,
             pitch,
             bottom,
-            legend: has_legend.then_some(bottom + legend * 0.45),
+            majorities: has_majorities.then_some(bottom + meters * 0.5),
+            legend: has_legend.then_some(bottom + meters + legend * 0.45),
             cards: has_card.then_some(cards),
         }
     }

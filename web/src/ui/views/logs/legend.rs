@@ -1,6 +1,7 @@
 //! The legend. It explains the marks that are in use, as far as one line has room. The help lists all of them.
 
 use glassraft_lessons::in_sight::lagging_applied;
+use glassraft_lessons::paper::{configuration_entries, undiscarded};
 use yew::prelude::*;
 
 use crate::texts;
@@ -24,6 +25,8 @@ enum Sign {
     Unsynced,
     Applied,
     Term,
+    Members,
+    Saved,
 }
 
 pub(super) fn draw(sheet: &Sheet) -> Html {
@@ -135,6 +138,16 @@ fn in_use(sheet: &Sheet, names_leader: bool) -> Vec<(Sign, String)> {
         last.is_some_and(|entry| sheet.is_struck(node, entry))
     });
     let others = [
+        (
+            Sign::Saved,
+            texts::whole_paper::saved(),
+            nodes().any(|node| undiscarded(node).is_some()),
+        ),
+        (
+            Sign::Members,
+            texts::whole_paper::configuration_entry(),
+            nodes().any(|node| configuration_entries(node).next().is_some()),
+        ),
         (Sign::Committed, texts::logs_view::committed(), true),
         (
             Sign::Contradicted,
@@ -174,6 +187,8 @@ fn sign(sign: Sign, font: f64) -> Html {
         Sign::Committed => html! { <g class="chip term-1">{ body(area, true, false) }</g> },
         Sign::Contradicted => html! { <g class="chip uncommitted">{ body(area, true, true) }</g> },
         Sign::Unsynced => html! { <g class="chip uncommitted">{ body(area, false, false) }</g> },
+        Sign::Members => html! { <g class="chip members term-1">{ body(area, true, false) }</g> },
+        Sign::Saved => rect("block", area),
         Sign::Term => html! {
             <g class="chip uncommitted">{ body(area, true, false) }<text x={px(side / 2.0)} dy="0.36em">{ "1" }</text></g>
         },

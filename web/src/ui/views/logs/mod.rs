@@ -13,6 +13,7 @@ mod heights;
 mod labels;
 mod lane;
 mod legend;
+mod majorities;
 mod network;
 mod sheet;
 mod spoken;
@@ -72,6 +73,8 @@ pub(super) struct LogsPictureProps {
 struct Shown {
     content: Fingerprint,
     nodes: Vec<(Option<NodeId>, Rc<Configuration>, Vec<PeerProgress>)>,
+    /// The votes that candidates have, and the ends of the snapshots.
+    counts: Vec<(usize, u64)>,
     /// The number of events after the current step.
     step: Option<u64>,
     is_lesson: bool,
@@ -90,6 +93,11 @@ impl Shown {
         Self {
             content: Fingerprint::of(view),
             nodes: frame.nodes.iter().map(node).collect(),
+            counts: frame
+                .nodes
+                .iter()
+                .map(|own| (own.votes.len(), own.snapshot_index))
+                .collect(),
             step: throttled.step.as_ref().map(|step| step.events.end),
             is_lesson: throttled.scene.is_some(),
             is_asking: throttled
@@ -136,6 +144,7 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
             { network::faults(&sheet) }
             <g>{ for badges }</g>
             <ClientMarks {centers} {radius} />
+            <>{ majorities::draw(&sheet) }</>
             { legend::draw(&sheet) }
             { card::draw(&sheet) }
             <Flights lane={sheet.lane()} shows_all={props.shows_all} on_point={props.on_point.clone()}

@@ -7,6 +7,7 @@ use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, RaftStep};
 use glassraft_core::world::SystemKind;
 use glassraft_lessons::in_sight::{MAX_KEYS, WantedKeys, is_contradicted, leaders};
+use glassraft_lessons::paper::has_own_members;
 use glassraft_lessons::sides::Sides;
 
 use crate::browser::Size;
@@ -52,7 +53,7 @@ pub(super) struct Sheet {
     pub(super) step: Option<Rc<RaftStep>>,
     pub(super) focus: Focus,
     /// Whether a lesson waits for an answer.
-    is_asking: bool,
+    pub(super) is_asking: bool,
     pub(super) sides: Sides,
     pub(super) heights: Heights,
     /// The left edge of the badges. The sides of a partition are shown before it.
@@ -92,6 +93,7 @@ impl Sheet {
             frame.nodes.len(),
             !is_vote,
             !broken_rules.is_empty(),
+            has_own_members(frame) && !is_vote,
         )
         .leaving_room_for(if is_steady { essential_em } else { 0.0 });
         let sides = Sides::of(frame);
@@ -238,6 +240,9 @@ fn fitting_fields(
     let newest = frame.nodes.iter().max_by_key(|node| node.applied_index());
     let configuration = frame.leader().or(newest).map(|node| &node.configuration);
     let joint = configuration.filter(|configuration| !configuration.outgoing.is_empty());
+    let members = has_own_members(frame)
+        .then_some(Field::Configuration)
+        .or(joint.cloned().map(Field::Membership));
     let with = |extras: usize| {
         // A heading of two lines is needed for the names of the paper.
         let named = |rank: usize, field: Field| {
@@ -247,7 +252,7 @@ fn fitting_fields(
         let before = [
             roles.clone(),
             (leaders(frame).count() > 1).then_some(Field::Selector),
-            joint.cloned().map(Field::Membership),
+            members.clone(),
             Some(Field::CurrentTerm),
             named(1, Field::VotedFor),
         ];

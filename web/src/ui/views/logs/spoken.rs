@@ -4,6 +4,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::NodeFrame;
 use glassraft_lessons::in_sight::{first_conflict, first_where, is_contradicted};
+use glassraft_lessons::paper::undiscarded;
 
 use crate::texts::{self, Phrase, list, logs_view, phrase};
 use crate::ui::entries::{EntryId, copies};
@@ -58,6 +59,7 @@ pub(super) fn row(sheet: &Sheet, node: &NodeFrame) -> String {
             .iter()
             .filter_map(|placed| match &placed.field {
                 Field::Membership(_) => Some(logs_view::member_of(placed.field.text(node))),
+                Field::Configuration => Some(words::paper::configuration(id, &node.configuration)),
                 Field::Catalog(_, of_key) => {
                     let value = &of_key.values[id.index()];
                     Some(logs_view::holds(words::views::spoken_value(
@@ -79,6 +81,7 @@ fn log(sheet: &Sheet, node: &NodeFrame) -> Vec<Phrase> {
     if node.first_index > 1 {
         said.push(logs_view::snapshot_hint(node.first_index - 1));
     }
+    said.extend(undiscarded(node).map(texts::whole_paper::saved_hint));
     said.push(if node.log.is_empty() {
         logs_view::empty_log().into()
     } else {

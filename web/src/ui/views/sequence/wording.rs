@@ -5,7 +5,7 @@ use glassraft_core::narration::Subject;
 use glassraft_core::world::{MessageKind, Packet, SystemKind};
 use glassraft_lessons::sequence::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
 
-use crate::model::{DisplayState, Voice};
+use crate::model::{DisplayState, Voice, members_label};
 use crate::texts::{self, list, phrase, sequence};
 use crate::words::{self, beginning};
 
@@ -137,6 +137,10 @@ pub(super) fn label(voice: Voice, system: SystemKind, remark: &Remark) -> Vec<St
         Remark::Pauses => sequence::pauses(),
         Remark::Resumes => sequence::resumes(),
         Remark::Watches => "watch",
+        Remark::Configures(configuration) => return vec![members_label(configuration)],
+        Remark::Snapshot(last) => {
+            return vec![format!("{} ≤ {last}", texts::logs_view::snapshot())];
+        }
         Remark::VotesFor(node) => return vec![sequence::votes_for(*node).text()],
         Remark::Votes { count, of } => {
             return vec![phrase!(sequence::Votes, votes = *count, of = *of).text()];

@@ -1,0 +1,50 @@
+//! Membership changes in the paper's Raft (§6), where a configuration counts as soon as it is in the log.
+
+use glassraft_core::base::Role;
+use glassraft_raft::configuration_of;
+use glassraft_world::Ruling;
+
+use crate::model::members_label;
+use crate::texts::{Phrase, phrase, whole_paper};
+
+use super::reasoning::Walk;
+use super::rule::Rule;
+use super::state::configurations;
+
+/// What the step has done to the configuration; `None` if nothing, or if the rest of the step matters more.
+pub(super) fn change(walk: &mut Walk<'_>) -> Option<Phrase> {
+    let (node, used, values) = (
+        walk.node,
+        &walk.after.configuration,
+        configurations(walk.after),
+    );
+    if walk.has_ruled(Ruling::Resigned) {
+        walk.decide(Rule::Removed, values);
+        return Some(whole_paper::resigns(node));
+    }
+    (walk.is_paper() && walk.before.configuration != *used).then_some(())?;
+    let is_written = walk
+        .step
+        .written
+        .iter()
+        .any(|entry| configuration_of(entry).is_some());
+    if !is_written || matches!(walk.deciding, Some(Rule::Conflict | Rule::CountVotes)) {
+        walk.pass(Rule::Latest, values);
+        return None;
+    }
+    let members = members_label(used);
+    if walk.has_ruled(Ruling::JointCommitted) {
+        walk.decide(Rule::LeaveJoint, values);
+        return Some(phrase!(whole_paper::Completes, node, members));
+    }
+    if walk.after.role() == Some(Role::Leader) {
+        walk.pass(Rule::OneChange, []);
+    }
+    let rule = match walk.after.role() {
+        Some(Role::Leader) if used.outgoing.is_empty() => Rule::SingleChange,
+        Some(Role::Leader) => Rule::EnterJoint,
+        _ => Rule::Latest,
+    };
+    walk.decide(rule, values);
+    Some(phrase!(whole_paper::Switches, node, members))
+}

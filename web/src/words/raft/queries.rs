@@ -1,0 +1,40 @@
+//! Read-only queries that the paper's Raft answers without the log (§8).
+
+use glassraft_lessons::paper::queries;
+use glassraft_world::Ruling;
+
+use crate::texts::{Phrase, whole_paper};
+
+use super::reasoning::{Walk, compare, set};
+use super::rule::Rule;
+
+/// What has become of a query; `None` if nothing, or if the rest of the step matters more.
+pub(super) fn serve(walk: &mut Walk<'_>) -> Option<Phrase> {
+    let (node, after) = (walk.node, walk.after);
+    let is_answered = walk.has_ruled(Ruling::QueryAnswered);
+    let is_routine = matches!(walk.deciding, None | Some(Rule::Outdated));
+    let query = if is_answered || walk.has_ruled(Ruling::QueryReceived) {
+        queries(after).last()
+    } else {
+        (is_routine && walk.has_ruled(Ruling::QueryConfirmed)).then_some(())?;
+        queries(after).first()
+    };
+    let term = after.term_at(after.commit).unwrap_or(0);
+    let terms = compare(("log[commitIndex].term", term), ("currentTerm", after.term));
+    walk.decide(
+        Rule::KnowCommit,
+        [format!("commitIndex {}", after.commit), terms],
+    );
+    if is_answered {
+        walk.decide(Rule::Confirm, []);
+        return Some(whole_paper::answers_query(node));
+    }
+    if query?.read_index.is_none() {
+        return Some(whole_paper::awaits_commit(node));
+    }
+    walk.decide(
+        Rule::Confirm,
+        [format!("confirmed {}", set(&query?.confirmed))],
+    );
+    Some(whole_paper::awaits_majority(node))
+}

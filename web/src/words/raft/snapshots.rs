@@ -1,0 +1,103 @@
+//! Snapshots in the paper's Raft (§7 and Figure 13).
+
+use glassraft_core::world::Packet;
+use glassraft_world::Ruling;
+
+use crate::texts::{Phrase, phrase, raft_rules, whole_paper};
+
+use super::follower::concede;
+use super::reasoning::{Walk, change, compare};
+use super::rule::Rule;
+
+fn saved(walk: &Walk<'_>) -> Option<String> {
+    change(
+        "snapshotIndex",
+        walk.before.snapshot_index,
+        walk.after.snapshot_index,
+    )
+}
+
+fn shortened(walk: &Walk<'_>) -> Option<String> {
+    change(
+        "firstIndex",
+        walk.before.first_index,
+        walk.after.first_index,
+    )
+}
+
+/// A crash between the two writes, or a start with a snapshot.
+pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
+    let (node, after, index) = (walk.node, walk.after, walk.after.snapshot_index);
+    if walk.has_ruled(Ruling::SnapshotInterrupted) {
+        walk.decide(Rule::SaveSnapshot, saved(walk));
+        return Some(phrase!(whole_paper::Interrupted, node, index));
+    }
+    let starts = walk.before.role().is_none() && after.role().is_some();
+    (walk.is_paper() && starts && index > 0).then_some(())?;
+    let state = [
+        format!("commitIndex {}", after.commit),
+        format!("lastApplied {}", after.applied),
+    ];
+    let lost = change("lastIndex", walk.before.last_index(), after.last_index());
+    walk.decide(
+        Rule::Recover,
+        state.into_iter().chain(shortened(walk)).chain(lost),
+    );
+    Some(match shortened(walk) {
+        Some(_) => phrase!(whole_paper::Recovers, node, index),
+        None => phrase!(whole_paper::Starts, node, index),
+    })
+}
+
+/// An InstallSnapshot whose term is not earlier than the node's.
+pub(super) fn install(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+    walk.step.reply()?;
+    concede(walk, packet);
+    let (node, from, before) = (walk.node, packet.from, walk.before);
+    let (index, term) = (u64::from(packet.index), u64::from(packet.log_term));
+    let included = ("lastIncludedIndex", index);
+    if walk.has_ruled(Ruling::SnapshotIgnored) {
+        let known = if index <= before.snapshot_index {
+            ("snapshotIndex", before.snapshot_index)
+        } else {
+            ("commitIndex", before.commit)
+        };
+        walk.decide(Rule::KnownSnapshot, [compare(included, known)]);
+        return Some(phrase!(whole_paper::Ignores, node, index));
+    }
+    walk.pass(Rule::SaveSnapshot, saved(walk));
+    let compared = match before.term_at(index) {
+        Some(own) => compare(
+            (&format!("log[{index}].term"), own),
+            ("lastIncludedTerm", term),
+        ),
+        None => compare(included, ("lastIndex", before.last_index())),
+    };
+    let applied = change("lastApplied", before.applied, walk.after.applied);
+    if walk.has_ruled(Ruling::SnapshotKeptLog) {
+        walk.decide(
+            Rule::KeepLog,
+            [compared].into_iter().chain(shortened(walk)).chain(applied),
+        );
+        return Some(phrase!(whole_paper::Keeps, node, index, term));
+    }
+    walk.pass(Rule::KeepLog, [compared]);
+    walk.decide(Rule::Install, applied);
+    Some(phrase!(raft_rules::Installs, node, from, index, term))
+}
+
+/// A snapshot of the node's own. `outcome` is the sentence about the rest of the step, which matters more.
+pub(super) fn take(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phrase> {
+    if !walk.has_ruled(Ruling::SnapshotTaken) {
+        return outcome;
+    }
+    walk.pass(
+        Rule::Compact,
+        saved(walk).into_iter().chain(shortened(walk)),
+    );
+    outcome.or_else(|| {
+        walk.deciding = Some(Rule::Compact);
+        let (node, index, first) = (walk.node, walk.after.snapshot_index, walk.after.first_index);
+        Some(phrase!(raft_rules::Compacts, node, index, first))
+    })
+}

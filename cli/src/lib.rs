@@ -33,6 +33,7 @@ mod scene;
 mod server;
 mod soak;
 mod task;
+mod timing;
 mod token;
 
 use std::ffi::OsString;
@@ -54,12 +55,13 @@ const MAX_HELP_COLUMNS: usize = 110;
 /// A subcommand: the function that declares its arguments, and the one that runs it.
 type Subcommand = (fn() -> Command, fn(&ArgMatches) -> anyhow::Result<ExitCode>);
 
-const COMMANDS: [Subcommand; 17] = [
+const COMMANDS: [Subcommand; 18] = [
     (exec::command, exec::exec),
     (run::command, run::run),
     (scene::command, scene::scene),
     (task::command, task::task),
     (logs::command, logs::logs),
+    (timing::command, timing::timing),
     (explore::command, explore::explore),
     (practice::command, practice::practice),
     (check::command, check::check),

@@ -21,3 +21,4 @@ pub mod process;
 mod run;
 mod soak;
 mod task;
+mod timing;

@@ -38,6 +38,8 @@ pub(crate) enum Screen {
     Changes,
     Change(Mistake),
     ChangeLesson(Mistake),
+    /// An election with given numbers, as they are typed.
+    Timing(Rc<str>),
     /// The exhaustive search.
     Explore(Rc<Query>),
     /// A lesson that plays what the search has found.
@@ -68,6 +70,7 @@ impl Screen {
             Self::Exam => Some("exam"),
             Self::Teach => Some("teach"),
             Self::Changes => Some("changes"),
+            Self::Timing(_) => Some("timing"),
             Self::Explore(_) => Some(Query::NAME),
             _ => None,
         }
@@ -79,6 +82,9 @@ impl Screen {
             return source
                 .is_for_several()
                 .then(|| Self::SideBySide(Rc::new(source)));
+        }
+        if let Some(line) = fragment.split('&').next()?.strip_prefix("timing=") {
+            return Some(Self::Timing(line.replace('+', " ").into()));
         }
         [Self::Learn, Self::Exam, Self::Teach, Self::Changes]
             .into_iter()

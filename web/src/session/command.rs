@@ -14,6 +14,7 @@ use glassraft_core::share::{Position, RunStart};
 use glassraft_core::systems::raft::{RuleChange, Setting};
 use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
+use glassraft_lessons::timing::Timing;
 
 use crate::model::{
     Asked, Destination, Draft, Inspection, Item, Mistake, Notice, PageView, Prompt, Query,
@@ -245,6 +246,12 @@ pub(crate) enum TableCommand {
     AskClass,
     /// Start a run of the paper's Raft from the table.
     Start,
+    /// Start that run in manual mode, and open the form that hands this node a message.
+    Hand(NodeId),
+    /// Show who leads with the timeouts and delays of this line.
+    Time(String),
+    /// Start a run with these timeouts and delays.
+    StartTimed(Timing),
 }
 
 /// A command on the page about a changed rule, or one that leads there.

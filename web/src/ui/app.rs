@@ -32,6 +32,7 @@ use crate::ui::share::Share;
 use crate::ui::speaker::Speaker;
 use crate::ui::systems::SideBySide;
 use crate::ui::teach::TeachPage;
+use crate::ui::timing::TimingPage;
 use crate::ui::views::is_mesh;
 use crate::ui::what_if::{AnswersPanel, TableEditor, TableWithAnswers};
 use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
@@ -127,6 +128,7 @@ fn Page() -> Html {
         (Screen::Learn, _) => html! { <LearnPage /> },
         (Screen::Exam, _) => html! { <ExamPage /> },
         (Screen::Explore(_), _) => html! { <ExplorePage /> },
+        (Screen::Timing(text), _) => html! { <TimingPage {text} /> },
         (Screen::Teach, _) => html! { <TeachPage /> },
         (Screen::Changes, _) => html! { <AllChanges /> },
         (Screen::SideBySide(source), _) => {

@@ -59,6 +59,7 @@ mod tables;
 mod tasks;
 mod teach;
 mod time_dialogs;
+mod timing;
 mod video;
 pub(crate) mod views;
 mod what_if;

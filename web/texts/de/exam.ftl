@@ -39,3 +39,36 @@ not-tried = noch nicht versucht
 
 # mixed = Questions of all kinds
 mixed = Gemischte Fragen
+
+# timing = Who leads, and when?
+timing = Wer wird wann Leader?
+
+# timing-note = Give each node's timeout and each link's delay in milliseconds.
+timing-note = Gib den Timeout jedes Knotens und die Laufzeit jeder Verbindung in Millisekunden an.
+
+# open-timing = Work out the timing
+open-timing = Zeiten berechnen
+
+# nodes = Nodes
+nodes = Knoten
+
+# timeouts = Election timeouts in ms
+timeouts = Election-Timeouts in ms
+
+# delays = One-way delays in ms
+delays = Laufzeiten je Richtung in ms
+
+# timing-shortened = Only the first steps are shown.
+timing-shortened = Nur die ersten Schritte werden gezeigt.
+
+# timing-far = The first candidate loses
+timing-far = Der erste Kandidat verliert
+
+# timing-split = A split vote
+timing-split = Ein Patt
+
+# timing-slow = The network is too slow
+timing-slow = Das Netz ist zu langsam
+
+# timing-deaf = The leader hears nothing
+timing-deaf = Der Leader hört nichts

@@ -14,3 +14,16 @@ commits = Commit
 logs = Logs and their repair
 not-tried = not tried yet
 mixed = Questions of all kinds
+
+# An election with given timeouts and delays
+timing = Who leads, and when?
+timing-note = Give each node's timeout and each link's delay in milliseconds.
+open-timing = Work out the timing
+nodes = Nodes
+timeouts = Election timeouts in ms
+delays = One-way delays in ms
+timing-shortened = Only the first steps are shown.
+timing-far = The first candidate loses
+timing-split = A split vote
+timing-slow = The network is too slow
+timing-deaf = The leader hears nothing

@@ -39,3 +39,36 @@ not-tried = aún sin intentar
 
 # mixed = Questions of all kinds
 mixed = Preguntas de todo tipo
+
+# timing = Who leads, and when?
+timing = ¿Quién lidera, y cuándo?
+
+# timing-note = Give each node's timeout and each link's delay in milliseconds.
+timing-note = Indica en milisegundos el timeout de cada nodo y el retardo de cada enlace.
+
+# open-timing = Work out the timing
+open-timing = Calcular los tiempos
+
+# nodes = Nodes
+nodes = Nodos
+
+# timeouts = Election timeouts in ms
+timeouts = Timeouts de elección en ms
+
+# delays = One-way delays in ms
+delays = Retardos de ida en ms
+
+# timing-shortened = Only the first steps are shown.
+timing-shortened = Solo se muestran los primeros pasos.
+
+# timing-far = The first candidate loses
+timing-far = El primer candidato pierde
+
+# timing-split = A split vote
+timing-split = Una votación dividida
+
+# timing-slow = The network is too slow
+timing-slow = La red es demasiado lenta
+
+# timing-deaf = The leader hears nothing
+timing-deaf = El líder no recibe nada

@@ -39,3 +39,36 @@ not-tried = pas encore essayé
 
 # mixed = Questions of all kinds
 mixed = Questions de tous types
+
+# timing = Who leads, and when?
+timing = Qui devient leader, et quand ?
+
+# timing-note = Give each node's timeout and each link's delay in milliseconds.
+timing-note = Donnez en millisecondes le délai de chaque nœud et la latence de chaque lien.
+
+# open-timing = Work out the timing
+open-timing = Calculer les temps
+
+# nodes = Nodes
+nodes = Nœuds
+
+# timeouts = Election timeouts in ms
+timeouts = Délais d’élection en ms
+
+# delays = One-way delays in ms
+delays = Latences d’un aller en ms
+
+# timing-shortened = Only the first steps are shown.
+timing-shortened = Seules les premières étapes sont affichées.
+
+# timing-far = The first candidate loses
+timing-far = Le premier candidat perd
+
+# timing-split = A split vote
+timing-split = Un partage des voix
+
+# timing-slow = The network is too slow
+timing-slow = Le réseau est trop lent
+
+# timing-deaf = The leader hears nothing
+timing-deaf = Le leader ne reçoit rien

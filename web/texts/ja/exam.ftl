@@ -39,3 +39,36 @@ not-tried = 未挑戦
 
 # mixed = Questions of all kinds
 mixed = 全種類から出題
+
+# timing = Who leads, and when?
+timing = 誰がいつリーダーになる？
+
+# timing-note = Give each node's timeout and each link's delay in milliseconds.
+timing-note = 各ノードのタイムアウトと各リンクの遅延をミリ秒で指定します。
+
+# open-timing = Work out the timing
+open-timing = タイミングを求める
+
+# nodes = Nodes
+nodes = ノード数
+
+# timeouts = Election timeouts in ms
+timeouts = 選挙タイムアウト（ms）
+
+# delays = One-way delays in ms
+delays = 片道の遅延（ms）
+
+# timing-shortened = Only the first steps are shown.
+timing-shortened = 最初のステップだけを表示しています。
+
+# timing-far = The first candidate loses
+timing-far = 最初の候補者が負ける
+
+# timing-split = A split vote
+timing-split = 票割れ
+
+# timing-slow = The network is too slow
+timing-slow = ネットワークが遅すぎる
+
+# timing-deaf = The leader hears nothing
+timing-deaf = リーダーに何も届かない

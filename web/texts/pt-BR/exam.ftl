@@ -39,3 +39,36 @@ not-tried = ainda sem tentativas
 
 # mixed = Questions of all kinds
 mixed = Perguntas de todos os tipos
+
+# timing = Who leads, and when?
+timing = Quem lidera, e quando?
+
+# timing-note = Give each node's timeout and each link's delay in milliseconds.
+timing-note = Informe em milissegundos o timeout de cada nó e o atraso de cada enlace.
+
+# open-timing = Work out the timing
+open-timing = Calcular os tempos
+
+# nodes = Nodes
+nodes = Nós
+
+# timeouts = Election timeouts in ms
+timeouts = Timeouts de eleição em ms
+
+# delays = One-way delays in ms
+delays = Atrasos de ida em ms
+
+# timing-shortened = Only the first steps are shown.
+timing-shortened = Só os primeiros passos são mostrados.
+
+# timing-far = The first candidate loses
+timing-far = O primeiro candidato perde
+
+# timing-split = A split vote
+timing-split = Uma votação dividida
+
+# timing-slow = The network is too slow
+timing-slow = A rede é lenta demais
+
+# timing-deaf = The leader hears nothing
+timing-deaf = O líder não recebe nada

@@ -39,3 +39,36 @@ not-tried = 尚未尝试
 
 # mixed = Questions of all kinds
 mixed = 综合练习
+
+# timing = Who leads, and when?
+timing = 谁在何时成为领导者？
+
+# timing-note = Give each node's timeout and each link's delay in milliseconds.
+timing-note = 以毫秒给出每个节点的超时和每条链路的延迟。
+
+# open-timing = Work out the timing
+open-timing = 推算时序
+
+# nodes = Nodes
+nodes = 节点数
+
+# timeouts = Election timeouts in ms
+timeouts = 选举超时（ms）
+
+# delays = One-way delays in ms
+delays = 单向延迟（ms）
+
+# timing-shortened = Only the first steps are shown.
+timing-shortened = 仅显示最初的步骤。
+
+# timing-far = The first candidate loses
+timing-far = 第一个候选者落选
+
+# timing-split = A split vote
+timing-split = 选票瓜分
+
+# timing-slow = The network is too slow
+timing-slow = 网络太慢
+
+# timing-deaf = The leader hears nothing
+timing-deaf = 领导者收不到消息

@@ -80,7 +80,9 @@ impl Store {
         let is_from_run = view.came_from == Screen::Run;
         let screen = match view.screen {
             Screen::Assignment(_) if is_from_run => Screen::Learn,
-            Screen::Explore(_) | Screen::Practice(_) if is_from_run => Screen::Exam,
+            Screen::Explore(_) | Screen::Practice(_) | Screen::Timing(_) if is_from_run => {
+                Screen::Exam
+            }
             Screen::Changes if view.came_from == Screen::Changes => Screen::Exam,
             _ => view.came_from.clone(),
         };

@@ -13,7 +13,7 @@ use crate::session::work::Work;
 use crate::storage::Fingerprint;
 
 use super::shelf::OWN_TASK;
-use super::tables::table_fragment;
+use super::tables::{table_fragment, timing_fragment};
 use super::{RunLink, Store};
 
 impl Session {
@@ -32,6 +32,7 @@ impl Session {
 pub(super) fn cover_fragment(view: &View) -> Option<String> {
     match &view.screen {
         Screen::Table | Screen::TableVote => table_fragment(view),
+        Screen::Timing(text) => Some(timing_fragment(text)),
         Screen::Explore(query) => Some(query.to_fragment()),
         Screen::Change(mistake) => Some(mistake.to_fragment()),
         Screen::Practice(exercise) if exercise.lesson != Some(LessonForm::Watch) => {

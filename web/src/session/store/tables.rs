@@ -2,13 +2,18 @@
 
 use std::rc::Rc;
 
+use glassraft_core::base::Wording;
 use glassraft_core::console::current_table;
 use glassraft_core::scene::Picture;
 use glassraft_core::share::{Position, RunStart, TableStart};
 use glassraft_core::systems::raft::{Setting, Settings};
+use glassraft_core::trace::Run;
+use glassraft_lessons::timing::Timing;
 
 use crate::browser;
-use crate::model::{CommandError, FIRST_TABLE, Notice, Screen, Tab, TableDraft, TableTopic};
+use crate::model::{
+    CommandError, FIRST_TABLE, Notice, Prompt, Screen, Tab, TableDraft, TableTopic,
+};
 use crate::session::command::TableCommand;
 use crate::session::state::Session;
 use crate::session::view::View;
@@ -61,7 +66,18 @@ impl Store {
                 }
             }
             TableCommand::AskClass => self.ask_class(view)?,
-            TableCommand::Start => self.start_from_table(view)?,
+            TableCommand::Start => {
+                self.start_paused(run_of(draft_mut(view), &[]), Picture::Logs, view)?;
+            }
+            TableCommand::Hand(node) => {
+                let manual = [Setting::Timers(false), Setting::Sending(false)];
+                self.start_paused(run_of(draft_mut(view), &manual), Picture::Logs, view)?;
+                view.prompt = Some(Rc::new(Prompt::Hand(node)));
+            }
+            TableCommand::Time(text) => self.show_screen(Screen::Timing(text.into()), view),
+            TableCommand::StartTimed(timing) => {
+                self.start_paused(timing.run(), Picture::Sequence, view)?;
+            }
         }
         Ok(())
     }
@@ -103,17 +119,20 @@ impl Store {
         Ok(())
     }
 
-    fn start_from_table(&self, view: &mut View) -> Result<(), CommandError> {
-        let run = start_of(draft_mut(view))
-            .run()
-            .map_err(|error| CommandError::Line(told(error.wording())))?;
+    fn start_paused(
+        &self,
+        started: Result<Run, Wording>,
+        picture: Picture,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        let run = started.map_err(|reason| CommandError::Line(told(&reason)))?;
         let loaded = Position {
             events: run.trace().len(),
             at: run.now(),
         };
         let session = Session::open(run.recording().clone(), Some(loaded))?;
         self.keep_and_replace(session, view);
-        view.picture_choice.choose(Some(Picture::Logs));
+        view.picture_choice.choose(Some(picture));
         (view.playing, view.drawer) = (false, view.drawer.and(Some(Tab::Console)));
         Ok(())
     }
@@ -144,8 +163,28 @@ fn variants_of(settings: Settings) -> Settings {
         .with(Setting::FastBackUp(settings.fast_back_up()))
 }
 
+fn run_of(draft: &TableDraft, added: &[Setting]) -> Result<Run, Wording> {
+    let settings = added.iter().copied().fold(draft.variants, Settings::with);
+    start_of(draft)
+        .with_settings(settings)
+        .run()
+        .map_err(|error| error.wording().clone())
+}
+
 fn start_of(draft: &TableDraft) -> TableStart {
     TableStart::new(draft.table().clone(), draft.seed).with_settings(draft.variants)
+}
+
+/// The address of a question on timing. It keeps even a line that cannot be read.
+pub(super) fn timing_fragment(text: &str) -> String {
+    let as_typed = |_| {
+        format!(
+            "timing={}",
+            text.replace('\n', ";").replace([' ', '&', '#'], "+")
+        )
+    };
+    text.parse()
+        .map_or_else(as_typed, |timing: Timing| timing.to_fragment())
 }
 
 /// The address of the table. A vote is shared as its table with covered answers.

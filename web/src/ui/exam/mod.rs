@@ -1,4 +1,4 @@
-//! The destination *Exam practice*: tables of logs, changed rules, generated questions, and the exhaustive search.
+//! The destination *Exam practice*: tables of logs, changed rules, generated questions, timing, and the exhaustive search.
 
 use std::rc::Rc;
 
@@ -7,8 +7,11 @@ use glassraft_core::systems::raft::RuleChange::{CommitByCounting, ForgetVote, Sk
 use yew::prelude::*;
 
 use crate::model::Mistake;
-use crate::session::{ChangeCommand, ExploreCommand, PracticeCommand, Store, use_store, use_view};
+use crate::session::{
+    ChangeCommand, ExploreCommand, PracticeCommand, Store, TableCommand, use_store, use_view,
+};
 use crate::texts::{self, exam, explore, phrase};
+use crate::ui::timing::FIRST_TIMING;
 use crate::ui::what_if::TableTile;
 use crate::ui::widgets::{Button, Hub, Tile};
 use crate::words::changes::{label, rule_of};
@@ -23,6 +26,9 @@ pub(crate) fn ExamPage() -> Html {
             if let Some(draft) = table { <TableTile {draft} /> }
             { changes(&store) }
             { questions(&store, &progress.practice) }
+            <Tile title={exam::timing()} note={exam::timing_note()}>
+                <Button test_id="open-timing" label={exam::open_timing()} onclick={store.on_click(TableCommand::Time(FIRST_TIMING.to_owned()))} />
+            </Tile>
             <Tile title={explore::title()} note={explore::note()}>
                 <Button test_id="open-explore" label={explore::open()} onclick={store.on_click(ExploreCommand::Show(Rc::default()))} />
             </Tile>
@@ -48,10 +54,12 @@ fn changes(store: &Store) -> Html {
     }
 }
 
-/// The record is summed up in three areas, each named by the kind of question that a click on it asks.
+/// The record is summed up in a few areas, each named by the kind of question that a click on it asks.
 fn area_of(topic: Topic) -> Kind {
     match topic {
-        Topic::Votes | Topic::UpToDate => Kind::RequestVote,
+        Topic::Configurations => Kind::Membership,
+        Topic::Snapshots => Kind::Snapshot,
+        Topic::Votes | Topic::UpToDate | Topic::Timing => Kind::RequestVote,
         Topic::FollowerCommit | Topic::Majority | Topic::EarlierTerms => Kind::Commit,
         _ => Kind::Repair,
     }
@@ -79,6 +87,8 @@ fn questions(store: &Store, record: &Record) -> Html {
             { area(Kind::RequestVote, exam::votes()) }
             { area(Kind::Commit, exam::commits()) }
             { area(Kind::Repair, exam::logs()) }
+            { area(Kind::Membership, &texts::told(&Topic::Configurations.name())) }
+            { area(Kind::Snapshot, &texts::told(&Topic::Snapshots.name())) }
             <Button primary=true test_id="open-practice" label={exam::mixed()} onclick={ask(None)} />
         </Tile>
     }

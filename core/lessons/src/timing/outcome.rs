@@ -1,0 +1,96 @@
+//! The outcome of a question, and what would change if a tie were broken the other way.
+
+use glassraft_base::{Micros, Wording};
+
+use super::ending::End;
+use super::question::Timing;
+use super::step::{Flight, Reign, Step, Tie};
+use super::tokens::PRECISION_US;
+use super::watch::Watch;
+
+/// The maximum number of elections that are observed.
+const MAX_ELECTIONS: usize = 200;
+
+/// The maximum number of ties that are broken the other way, each in a run of its own.
+const MAX_TRIED_TIES: usize = 4;
+
+/// The maximum number of elections in such a run, so that its added microseconds stay below the precision.
+const MAX_TRIED_ELECTIONS: usize = 20;
+
+/// What real nodes do with the numbers of a question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The leaders, in the order of their victories.
+    pub reigns: Vec<Reign>,
+    /// What follows the observed time.
+    pub end: End,
+    /// Where the run has chosen an order that the question leaves open.
+    pub ties: Vec<Tie>,
+    /// What the nodes do, in its order.
+    pub steps: Vec<Step>,
+    /// The messages for a diagram.
+    pub flights: Vec<Flight>,
+    /// The end of the observed time.
+    pub until_us: Micros,
+}
+
+impl Outcome {
+    /// Runs the nodes.
+    ///
+    /// # Errors
+    /// Real nodes cannot start from the question's table.
+    pub fn of(timing: &Timing) -> Result<Self, Wording> {
+        let (mut watch, end) = Watch::run(timing, MAX_ELECTIONS)?;
+        if matches!(end, End::NoMajority | End::TooSlow) {
+            watch.ties.clear();
+        }
+        let victory = |reign: &Reign| (reign.node, reign.term, reign.from_us / PRECISION_US);
+        for tie in watch.ties.iter_mut().take(MAX_TRIED_TIES) {
+            let Ok((other, _)) = Watch::run(&reversed(timing, tie), MAX_TRIED_ELECTIONS) else {
+                continue;
+            };
+            // If leaders keep changing, the other run may merely have been observed for longer.
+            let is_known = |reign: &Reign| {
+                end == End::Stable || watch.reigns.is_empty() || reign.from_us <= watch.now
+            };
+            let is_new = |reign: &Reign| {
+                is_known(reign)
+                    && watch
+                        .reigns
+                        .iter()
+                        .all(|own| victory(own) != victory(reign))
+            };
+            tie.otherwise = other.reigns.into_iter().find(is_new).map(|reign| Reign {
+                from_us: reign.from_us - reign.from_us % PRECISION_US,
+                until_us: None,
+                ..reign
+            });
+        }
+        Ok(Self {
+            reigns: watch.reigns,
+            end,
+            ties: watch.ties,
+            steps: watch.steps,
+            flights: watch.flights,
+            until_us: watch.now,
+        })
+    }
+}
+
+/// The question in which the timer or the sender that won a tie is slower by a microsecond.
+fn reversed(timing: &Timing, tie: &Tie) -> Timing {
+    let mut other = timing.clone();
+    other.heartbeat_us = Some(timing.heartbeat_us());
+    if let Some(from) = tie.first {
+        for to in timing.running() {
+            other
+                .links
+                .insert((from, to), timing.delay(from, to).map(|us| us + 1));
+        }
+    } else {
+        for timeout in &mut other.timeouts[tie.node.index()] {
+            *timeout += 1;
+        }
+    }
+    other
+}

@@ -1,0 +1,233 @@
+//! The numbers of a question, its line and its address, and the run that starts from it.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use glassraft_base::{Micros, NodeId, Wording};
+use glassraft_console::notation::time;
+use glassraft_logs::{Row, Table};
+use glassraft_raft::{Order, Setting};
+use glassraft_run::Run;
+use glassraft_world::{
+    Action, DiskChange, DurationRange, Latency, LatencyShape, LinkChange, Setup, SystemKind,
+};
+
+/// The heartbeat interval, unless the question gives one or has a timeout of less than twice this.
+const HEARTBEAT_US: Micros = 50_000;
+
+/// Microseconds as milliseconds without a unit: `190` or `7.5`.
+#[must_use]
+pub fn ms(us: Micros) -> String {
+    let exact = format!("{}.{:03}", us / 1_000, us % 1_000);
+    exact.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+/// A cluster whose timers all start at time 0.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Timing {
+    pub(super) table: Table,
+    /// For each node, the successive election timeouts, of which the last repeats. Only a node that is down has none.
+    pub(super) timeouts: Vec<Vec<Micros>>,
+    /// The delay of all links that have none of their own.
+    pub(super) delay_us: Micros,
+    /// The other delays, by sender and receiver; `None` if the link is cut.
+    pub(super) links: BTreeMap<(NodeId, NodeId), Option<Micros>>,
+    pub(super) heartbeat_us: Option<Micros>,
+}
+
+impl Timing {
+    /// The state at time 0.
+    #[must_use]
+    pub fn table(&self) -> Table {
+        self.table.clone()
+    }
+
+    /// The successive election timeouts of a node, of which the last repeats.
+    #[must_use]
+    pub fn timeouts(&self, node: NodeId) -> &[Micros] {
+        self.timeouts.get(node.index()).map_or(&[], Vec::as_slice)
+    }
+
+    /// How long a message takes; `None` if the link is cut in this direction.
+    #[must_use]
+    pub fn delay(&self, from: NodeId, to: NodeId) -> Option<Micros> {
+        *self.links.get(&(from, to)).unwrap_or(&Some(self.delay_us))
+    }
+
+    /// The time between two heartbeats of a leader.
+    #[must_use]
+    pub fn heartbeat_us(&self) -> Micros {
+        let halves = self
+            .timeouts
+            .iter()
+            .flatten()
+            .map(|timeout| (timeout / 2_000).max(1) * 1_000);
+        self.heartbeat_us
+            .unwrap_or(halves.fold(HEARTBEAT_US, Micros::min))
+    }
+
+    /// Whether a node has crashed.
+    #[must_use]
+    pub fn is_down(&self, node: NodeId) -> bool {
+        self.table.row(node).is_none_or(Row::is_down)
+    }
+
+    pub(super) fn running(&self) -> impl Iterator<Item = NodeId> {
+        self.table.nodes().filter(|node| !self.is_down(*node))
+    }
+
+    /// Each sender with each receiver.
+    pub(super) fn pairs(&self) -> Vec<(NodeId, NodeId)> {
+        let with_all = |from| self.table.nodes().map(move |to| (from, to));
+        self.table
+            .nodes()
+            .flat_map(with_all)
+            .filter(|(from, to)| from != to)
+            .collect()
+    }
+
+    /// The question with more or fewer nodes, as far as its table allows. A new node is the last to time out.
+    #[must_use]
+    pub fn resized(&self, count: usize) -> Self {
+        let mut other = self.clone();
+        while let Some(last) = other
+            .table
+            .nodes()
+            .nth(count)
+            .and(other.table.nodes().last())
+            && let Ok(table) = other.table.without_node(last)
+        {
+            other.table = table;
+            other.timeouts.pop();
+            other
+                .links
+                .retain(|(from, to), _| ![*from, *to].contains(&last));
+        }
+        while other.timeouts.len() < count
+            && let Ok(table) = other.table.with_node_added()
+        {
+            let longest = other.timeouts.iter().flatten().max().copied().unwrap_or(0);
+            other.table = table;
+            other.timeouts.push(vec![longest + HEARTBEAT_US]);
+        }
+        other
+    }
+
+    /// The fragment of the question's address.
+    #[must_use]
+    pub fn to_fragment(&self) -> String {
+        let escape = |sign| match sign {
+            ' ' => "+".to_owned(),
+            '>' | '[' | ']' | '{' | '}' => format!("%{:X}", u32::from(sign)),
+            _ => sign.to_string(),
+        };
+        format!("timing={self}").chars().map(escape).collect()
+    }
+
+    /// The console lines that set these numbers in a run that has just started from [`Self::table`], without a leader.
+    #[must_use]
+    pub fn lines(&self) -> String {
+        let common = [
+            "disk all sync 0ms".to_owned(),
+            format!("link all latency {}", time(self.delay_us)),
+            format!("set heartbeat {}", time(self.heartbeat_us())),
+        ];
+        let links = self.links.iter().map(|((from, to), delay)| match delay {
+            Some(us) => format!("link {from} > {to} latency {}", time(*us)),
+            None => format!("cut {from} > {to}"),
+        });
+        let timers = self.running().map(|node| {
+            format!(
+                "election-timeout {node} {}",
+                joined(self.timeouts(node), time, ",")
+            )
+        });
+        let all: Vec<String> = common.into_iter().chain(links).chain(timers).collect();
+        all.join("\n")
+    }
+
+    /// The run at time 0.
+    ///
+    /// # Errors
+    /// Real nodes cannot start from the table.
+    pub fn run(&self) -> Result<Run, Wording> {
+        let load = Order::load(&self.table).map_err(|error| error.wording().clone())?;
+        let setup = Setup {
+            nodes: self.table.nodes().last().map_or(1, NodeId::number),
+            ..Setup::of_system(SystemKind::Raft)
+        };
+        let mut run = Run::new(setup, 1).map_err(|error| error.to_string())?;
+        let mut act = |action| run.act(action).map_err(|error| error.to_string());
+        // The links come first, because a leader sends as soon as it is loaded.
+        for (from, to) in self.pairs() {
+            let change = self.delay(from, to).map_or(LinkChange::Cut(true), |us| {
+                LinkChange::Latency(Latency {
+                    min_us: us,
+                    max_us: us,
+                    shape: LatencyShape::Even,
+                })
+            });
+            act(Action::Link { from, to, change })?;
+        }
+        for node in self.table.nodes() {
+            let change = DiskChange::Sync(DurationRange {
+                min_us: 0,
+                max_us: 0,
+            });
+            act(Action::Disk { node, change })?;
+        }
+        act(Order::Set(Setting::Heartbeat(self.heartbeat_us().try_into().ok())).action())?;
+        act(load.action())?;
+        for node in self.running() {
+            act(Order::Timeouts(self.timeouts(node).to_vec()).at(node))?;
+        }
+        Ok(run)
+    }
+}
+
+fn joined(times: &[Micros], write: fn(Micros) -> String, separator: &str) -> String {
+    let words: Vec<String> = times.iter().copied().map(write).collect();
+    words.join(separator)
+}
+
+/// The line that reads as this question. It never ends with a sign, which an address would lose.
+impl fmt::Display for Timing {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let empty = |node| Row::new(Some(Vec::new())).with_down(self.is_down(node));
+        let plain = Table::of_rows(self.table.nodes().map(empty).collect(), 1);
+        let has_logs = plain.as_ref() != Ok(&self.table);
+        if has_logs {
+            write!(f, "logs {}; ", self.table)?;
+        }
+        f.write_str("timeouts")?;
+        let needs_names = self.timeouts.iter().any(Vec::is_empty);
+        for node in self.table.nodes() {
+            match self.timeouts(node).first() {
+                Some(first) if needs_names => write!(f, " {node}={}", ms(*first))?,
+                Some(first) => write!(f, " {}", ms(*first))?,
+                None => {}
+            }
+        }
+        for node in self.table.nodes() {
+            if let [_, later @ ..] = self.timeouts(node)
+                && !later.is_empty()
+            {
+                write!(f, "; {node} then {}", joined(later, ms, " "))?;
+            }
+            if self.is_down(node) && !has_logs {
+                write!(f, "; {node} down")?;
+            }
+        }
+        write!(f, "; delay {}", ms(self.delay_us))?;
+        for (&(from, to), &delay) in &self.links {
+            let value = delay.map_or_else(|| "cut".to_owned(), ms);
+            if self.delay(to, from) != delay {
+                write!(f, "; {from}>{to} {value}")?;
+            } else if from < to {
+                write!(f, "; {from}-{to} {value}")?;
+            }
+        }
+        self.heartbeat_us
+            .map_or(Ok(()), |us| write!(f, "; heartbeat {}", ms(us)))
+    }
+}

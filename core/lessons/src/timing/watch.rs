@@ -1,0 +1,311 @@
+//! Runs the nodes of a question, and notes what they do until the future is certain.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use glassraft_base::{Micros, NodeId, Role, TimerKind, Wording};
+use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Note, Packet, Ruling};
+
+use super::ending::{End, is_stable, obstacle};
+use super::question::Timing;
+use super::step::{Flight, Reign, Step, StepKind, Tie};
+
+/// The maximum number of events in a run. It takes very frequent heartbeats to reach it.
+const MAX_EVENTS: u64 = 40_000;
+
+/// A message that a node handles, or without one the expiry of its election timer.
+struct Input {
+    before: Rc<NodeFrame>,
+    packet: Option<Packet>,
+}
+
+#[derive(Default)]
+pub(super) struct Watch {
+    pub(super) reigns: Vec<Reign>,
+    pub(super) steps: Vec<Step>,
+    pub(super) flights: Vec<Flight>,
+    pub(super) ties: Vec<Tie>,
+    pub(super) now: Micros,
+    /// By the event that sends them, with its time.
+    under_way: BTreeMap<u64, (Micros, Packet)>,
+    /// The kind, sender, receiver and term of each flight.
+    drawn: BTreeSet<(MessageKind, NodeId, NodeId, u32)>,
+    /// The inputs at the current time.
+    inputs: Vec<Input>,
+    /// How often each node has timed out.
+    elections: BTreeMap<NodeId, usize>,
+    /// When the cluster was last unstable, or a log or a commit index changed.
+    unsettled_us: Micros,
+    /// The states in which elections have begun since a log last changed, with their times.
+    states: BTreeMap<Vec<u64>, Micros>,
+}
+
+impl Watch {
+    /// Observes at most about `max_elections` elections.
+    pub(super) fn run(timing: &Timing, max_elections: usize) -> Result<(Self, End), Wording> {
+        let (mut run, mut watch) = (timing.run()?, Self::default());
+        let leaders = run
+            .frame()
+            .nodes
+            .iter()
+            .filter(|own| own.role() == Some(Role::Leader));
+        watch.reigns.extend(leaders.map(|own| reign(own, 0)));
+        let hopeless = obstacle(timing, run.frame()).filter(|_| watch.reigns.is_empty());
+        let slowest = timing
+            .links
+            .values()
+            .flatten()
+            .fold(timing.delay_us, |most, us| most.max(*us));
+        // Within this time, a leader hears the replies to its next heartbeats.
+        let settling_us = 2 * slowest + timing.heartbeat_us();
+        for (id, event) in run.trace().since(EventId(0)) {
+            watch.note_traffic(id.0, event, false);
+        }
+        let mut was_stable = false;
+        while run.trace().len() < MAX_EVENTS
+            && watch.elections.values().sum::<usize>() < max_elections
+            && watch.instant(&mut run)
+        {
+            let holds = is_stable(timing, run.frame());
+            if !(std::mem::replace(&mut was_stable, holds) && holds) {
+                watch.unsettled_us = watch.now;
+            }
+            let has_tried = watch
+                .steps
+                .first()
+                .is_some_and(|first| watch.now >= first.at_us + 2 * slowest);
+            let end = (watch.now > watch.unsettled_us + settling_us)
+                .then_some(End::Stable)
+                .or(hopeless.filter(|_| has_tried))
+                .or_else(|| watch.repetition(timing, run.frame()));
+            if let Some(end) = end {
+                return Ok((watch, hopeless.unwrap_or(end)));
+            }
+        }
+        Ok((watch, hopeless.unwrap_or(End::Open)))
+    }
+
+    /// Runs through the next time at which anything happens, and returns whether there is one.
+    fn instant(&mut self, run: &mut Run) -> bool {
+        self.inputs.clear();
+        let mut nodes = run.frame().nodes.clone();
+        let mut next = run.step();
+        let has_events = next.is_some();
+        self.now = run.now();
+        while let Some(first) = next {
+            let is_heeded = !run
+                .trace()
+                .since(first)
+                .flat_map(|(_, event)| event.notes())
+                .any(|note| matches!(note, Note::Ruled(_, Ruling::VoteDisregarded)));
+
+            for (id, event) in run.trace().since(first) {
+                let (at, earlier) = (event.node().index(), self.steps.len());
+                if id == first && is_heeded {
+                    self.note_input(id.0, event, &nodes[at], &run.frame().nodes[at]);
+                }
+                self.note_traffic(id.0, event, self.steps.len() > earlier);
+            }
+            nodes.clone_from(&run.frame().nodes);
+            next = run.step_until(self.now);
+        }
+        has_events
+    }
+
+    fn note_traffic(&mut self, id: u64, event: &Event, has_effect: bool) {
+        match event.kind {
+            EventKind::Sent { packet, .. } => drop(self.under_way.insert(id, (event.at, packet))),
+            EventKind::Delivered { sent, packet, .. } | EventKind::Lost { sent, packet, .. } => {
+                let sent_us = self.under_way.remove(&sent.0).map_or(0, |(at, _)| at);
+                let arrival =
+                    matches!(event.kind, EventKind::Delivered { .. }).then_some((id, event.at));
+                let matters =
+                    has_effect || arrival.is_none() || packet.kind != MessageKind::AppendResponse;
+                if matters
+                    && self
+                        .drawn
+                        .insert((packet.kind, packet.from, packet.to, packet.term))
+                {
+                    self.flights.push(Flight {
+                        packet,
+                        sent: (sent.0, sent_us),
+                        arrival,
+                    });
+                }
+                if packet.reject && packet.kind == MessageKind::AppendResponse && arrival.is_some()
+                {
+                    self.unsettled_us = event.at;
+                }
+            }
+            EventKind::Node {
+                event: NodeEvent::Appended { .. } | NodeEvent::Committed { .. },
+                ..
+            } => {
+                self.unsettled_us = event.at;
+                self.states.clear();
+            }
+            _ => {}
+        }
+    }
+
+    fn note_input(&mut self, id: u64, event: &Event, before: &Rc<NodeFrame>, after: &NodeFrame) {
+        let (node, mut kinds, mut peer) = (after.node, Vec::new(), after.node);
+        let had_led = before.role() == Some(Role::Leader);
+        if after.role() == Some(Role::Follower) && before.role() != after.role() {
+            kinds.push(StepKind::StepsDown);
+            if had_led && let Some(ended) = self.reigns.iter_mut().rfind(|own| own.node == node) {
+                ended.until_us = Some(self.now);
+            }
+        }
+        match event.kind {
+            EventKind::Node {
+                event: NodeEvent::TimedOut(TimerKind::Election),
+                ..
+            } => {
+                *self.elections.entry(node).or_default() += 1;
+                kinds.extend((after.term > before.term).then_some(StepKind::Stands));
+                self.note_tie(before, None);
+            }
+            EventKind::Delivered { packet, sent, .. } => {
+                peer = packet.from;
+                kinds.extend(reaction(&packet, before, after));
+                // Without delays, a reply has the time of its request, but it cannot come first.
+                let is_instant = self
+                    .under_way
+                    .get(&sent.0)
+                    .is_some_and(|(at, _)| *at == self.now);
+                if !(is_instant && packet.kind.is_response()) {
+                    self.note_tie(before, Some(packet));
+                }
+                let is_due = |own: &NodeFrame| {
+                    own.election_timer
+                        .is_some_and(|timer| timer.expires_at == self.now)
+                };
+                if is_due(before) && !is_due(after) {
+                    self.note_tie(before, None);
+                }
+            }
+            _ => {}
+        }
+        if after.role() == Some(Role::Leader) && !had_led {
+            kinds.push(StepKind::Wins(peer));
+            self.reigns.push(reign(after, self.now));
+        }
+        let (at_us, term) = (self.now, after.term);
+        self.steps.extend(kinds.into_iter().map(|kind| Step {
+            event: id,
+            at_us,
+            node,
+            term,
+            kind,
+        }));
+    }
+
+    fn note_tie(&mut self, before: &Rc<NodeFrame>, packet: Option<Packet>) {
+        let node = before.node;
+        let rival = self
+            .inputs
+            .iter()
+            .find(|input| input.before.node == node && input.competes_with(packet));
+        self.ties.extend(rival.map(|input| Tie {
+            at_us: self.now,
+            node,
+            first: input.packet.map(|message| message.from),
+            second: packet.map(|message| message.from),
+            otherwise: None,
+        }));
+        self.inputs.push(Input {
+            before: Rc::clone(before),
+            packet,
+        });
+    }
+
+    /// Compares the state with the earlier ones in which an election began. Terms and times count from the present.
+    fn repetition(&mut self, timing: &Timing, frame: &Frame) -> Option<End> {
+        self.inputs.iter().find(|input| input.packet.is_none())?;
+        let highest = frame.nodes.iter().map(|own| own.term).max()?;
+        let number = |node: Option<NodeId>| node.map_or(0, NodeId::raft_id);
+        let mut state = Vec::new();
+        for node in timing.running() {
+            let own = frame.node(node)?;
+            let used = self.elections.get(&node).copied().unwrap_or(0);
+            let leading = self
+                .reigns
+                .iter()
+                .find(|led| led.node == node && led.until_us.is_none());
+            state.extend([
+                highest - own.term,
+                own.role()? as u64,
+                number(own.vote),
+                number(own.leader),
+                own.votes.iter().map(|voter| 1 << voter.number()).sum(),
+                own.election_timer
+                    .map_or(0, |timer| timer.expires_at.saturating_sub(self.now)),
+                timing.timeouts(node).len().saturating_sub(used + 1) as u64,
+                leading.map_or(0, |led| self.now - led.from_us),
+            ]);
+        }
+        for (sent_us, packet) in self.under_way.values() {
+            state.extend([
+                self.now - sent_us,
+                highest - u64::from(packet.term),
+                packet.kind as u64,
+                packet.from.raft_id(),
+                packet.to.raft_id(),
+                packet.reject.into(),
+                packet.index.into(),
+                packet.entries.into(),
+            ]);
+        }
+        let period_us = self.now - self.states.insert(state, self.now)?;
+        Some(End::Repeats { period_us })
+    }
+}
+
+impl Input {
+    /// Whether the node might act differently if the other input came first.
+    fn competes_with(&self, other: Option<Packet>) -> bool {
+        let own = &self.before;
+        let has_effect = |packet: &Packet| {
+            let counts_in_term = match packet.kind {
+                MessageKind::VoteRequest => own.vote.is_none(),
+                MessageKind::VoteResponse => !packet.reject && own.role() == Some(Role::Candidate),
+                kind => kind.is_from_leader(),
+            };
+            u64::from(packet.term) + u64::from(counts_in_term) > own.term
+        };
+        let are_rivals = self.packet.zip(other).is_none_or(|(first, second)| {
+            let both_ask = [first.kind, second.kind] == [MessageKind::VoteRequest; 2];
+            first.from != second.from && (first.term != second.term || both_ask)
+        });
+        are_rivals && self.packet.iter().chain(&other).all(has_effect)
+    }
+}
+
+fn reign(leader: &NodeFrame, from_us: Micros) -> Reign {
+    Reign {
+        node: leader.node,
+        term: leader.term,
+        from_us,
+        until_us: None,
+    }
+}
+
+/// What a node has made of a message, apart from changing its role.
+fn reaction(packet: &Packet, before: &NodeFrame, after: &NodeFrame) -> Option<StepKind> {
+    let is_stale = u64::from(packet.term) < after.term;
+    let is_news = (before.term, before.leader) != (after.term, after.leader);
+    let kind = match packet.kind {
+        MessageKind::VoteRequest if is_stale => StepKind::RefusesTerm,
+        MessageKind::VoteRequest if after.vote == Some(packet.from) => StepKind::Grants,
+        MessageKind::VoteRequest if after.vote.is_some() => StepKind::RefusesVoted,
+        MessageKind::VoteRequest => StepKind::RefusesLog,
+        MessageKind::VoteResponse if packet.reject => return None,
+        MessageKind::VoteResponse if is_stale => StepKind::Discards,
+        MessageKind::VoteResponse if after.role() == Some(Role::Candidate) => StepKind::Counts,
+        _ if is_news && after.leader == Some(packet.from) => StepKind::Follows,
+        _ => return None,
+    };
+    Some(kind(packet.from))
+}

@@ -1,0 +1,255 @@
+//! Elections with given timeouts and delays.
+
+use std::collections::BTreeMap;
+
+use glassraft_lessons::timing::{End, Outcome, Timing};
+use glassraft_tests::chaos::Dice;
+
+fn read(line: &str) -> Timing {
+    line.parse()
+        .unwrap_or_else(|reason| panic!("{line}: {reason}"))
+}
+
+fn outcome(line: &str) -> Outcome {
+    Outcome::of(&read(line)).unwrap_or_else(|reason| panic!("{line}: {reason}"))
+}
+
+#[test]
+fn a_question_is_read_as_people_type_it() {
+    let plain = "timeouts 160 190 240; delay 15";
+    let uneven = "timeouts 160 190 240; delay 15; n1-n3 40";
+    let later = "timeouts 150 160; n1 then 300; n2 then 200; delay 0";
+    for (typed, meant) in [
+        ("160 190 240; 15 ms delay", plain),
+        (
+            "The followers time out after 160, 190 and 240 ms. Messages take 15 ms. Who leads, and when?",
+            plain,
+        ),
+        ("S1=160ms, S2=190ms, S3=240ms, one-way latency 15ms", plain),
+        (
+            "Server 1: 0.16 s\nServer 2: 190\nServer 3: 240\nround-trip delay 30",
+            plain,
+        ),
+        (
+            "A 160 B 190 C 240, A<->B 15, B-C 15, delay between A and C 40",
+            uneven,
+        ),
+        (
+            "timeouts 160,190,240 delay 15, n1->n3 40, from n3 to n1 40",
+            uneven,
+        ),
+        ("election-timeouts 160 190 240 with 15 ms per link", plain),
+        ("160 190 240; 1-3 40, others 15", uneven),
+        ("A 160 B 190 C 240; AB 15 BC 15 AC 40", uneven),
+        (
+            "Three servers; the leader crashes; timeouts 150 160",
+            "timeouts n1=150 n2=160; n3 down; delay 0",
+        ),
+        ("timeouts 150 160 then 300 200", later),
+        ("n1 150 then 300, n2 160 then 200", later),
+        ("n1 150, n2 160, then n1 300, n2 200", later),
+        (
+            "3 nodes; n1 is down; timeouts 150 200; delay 7.5",
+            "timeouts n2=150 n3=200; n1 down; delay 7.5",
+        ),
+        (
+            "11 1 1; timeout 150; cut n2>n1",
+            "logs 11 1 1; timeouts 150 150 150; delay 0; n2>n1 cut",
+        ),
+    ] {
+        assert_eq!(read(typed).to_string(), meant, "{typed}");
+        assert_eq!(read(meant), read(typed), "{typed}");
+    }
+}
+
+#[test]
+fn an_unclear_question_is_refused_with_the_reason() {
+    for (line, reason) in [
+        ("", "n1 needs a timeout"),
+        ("timeouts 150-300", "“timeouts 150-300” cannot be read"),
+        ("timeouts 1, 2 and 3 s", "cannot be read"),
+        ("timeouts 150 200; dealy 5", "“dealy” cannot be read"),
+        ("timeouts 150 200; n1-n1 5", "“n1-n1 5” cannot be read"),
+        ("timeouts 0 200", "“0” is out of range"),
+        ("timeouts 99999999999999999999999 1", "is out of range"),
+        ("timeouts 1 2 3 4 5 6 7 8 9 10", "at most 9 nodes"),
+        ("logs 1 1 1; timeouts 150 200", "a cluster of size 3"),
+        ("timeouts 150 200 250; n1-n2 5", "from n1 to n3 is missing"),
+        ("n1 down", "must be up"),
+        ("n1 leads, timeouts 150 200 250", "cannot be read"),
+    ] {
+        let said = line.parse::<Timing>().expect_err(line).to_string();
+        assert!(said.contains(reason), "{line}: {said}");
+    }
+}
+
+#[test]
+fn the_answer_tells_of_ties_split_votes_deposed_leaders_and_endless_elections() {
+    for (line, parts) in [
+        (
+            "160 190 240; delay 15",
+            ["n1 becomes leader of term 1 at 190 ms", "no other leader"],
+        ),
+        (
+            "160 190 240",
+            ["n1 becomes leader of term 1 at 160 ms", "no other leader"],
+        ),
+        (
+            "150 150 300; delay 10",
+            ["tie at 160 ms", "n2 wins term 1 at 170 ms"],
+        ),
+        (
+            "150 160 then 280 190; n3 down; delay 20",
+            [
+                "n2 becomes leader of term 2 at 390 ms",
+                "n1 and n2 split the vote",
+            ],
+        ),
+        (
+            "150 150 150; delay 10",
+            ["No leader is ever", "repeat every 150 ms"],
+        ),
+        (
+            "150 200 250; delay 140",
+            ["No leader is ever", "times out again"],
+        ),
+        (
+            "150 200 250; n2 n3 down",
+            ["No leader is ever", "with a majority"],
+        ),
+        (
+            "150 400 200; delay 10; n1>n3 cut",
+            [
+                "from 170 ms, but steps down at 410 ms",
+                "n3 becomes leader of term 2 at 420 ms",
+            ],
+        ),
+        (
+            "150 200 250; delay 10; n1 leads; n2>n1 n3>n1 cut",
+            ["n1 keeps leading term 1", "no other leader"],
+        ),
+    ] {
+        let said: String = outcome(line)
+            .sentences()
+            .iter()
+            .map(ToString::to_string)
+            .collect();
+        assert!(
+            parts.iter().all(|part| said.contains(part)),
+            "{line}: {said}"
+        );
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Message {
+    Ask,
+    Grant,
+    Beat,
+    OtherReply,
+}
+
+#[derive(Clone, Default)]
+struct Server {
+    timeouts: Vec<u64>,
+    /// To each server; `None` if the link is cut.
+    delays: Vec<Option<u64>>,
+    term: u64,
+    has_voted: bool,
+    /// 0 for a follower.
+    votes: usize,
+    /// When its election timer or its heartbeat timer expires.
+    due: u64,
+}
+
+/// The server, the term and the time of each victory, worked out millisecond by millisecond from Figure 2.
+fn victories(mut servers: Vec<Server>, until: u64) -> Vec<(usize, u64, u64)> {
+    let (count, majority) = (servers.len(), servers.len() / 2 + 1);
+    let mut post = BTreeMap::<(u64, usize), Vec<(usize, u64, Message)>>::new();
+    let mut won = Vec::new();
+    for now in 1..=until {
+        for (me, own) in servers.iter_mut().enumerate() {
+            let mut sent = Vec::new();
+            for (from, term, message) in post.remove(&(now, me)).unwrap_or_default() {
+                if term > own.term {
+                    if own.votes >= majority {
+                        own.due = now + own.timeouts[0];
+                    }
+                    (own.term, own.has_voted, own.votes) = (term, false, 0);
+                }
+                let mut reply = Message::OtherReply;
+                match message {
+                    _ if term < own.term => {}
+                    Message::Ask if !own.has_voted => {
+                        (own.has_voted, own.due, reply) =
+                            (true, now + own.timeouts[0], Message::Grant);
+                    }
+                    Message::Beat => (own.votes, own.due) = (0, now + own.timeouts[0]),
+                    Message::Grant if own.votes > 0 => {
+                        own.votes += 1;
+                        if own.votes == majority {
+                            won.push((me, term, now));
+                            own.due = now;
+                        }
+                    }
+                    _ => {}
+                }
+                if matches!(message, Message::Ask | Message::Beat) {
+                    sent.push((from, own.term, reply));
+                }
+            }
+            if own.due == now && own.votes >= majority {
+                own.due += 50;
+                sent.extend((0..count).map(|to| (to, own.term, Message::Beat)));
+            } else if own.due == now {
+                own.timeouts[0] = own.timeouts[1];
+                (own.term, own.has_voted, own.votes, own.due) =
+                    (own.term + 1, true, 1, now + own.timeouts[0]);
+                sent.extend((0..count).map(|to| (to, own.term, Message::Ask)));
+            }
+            for (to, term, message) in sent {
+                if let Some(delay) = own.delays[to] {
+                    post.entry((now + delay, to))
+                        .or_default()
+                        .push((me, term, message));
+                }
+            }
+        }
+    }
+    won
+}
+
+/// The calculation breaks ties differently and looks further ahead, so it also checks "no tie", "never" and "for ever".
+#[test]
+fn real_nodes_agree_with_a_calculation() {
+    let mut compared = 0;
+    for seed in 0..120 {
+        let mut dice = Dice::new(seed);
+        let (count, slowest) = (dice.choose(&[2, 3, 4, 5]), 10 + dice.roll(140));
+        let (mut servers, mut clauses) = (vec![Server::default(); count], Vec::new());
+        for (from, own) in (1..).zip(&mut servers) {
+            own.timeouts = vec![100 + dice.roll(200), 100 + dice.roll(200)];
+            own.due = own.timeouts[0];
+            clauses.push(format!("n{from} {} then {}", own.due, own.timeouts[1]));
+            for to in 1..=count {
+                let delay = (to != from && dice.roll(16) > 0).then(|| 1 + dice.roll(slowest));
+                own.delays.push(delay);
+                let value = delay.map_or("cut".to_owned(), |ms| ms.to_string());
+                clauses.extend((to != from).then(|| format!("n{from}>n{to} {value}")));
+            }
+        }
+        let line = clauses.join("; ");
+        let real = outcome(&line);
+        let is_final = real.end == End::Stable || real.end != End::Open && real.reigns.is_empty();
+        let known = real.until_us / 1_000 + if is_final { 3_000 } else { 0 };
+        let until = real.ties.first().map_or(known, |tie| tie.at_us / 1_000 - 1);
+        let reigns = real
+            .reigns
+            .iter()
+            .map(|reign| (reign.node.index(), reign.term, reign.from_us / 1_000));
+        let observed: Vec<_> = reigns.filter(|(.., at)| *at <= until).collect();
+        assert_eq!(observed, victories(servers, until), "seed {seed}: {line}");
+        compared += observed.len();
+    }
+    assert!(compared > 100, "{compared}");
+}

@@ -1,0 +1,105 @@
+//! The line and the form, and below them the answer with its diagram and its steps.
+
+use std::rc::Rc;
+
+use glassraft_core::base::Wording;
+use glassraft_lessons::timing::{Outcome, Step, Timing, ms};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::session::{Store, TableCommand, use_store};
+use crate::texts::{exam, told, what_if};
+use crate::ui::widgets::{Button, Dropdown, Hub};
+
+use super::diagram::diagram;
+use super::fields::fields;
+
+/// The question with which the page opens.
+pub(crate) const FIRST_TIMING: &str = "timeouts 160 190 240; delay 15";
+
+/// The maximum number of steps that are drawn and listed.
+const MAX_STEPS: usize = 60;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct TimingProps {
+    pub(crate) text: Rc<str>,
+}
+
+#[component]
+pub(crate) fn TimingPage(props: &TimingProps) -> Html {
+    let store = use_store();
+    // While the line cannot be read, the form keeps the last one that could.
+    let last = use_mut_ref(|| None::<Timing>);
+    let outcome = use_memo(Rc::clone(&props.text), |text| {
+        Outcome::of(last.borrow_mut().insert(text.parse()?))
+    });
+    let timing = last.borrow().clone();
+    let oninput = store.on(|event: InputEvent| {
+        TableCommand::Time(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let (class, sentences) = match &*outcome {
+        Ok(found) => ("table-headline", found.sentences()),
+        Err(reason) => ("problem", vec![reason.clone()]),
+    };
+    html! {
+        <Hub name="timing" headline={exam::timing()}>
+            <div class="table-text">
+                <textarea data-testid="timing-text" rows="1" value={props.text.to_string()} placeholder={FIRST_TIMING} aria-label={exam::timing_note()}
+                    aria-invalid={outcome.is_err().to_string()} spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
+                <Dropdown test_id="timing-examples" label={what_if::examples()}>{ examples(&store) }</Dropdown>
+            </div>
+            { timing.as_ref().map(|read| fields(&store, read)) }
+            <div role="status" data-testid="timing-answer"><p {class}>{ paragraph(&sentences[..1]) }</p><p>{ paragraph(&sentences[1..]) }</p></div>
+            if let (Ok(found), Some(read)) = (&*outcome, timing) { { course(&store, &read, found) } }
+        </Hub>
+    }
+}
+
+fn paragraph(sentences: &[Wording]) -> String {
+    sentences.iter().map(told).collect::<Vec<_>>().join(" ")
+}
+
+fn examples(store: &Store) -> Html {
+    let all = [
+        (
+            exam::timing_far(),
+            "timeouts 150 170 300; delay 10; n1-n2 50; n1-n3 50",
+        ),
+        (
+            exam::timing_split(),
+            "timeouts 150 160 300; n1 then 280; n2 then 190; n3 down; delay 20",
+        ),
+        (
+            what_if::example_longest(),
+            "logs 111 12 12; timeouts 150 200 250; delay 10",
+        ),
+        (exam::timing_slow(), "timeouts 150 200 250; delay 140"),
+        (
+            exam::timing_deaf(),
+            "timeouts 150 200 250; delay 10; n1 leads; n2>n1 cut; n3>n1 cut",
+        ),
+    ];
+    let example = |(number, (name, line)): (usize, (&str, &str))| {
+        html! {
+            <button type="button" class="choice" data-testid={format!("timing-example-{number}")} onclick={store.on_click(TableCommand::Time(line.to_owned()))}>
+                <strong>{ name }</strong><code>{ line }</code>
+            </button>
+        }
+    };
+    (1..).zip(all).map(example).collect()
+}
+
+fn course(store: &Store, timing: &Timing, outcome: &Outcome) -> Html {
+    let (shown, rest) = outcome.steps.split_at(outcome.steps.len().min(MAX_STEPS));
+    let item = |step: &Step| html! { <li><b>{ ms(step.at_us) + " ms " }</b>{ told(&step.wording()) }</li> };
+    html! {
+        <>
+            { diagram(timing, outcome, rest.first().map_or(u64::MAX, |step| step.event)) }
+            <ol data-testid="timing-steps">{ for shown.iter().map(item) }</ol>
+            <div class="table-actions">
+                <Button primary=true test_id="play-timing" label={what_if::play()} onclick={store.on_click(TableCommand::StartTimed(timing.clone()))} />
+                <p>if !rest.is_empty() { { exam::timing_shortened() }{ " " } }{ paragraph(&timing.assumptions()) }</p>
+            </div>
+        </>
+    }
+}

@@ -9,10 +9,21 @@ use crate::server::{Host, Server};
 impl Server {
     /// Starts an election. The network loses the requests to the nodes that it does not `reach`.
     pub(crate) fn stand(&mut self, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
+        self.campaign(false, reaches, host);
+    }
+
+    /// Starts an election after a timeout, or because the user says so.
+    pub(crate) fn campaign(
+        &mut self,
+        follows_timeout: bool,
+        reaches: impl Fn(NodeId) -> bool,
+        host: &mut Host<'_>,
+    ) {
         let request = changes::start_election(&mut self.raft, self.machine.settings);
         self.settle(host);
         self.reset_timer(host);
-        if let Some(rpc) = request {
+        if let Some(mut rpc) = request {
+            rpc.follows_timeout = follows_timeout;
             self.ask_voters(&rpc, reaches, host);
         }
     }

@@ -51,7 +51,7 @@ mod system;
 mod timers;
 mod words;
 
-pub use changes::{PaperRule, RuleChange, RuleChanges};
+pub use changes::{Leftovers, PaperRule, Report, RuleChange, RuleChanges};
 pub use configuration::{configuration_of, has_majority};
 pub use deferral::Deferral;
 pub use node::inspect;

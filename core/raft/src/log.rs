@@ -163,7 +163,7 @@ pub(crate) fn status_of(log: &Log, configuration_index: u64) -> Status {
         }),
         term_before_log: log.term_at(log.first() - 1).unwrap_or(0),
         configuration_index,
-        queries: Vec::new(),
+        ..Status::default()
     }
 }
 

@@ -23,6 +23,8 @@ pub(crate) struct Machine {
     pub(crate) random: RandomStream,
     /// The state machine with which the node starts. It is empty, unless a rule is changed.
     pub(crate) store: RaftContents,
+    /// The index up to which the node takes entries for executed when it starts. It is 0, unless a rule is changed.
+    pub(crate) executed: u64,
     /// The peers to which the network holds the next message, each with the number of copies.
     pub(crate) copies_to_hold: BTreeMap<NodeId, u64>,
     /// The configuration before the first entry.
@@ -47,6 +49,7 @@ impl Machine {
             heartbeat_ticks: setup.options.heartbeat_ticks,
             random: RandomStream::new(seed, RandomPurpose::Program, node),
             store: RaftContents::default(),
+            executed: 0,
             copies_to_hold: BTreeMap::new(),
             members: Rc::new(Configuration::of_first(setup.nodes)),
             crashes_in_snapshot: false,

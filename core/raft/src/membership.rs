@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{Configuration, Micros, NodeId};
+use glassraft_base::{Configuration, NodeId};
 use glassraft_world::{ActionError, NodeEvent, Ruling, ensure, ensure_valid};
 
 use crate::changes;
@@ -12,6 +12,7 @@ use crate::changes::RuleChange::{
 };
 use crate::configuration::{encode, is_joint, of_members};
 use crate::replication::Occasion;
+use crate::rpc::Rpc;
 use crate::server::{Host, Server};
 
 /// What a leader is asked to do with its configuration.
@@ -151,13 +152,15 @@ impl Server {
     }
 
     /// Whether the node disregards a RequestVote. A removed node gets no heartbeats, so it stands again and again, and
-    /// each new term would depose the leader. Members are always heard, as in Figure 2, and so is everybody while the
-    /// timers are off, because no timeout passes then.
-    pub(crate) fn disregards(&self, candidate: NodeId, now: Micros) -> bool {
+    /// each new term would depose the leader. A follower that lags behind may still take it for a member, so the rule
+    /// covers all candidates. Members are exempt only if the user has made them stand, or if the run has never had a
+    /// node outside the configuration, and so follows Figure 2 alone. Without timers, no timeout would ever pass.
+    pub(crate) fn disregards(&self, candidate: NodeId, request: &Rpc, host: &Host<'_>) -> bool {
+        let covers_members = request.follows_timeout && host.environment.clients.has_outsiders;
         self.machine.settings.timers()
             && !self.breaks(HearRemovedNodes)
-            && !self.raft.configuration().is_voter(candidate)
-            && (self.is_leader() || self.hears_leader(now))
+            && (covers_members || !self.raft.configuration().is_voter(candidate))
+            && self.knows_working_leader(host.now())
     }
 
     /// Gives a node with an empty log its initial configuration.

@@ -226,6 +226,7 @@ impl Node<PaperRaft> for RaftNode {
         if let Some((machine, log)) = &mut self.stopped {
             *log = empty_log(machine.nodes);
             machine.store = RaftContents::default();
+            machine.executed = 0;
         }
     }
 }

@@ -49,12 +49,15 @@ impl LoadedNode {
                 .leads()
                 .then(|| table.nodes().map(|peer| start.next_index(peer)).collect()),
             is_down: start.is_down(),
-            members: None,
-            configurations: Vec::new(),
-            snapshot: 0,
-            applied: start.commit(),
-            match_index: None,
-            votes: None,
+            members: start.members().map(<[NodeId]>::to_vec),
+            configurations: start.configurations().to_vec(),
+            snapshot: start.snapshot(),
+            applied: start.applied(),
+            match_index: table
+                .nodes()
+                .any(|peer| start.match_index(peer) > 0)
+                .then(|| table.nodes().map(|peer| start.match_index(peer)).collect()),
+            votes: start.is_candidate().then(Vec::new),
         });
         Ok(rows.collect())
     }

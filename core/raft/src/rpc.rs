@@ -22,6 +22,8 @@ pub(crate) struct Rpc {
     /// How many read-only queries the leader had received when it sent the request. A reply repeats the number, as a
     /// real call would tell by its connection.
     pub(crate) round: u64,
+    /// Whether it is a RequestVote that the sender's own timer has caused, and not the user.
+    pub(crate) follows_timeout: bool,
 }
 
 impl Rpc {
@@ -30,6 +32,7 @@ impl Rpc {
             term,
             body,
             round: 0,
+            follows_timeout: false,
         }
     }
 }

@@ -56,8 +56,8 @@ pub(crate) struct Timer {
     pub(crate) timeout: Option<(u64, u32)>,
     /// When it expires, if the user has given its duration. Ticks then do not count.
     pub(crate) deadline: Option<Micros>,
-    /// When the node last heard from the leader of its term.
-    pub(crate) heard_at: Option<Micros>,
+    /// When the node last heard from each peer in the term that it had then, or in a later one.
+    pub(crate) heard_at: BTreeMap<NodeId, Micros>,
 }
 
 /// A read-only query at a leader.
@@ -187,6 +187,7 @@ impl Server {
     /// Stops the node without warning. The oldest `synced` of its pending writes are durable.
     pub(crate) fn crash(mut self, synced: usize, host: &mut Host<'_>) -> (Machine, Log) {
         self.machine.store = self.store_after_crash();
+        self.machine.executed = self.executed_after_crash();
         let mut log = self.raft.into_log();
         log.sync(synced, false);
         let lost = changes::lose_in_crash(&mut log, self.reported_commit, &self.machine);
@@ -260,11 +261,11 @@ impl Server {
 
     /// Handles a message of another node.
     pub(crate) fn deliver(&mut self, from: NodeId, rpc: Rpc, host: &mut Host<'_>) {
-        if matches!(rpc.body, Body::RequestVote { .. }) && self.disregards(from, host.now()) {
+        if matches!(rpc.body, Body::RequestVote { .. }) && self.disregards(from, &rpc, host) {
             return self.note(Ruling::VoteDisregarded, host);
         }
         let (term, round) = (rpc.term, rpc.round);
-        self.on_arrival(&rpc, host);
+        self.on_arrival(from, &rpc, host);
         let (had_led, before) = (self.is_leader(), self.raft.progress(from));
         let is_rejection = matches!(rpc.body, Body::Rejected { .. });
         let is_reply =
@@ -311,16 +312,12 @@ impl Server {
         self.conclude(host);
     }
 
-    /// Notes a request from the current leader.
-    fn on_arrival(&mut self, rpc: &Rpc, host: &mut Host<'_>) {
-        let is_from_leader = matches!(
-            rpc.body,
-            Body::AppendEntries { .. } | Body::InstallSnapshot(_)
-        );
-        if !is_from_leader || rpc.term < self.raft.term() {
+    /// Notes a message, unless it is from an earlier term.
+    fn on_arrival(&mut self, from: NodeId, rpc: &Rpc, host: &mut Host<'_>) {
+        if rpc.term < self.raft.term() {
             return;
         }
-        self.timer.heard_at = Some(host.now());
+        self.timer.heard_at.insert(from, host.now());
         if let Body::AppendEntries { prev_log_index, .. } = rpc.body
             && prev_log_index + 1 < self.raft.log().first()
         {
@@ -472,6 +469,7 @@ impl Server {
                 .iter()
                 .map(|query| query.state.clone())
                 .collect(),
+            has_cleared_vote: self.changed.has_cleared_vote && self.raft.vote().is_none(),
             ..status_of(self.raft.log(), self.raft.configuration_index())
         }
     }
@@ -501,6 +499,7 @@ impl Server {
             vote,
         };
         let last = std::mem::replace(&mut self.reported, now);
+        self.changed.has_cleared_vote |= term == last.term && last.vote.is_some() && vote.is_none();
         if (role, term, leader) != (last.role, last.term, last.leader) {
             host.emit(NodeEvent::Became { role, term, leader });
             // A deposed leader owes its clients nothing: they will try again.
@@ -537,7 +536,7 @@ impl Server {
         for index in self.last_applied + 1..=last {
             let logged = self.raft.log().entry(index).and_then(Proposal::of);
             self.before_applying(index, logged.as_ref(), host);
-            if let Some(proposal) = logged {
+            if let Some(proposal) = logged.filter(|_| index > self.machine.executed) {
                 let response = self.store.apply(&proposal);
                 responses.extend(proposal.origin.zip(response));
             }

@@ -30,4 +30,5 @@ pub(crate) struct Status {
     pub(crate) term_before_log: u64,
     pub(crate) configuration_index: u64,
     pub(crate) queries: Vec<PendingQuery>,
+    pub(crate) has_cleared_vote: bool,
 }

@@ -150,6 +150,13 @@ impl RaftContents {
         &self.status.queries
     }
 
+    /// Whether votedFor is empty on a node that, by a changed rule, clears it within a term.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_cleared_vote(&self) -> bool {
+        self.status.has_cleared_vote
+    }
+
     /// The state machine alone, which is equal on all nodes that have applied the same entries.
     #[doc(hidden)]
     #[must_use]

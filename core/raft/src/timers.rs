@@ -5,6 +5,7 @@ use glassraft_base::{Micros, TimerKind, shown_us, virtual_us};
 use glassraft_world::NodeEvent;
 
 use crate::changes;
+use crate::configuration::has_majority;
 use crate::replication::Occasion;
 use crate::server::{Host, Server};
 
@@ -67,7 +68,7 @@ impl Server {
             self.machine.timeouts.remove(0);
         }
         host.emit(NodeEvent::TimedOut(TimerKind::Election));
-        self.stand(|_| true, host);
+        self.campaign(true, |_| true, host);
     }
 
     pub(crate) fn reset_heartbeat_timer(&mut self, host: &mut Host<'_>) {
@@ -141,12 +142,19 @@ impl Server {
         }
     }
 
-    /// Whether the node has heard from the leader of its term within the minimum election timeout.
-    pub(crate) fn hears_leader(&self, now: Micros) -> bool {
+    /// Whether the node has heard from the leader of its term within the minimum election timeout. A leader must
+    /// have heard from a majority, or else a deposed one could withhold its vote from newer members for ever.
+    pub(crate) fn knows_working_leader(&self, now: Micros) -> bool {
         let (machine, clock) = (&self.machine, self.machine.clock);
         let given_us = machine.timeouts.iter().min().copied();
         let least_us = given_us.unwrap_or(u64::from(machine.election_ticks) * clock.tick_us());
-        let is_recent = |at| shown_us(now - at, clock.rate_ppm()) < least_us;
-        self.raft.leader().is_some() && self.timer.heard_at.is_some_and(is_recent)
+        let is_recent = |at: &Micros| shown_us(now - at, clock.rate_ppm()) < least_us;
+        let hears =
+            |node| node == machine.node || self.timer.heard_at.get(&node).is_some_and(is_recent);
+        if self.is_leader() {
+            has_majority(self.raft.configuration(), hears)
+        } else {
+            self.raft.leader().is_some_and(hears)
+        }
     }
 }

@@ -37,7 +37,7 @@ use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_world::raft_log::{Entries, EntryPool};
 use glassraft_world::{PeerProgress, ProgressState};
 
-use crate::changes::RuleChanges;
+use crate::changes::{Leftovers, RuleChanges};
 use crate::log::{Configurations, Log, Snapshot, all_voters, configurations_in};
 use crate::machine::Machine;
 use crate::row::LoadedNode;
@@ -64,6 +64,7 @@ pub(crate) struct Adjusted {
     counted: Rc<Configuration>,
     /// A copy of the changed rules in the settings.
     pub(crate) broken: RuleChanges,
+    pub(crate) leftovers: Leftovers,
     /// The number of pending disk writes, and how many of them at the end only save a snapshot.
     pending_writes: usize,
     pending_snapshots: usize,
@@ -99,6 +100,7 @@ impl Adjusted {
             configurations,
             counted: Rc::new(Configuration::of_first(machine.nodes)),
             broken: machine.settings.broken(),
+            leftovers: Leftovers::default(),
             pending_writes: 0,
             pending_snapshots: 0,
         };

@@ -38,10 +38,9 @@ pub fn info(system: SystemKind) -> &'static SystemInfo {
 /// The checks of a system's promises, before its first event.
 pub(crate) fn checker(system: SystemKind) -> Box<dyn Checker> {
     match system {
+        SystemKind::Etcd => Box::new(glassraft_etcd::promises::EtcdChecker::default()),
         // etcd's checks include Raft's properties, and the others find nothing to judge.
-        SystemKind::Etcd | SystemKind::Raft => {
-            Box::new(glassraft_etcd::promises::EtcdChecker::default())
-        }
+        SystemKind::Raft => Box::new(glassraft_etcd::promises::EtcdChecker::of_paper_raft()),
         SystemKind::Redis => Box::new(glassraft_redis::promises::RedisChecker::default()),
         SystemKind::ZooKeeper => {
             Box::new(glassraft_zookeeper::promises::ZooKeeperChecker::default())

@@ -15,6 +15,7 @@ use super::entry::{EntryText, NodeEntry};
 use super::leases::{LeaderClock, LeaseChecker, LeaseLeader};
 use super::log::ObservedLog;
 use super::revisions::{RevisionLog, write_lost};
+use super::snapshots::SnapshotChecker;
 
 /// The maximum number of terms whose leaders are remembered, newest first.
 pub const MAX_TERMS: usize = 65_536;
@@ -42,6 +43,8 @@ pub(super) struct ClusterChecker {
     leaders: FirstSeen<u64, NodeId, MAX_TERMS>,
     committed: CommittedLog,
     applied: AppliedEntries,
+    /// Only the paper's Raft has it.
+    snapshots: Option<SnapshotChecker>,
     pub(super) revisions: RevisionLog,
     pub(super) leases: LeaseChecker,
     /// When a node last began or ceased to lead.
@@ -53,6 +56,13 @@ pub(super) struct ClusterChecker {
 }
 
 impl ClusterChecker {
+    pub(super) fn of_paper_raft() -> Self {
+        Self {
+            snapshots: Some(SnapshotChecker::default()),
+            ..Self::default()
+        }
+    }
+
     pub(super) fn restored_by(action: &Rc<Action>) -> Self {
         Self {
             restored_by: Some(Rc::clone(action)),
@@ -144,6 +154,11 @@ impl ClusterChecker {
             | NodeEvent::Heard(_)
             | NodeEvent::Service(_)
             | NodeEvent::Updated(_) => {}
+            NodeEvent::LogReset { before }
+                if self.snapshots.is_some() && *before <= self.committed.last() =>
+            {
+                self.node_mut(node).log = self.committed.log().prefix(*before);
+            }
             NodeEvent::LogReset { before } => {
                 let log = &mut self.node_mut(node).log;
                 log.truncate(0);
@@ -184,15 +199,26 @@ impl ClusterChecker {
                 let evidence = self
                     .applied
                     .apply(*index, entry, changes, node, report.event);
-                if let Some(evidence) = evidence {
+                let by_term = self
+                    .snapshots
+                    .as_mut()
+                    .and_then(|checker| checker.reach(*index, entry?.term(), node, report.event));
+                if let Some(evidence) = evidence.or(by_term) {
                     report.violation(Promise::StateMachineSafety, evidence);
                 }
             }
-            NodeEvent::Compacted { first, .. } => self.node_mut(node).log.drop_before(*first),
+            NodeEvent::Compacted { first, .. } => self.compact(node, *first),
             NodeEvent::Restored(restored) => self.restore(node, restored, report),
         }
         if self.node_mut(node).is_leader != has_led {
             self.leadership_changed_at = now;
+        }
+    }
+
+    /// In the paper's Raft, the checks keep the compacted entries, so that a snapshot hides no violation.
+    fn compact(&mut self, node: NodeId, first: u64) {
+        if self.snapshots.is_none() {
+            self.node_mut(node).log.drop_before(first);
         }
     }
 
@@ -314,7 +340,12 @@ impl ClusterChecker {
         }
         let missing = self
             .committed
-            .find_missing(leader, node.term, &node.log, index);
+            .find_missing(leader, node.term, &node.log, index)
+            .or_else(|| {
+                self.snapshots
+                    .as_ref()?
+                    .find_missing(leader, node.term, &node.log)
+            });
         if let Some(evidence) = missing {
             report.violation(Promise::LeaderCompleteness, evidence);
         }
@@ -432,14 +463,26 @@ impl ClusterChecker {
         if self.applied.cannot_check_snapshot(restored.index) {
             report.undecided(Promise::StateMachineSafety);
         }
-        if let Some(evidence) = self.applied.restore(restored, node) {
+        let RestoredState { index, term, .. } = *restored;
+        let commit = Commit {
+            term: self.node_mut(node).term,
+            node,
+            at: report.event,
+        };
+        let difference = match &mut self.snapshots {
+            Some(checker) => checker.restore(index, term, commit),
+            None => self.applied.restore(restored, node),
+        };
+        if let Some(evidence) = difference {
             report.violation(Promise::StateMachineSafety, evidence);
         }
-        let RestoredState { index, term, .. } = *restored;
         let agrees = |log: &ObservedLog| log.entry(index).map(LogEntry::term) == Some(term);
+        let keeps_entries = self.snapshots.is_some();
         let observed = self.node_mut(node);
-        if index <= observed.log.base() || agrees(&observed.log) {
-            observed.log.drop_before(index + 1);
+        let is_blank =
+            keeps_entries && observed.log.last() == index && observed.log.digest(index).is_none();
+        if index <= observed.log.base() && !is_blank || agrees(&observed.log) {
+            self.compact(node, index + 1);
             return;
         }
         let lost = observed.log.entry(index + 1).cloned();
@@ -450,6 +493,10 @@ impl ClusterChecker {
         // By Log Matching, a log with this index and term has the same entries before.
         let logs = self.nodes.iter().map(|ObservedNode { log, .. }| log);
         let mut logs = std::iter::once(self.committed.log()).chain(logs);
+        if keeps_entries && let Some(log) = logs.clone().find(|log| agrees(log)) {
+            self.node_mut(node).log = log.prefix(index);
+            return;
+        }
         let digest = logs.find_map(|log| log.digest(index).filter(|_| agrees(log)));
         self.node_mut(node).log.reset(index, digest);
     }

@@ -43,7 +43,9 @@ impl CommittedLog {
         }
         for index in self.last() + 1..=commit_index.min(log.last()) {
             if let Some(entry) = log.entry(index) {
-                self.log.push(entry.clone(), log.digest(index), commit.at);
+                // A log that a crash has taken back to before a snapshot has no digests.
+                let digest = log.digest(index).or_else(|| self.log.digest_with(entry));
+                self.log.push(entry.clone(), digest, commit.at);
                 self.commits.push(commit);
             }
         }

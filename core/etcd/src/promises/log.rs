@@ -92,6 +92,13 @@ impl ObservedLog {
         }
     }
 
+    /// A copy that ends at an index.
+    pub(super) fn prefix(&self, last: u64) -> Self {
+        let mut copy = self.clone();
+        copy.truncate(last + 1);
+        copy
+    }
+
     /// Removes the entries before `index`.
     pub(super) fn drop_before(&mut self, index: u64) {
         let base = index.saturating_sub(1);

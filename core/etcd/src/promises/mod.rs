@@ -54,6 +54,7 @@ mod entry;
 mod leases;
 mod log;
 mod revisions;
+mod snapshots;
 mod votes;
 mod watches;
 mod window;
@@ -173,6 +174,16 @@ impl Checker for EtcdChecker {
 }
 
 impl EtcdChecker {
+    /// The checks for the paper's Raft, whose snapshots contain no catalog by which they could be compared.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_paper_raft() -> Self {
+        Self {
+            clusters: vec![ClusterChecker::of_paper_raft()],
+            ..Self::default()
+        }
+    }
+
     fn apply_action(&mut self, id: EventId, now: Micros, action: &Rc<Action>) {
         match &**action {
             Action::Clock { node, .. } => self.clocks[node.index()].is_changed = true,

@@ -47,7 +47,7 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::{self, MemberInfo, Response};
 use glassraft_base::{BrokenRules, Micros, NodeId, NodeOptions, RequestId, Role};
-use glassraft_raft::{RuleChanges, Settings};
+use glassraft_raft::{LoadedNode, RuleChanges, Settings};
 use glassraft_world::{
     Action, Event, EventId, EventKind, Exercise, LossReason, MessageFault, NodeEvent, Packet,
     PeerProgress, ProgramEvent, StreamEvent, Topology, Workload,
@@ -139,6 +139,8 @@ pub struct Frame {
     changed_rules: RuleChanges,
     /// The event in which its nodes were given a table to start from.
     loaded_at: Option<EventId>,
+    loaded_rows: Rc<[LoadedNode]>,
+    initial_members: Option<Rc<[NodeId]>>,
 }
 
 impl Frame {
@@ -172,6 +174,8 @@ impl Frame {
             raft_settings: Settings::default(),
             changed_rules: RuleChanges::default(),
             loaded_at: None,
+            loaded_rows: Rc::default(),
+            initial_members: None,
         }
     }
 
@@ -242,8 +246,13 @@ impl Frame {
                         self.merge_shared(*node);
                     }
                 }
-                if matches!(inner, NodeEvent::Became { .. }) && !self.changed_rules.is_empty() {
-                    self.apply_changed_rules(*node);
+                if matches!(inner, NodeEvent::Became { .. }) {
+                    if !self.changed_rules.is_empty() {
+                        self.apply_changed_rules(*node);
+                    }
+                    if self.loaded_at.is_some() && event.cause() == self.loaded_at {
+                        self.apply_loaded_votes(*node);
+                    }
                 }
             }
             EventKind::Sent {

@@ -2,7 +2,6 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_raft::RuleChange;
-use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use super::{Frame, NodeFrame};
@@ -49,10 +48,9 @@ impl Frame {
     fn news_of_leader(&self, packet: &Packet, receiver: &NodeFrame) -> Option<News> {
         let (before, count) = (u64::from(packet.index), u64::from(packet.entries));
         let sender = self.node(packet.from)?;
-        let term = |node: &NodeFrame, index| node.entry(index).map(LogEntry::term);
         let last = before + count;
         let has_last = last <= receiver.last_index()
-            && (term(receiver, last) == term(sender, last) || last < receiver.first_index);
+            && (receiver.term_at(last) == sender.term_at(last) || last < receiver.first_index);
         if count > 0 && !has_last {
             return Some(News::Entries);
         }
@@ -62,8 +60,9 @@ impl Frame {
             _ => u64::from(packet.commit).min(last),
         };
         // In the paper's Raft, a heartbeat can fail the consistency check, and then starts a repair.
+        let is_checked = before + 1 >= receiver.first_index;
         let is_rejected = receiver.has_paper_raft()
-            && (term(receiver, before).unwrap_or(0) != u64::from(packet.log_term)
+            && (is_checked && receiver.term_at(before).unwrap_or(0) != u64::from(packet.log_term)
                 || receiver.term > packet.term.into());
         if is_rejected {
             return receiver.role().map(|_| News::Other);

@@ -7,6 +7,7 @@ use glassraft_base::etcd_api::RestoreConfig;
 use glassraft_base::kubernetes;
 use glassraft_base::{Configuration, Contents, HaltReason, Micros, NodeId, NodeOptions, Role};
 use glassraft_maelstrom::Report;
+use glassraft_raft::RaftContents;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, ClockChange, DiskChange, DurableState, DurationRange, NodeEvent, RestoredState,
@@ -244,7 +245,12 @@ impl NodeFrame {
                 self.applied = *before;
             }
             NodeEvent::ServesClients(serves) => self.is_starting = !serves,
-            NodeEvent::Updated(contents) => self.contents = Some(contents.clone()),
+            NodeEvent::Updated(contents) => {
+                self.contents = Some(contents.clone());
+                if contents.get().is_some_and(RaftContents::has_cleared_vote) {
+                    self.vote = None;
+                }
+            }
             NodeEvent::Halted { reason } => {
                 self.state = match reason {
                     HaltReason::Removed => NodeState::Removed,

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use glassraft_base::{BrokenRule, Contents, NodeId, NodeOptions, Role};
-use glassraft_raft::{Order, RaftContents, RuleChange, RuleChanges, Settings};
+use glassraft_raft::{LoadedNode, Order, RaftContents, RuleChange, RuleChanges, Settings};
+use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Action, EventId, Packet, SystemKind};
 
 use super::{Frame, NodeFrame};
@@ -12,8 +13,24 @@ impl NodeFrame {
     /// Whether the node runs the paper's Raft, or did before it crashed.
     #[must_use]
     pub fn has_paper_raft(&self) -> bool {
-        let contents = self.contents.as_ref();
-        contents.and_then(Contents::get::<RaftContents>).is_some()
+        self.raft_contents().is_some()
+    }
+
+    /// The state machine and the snapshot of such a node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn raft_contents(&self) -> Option<&RaftContents> {
+        self.contents.as_ref().and_then(Contents::get)
+    }
+
+    /// The term of an entry in the log or, in the paper's Raft, of the last one that the node has discarded.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn term_at(&self, index: u64) -> Option<u64> {
+        if index > 0 && index == self.first_index - 1 {
+            return self.raft_contents().map(RaftContents::term_before_log);
+        }
+        self.entry(index).map(LogEntry::term)
     }
 }
 
@@ -52,6 +69,20 @@ impl Frame {
         self.loaded_at
     }
 
+    /// The rows of that table.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn loaded_rows(&self) -> &[LoadedNode] {
+        &self.loaded_rows
+    }
+
+    /// The initial configuration, if the user has chosen one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn initial_members(&self) -> Option<&[NodeId]> {
+        self.initial_members.as_deref()
+    }
+
     /// [`SystemKind::is_heartbeat`] for the system of this cluster.
     #[must_use]
     pub fn is_heartbeat(&self, packet: &Packet) -> bool {
@@ -61,7 +92,15 @@ impl Frame {
 
     pub(super) fn apply_order(&mut self, id: EventId, action: &Action) {
         match Order::of(action) {
-            Some(Order::Load(_)) => self.loaded_at = Some(id),
+            Some(Order::Load(rows)) => {
+                self.loaded_at = Some(id);
+                self.initial_members = rows
+                    .first()
+                    .and_then(|row| row.members.as_deref())
+                    .map(Rc::from);
+                self.loaded_rows = rows.into();
+            }
+            Some(Order::Members(members)) => self.initial_members = Some(members.into()),
             Some(Order::Set(setting)) => self.raft_settings = self.raft_settings.with(setting),
             _ => {}
         }
@@ -72,6 +111,18 @@ impl Frame {
             if waits || !settings.timers() {
                 Rc::make_mut(node).election_timer = None;
             }
+        }
+    }
+
+    /// Gives a table's candidate the votes that it already has.
+    #[cold]
+    pub(super) fn apply_loaded_votes(&mut self, node: NodeId) {
+        let voters = self
+            .loaded_rows
+            .get(node.index())
+            .and_then(|row| row.votes.clone());
+        if let Some(candidate) = self.node_mut(node).filter(|own| is_candidate(own)) {
+            candidate.votes.extend(voters.into_iter().flatten());
         }
     }
 

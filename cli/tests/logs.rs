@@ -173,8 +173,12 @@ fn rules_are_broken_on_the_command_line() {
     assert!(listed.contains("can stop progress  That can happen if"));
     assert!(listed.contains("states within these bounds"));
     assert_eq!(printed(&[&exec[..], &["list"]].concat(), b""), names);
+    let real = printed(&[&exec[..], &["real-bugs"]].concat(), b"");
+    assert!(real.starts_with("forget-vote ") && !real.contains("vote-twice"));
+    assert!(real.lines().all(|line| line.contains(": https://")));
     for (line, reason) in [
         ("exec --break vote-twice", "only with --system raft"),
+        ("exec --break real-bugs", "only be used with --system raft"),
         (
             "soak --system raft --break read-by-lease",
             "only with --system etcd",
@@ -187,5 +191,31 @@ fn rules_are_broken_on_the_command_line() {
         let refused = output(&line.split(' ').collect::<Vec<_>>(), b"");
         assert_eq!(refused.status.code(), Some(2), "{line}");
         assert!(text(&refused.stderr).contains(reason), "{line}");
+    }
+}
+
+#[test]
+fn configurations_snapshots_and_the_ranking_are_reported() {
+    let joint = "12 1 1 12 -; entry 2 is {1,2,3}+{3,4,5}";
+    let all: Value =
+        serde_json::from_str(&printed(&["logs", joint, "--format", "json"], b"")).unwrap();
+    assert_eq!(all["can_win"], json!([1, 2, 3, 4]));
+    assert_eq!(all["ranking"], json!([[1, 4], [2, 3], [5]]));
+    assert_eq!(
+        all["majorities"][1]["needs"],
+        json!([{"members": [1, 2, 3], "needed": 2, "votes": [2, 3]}])
+    );
+    printed(
+        &["exec", "--manual", "--nodes", "5"],
+        all["script"].as_str().unwrap().as_bytes(),
+    );
+    for (table, part) in [
+        (joint, "{n1, n2, n3} + {n3, n4, n5}"),
+        ("1133; matchIndex 4 3 2 0", "Entries 1 to 3."),
+        ("snapshot(110,2) snapshot(100,2) ?", "index  100  110\n"),
+        ("1124 113 11222", "n1 > n2 > n3"),
+    ] {
+        let report = printed(&["logs", table], b"");
+        assert!(report.contains(part), "{report}");
     }
 }

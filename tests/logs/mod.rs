@@ -6,6 +6,8 @@ mod examples;
 mod oracle;
 mod reading;
 mod settings;
+mod whole_paper;
+mod whole_runs;
 
 use glassraft_core::logs::{Cell, Table};
 

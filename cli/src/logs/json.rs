@@ -1,7 +1,9 @@
 //! The answers as one line of JSON.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Answers, Cell, Example, Possibility, Reading, Survival, Verdict};
+use glassraft_core::logs::{
+    Answers, Candidate, Cell, Example, Possibility, Reading, Survival, Verdict,
+};
 use glassraft_core::scene::{Beat, Story};
 use serde::Serialize;
 
@@ -31,6 +33,49 @@ struct Report {
     unshown_terms: Option<Vec<u64>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     history: Option<Vec<Round>>,
+    /// The nodes with known logs, the most up-to-date first, and ties together.
+    ranking: Vec<Vec<u8>>,
+    /// What each node needs in an election, if the table has configurations.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    majorities: Vec<Needs>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    elections: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    acknowledgements: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    applications: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct Needs {
+    node: u8,
+    may_stand: bool,
+    /// Two in a joint configuration, the old one first.
+    needs: Vec<Majority>,
+}
+
+#[derive(Serialize)]
+struct Majority {
+    members: Vec<u8>,
+    needed: usize,
+    votes: Vec<u8>,
+}
+
+fn node_numbers(nodes: &[NodeId]) -> Vec<u8> {
+    nodes.iter().map(|node| node.number()).collect()
+}
+
+fn needs(candidate: &Candidate) -> Needs {
+    let all = candidate.majorities().iter().map(|majority| Majority {
+        members: node_numbers(&majority.members),
+        needed: majority.needed(),
+        votes: node_numbers(&majority.present),
+    });
+    Needs {
+        node: candidate.node().number(),
+        may_stand: candidate.may_stand(),
+        needs: all.collect(),
+    }
 }
 
 #[derive(Serialize)]
@@ -89,10 +134,15 @@ pub(super) fn json(reading: &Reading, answers: &Answers) -> String {
         ),
         may_commit: answers.committable().map(|found| found.index.unwrap_or(0)),
         script: history.map(|found| {
-            Story::of(found.example())
-                .beats()
-                .iter()
-                .map(Beat::lines)
+            let members = reading.table().members().map(|nodes| {
+                format!(
+                    "set members {}\n",
+                    Vec::from_iter(nodes.iter().map(NodeId::to_string)).join(" ")
+                )
+            });
+            members
+                .into_iter()
+                .chain(Story::of(found.example()).beats().iter().map(Beat::lines))
                 .collect()
         }),
         violation: violation.map(|found| Violation {
@@ -102,6 +152,21 @@ pub(super) fn json(reading: &Reading, answers: &Answers) -> String {
         }),
         unshown_terms: history.map(|found| found.unshown_terms().to_vec()),
         history: history.map(|found| rounds(found.example())),
+        ranking: reading
+            .table()
+            .ranking()
+            .iter()
+            .map(|tied| node_numbers(tied))
+            .collect(),
+        majorities: answers
+            .candidates()
+            .iter()
+            .filter(|_| reading.table().has_membership())
+            .map(needs)
+            .collect(),
+        elections: texts(answers.elections()),
+        acknowledgements: texts(answers.acknowledgements()),
+        applications: texts(answers.applications()),
     };
     serde_json::to_string(&report).expect("numbers and texts can be written") + "\n"
 }

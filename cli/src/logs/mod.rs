@@ -30,6 +30,9 @@ const NOTES: &str = "\
 For example:
   glassraft logs 124 12 12 1 13
   glassraft logs '124 12 12 ? ?; n1 leads term 4'
+  glassraft logs '12 1 1 12 -; entry 2 is joint n1 n2 n3 to n3 n4 n5'
+  glassraft logs 'snapshot(5,2)3 11222 11; n1 leads'
+  glassraft logs '1133; matchIndex 4 3 2 0'
   glassraft logs --format json - < table.txt
 
 The exit status is 2 if the table cannot be read. Otherwise it is 0, even if Raft cannot reach the logs.";

@@ -9,6 +9,7 @@ use glassraft_core::logs::{
     Violation,
 };
 use glassraft_core::scene::Repair;
+use glassraft_logs::configuration_text;
 
 use super::storyboard::{self, listed, with_votes};
 use crate::output;
@@ -26,15 +27,29 @@ pub(super) fn report(reading: &Reading, answers: &Answers) -> String {
     report.paragraphs(reading.remarks());
     report.heading("Can Raft reach these logs?");
     report.possibility(answers);
-    if let Some(survival) = answers.survival() {
+    if !answers.candidates().is_empty() {
         report.heading("Who can become leader?");
         for candidate in answers.candidates() {
             report.wrapped(INDENT, &chances(table, candidate));
         }
+        report.paragraphs(answers.elections());
+    }
+    if let Some(survival) = answers.survival() {
         report.heading("Which entries survive?");
         report.survival(survival);
         report.commit(answers);
+    }
+    report.section("Whose acknowledgements count?", answers.acknowledgements());
+    report.section("What may the nodes apply?", answers.applications());
+    if answers.survival().is_some() {
         report.repairs();
+    }
+    let reasons = table.ranking_reasons();
+    if !reasons.is_empty() {
+        report.section(
+            "How up-to-date are the logs?",
+            &[vec![table.ranking_line().into()], reasons].concat(),
+        );
     }
     report.text
 }
@@ -47,6 +62,16 @@ struct Report<'a> {
 impl Report<'_> {
     fn heading(&mut self, heading: &str) {
         self.text += &format!("\n{heading}\n");
+    }
+
+    /// Writes nothing if there is no sentence.
+    fn section(&mut self, heading: &str, sentences: &[Wording]) {
+        if !sentences.is_empty() {
+            self.heading(heading);
+        }
+        for sentence in sentences {
+            self.wrapped(INDENT, &sentence.to_string());
+        }
     }
 
     fn line(&mut self, line: &str) {
@@ -75,8 +100,12 @@ impl Report<'_> {
         };
         let longest = table.rows().iter().filter_map(Row::log).map(<[_]>::len);
         let columns = longest.max().unwrap_or(0).max(1) as u64;
-        let indexes = table.first_index()..table.first_index() + columns;
-        let digits = table.highest_term().max(indexes.end - 1).to_string().len();
+        let end = table.first_index() + columns;
+        let is_stated = |cell| table.term_at(cell).is_some() && !table.is_guessed(cell);
+        let indexes = (table.first_index()..end).filter(|&index| {
+            index + 1 == end || table.nodes().any(|node| is_stated(Cell { node, index }))
+        });
+        let digits = table.highest_term().max(end - 1).to_string().len();
         let plain = |text: String| format!(" {text:>digits$} ");
         let header = indexes.clone().map(|index| plain(index.to_string()));
         let mut rows = vec![("index".to_owned(), header.collect::<String>())];
@@ -86,6 +115,10 @@ impl Report<'_> {
                 let term = table.term_at(cell)?;
                 Some(if marked.contains(&cell) {
                     format!("[{term:>digits$}]")
+                } else if table.is_guessed(cell) {
+                    plain(".".to_owned())
+                } else if table.configuration_at(cell).is_some() {
+                    format!(" {term:>digits$}*")
                 } else {
                     plain(term.to_string())
                 })
@@ -105,8 +138,15 @@ impl Report<'_> {
         }
         let lengths = rows.iter().map(|(label, _)| label.chars().count());
         let width = lengths.max().unwrap_or(0);
-        for (label, log) in rows {
-            self.line(&format!("{label:width$} {log}"));
+        let full = rows[0].1.len();
+        let notes = [String::new()]
+            .into_iter()
+            .chain(table.nodes().map(|node| note(table, node)));
+        for ((label, log), note) in rows.iter().zip(notes) {
+            self.line(&format!("{label:width$} {log:full$} {note}"));
+        }
+        if rows.iter().any(|(_, log)| log.contains('*')) {
+            self.paragraphs(&["A star marks a configuration entry."]);
         }
     }
 
@@ -184,6 +224,9 @@ impl Report<'_> {
         let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
         self.paragraphs(&Vec::from_iter(repairs.iter().zip(&fast).map(|(plain, other)| {
             let (node, accepted, log) = (plain.follower(), entry(&plain.accepted()), plain.log());
+            if let Some(story) = plain.snapshot_story() {
+                return story.to_string();
+            }
             match plain.refused() {
                 [] => format!("{node} accepts {accepted} and ends with {log}."),
                 refused => format!(
@@ -200,7 +243,8 @@ impl Report<'_> {
         for caveat in survival.caveats() {
             self.wrapped(INDENT, &caveat.to_string());
         }
-        let whatever = if survival.is_exact() {
+        let are_known = self.table.rows().iter().all(|row| row.log().is_some());
+        let whatever = if are_known {
             ""
         } else {
             ", whatever the unknown logs hold"
@@ -221,7 +265,11 @@ impl Report<'_> {
             (Fate::Depends, "The next leaders decide the fate of"),
             (
                 Fate::Unknown,
-                "Since some logs are unknown, this leaves open the fate of",
+                if are_known {
+                    "This leaves open the fate of"
+                } else {
+                    "Since some logs are unknown, this leaves open the fate of"
+                },
             ),
             (Fate::Doomed, "No future leader can keep"),
         ] {
@@ -245,6 +293,22 @@ impl Report<'_> {
     }
 }
 
+/// The configuration and the snapshot of a node, in a table that has such things.
+fn note(table: &Table, node: NodeId) -> String {
+    let configuration = table
+        .configuration_of(node)
+        .filter(|_| table.has_membership());
+    let snapshot = table
+        .row(node)
+        .map(Row::snapshot)
+        .filter(|&index| index > 0);
+    let parts = [
+        configuration.as_ref().map(configuration_text),
+        snapshot.map(|index| format!("snapshot up to {index}")),
+    ];
+    Vec::from_iter(parts.into_iter().flatten()).join(", ")
+}
+
 fn refutation(violation: &Violation) -> String {
     let property = violation.property();
     let cells = match violation.cells().len() {
@@ -262,6 +326,9 @@ fn refutation(violation: &Violation) -> String {
 
 /// Whether a node can win, and why.
 fn chances(table: &Table, candidate: &Candidate) -> String {
+    if let Some(reason) = candidate.reason() {
+        return reason.to_string();
+    }
     let (node, voters) = (candidate.node(), candidate.voters());
     let row = table.row(node);
     let known = Wording::from(voters);
@@ -310,8 +377,10 @@ fn entries(table: &Table) -> BTreeMap<(u64, u64), Vec<Cell>> {
     let mut entries: BTreeMap<_, Vec<Cell>> = BTreeMap::new();
     for (node, row) in table.nodes().zip(table.rows()) {
         for (index, term) in (table.first_index()..).zip(row.log().unwrap_or_default()) {
-            let cells = entries.entry((*term, index)).or_default();
-            cells.push(Cell { node, index });
+            let cell = Cell { node, index };
+            if !table.is_guessed(cell) {
+                entries.entry((*term, index)).or_default().push(cell);
+            }
         }
     }
     entries

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::logs::{Example, Round};
+use glassraft_core::logs::{Example, MAX_ENTRIES, Round};
 
 use crate::output::WIDTH;
 
@@ -31,6 +31,8 @@ pub(super) fn with_votes(voters: &[NodeId]) -> String {
 pub(super) struct Step {
     pub(super) caption: String,
     logs: Vec<Vec<u64>>,
+    /// For each node, the last index in its snapshot. It is empty if none has one.
+    snapshots: Vec<usize>,
 }
 
 /// The passages of an example if it has any, and else its rounds.
@@ -39,12 +41,14 @@ pub(super) fn steps(example: &Example) -> Vec<Step> {
         let rounds = example.rounds().iter().map(|round| Step {
             caption: caption(round),
             logs: round.logs_after().to_vec(),
+            snapshots: Vec::new(),
         });
         return rounds.collect();
     }
     let passages = example.passages().iter().map(|passage| Step {
         caption: Vec::from_iter(passage.sentences.iter().map(Wording::to_string)).join(" "),
         logs: passage.nodes.iter().map(|own| own.log.clone()).collect(),
+        snapshots: passage.nodes.iter().map(|own| own.snapshot).collect(),
     });
     passages.collect()
 }
@@ -82,10 +86,25 @@ pub(super) fn panels(example: &Example, steps: &[Step], first_index: u64) -> Vec
     let digits = rounds
         .last()
         .map_or(1, |last| last.term().to_string().len());
-    let panel = |title: String, logs: &[Vec<u64>]| -> Vec<String> {
-        let rows = logs.iter().map(|log| {
-            let shown = (1..).zip(log).filter(|(index, _)| *index >= first_index);
-            let terms: Vec<String> = shown.map(|(_, term)| format!("{term:>digits$}")).collect();
+    let panel = |title: String, logs: &[Vec<u64>], snapshots: &[usize]| -> Vec<String> {
+        let rows = logs.iter().enumerate().map(|(row, log)| {
+            let covered = snapshots.get(row).copied().unwrap_or(0);
+            let snapshot = log[..covered]
+                .last()
+                .map(|term| format!("snapshot({covered},{term})"));
+            let shown = Vec::from_iter(
+                (1..)
+                    .zip(log)
+                    .skip(covered)
+                    .filter(|(index, _)| *index >= first_index),
+            );
+            let runs = shown.chunk_by(|one, next| one.1 == next.1).map(|run| {
+                match (run.len(), run[0].1) {
+                    (count, term) if count > MAX_ENTRIES => format!("({count} of term {term})"),
+                    (count, term) => vec![format!("{term:>digits$}"); count].join(" "),
+                }
+            });
+            let terms: Vec<String> = snapshot.into_iter().chain(runs).collect();
             if terms.is_empty() {
                 "-".to_owned()
             } else {
@@ -96,8 +115,15 @@ pub(super) fn panels(example: &Example, steps: &[Step], first_index: u64) -> Vec
     };
     let after = (1..)
         .zip(steps)
-        .map(|(number, step)| panel(format!("({number})"), &step.logs));
-    let all = [panel("start".to_owned(), first.logs_before())].into_iter();
+        .map(|(number, step)| panel(format!("({number})"), &step.logs, &step.snapshots));
+    let at_start = Vec::from_iter(
+        example
+            .start()
+            .rows()
+            .iter()
+            .flat_map(|row| usize::try_from(row.snapshot())),
+    );
+    let all = [panel("start".to_owned(), first.logs_before(), &at_start)].into_iter();
     let nodes = example.start().nodes().map(|node| node.to_string());
     let labels: Vec<String> = ["  ".to_owned()].into_iter().chain(nodes).collect();
     side_by_side(&labels, all.chain(after))

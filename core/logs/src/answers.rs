@@ -1,168 +1,20 @@
-//! The three questions about a table, and the answer to the second: who can become leader.
+//! The three questions about a table.
 
-use glassraft_base::{NodeId, Wording, wording};
+use glassraft_base::{Wording, wording};
 
+use crate::candidate::{self, Candidate};
+use crate::committable::{self, Committable};
 use crate::consistency;
 use crate::deed::{Deed, Held};
-use crate::example::{Example, Move, Round};
+use crate::example::Example;
 use crate::history::{self, Effort, Possibility};
 use crate::origins;
-use crate::rank::{majority, rank, shared};
+use crate::rank::before;
 use crate::row::Row;
 use crate::state::{Rules, State};
 use crate::survival::Survival;
 use crate::table::{Table, node};
 use crate::violation::{Property, Violation};
-
-/// An answer that unknown logs may leave open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
-    /// It holds whatever the unknown logs are.
-    Yes,
-    /// It fails whatever the unknown logs are.
-    No,
-    /// The known logs do not decide it.
-    Unknown,
-}
-
-/// How a node would fare if it stood in a new term before any log changes.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Candidate {
-    node: NodeId,
-    can_win: Verdict,
-    voters: Vec<NodeId>,
-    example: Option<Example>,
-}
-
-impl Candidate {
-    /// `filled` has a log for each node, unless none was found that fits the settings.
-    fn of(state: &State<'_>, row: usize, filled: Option<&[Vec<u64>]>, survival: &Survival) -> Self {
-        let is_up = |other: usize| !state.table.rows[other].is_down;
-        let others = (0..state.size()).filter(|&other| other != row && is_up(other) && is_up(row));
-        let own = state.logs[row].as_deref();
-        let would_vote = |other: usize| match (state.logs[other].as_deref(), own) {
-            (Some(voter), Some(log)) => Some(rank(voter) <= rank(log)),
-            (None, Some(log)) => {
-                // No entry is later than its node's term, and a leader has all entries of its own.
-                let (last, term) = (rank(log).0, state.terms[other]);
-                let leading = state
-                    .leader_of(term)
-                    .and_then(|leader| state.logs[leader].as_deref());
-                (state.is_dated && (term < last || term == last && leading == own)).then_some(true)
-            }
-            (_, None) => None,
-        };
-        let is_ruled_out = own.is_some_and(|log| survival.rules_out(log));
-        let voters: Vec<NodeId> = others
-            .clone()
-            .filter(|&other| would_vote(other) == Some(true))
-            .map(node)
-            .collect();
-        let open = others.filter(|&other| would_vote(other).is_none()).count();
-        let needed = majority(state.size()) - 1;
-        let can_win = if !is_up(row) || is_ruled_out || voters.len() + open < needed {
-            Verdict::No
-        } else if voters.len() >= needed {
-            Verdict::Yes
-        } else {
-            Verdict::Unknown
-        };
-        let example = filled.filter(|_| can_win == Verdict::Yes).and_then(|logs| {
-            let mut start = state.restarted(logs);
-            for (at, each) in start.rows.iter_mut().enumerate() {
-                each.is_down = !is_up(at);
-            }
-            let planned = Move {
-                leader: row,
-                appends: 0,
-                copies: Vec::new(),
-            };
-            let round = Round::play(logs, start.highest_term() + 1, &planned, |it| {
-                voters.contains(&node(it))
-            })?;
-            Some(Example {
-                start,
-                rounds: vec![round],
-                passages: Vec::new(),
-            })
-        });
-        Self {
-            node: node(row),
-            can_win,
-            voters,
-            example,
-        }
-    }
-
-    /// The node.
-    #[must_use]
-    pub fn node(&self) -> NodeId {
-        self.node
-    }
-
-    /// Whether a majority would vote for it. A node that is down neither stands nor votes.
-    #[must_use]
-    pub fn can_win(&self) -> Verdict {
-        self.can_win
-    }
-
-    /// The other nodes that would certainly vote for it, even if they are too few.
-    #[must_use]
-    pub fn voters(&self) -> &[NodeId] {
-        &self.voters
-    }
-
-    /// The election that it wins.
-    #[must_use]
-    pub fn example(&self) -> Option<Example> {
-        self.example.clone()
-    }
-}
-
-/// What the latest leader of a table may commit, once it knows what the other nodes have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Committable {
-    /// The leader.
-    pub leader: NodeId,
-    /// Its term.
-    pub term: u64,
-    /// The last entry of that term that the table shows on a majority.
-    pub index: Option<u64>,
-}
-
-impl Committable {
-    fn of(state: &State<'_>) -> Option<Self> {
-        let logs = state.complete()?;
-        let leaders = state.rows().filter(|(_, row)| row.leads && !row.is_down);
-        let (term, row) = leaders.map(|(at, _)| (state.terms[at], at)).max()?;
-        let among = |latest: u64| {
-            let held = logs
-                .iter()
-                .zip(&state.terms)
-                .filter(|(_, own)| **own <= latest);
-            let mut matching: Vec<usize> = held.map(|(log, _)| shared(log, &logs[row])).collect();
-            matching.sort_unstable();
-            let last = *matching.iter().nth_back(majority(logs.len()) - 1)?;
-            (last > state.table.hidden() && logs[row][last - 1] == term).then_some(last as u64)
-        };
-        // The table does not say whether a node in a later term has its replicas from this leader.
-        let index = among(term);
-        (index == among(state.highest)).then_some(Self {
-            leader: node(row),
-            term,
-            index,
-        })
-    }
-
-    /// Why the leader may commit nothing, if that is so.
-    #[must_use]
-    pub fn reason(&self) -> Option<Wording> {
-        self.index.is_none().then(|| wording!(
-            "It needs a majority for an entry from its own term {term}. An earlier leader may have committed older entries.",
-            term = self.term
-        ))
-    }
-}
 
 /// Whether Raft can reach a table, who can become leader, and which entries survive.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -173,8 +25,13 @@ pub struct Answers {
     obstacle: Option<Violation>,
     /// The rules under which a table without a history can arise.
     departure: Option<Rules>,
+    /// Whether a matchIndex lies before the entry at which its leader began to probe, which few histories bring about.
+    has_low_match: bool,
     committable: Option<Committable>,
     candidates: Vec<Candidate>,
+    elections: Vec<Wording>,
+    acknowledgements: Vec<Wording>,
+    applications: Vec<Wording>,
     survival: Option<Survival>,
 }
 
@@ -205,6 +62,38 @@ impl Answers {
         })
     }
 
+    fn refuted(table: &Table, violation: Violation) -> Self {
+        let resolved = consistency::resolve(table).ok();
+        // Who can win after a careless change of the members is what shows its danger.
+        let careless = resolved
+            .as_ref()
+            .filter(|_| violation.property() == Property::Membership);
+        let candidates = careless.map_or(Vec::new(), |state| {
+            Candidate::all(state, state.complete().as_deref(), None)
+        });
+        Self {
+            possible: Possibility::No(violation),
+            // A leader whose term is not named might have this state in a later one.
+            assumptions: resolved
+                .iter()
+                .flat_map(|state| elections(state, |row| row.term.is_none()))
+                .chain(omissions(table))
+                .collect(),
+            obstacle: None,
+            departure: None,
+            has_low_match: false,
+            committable: None,
+            elections: careless
+                .map_or(Vec::new(), |state| candidate::elections(state, &candidates)),
+            acknowledgements: careless
+                .and_then(committable::acknowledgements)
+                .unwrap_or_default(),
+            applications: Vec::new(),
+            candidates,
+            survival: None,
+        }
+    }
+
     fn decide(
         table: &Table,
         effort: Effort,
@@ -212,20 +101,7 @@ impl Answers {
     ) -> Self {
         let state = match checked(table) {
             Ok(state) => state,
-            Err(violation) => {
-                return Self {
-                    possible: Possibility::No(violation),
-                    // A leader whose term is not named might have this state in a later one.
-                    assumptions: consistency::resolve(table).map_or(Vec::new(), |state| {
-                        elections(&state, |row| row.term.is_none())
-                    }),
-                    obstacle: None,
-                    departure: None,
-                    committable: None,
-                    candidates: Vec::new(),
-                    survival: None,
-                };
-            }
+            Err(violation) => return Self::refuted(table, violation),
         };
         let open = Possibility::Undecided {
             is_out_of_budget: false,
@@ -248,14 +124,23 @@ impl Answers {
         };
         let filled = history::completion(&state, history).ok();
         let survival = Survival::of(&state);
+        let candidates = Candidate::all(&state, filled.as_deref(), Some(&survival));
         Self {
             assumptions: assumptions(&state),
             obstacle,
             departure: departures.into_iter().flatten().find(arises),
+            has_low_match: state.known().iter().any(|&(row, log)| {
+                let early = 1..before(log, state.terms[row]).len() as u64;
+                table.rows[row]
+                    .match_indexes
+                    .values()
+                    .any(|index| early.contains(index))
+            }),
             committable: Committable::of(&state),
-            candidates: (0..state.size())
-                .map(|row| Candidate::of(&state, row, filled.as_deref(), &survival))
-                .collect(),
+            elections: candidate::elections(&state, &candidates),
+            acknowledgements: committable::acknowledgements(&state).unwrap_or_default(),
+            applications: committable::applications(&state),
+            candidates,
             survival: Some(survival),
             possible: if history.is_none_or(|told| confirms(&state, told.example())) {
                 found
@@ -321,6 +206,9 @@ impl Answers {
                 } else if all.is_empty() {
                     all.push(wording!("The search does not cover every conceivable history, so the question remains open."));
                 }
+                if self.has_low_match {
+                    all.push(wording!("A follower's first acknowledgement covers all that it shares with the new leader, so a matchIndex between 0 and that index may be the obstacle."));
+                }
                 all.push(wording!(
                     "The other answers assume that the logs can arise."
                 ));
@@ -330,15 +218,36 @@ impl Answers {
         all
     }
 
-    /// What the leader may commit; `None` unless the table names one that is up, all logs are known, and the answer does
-    /// not hinge on nodes that have left its term.
+    /// What the leader may commit; `None` unless the table names one that is up, and either gives its matchIndex, or shows
+    /// all logs so that the answer does not hinge on nodes that have left its term.
     #[doc(hidden)]
     #[must_use]
     pub fn committable(&self) -> Option<Committable> {
         self.committable
     }
 
-    /// One for each node, or none if the table is impossible.
+    /// Whether the candidates that the table names can still win their terms, and whether two nodes can win the same.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn elections(&self) -> &[Wording] {
+        &self.elections
+    }
+
+    /// Whose acknowledgements the leader needs and has, in a table with configurations or a matchIndex.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn acknowledgements(&self) -> &[Wording] {
+        &self.acknowledgements
+    }
+
+    /// What each node whose lastApplied is named may apply next.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn applications(&self) -> &[Wording] {
+        &self.applications
+    }
+
+    /// One for each node, or none if the table violates a property other than [`Property::Membership`].
     #[must_use]
     pub fn candidates(&self) -> &[Candidate] {
         &self.candidates
@@ -376,6 +285,7 @@ fn elections(state: &State<'_>, is_told: fn(&Row) -> bool) -> Vec<Wording> {
 
 fn assumptions(state: &State<'_>) -> Vec<Wording> {
     let mut all = elections(state, |_| true);
+    all.extend(omissions(state.table));
     if state.is_dated {
         all.push(wording!(
             "No term after {highest} has begun.",
@@ -413,4 +323,14 @@ fn assumptions(state: &State<'_>) -> Vec<Wording> {
         ));
     }
     all
+}
+
+/// What is assumed about the configurations and the snapshots, beyond what the table shows.
+fn omissions(table: &Table) -> Vec<Wording> {
+    let changes = table.has_membership().then(|| {
+        wording!("No change of the members is begun other than those that the table shows.")
+    });
+    let (term, index) = table.guess.until;
+    let guess = (index > 0).then(|| wording!("The table does not decide which terms precede entry {index} of term {term} in the snapshot, so they are chosen to fit the other logs.", index = index, term = term));
+    changes.into_iter().chain(guess).collect()
 }

@@ -2,11 +2,13 @@
 
 use glassraft_base::{NodeId, Wording, wording};
 
+use crate::details;
 use crate::future;
 use crate::invariants::{self, cell};
-use crate::rank::{before, majority, rank, shared};
+use crate::membership::{is_member, is_quorum, least_quorum};
+use crate::rank::{before, length, rank, shared};
 use crate::state::State;
-use crate::table::{Table, length, node};
+use crate::table::{Table, node};
 use crate::violation::{Property, Violation};
 
 /// The state that a table describes. A single leader without a term leads the highest one if it can, or else the next.
@@ -26,8 +28,15 @@ pub(crate) fn resolve(table: &Table) -> Result<State<'_>, Violation> {
 }
 
 pub(crate) fn check(state: &State<'_>) -> Result<(), Violation> {
-    invariants::check(&state.known(), state.size())?;
-    for rule in [current_term, leadership, vote, next_indexes, commit_index] {
+    invariants::check(state)?;
+    for rule in [
+        current_term,
+        leadership,
+        vote,
+        next_indexes,
+        commit_index,
+        details::check,
+    ] {
         (0..state.size()).try_for_each(|row| rule(state, row))?;
     }
     if state.is_dated {
@@ -170,7 +179,9 @@ fn next_indexes(state: &State<'_>, row: usize) -> Result<(), Violation> {
 }
 
 fn commit_index(state: &State<'_>, row: usize) -> Result<(), Violation> {
-    match (state.table.rows[row].commit, &state.logs[row]) {
+    let own = &state.table.rows[row];
+    // The log that is chosen for an unknown one may end before its snapshot.
+    match (own.commit.max(Some(own.snapshot)), &state.logs[row]) {
         (Some(commit), Some(log)) if length(commit) > log.len() => refuse(
             Property::CommitIndex,
             wording!(
@@ -186,7 +197,6 @@ fn commit_index(state: &State<'_>, row: usize) -> Result<(), Violation> {
 
 /// Checks that enough nodes remain to have elected the leader of each term that the table shows.
 fn elections(state: &State<'_>) -> Result<(), Violation> {
-    let needed = majority(state.size());
     // The logs of the leaders from a term on, while the table shows them all.
     let mut later_tips = Some(Vec::new());
     for term in (1..=state.highest).rev() {
@@ -198,8 +208,19 @@ fn elections(state: &State<'_>) -> Result<(), Violation> {
         if tip.is_none() && leader.is_none() {
             continue;
         }
-        let supporters =
-            |candidate| (0..state.size()).filter(move |&row| state.may_vote(row, term, candidate));
+        let membership = &state.membership;
+        let elected_with = tip
+            .map(|log| before(log, term))
+            .or(membership.changes.is_empty().then_some(&[]));
+        let Some(configuration) = elected_with.map(|log| membership.of(log)) else {
+            continue;
+        };
+        let needed = least_quorum(configuration);
+        let supporters = |candidate| {
+            (0..state.size()).filter(move |&row| {
+                is_member(configuration, row) && state.may_vote(row, term, candidate)
+            })
+        };
         let candidates = (0..state.size()).filter(|&row| leader.is_none_or(|it| it == row));
         let most = candidates
             .map(|candidate| supporters(candidate).count())
@@ -219,10 +240,14 @@ fn elections(state: &State<'_>) -> Result<(), Violation> {
         };
         // A log that none of these leaders can have sent was the same at the election.
         let mut refusing = state.known();
-        refusing.retain(|(_, log)| {
-            rank(log) > rank(base) && !tips.iter().any(|it| it.starts_with(log))
+        refusing.retain(|&(row, log)| {
+            is_member(configuration, row)
+                && state.outranks(log, base)
+                && !tips.iter().any(|it| it.starts_with(log))
         });
-        if state.size() - refusing.len() < needed {
+        if !is_quorum(configuration, &|row| {
+            refusing.iter().all(|own| own.0 != row)
+        }) {
             let nodes: Vec<NodeId> = refusing.iter().map(|&(row, _)| node(row)).collect();
             let reason = wording!(
                 "The leader of term {term} cannot have had a majority, because {nodes} had a more up-to-date log when it stood. Only a leader of a term after {highest} could have brought these logs about later.",
@@ -257,7 +282,7 @@ fn safety_of_commits(state: &State<'_>) -> Result<(), Violation> {
     };
     let winners = state
         .complete()
-        .map(|logs| future::possible_leaders(&logs))
+        .map(|logs| future::Electorate::of(state.table).possible_leaders(&logs))
         .unwrap_or_default();
     let newest = state
         .known()
@@ -270,7 +295,7 @@ fn safety_of_commits(state: &State<'_>) -> Result<(), Violation> {
         let (index, node, other) = (at + 1, node(holder), node(row));
         if at == committed.len() {
             continue;
-        } else if length(own.commit.unwrap_or(0)) > at {
+        } else if state.least_commit(row) > at {
             return violation(
                 at,
                 wording!(

@@ -1,6 +1,6 @@
 //! The single steps of a history, which real nodes can be told to take.
 
-use glassraft_base::{NodeId, Wording};
+use glassraft_base::{Configuration, NodeId, Wording};
 
 /// Something that happens to nodes which neither time out nor send by themselves. The nodes decide what follows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,6 +49,39 @@ pub enum Deed {
     Restart(NodeId),
     /// A node crashes for good.
     Crash(NodeId),
+    /// A leader appends a configuration.
+    Configure {
+        /// The leader.
+        leader: NodeId,
+        /// The configuration.
+        configuration: Configuration,
+        /// The node that it adds or removes, if this is a single-server change.
+        single: Option<NodeId>,
+    },
+    /// A follower refuses requests, so that its leader lowers nextIndex without raising matchIndex.
+    BackUp {
+        /// The leader.
+        leader: NodeId,
+        /// The follower.
+        to: NodeId,
+        /// The number of requests.
+        count: usize,
+    },
+    /// A node replaces its entries up to an index with a snapshot.
+    Snapshot(NodeId, usize),
+    /// A node puts something off for the rest of the history.
+    Defer(NodeId, Duty),
+}
+
+/// What real nodes do at once, although the paper lets them take their time. A table may show them in between.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Duty {
+    /// Applying the entries after this index.
+    Applying(usize),
+    /// Raising a leader's commit index.
+    Committing,
+    /// Appending the new configuration once the joint one is committed.
+    Finishing,
 }
 
 /// What a node holds at one moment of a history.
@@ -66,6 +99,16 @@ pub struct Held {
     pub leads: bool,
     /// Whether it has crashed. The other fields then say what it held just before.
     pub is_down: bool,
+    /// Its configuration entries, with their indexes.
+    pub configurations: Vec<(u64, Configuration)>,
+    /// The last index that its snapshot covers. The log and the configurations include these entries.
+    pub snapshot: usize,
+    /// Its lastApplied.
+    pub applied: usize,
+    /// Whether it is a candidate.
+    pub is_candidate: bool,
+    /// While it leads, its matchIndex for each node.
+    pub matched: Vec<usize>,
 }
 
 /// A few deeds of one term, which make one panel of a storyboard.

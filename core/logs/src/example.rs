@@ -3,8 +3,9 @@
 use glassraft_base::NodeId;
 
 use crate::deed::{Deed, Passage};
-use crate::rank::{majority, rank};
-use crate::table::{Table, length, node};
+use crate::membership::{Membership, quorums};
+use crate::rank::{length, rank};
+use crate::table::{Table, node};
 
 /// A story that begins at a table, and has one round for each term with a leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +29,7 @@ impl Example {
     }
 
     /// The history of a table with settings in full, because rounds leave out failed elections, commit indexes and
-    /// restarts. Any other example has no passages.
+    /// restarts. With configurations or snapshots, every example has passages. Any other has none.
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> &[Passage] {
@@ -86,7 +87,7 @@ pub struct Round {
 }
 
 /// What a leader does in its term.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Move {
     pub leader: usize,
     pub appends: usize,
@@ -97,6 +98,7 @@ pub(crate) struct Move {
 impl Round {
     /// Plays a move; `None` if too few of the nodes that `may_vote` would vote for its leader.
     pub(crate) fn play(
+        membership: &Membership,
         logs: &[Vec<u64>],
         term: u64,
         planned: &Move,
@@ -121,7 +123,7 @@ impl Round {
             .collect();
         // The story is easier to follow if the nodes that hear from the leader are those that elected it.
         voters.sort_by_key(|&row| after[row] == logs[row]);
-        let chosen = voters.get_mut(..majority(logs.len()) - 1)?;
+        let mut chosen = quorums(membership.of(&logs[leader]), &[leader], &voters).next()?;
         chosen.sort_unstable();
         Some(Self {
             term,
@@ -146,7 +148,8 @@ impl Round {
         self.leader
     }
 
-    /// The other nodes that vote for it. With the leader, they are just a majority.
+    /// The other nodes that vote for it. With the leader, they are just a majority, or one of each list in a joint
+    /// configuration.
     #[must_use]
     pub fn voters(&self) -> &[NodeId] {
         &self.voters

@@ -4,20 +4,16 @@
 //! branches can overwrite each other's followers, and so cut all of them back to the first entry of the oldest branch.
 //! Every node that is at least as up-to-date as this *floor* can then win, too, and may bring an earlier fork with it.
 //! Once no node is added, no leader can cut a log below the floor, so no other node ever gets a majority.
+//!
+//! This holds only if all nodes are members. For other tables, see [`outlook`](crate::outlook).
 
 use crate::example::{Move, Round};
-use crate::rank::{majority, rank, shared};
-
-/// The nodes that can win the next election.
-fn winners(logs: &[Vec<u64>]) -> Vec<usize> {
-    let votes = |own: &[u64]| logs.iter().filter(|log| rank(log) <= rank(own)).count();
-    (0..logs.len())
-        .filter(|&row| votes(&logs[row]) >= majority(logs.len()))
-        .collect()
-}
+use crate::membership::{Membership, is_quorum};
+use crate::rank::{length, rank, shared};
+use crate::table::Table;
 
 /// The length of the prefix that some nodes share.
-pub(crate) fn common_length(logs: &[Vec<u64>], rows: &[usize]) -> usize {
+fn common_length(logs: &[Vec<u64>], rows: &[usize]) -> usize {
     let lengths = rows.iter().map(|&row| shared(&logs[row], &logs[rows[0]]));
     lengths.min().unwrap_or(0)
 }
@@ -27,66 +23,6 @@ fn floor(logs: &[Vec<u64>], leaders: &[usize]) -> Option<(u64, usize)> {
     let fork = common_length(logs, leaders);
     let oldest = leaders.iter().map(|&row| logs[row].get(fork)).min()??;
     Some((*oldest, fork + 1))
-}
-
-/// The nodes that can become leader while they have their current logs. Those who can win at once come first.
-pub(crate) fn possible_leaders(logs: &[Vec<u64>]) -> Vec<usize> {
-    let mut leaders = winners(logs);
-    while let Some(lowest) = floor(logs, &leaders) {
-        let is_new = |row: &usize| !leaders.contains(row) && rank(&logs[*row]) >= lowest;
-        let added: Vec<usize> = (0..logs.len()).filter(is_new).collect();
-        if added.is_empty() {
-            break;
-        }
-        leaders.extend(added);
-    }
-    leaders
-}
-
-/// Plays moves in the terms after `highest`, and returns the rounds with the logs at their end.
-fn play(logs: &[Vec<u64>], highest: u64, moves: &[Move]) -> Option<(Vec<Round>, Vec<Vec<u64>>)> {
-    let mut rounds = Vec::new();
-    let mut current = logs.to_vec();
-    for (term, planned) in (highest + 1..).zip(moves) {
-        let round = Round::play(&current, term, planned, |_| true)?;
-        current = round.logs_after().to_vec();
-        rounds.push(round);
-    }
-    Some((rounds, current))
-}
-
-/// Moves that cut all who can win now, except one, back to their floor.
-fn cut_to_floor(logs: &[Vec<u64>]) -> Option<[Move; 4]> {
-    let leaders = winners(logs);
-    let (oldest, length) = floor(logs, &leaders)?;
-    let (old, new): (Vec<usize>, Vec<usize>) = leaders
-        .iter()
-        .partition(|&&row| logs[row][length - 1] == oldest);
-    let best = |rows: &[usize]| {
-        rows.iter()
-            .rev()
-            .copied()
-            .max_by_key(|&row| rank(&logs[row]))
-    };
-    let (keeper, rival) = (best(&old)?, best(&new)?);
-    // With an entry of a new term each, the two can win whatever they do to the others.
-    let mut pair = [keeper, rival];
-    pair.sort_by_key(|&row| rank(&logs[row]));
-    let [first, second] = pair.map(|leader| Move {
-        leader,
-        appends: 1,
-        copies: Vec::new(),
-    });
-    let cut = |leader, rows: &[usize]| Move {
-        leader,
-        appends: 0,
-        copies: rows
-            .iter()
-            .filter(|&&row| row != keeper)
-            .map(|&row| (row, length))
-            .collect(),
-    };
-    Some([first, second, cut(rival, &old), cut(keeper, &leaders)])
 }
 
 /// The moves with one thing left out: a move, its entries, or one of its copies.
@@ -111,29 +47,146 @@ fn shorter(moves: &[Move]) -> Vec<Vec<Move>> {
     variants
 }
 
-/// Rounds at whose end `leader` has been elected with its current log, and has replicated it with a new entry to all.
-pub(crate) fn takeover(logs: &[Vec<u64>], highest: u64, leader: usize) -> Option<Vec<Round>> {
-    let mut moves = Vec::new();
-    let mut current = logs.to_vec();
-    // Each pass lets at least one more node win.
-    for _ in logs {
-        if !winners(&current).contains(&leader) {
-            moves.extend(cut_to_floor(&current)?);
-            current = play(logs, highest, &moves)?.1;
+/// What decides the elections after all nodes of a table have restarted, besides their logs.
+pub(crate) struct Electorate {
+    pub membership: Membership,
+    /// The commit index of each node, which is that of its snapshot.
+    pub commits: Vec<usize>,
+    pub highest: u64,
+    has_membership: bool,
+}
+
+impl Electorate {
+    pub(crate) fn of(table: &Table) -> Self {
+        Self {
+            membership: table.membership(),
+            commits: table.rows.iter().map(|row| length(row.snapshot)).collect(),
+            highest: table.highest_term(),
+            has_membership: table.has_membership(),
         }
     }
-    let suffices = |variant: &Vec<Move>| {
-        play(logs, highest, variant).is_some_and(|(_, end)| winners(&end).contains(&leader))
-    };
-    while let Some(variant) = shorter(&moves).into_iter().find(suffices) {
-        moves = variant;
+
+    /// Whether a node with a log wins among nodes whose logs have these ranks.
+    pub(crate) fn elects(&self, row: usize, log: &[u64], ranks: &[(u64, usize)]) -> bool {
+        self.membership.may_stand(row, log, self.commits[row])
+            && is_quorum(self.membership.of(log), &|voter| ranks[voter] <= rank(log))
     }
-    moves.push(Move {
-        leader,
-        appends: 1,
-        copies: (0..logs.len())
-            .map(|row| (row, logs[leader].len() + 1))
-            .collect(),
-    });
-    Some(play(logs, highest, &moves)?.0)
+
+    /// The nodes that can win the next election.
+    pub(crate) fn winners(&self, logs: &[Vec<u64>]) -> Vec<usize> {
+        let ranks = Vec::from_iter(logs.iter().map(|log| rank(log)));
+        (0..logs.len())
+            .filter(|&row| self.elects(row, &logs[row], &ranks))
+            .collect()
+    }
+
+    /// The nodes that can become leader while they have their current logs. Those who can win at once come first.
+    /// With configurations, only these are listed.
+    pub(crate) fn possible_leaders(&self, logs: &[Vec<u64>]) -> Vec<usize> {
+        let mut leaders = self.winners(logs);
+        while let Some(lowest) = floor(logs, &leaders).filter(|_| !self.has_membership) {
+            let is_new = |row: &usize| !leaders.contains(row) && rank(&logs[*row]) >= lowest;
+            let added: Vec<usize> = (0..logs.len()).filter(is_new).collect();
+            if added.is_empty() {
+                break;
+            }
+            leaders.extend(added);
+        }
+        leaders
+    }
+
+    /// Plays moves in the terms after the highest, and returns the rounds with the logs at their end.
+    pub(crate) fn play(
+        &self,
+        logs: &[Vec<u64>],
+        moves: &[Move],
+    ) -> Option<(Vec<Round>, Vec<Vec<u64>>)> {
+        let mut rounds = Vec::new();
+        let mut current = logs.to_vec();
+        for (term, planned) in (self.highest + 1..).zip(moves) {
+            self.membership
+                .may_stand(
+                    planned.leader,
+                    &current[planned.leader],
+                    self.commits[planned.leader],
+                )
+                .then_some(())?;
+            let round = Round::play(&self.membership, &current, term, planned, |_| true)?;
+            current = round.logs_after().to_vec();
+            rounds.push(round);
+        }
+        Some((rounds, current))
+    }
+
+    /// Moves that cut all who can win now, except one, back to their floor.
+    fn cut_to_floor(&self, logs: &[Vec<u64>]) -> Option<[Move; 4]> {
+        let leaders = self.winners(logs);
+        let (oldest, length) = floor(logs, &leaders)?;
+        let (old, new): (Vec<usize>, Vec<usize>) = leaders
+            .iter()
+            .partition(|&&row| logs[row][length - 1] == oldest);
+        let best = |rows: &[usize]| {
+            rows.iter()
+                .rev()
+                .copied()
+                .max_by_key(|&row| rank(&logs[row]))
+        };
+        let (keeper, rival) = (best(&old)?, best(&new)?);
+        // With an entry of a new term each, the two can win whatever they do to the others.
+        let mut pair = [keeper, rival];
+        pair.sort_by_key(|&row| rank(&logs[row]));
+        let [first, second] = pair.map(|leader| Move {
+            leader,
+            appends: 1,
+            copies: Vec::new(),
+        });
+        let cut = |leader, rows: &[usize]| Move {
+            leader,
+            appends: 0,
+            copies: rows
+                .iter()
+                .filter(|&&row| row != keeper)
+                .map(|&row| (row, length))
+                .collect(),
+        };
+        Some([first, second, cut(rival, &old), cut(keeper, &leaders)])
+    }
+
+    /// Rounds at whose end a node has been elected with its log, and has replicated it with a new entry to all.
+    pub(crate) fn takeover(&self, logs: &[Vec<u64>], winner: &Winner) -> Option<Vec<Round>> {
+        let (leader, mut moves) = (winner.row, winner.moves.clone());
+        // Each pass lets at least one more node win.
+        for _ in logs {
+            let current = self.play(logs, &moves)?.1;
+            if self.winners(&current).contains(&leader) {
+                break;
+            }
+            moves.extend(self.cut_to_floor(&current)?);
+        }
+        let suffices = |variant: &Vec<Move>| {
+            self.play(logs, variant).is_some_and(|(_, end)| {
+                end[leader] == winner.log && self.winners(&end).contains(&leader)
+            })
+        };
+        while let Some(variant) = shorter(&moves).into_iter().find(suffices) {
+            moves = variant;
+        }
+        moves.push(Move {
+            leader,
+            appends: 1,
+            copies: (0..logs.len())
+                .map(|row| (row, winner.log.len() + 1))
+                .collect(),
+        });
+        Some(self.play(logs, &moves)?.0)
+    }
+}
+
+/// A node that can become leader with a log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Winner {
+    pub row: usize,
+    pub log: Vec<u64>,
+    /// What must happen first, other than cuts to the floor.
+    pub moves: Vec<Move>,
 }

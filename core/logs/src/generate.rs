@@ -23,10 +23,7 @@ impl Dice {
 }
 
 fn table(logs: Vec<Vec<u64>>) -> Table {
-    Table {
-        rows: logs.into_iter().map(Some).map(Row::new).collect(),
-        first_index: 1,
-    }
+    Table::unchecked(logs.into_iter().map(Some).map(Row::new).collect(), 1)
 }
 
 impl Table {
@@ -97,6 +94,7 @@ fn reached(dice: &mut Dice, size: usize, most: usize) -> Vec<Vec<u64>> {
                 }
             }
             Round::play(
+                &table(vec![Vec::new(); logs.len()]).membership(),
                 &logs,
                 term,
                 &Move {

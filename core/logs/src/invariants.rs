@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use glassraft_base::{NodeId, wording};
 
-use crate::rank::{before, majority, rank, shared};
+use crate::membership::least_quorum;
+use crate::rank::{before, rank, shared};
+use crate::state::State;
 use crate::table::node;
 use crate::violation::{Cell, Property, Violation};
 
@@ -19,8 +21,9 @@ pub(crate) fn cell(row: usize, position: usize) -> Cell {
     }
 }
 
-/// Checks the logs of a cluster of `size` nodes.
-pub(crate) fn check(logs: &Known<'_>, size: usize) -> Result<(), Violation> {
+/// Checks the known logs.
+pub(crate) fn check(state: &State<'_>) -> Result<(), Violation> {
+    let logs = &state.known();
     logs.iter()
         .try_for_each(|&(row, log)| rising_terms(row, log))?;
     for property in [log_matching, one_leader] {
@@ -36,7 +39,7 @@ pub(crate) fn check(logs: &Known<'_>, size: usize) -> Result<(), Violation> {
         .collect();
     terms
         .into_iter()
-        .try_for_each(|term| had_majority(logs, size, term))
+        .try_for_each(|term| had_majority(state, logs, term))
 }
 
 fn rising_terms(row: usize, log: &[u64]) -> Result<(), Violation> {
@@ -110,13 +113,14 @@ fn refusals<'a>(logs: &Known<'a>, term: u64, base: &[u64]) -> Vec<(usize, &'a [u
     branches
 }
 
-fn had_majority(logs: &Known<'_>, size: usize, term: u64) -> Result<(), Violation> {
+fn had_majority(state: &State<'_>, logs: &Known<'_>, term: u64) -> Result<(), Violation> {
     let Some(&(row, log)) = logs.iter().find(|(_, log)| log.contains(&term)) else {
         return Ok(());
     };
     let base = before(log, term);
-    let branches = refusals(logs, term, base);
-    if size - branches.len() >= majority(size) {
+    let (size, mut branches) = (state.size(), refusals(logs, term, base));
+    branches.retain(|(_, branch)| state.outranks(branch, base));
+    if size - branches.len() >= least_quorum(state.membership.of(base)) {
         return Ok(());
     }
     let holders: Vec<NodeId> = branches.iter().map(|&(holder, _)| node(holder)).collect();

@@ -8,16 +8,23 @@
 //! Figure 2 and ends in exactly the table. An answer that is neither says so.
 
 mod answers;
+mod candidate;
+mod committable;
 mod consistency;
+mod covered;
 mod deed;
+mod details;
 mod error;
 mod example;
 mod future;
 mod generate;
 mod history;
 mod invariants;
+mod membership;
 mod origins;
+mod outlook;
 mod rank;
+mod ranking;
 mod read;
 mod row;
 mod start;
@@ -27,11 +34,14 @@ mod table;
 mod violation;
 mod write;
 
-pub use answers::{Answers, Candidate, Committable, Verdict};
-pub use deed::{Deed, Held, Passage};
+pub use answers::Answers;
+pub use candidate::{Candidate, Verdict};
+pub use committable::Committable;
+pub use deed::{Deed, Duty, Held, Passage};
 pub use error::TableError;
 pub use example::{Example, Round};
 pub use history::{Effort, History, Possibility};
+pub use membership::{Majority, configuration_text};
 pub use read::Reading;
 pub use row::Row;
 pub use start::NodeStart;

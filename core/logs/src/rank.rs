@@ -18,3 +18,8 @@ pub(crate) fn before(log: &[u64], term: u64) -> &[u64] {
 pub(crate) fn majority(nodes: usize) -> usize {
     nodes / 2 + 1
 }
+
+/// An index as the length of the log that ends there.
+pub(crate) fn length(index: u64) -> usize {
+    usize::try_from(index).unwrap_or(usize::MAX)
+}

@@ -16,6 +16,12 @@ pub struct Row {
     pub(crate) leads: bool,
     pub(crate) is_down: bool,
     pub(crate) next_indexes: BTreeMap<NodeId, u64>,
+    pub(crate) match_indexes: BTreeMap<NodeId, u64>,
+    pub(crate) applied: Option<u64>,
+    pub(crate) is_candidate: bool,
+    pub(crate) snapshot: u64,
+    /// Whether the table leaves out the terms before the last entry of the snapshot, so that they are filled in.
+    pub(crate) is_folded: bool,
 }
 
 impl Row {
@@ -70,7 +76,11 @@ impl Row {
     /// The same node with another log.
     #[must_use]
     pub fn with_log(self, log: Option<Vec<u64>>) -> Self {
-        Self { log, ..self }
+        Self {
+            is_folded: self.is_folded && log.is_some(),
+            log,
+            ..self
+        }
     }
 
     /// The same node with another current term.
@@ -95,6 +105,8 @@ impl Row {
     #[must_use]
     pub fn with_leading(mut self, leads: bool) -> Self {
         self.next_indexes.retain(|_, _| leads);
+        self.match_indexes.retain(|_, _| leads);
+        self.is_candidate &= !leads;
         Self { leads, ..self }
     }
 
@@ -112,6 +124,91 @@ impl Row {
             None => self.next_indexes.remove(&peer),
         };
         self
+    }
+
+    /// The last index that its snapshot covers, or 0. [`Row::log`] includes the covered entries.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn snapshot(&self) -> u64 {
+        self.snapshot
+    }
+
+    /// Its lastApplied, if the table names it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn applied(&self) -> Option<u64> {
+        self.applied
+    }
+
+    /// Its matchIndex for a peer, if the table names it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn match_index(&self, peer: NodeId) -> Option<u64> {
+        self.match_indexes.get(&peer).copied()
+    }
+
+    /// Whether it is a candidate in its term.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_candidate(&self) -> bool {
+        self.is_candidate
+    }
+
+    /// The same node with a snapshot up to another index. Before that index, its log may have 0 for unknown terms.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_snapshot(self, snapshot: u64) -> Self {
+        Self {
+            is_folded: self.is_folded && snapshot >= self.snapshot,
+            snapshot,
+            ..self
+        }
+    }
+
+    /// The same node with another lastApplied.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_applied(self, applied: Option<u64>) -> Self {
+        Self { applied, ..self }
+    }
+
+    /// The same node with another matchIndex for a peer.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_match_index(mut self, peer: NodeId, index: Option<u64>) -> Self {
+        match index {
+            Some(index) => self.match_indexes.insert(peer, index),
+            None => self.match_indexes.remove(&peer),
+        };
+        self
+    }
+
+    /// The same node as a candidate, which does not lead, or no longer as one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_candidacy(self, is_candidate: bool) -> Self {
+        let leads = self.leads && !is_candidate;
+        Self {
+            is_candidate,
+            ..self.with_leading(leads)
+        }
+    }
+
+    /// The same log and snapshot, and nothing else.
+    pub(crate) fn bare(&self) -> Self {
+        Self {
+            snapshot: self.snapshot,
+            is_folded: self.is_folded,
+            ..Self::new(self.log.clone())
+        }
+    }
+
+    /// The index up to which the row shows that the node has committed.
+    pub(crate) fn least_commit(&self) -> u64 {
+        self.commit
+            .max(self.applied)
+            .unwrap_or(0)
+            .max(self.snapshot)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_base::NodeId;
+use glassraft_base::{Configuration, NodeId};
 
 use crate::consistency;
 use crate::error::TableError;
@@ -22,6 +22,12 @@ pub struct NodeStart {
     leads: bool,
     is_down: bool,
     next_indexes: BTreeMap<NodeId, u64>,
+    match_indexes: BTreeMap<NodeId, u64>,
+    members: Option<Vec<NodeId>>,
+    configurations: Vec<(u64, Configuration)>,
+    snapshot: u64,
+    applied: Option<u64>,
+    is_candidate: bool,
 }
 
 impl NodeStart {
@@ -67,6 +73,48 @@ impl NodeStart {
         let named = self.next_indexes.get(&peer).copied();
         named.unwrap_or(self.log.len() as u64 + 1)
     }
+
+    /// A leader's matchIndex for a peer, which is below its nextIndex.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn match_index(&self, peer: NodeId) -> u64 {
+        self.match_indexes.get(&peer).copied().unwrap_or(0)
+    }
+
+    /// The members before any configuration entry; `None` for all nodes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn members(&self) -> Option<&[NodeId]> {
+        self.members.as_deref()
+    }
+
+    /// Its configuration entries with their indexes, including those that its snapshot covers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn configurations(&self) -> &[(u64, Configuration)] {
+        &self.configurations
+    }
+
+    /// The last index that its snapshot covers, or 0.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn snapshot(&self) -> u64 {
+        self.snapshot
+    }
+
+    /// Its lastApplied, from the end of its snapshot to its commit index.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn applied(&self) -> u64 {
+        self.applied.unwrap_or(self.commit)
+    }
+
+    /// Whether it is a candidate, which has counted no vote but its own. A node that is down is not.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_candidate(&self) -> bool {
+        self.is_candidate
+    }
 }
 
 impl Table {
@@ -95,10 +143,16 @@ impl Table {
             log: logs[at].clone(),
             term: state.terms[at],
             vote: (state.vote(at)).unwrap_or_else(|| likely_vote(&state, &logs, rounds, at)),
-            commit: row.commit.unwrap_or(0).max(self.first_index - 1),
+            commit: row.least_commit().max(self.first_index - 1),
             leads: row.leads && !row.is_down,
             is_down: row.is_down,
             next_indexes: row.next_indexes.clone(),
+            match_indexes: row.match_indexes.clone(),
+            members: self.members.clone(),
+            configurations: state.membership.held(&logs[at]),
+            snapshot: row.snapshot,
+            applied: row.applied,
+            is_candidate: row.is_candidate && !row.is_down,
         });
         Ok(starts.collect())
     }
@@ -115,7 +169,11 @@ fn likely_vote(
     let term = state.terms[row];
     if let Some(round) = rounds.iter().find(|round| round.term() == term) {
         let earlier = round.logs_before();
-        return (rank(&earlier[row]) <= rank(&earlier[round.leader().index()]))
+        let is_asked = state
+            .membership
+            .of(&earlier[round.leader().index()])
+            .is_voter(node(row));
+        return (is_asked && rank(&earlier[row]) <= rank(&earlier[round.leader().index()]))
             .then_some(round.leader());
     }
     let tip = state.tip(term)?;

@@ -3,9 +3,10 @@
 use glassraft_base::NodeId;
 
 use crate::deed::Held;
-use crate::rank::rank;
+use crate::membership::Membership;
+use crate::rank::{length, rank};
 use crate::row::Row;
-use crate::table::{Table, length, node};
+use crate::table::{MAX_ENTRIES, Table, node};
 
 /// What nodes may do. Real systems depart from Figure 2 in two safe ways, which let them reach further tables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,6 +40,7 @@ pub(crate) struct State<'a> {
     pub highest: u64,
     /// Whether the table names a term, a vote or a leader. If it does, no term after the highest has begun.
     pub is_dated: bool,
+    pub membership: Membership,
 }
 
 impl<'a> State<'a> {
@@ -54,13 +56,79 @@ impl<'a> State<'a> {
         let has_votes = table.rows.iter().any(|row| row.vote.flatten().is_some());
         let least = table.highest_term().max(u64::from(has_votes));
         let highest = named.iter().flatten().copied().fold(least, u64::max);
-        Self {
+        let mut state = Self {
             table,
             logs,
             terms: named.iter().map(|term| term.unwrap_or(highest)).collect(),
             highest,
             is_dated: has_votes || named.iter().any(Option::is_some),
+            membership: table.membership(),
+        };
+        if table.rows.iter().any(Row::is_candidate) {
+            state.open_election(&named);
         }
+        state
+    }
+
+    /// Candidates whose term is not named stand in the highest one, or in the next if that had a leader. Where there is a
+    /// leader, its followers have not heard of the election, unless they have voted in it.
+    fn open_election(&mut self, named: &[Option<u64>]) {
+        let rows = &self.table.rows;
+        let is_taken = self.highest == 0
+            || self.tip(self.highest).is_some()
+            || self.leader_of(self.highest).is_some();
+        let is_open = rows
+            .iter()
+            .any(|row| row.is_candidate && row.term.is_none());
+        self.highest += u64::from(is_taken && is_open);
+        self.is_dated = true;
+        let led = self
+            .rows()
+            .filter(|(_, row)| row.leads)
+            .map(|(at, _)| self.terms[at])
+            .max();
+        for (at, row) in self.rows().filter(|&(at, _)| named[at].is_none()) {
+            let chosen = row.vote.flatten().map(|candidate| &rows[candidate.index()]);
+            let last = rank(row.log().unwrap_or_default()).0;
+            self.terms[at] = match chosen.filter(|other| other.is_candidate) {
+                Some(candidate) => candidate.term,
+                None => led.filter(|&term| !row.is_candidate && term >= last),
+            }
+            .unwrap_or(self.highest);
+        }
+    }
+
+    /// Whether a log is more up-to-date than another, whatever terms the snapshots cover.
+    pub(crate) fn outranks(&self, log: &[u64], other: &[u64]) -> bool {
+        rank(log) > rank(other) && rank(log) >= self.table.guess.until
+    }
+
+    pub(crate) fn snapshot(&self, row: usize) -> usize {
+        length(self.table.rows[row].snapshot)
+    }
+
+    pub(crate) fn least_commit(&self, row: usize) -> usize {
+        length(self.table.rows[row].least_commit())
+    }
+
+    /// The matchIndex that the table names for a follower of a term's leader.
+    pub(crate) fn matched(&self, term: u64, row: usize) -> Option<usize> {
+        self.table.rows[self.leader_of(term)?]
+            .match_index(node(row))
+            .map(length)
+    }
+
+    /// Whether the table shows a node as a candidate in a term, so that it has neither led it nor heard from its leader.
+    pub(crate) fn still_stands(&self, row: usize, term: u64) -> bool {
+        self.table.rows[row].is_candidate && self.terms[row] == term
+    }
+
+    /// Whether a history must bring a node into its term. Where not all are members, some never hear of it.
+    pub(crate) fn must_reach_term(&self, row: usize) -> bool {
+        self.is_dated
+            && (!self.table.has_membership()
+                || self.table.rows[row].term.is_some()
+                || self.vote(row).is_some())
     }
 
     pub(crate) fn size(&self) -> usize {
@@ -87,13 +155,23 @@ impl<'a> State<'a> {
     pub(crate) fn restarted(&self, logs: &[Vec<u64>]) -> Table {
         let is_shown = logs.iter().any(|log| rank(log).0 >= self.highest);
         let rows = self.table.rows.iter().zip(logs).map(|(row, log)| {
-            Row::new(Some(log[self.table.hidden()..].to_vec()))
-                .with_term((!is_shown).then_some(self.highest))
-                .with_commit(row.commit)
+            let shown = &log[self.table.hidden()..];
+            let mut own = row.bare().with_log(Some(shown.to_vec()));
+            if shown.len() > MAX_ENTRIES && !own.is_folded {
+                // Only a snapshot lets a row be so long.
+                (own.snapshot, own.is_folded) =
+                    (self.table.last_snapshot().min(log.len()) as u64, true);
+            }
+            let commit = row
+                .commit
+                .max(row.applied)
+                .map(|index| index.max(own.snapshot));
+            own.with_term((!is_shown).then_some(self.highest))
+                .with_commit(commit)
         });
         Table {
             rows: rows.collect(),
-            first_index: self.table.first_index,
+            ..self.table.clone()
         }
     }
 
@@ -132,7 +210,7 @@ impl<'a> State<'a> {
     pub(crate) fn has_stood(&self, row: usize, term: u64) -> bool {
         let is_for_it =
             |(at, own): (usize, &Row)| self.terms[at] == term && own.vote == Some(Some(node(row)));
-        self.rows().any(is_for_it)
+        self.still_stands(row, term) || self.rows().any(is_for_it)
     }
 
     /// Whether a node may have voted for a candidate, and was not its rival.
@@ -157,8 +235,27 @@ impl<'a> State<'a> {
     pub(crate) fn is_met_by(&self, nodes: &[Held]) -> bool {
         let has_settings = self.table.has_settings();
         let meets = |((at, row), own): ((usize, &Row), &Held)| {
-            self.logs[at].as_ref().is_none_or(|log| *log == own.log)
-                && (!self.is_dated || self.terms[at] == own.term)
+            // A real node has forgotten what comes before the last entry of its snapshot.
+            let kept = own.snapshot.saturating_sub(1);
+            let is_kept = |entry: &&(u64, _)| length(entry.0) > own.snapshot;
+            let is_matched = |(peer, &index): (&NodeId, &u64)| {
+                own.matched.get(peer.index()).copied().unwrap_or(0) == length(index)
+            };
+            self.logs[at]
+                .as_ref()
+                .is_none_or(|log| log.get(kept..) == own.log.get(kept..))
+                && (own.snapshot == self.snapshot(at) || row.log.is_none() && row.snapshot == 0)
+                && self
+                    .membership
+                    .held(&own.log)
+                    .iter()
+                    .filter(is_kept)
+                    .eq(own.configurations.iter().filter(is_kept))
+                && row.applied.is_none_or(|index| length(index) == own.applied)
+                && row.match_indexes.iter().all(is_matched)
+                && (own.is_candidate || !row.is_candidate)
+                && self.has_reached(at, own.term)
+                && (!self.must_reach_term(at) || self.terms[at] == own.term)
                 && row.vote.is_none_or(|vote| vote == own.vote)
                 && self.commit(at).is_none_or(|index| index == own.commit)
                 && row.is_down == own.is_down
@@ -175,7 +272,7 @@ impl<'a> State<'a> {
         });
         let own = &self.table.rows[row];
         own.vote
-            .or((own.leads || is_chosen).then_some(Some(itself)))
+            .or((own.leads || own.is_candidate || is_chosen).then_some(Some(itself)))
     }
 
     /// The longest prefix that a node with a known log has committed, with that node.
@@ -183,7 +280,7 @@ impl<'a> State<'a> {
         let prefixes = self
             .known()
             .into_iter()
-            .filter_map(|(row, log)| Some((row, log.get(..length(self.table.rows[row].commit?))?)));
+            .filter_map(|(row, log)| Some((row, log.get(..self.least_commit(row))?)));
         let shown = prefixes.filter(|(_, prefix)| prefix.len() > self.table.hidden());
         shown.rev().max_by_key(|(_, prefix)| prefix.len())
     }

@@ -3,10 +3,13 @@
 use glassraft_base::{Wording, wording};
 
 use crate::example::Example;
-use crate::future;
-use crate::rank::{majority, rank};
+use crate::future::{Electorate, Winner};
+use crate::history::sequel;
+use crate::membership::is_quorum;
+use crate::outlook;
+use crate::rank::{length, rank};
 use crate::state::State;
-use crate::table::{Table, length};
+use crate::table::Table;
 use crate::violation::Cell;
 
 /// What becomes of an entry.
@@ -28,8 +31,10 @@ pub struct Survival {
     table: Table,
     /// Where the examples begin, with its logs from index 1; `None` if a log is unknown.
     start: Option<(Table, Vec<Vec<u64>>)>,
-    /// The nodes that can lead with their current logs, those with the shortest stories first.
-    leaders: Vec<usize>,
+    /// The nodes that can lead, those with the shortest stories first.
+    leaders: Vec<Winner>,
+    /// Logs that would change the fate of an entry, and with which no node was seen to win, although one might.
+    unsettled: Vec<Vec<u64>>,
     /// The entries that are certain, from index 1.
     safe: Vec<u64>,
 }
@@ -38,7 +43,19 @@ pub struct Survival {
 fn safe_beside_unknown(state: &State<'_>) -> Vec<u64> {
     let known = state.known();
     let is_safe = |prefix: &&[u64]| {
-        let holders = known.iter().filter(|(_, log)| log.starts_with(prefix));
+        let holds = |row: usize| {
+            state.logs[row].as_ref().map_or_else(
+                || {
+                    state.matched(state.highest, row) >= Some(prefix.len())
+                        && state
+                            .tip(state.highest)
+                            .is_some_and(|tip| tip.starts_with(prefix))
+                },
+                |log| log.starts_with(prefix),
+            )
+        };
+        // The majorities of different configurations need not overlap, so only what could be committed counts.
+        let is_comparable = state.table.changes.is_empty() || rank(prefix).0 == state.highest;
         let is_harmless = |term: u64| match state.tip(term) {
             Some(tip) => tip.starts_with(prefix),
             // A leader without the prefix needs the vote of a holder, which must then have got it in a later term.
@@ -49,7 +66,8 @@ fn safe_beside_unknown(state: &State<'_>) -> Vec<u64> {
             }
         };
         state.is_dated
-            && holders.count() >= majority(state.size())
+            && is_comparable
+            && is_quorum(state.membership.of(prefix), &holds)
             && (rank(prefix).0 + 1..=state.highest).all(is_harmless)
     };
     let longest = known.iter().filter_map(|(_, log)| {
@@ -66,17 +84,36 @@ fn safe_beside_unknown(state: &State<'_>) -> Vec<u64> {
 impl Survival {
     pub(crate) fn of(state: &State<'_>) -> Self {
         let start = state.complete().map(|logs| (state.restarted(&logs), logs));
-        let (leaders, safe) = if let Some((_, logs)) = &start {
-            let leaders = future::possible_leaders(logs);
-            let safe = logs[leaders[0]][..future::common_length(logs, &leaders)].to_vec();
-            (leaders, safe)
+        let (mut leaders, mut unsettled) = (Vec::new(), Vec::new());
+        let safe = if let Some((table, logs)) = &start {
+            let electorate = Electorate::of(table);
+            leaders.extend(
+                electorate
+                    .possible_leaders(logs)
+                    .into_iter()
+                    .map(|row| Winner {
+                        row,
+                        log: logs[row].clone(),
+                        moves: Vec::new(),
+                    }),
+            );
+            if table.has_membership() {
+                unsettled = outlook::conceivable(&electorate, logs);
+                outlook::witnesses(&electorate, logs, &unsettled, &mut leaders);
+                unsettled.retain(|log| outlook::is_news(&leaders, log));
+            }
+            let all = leaders.iter().map(|winner| &winner.log).chain(&unsettled);
+            outlook::common(all.map(Vec::as_slice))
+                .to_vec()
+                .max(table.hidden_entries())
         } else {
-            (Vec::new(), safe_beside_unknown(state))
+            safe_beside_unknown(state)
         };
         Self {
             table: state.table.clone(),
             start,
             leaders,
+            unsettled,
             safe,
         }
     }
@@ -87,10 +124,10 @@ impl Survival {
         self.safe.len() as u64
     }
 
-    /// Whether all logs are known. Otherwise more entries may be certain than the known logs show.
+    /// Whether all logs are known and all futures decided. Otherwise more entries may be certain than the known logs show.
     #[must_use]
     pub fn is_exact(&self) -> bool {
-        self.start.is_some()
+        self.start.is_some() && self.unsettled.is_empty()
     }
 
     /// What the answer assumes, and why it leaves the fate of an entry open, in whole sentences.
@@ -100,13 +137,38 @@ impl Survival {
         let mut known = self.table.whole_logs().into_iter().flatten();
         let has_open_fate =
             known.any(|log| log.len() > self.safe.len() && log.starts_with(&self.safe));
-        let inexact = (!self.is_exact() && has_open_fate).then(|| {
+        let inexact = (self.start.is_none() && has_open_fate).then(|| {
             wording!("This is not exact: some logs are unknown, so further entries may be certain.")
         });
         let assumption = wording!(
             "This answer assumes that all nodes restart with these logs, because a stale leader or an old message could change it."
         );
-        inexact.into_iter().chain([assumption]).collect()
+        let unsettled = (!self.unsettled.is_empty()).then(|| wording!("This is not exact: for some entries, the search found only one fate, but could not rule out the other."));
+        let first = self.table.guess.after as u64 + 1;
+        let hidden = self.table.nodes().any(|node| self.is_in_doubt(Cell { node, index: first })).then(|| wording!("The table does not show whether the snapshot holds the same entries as the logs that end before it."));
+        inexact
+            .into_iter()
+            .chain(unsettled)
+            .chain(hidden)
+            .chain([assumption])
+            .collect()
+    }
+
+    /// Whether an entry of a node that lags behind a snapshot may or may not be in that snapshot.
+    fn is_in_doubt(&self, cell: Cell) -> bool {
+        let (guess, index) = (self.table.guess, length(cell.index));
+        let last = Cell {
+            index: guess.until.1 as u64,
+            ..cell
+        };
+        guess.after < index
+            && index < guess.until.1
+            && self
+                .table
+                .term_at(cell)
+                .is_some_and(|term| term < guess.until.0)
+            && self.table.term_at(last) != Some(guess.until.0)
+            && self.table.rows[cell.node.index()].least_commit() < cell.index
     }
 
     /// Whether a log lacks an entry that every future leader has.
@@ -121,11 +183,21 @@ impl Survival {
         let own =
             &self.table.row(cell.node)?.log()?[..=length(cell.index - self.table.first_index)];
         let safe = &self.safe[self.table.hidden()..];
-        Some(if safe.starts_with(own) {
+        let [is_kept, is_lost] =
+            [true, false].map(|has_it| self.leader(cell, term, has_it).is_some());
+        let may_be_kept = is_kept
+            || self.start.is_none()
+            || self
+                .unsettled
+                .iter()
+                .any(|log| log.get(length(cell.index - 1)) == Some(&term));
+        Some(if self.is_in_doubt(cell) {
+            Fate::Unknown
+        } else if safe.starts_with(own) {
             Fate::Certain
-        } else if self.leader(cell, term, true).is_some() {
+        } else if is_kept && is_lost {
             Fate::Depends
-        } else if self.is_exact() || !own.starts_with(safe) {
+        } else if !may_be_kept || !own.starts_with(safe) {
             Fate::Doomed
         } else {
             Fate::Unknown
@@ -145,23 +217,18 @@ impl Survival {
     }
 
     /// A possible leader that has the entry, or lacks it. One that is up makes the plainer story.
-    fn leader(&self, cell: Cell, term: u64, has_it: bool) -> Option<usize> {
-        let (_, logs) = self.start.as_ref()?;
-        let holds = |row: usize| logs[row].get(length(cell.index - 1)) == Some(&term);
+    fn leader(&self, cell: Cell, term: u64, has_it: bool) -> Option<&Winner> {
+        let fits =
+            |winner: &&Winner| (winner.log.get(length(cell.index - 1)) == Some(&term)) == has_it;
         self.leaders
             .iter()
-            .copied()
-            .filter(|&row| holds(row) == has_it)
-            .min_by_key(|&row| self.table.rows[row].is_down)
+            .filter(fits)
+            .min_by_key(|winner| self.table.rows[winner.row].is_down)
     }
 
     fn example(&self, cell: Cell, survives: bool) -> Option<Example> {
         let leader = self.leader(cell, self.table.term_at(cell)?, survives)?;
-        let (start, logs) = self.start.as_ref()?;
-        Some(Example {
-            rounds: future::takeover(logs, start.highest_term(), leader)?,
-            start: start.clone(),
-            passages: Vec::new(),
-        })
+        let (start, logs) = self.start.as_ref().filter(|_| !self.is_in_doubt(cell))?;
+        sequel(start.clone(), Electorate::of(start).takeover(logs, leader)?)
     }
 }

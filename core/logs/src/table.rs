@@ -1,8 +1,11 @@
 //! A table of logs, its limits, and the ways to edit it.
 
-use glassraft_base::{NodeId, Wording, wording};
+use glassraft_base::{Configuration, NodeId, Wording, wording};
 
+use crate::covered::{self, Guess};
 use crate::error::TableError;
+use crate::membership::{Changes, Membership, plain, sides};
+use crate::rank::length;
 use crate::row::Row;
 use crate::violation::Cell;
 
@@ -29,17 +32,16 @@ const HIDDEN_TERM: u64 = 1;
 pub struct Table {
     pub(crate) rows: Vec<Row>,
     pub(crate) first_index: u64,
+    /// The first configuration; `None` for all nodes.
+    pub(crate) members: Option<Vec<NodeId>>,
+    pub(crate) changes: Changes,
+    pub(crate) guess: Guess,
 }
 
 /// The node in a row, counted from 0.
 pub(crate) fn node(row: usize) -> NodeId {
     let number = u8::try_from(row + 1).ok().and_then(NodeId::new);
     number.expect("a table has few rows")
-}
-
-/// An index as the length of the log that ends there.
-pub(crate) fn length(index: u64) -> usize {
-    usize::try_from(index).unwrap_or(usize::MAX)
 }
 
 pub(crate) fn too_many_rows() -> Wording {
@@ -61,6 +63,13 @@ pub(crate) fn first_index_out_of_range() -> Wording {
     )
 }
 
+pub(crate) fn snapshot_out_of_range() -> Wording {
+    wording!(
+        "A snapshot must end at an entry of its node's log, and at index {most} at the latest.",
+        most = MAX_FIRST_INDEX
+    )
+}
+
 fn no_such_node(node: NodeId) -> Wording {
     wording!("The table has no node {node}.", node = node)
 }
@@ -73,11 +82,66 @@ impl Table {
 
     /// A table of rows whose logs begin at `first_index`.
     pub fn of_rows(rows: Vec<Row>, first_index: u64) -> Result<Self, TableError> {
-        let table = Self { rows, first_index };
-        match table.exceeded_limit() {
-            Some(problem) => Err(TableError::new(problem)),
-            None => Ok(table),
+        Self::unchecked(rows, first_index).checked()
+    }
+
+    pub(crate) fn unchecked(rows: Vec<Row>, first_index: u64) -> Self {
+        Self {
+            rows,
+            first_index,
+            members: None,
+            changes: Changes::new(),
+            guess: Guess::default(),
         }
+    }
+
+    /// Checks the limits, fills in the terms that snapshots cover, and forgets the configurations of entries that are gone.
+    pub(crate) fn checked(mut self) -> Result<Self, TableError> {
+        if !self.changes.is_empty() && self.members.is_none() {
+            self.members = Some(self.nodes().collect());
+        }
+        for row in &mut self.rows {
+            row.is_folded = row.snapshot > self.first_index
+                && (row.is_folded || row.log().is_some_and(|log| log.contains(&0)));
+        }
+        let lists = self
+            .changes
+            .values_mut()
+            .flat_map(|own| [&mut own.voters, &mut own.outgoing]);
+        for list in lists.chain(&mut self.members) {
+            list.sort_unstable();
+            list.dedup();
+        }
+        if let Some(problem) = self.exceeded_limit().or_else(|| self.unfit_members()) {
+            return Err(TableError::new(problem));
+        }
+        let hidden = self.hidden();
+        loop {
+            self.guess = covered::fill(&mut self.rows, hidden, &self.changes);
+            let is_gone = |&(term, index): &(u64, usize)| {
+                self.nodes().all(|node| {
+                    self.term_at(Cell {
+                        node,
+                        index: index as u64,
+                    }) != Some(term)
+                })
+            };
+            let Some(gone) = self.changes.keys().copied().find(is_gone) else {
+                return Ok(self);
+            };
+            self.changes.remove(&gone);
+        }
+    }
+
+    fn unfit_members(&self) -> Option<Wording> {
+        let membership = self.membership();
+        if membership.all().any(|own| own.voters.is_empty()) {
+            return Some(wording!("A configuration needs at least one member."));
+        }
+        let mut named = membership.all().flat_map(sides).flatten().copied();
+        named
+            .find(|&member| self.row(member).is_none())
+            .map(no_such_node)
     }
 
     fn exceeded_limit(&self) -> Option<Wording> {
@@ -93,9 +157,17 @@ impl Table {
             return Some(first_index_out_of_range());
         }
         self.nodes().zip(&self.rows).find_map(|(node, row)| {
-            let log = row.log().unwrap_or_default();
-            let mut named = row.next_indexes.keys().copied().chain(row.vote.flatten());
-            let problem = if log.len() > MAX_ENTRIES {
+            let whole = row.log().unwrap_or_default();
+            let last = length(row.snapshot.saturating_sub(self.first_index));
+            let log = whole
+                .get(if row.is_folded { last } else { 0 }..)
+                .unwrap_or_default();
+            let is_beyond = row.log.is_some() && length(row.snapshot) > self.hidden() + whole.len();
+            let peers = row.next_indexes.keys().chain(row.match_indexes.keys());
+            let mut named = peers.copied().chain(row.vote.flatten());
+            let problem = if is_beyond || row.snapshot > MAX_FIRST_INDEX {
+                snapshot_out_of_range()
+            } else if log.len() > MAX_ENTRIES {
                 too_many_entries()
             } else if log.contains(&0) || log.iter().chain(&row.term).any(|&it| it > MAX_TERM) {
                 term_out_of_range()
@@ -154,17 +226,18 @@ impl Table {
     /// Whether the table says more about any node than its log.
     #[must_use]
     pub fn has_settings(&self) -> bool {
-        *self != self.logs_only()
+        self.rows.iter().any(|row| *row != row.bare())
     }
 
-    /// The same logs, with the same first index, and nothing else.
+    /// The same logs, with the same first index, configurations and snapshots, and nothing else.
     #[must_use]
     pub fn logs_only(&self) -> Self {
-        let rows = self.rows.iter().map(|row| Row::new(row.log.clone()));
-        Self {
-            rows: rows.collect(),
-            first_index: self.first_index,
-        }
+        let mut bare = Self {
+            rows: self.rows.iter().map(Row::bare).collect(),
+            ..self.clone()
+        };
+        bare.guess = covered::fill(&mut bare.rows, self.hidden(), &self.changes);
+        bare
     }
 
     /// The table with another row for a node.
@@ -172,7 +245,11 @@ impl Table {
         self.existing(node)?;
         let mut rows = self.rows.clone();
         rows[node.index()] = row;
-        Self::of_rows(rows, self.first_index)
+        Self {
+            rows,
+            ..self.clone()
+        }
+        .checked()
     }
 
     /// The table with another log for a node; `None` makes it unknown.
@@ -184,7 +261,11 @@ impl Table {
     pub fn with_node_added(&self) -> Result<Self, TableError> {
         let mut rows = self.rows.clone();
         rows.push(Row::new(Some(Vec::new())));
-        Self::of_rows(rows, self.first_index)
+        Self {
+            rows,
+            ..self.clone()
+        }
+        .checked()
     }
 
     /// The table without a node. The later nodes move up, and settings that name the removed one are dropped.
@@ -198,16 +279,151 @@ impl Table {
             if let Some(Some(candidate)) = row.vote {
                 row.vote = renamed(candidate).map(Some);
             }
-            row.next_indexes = (row.next_indexes.iter())
-                .filter_map(|(&peer, &index)| Some((renamed(peer)?, index)))
-                .collect();
+            for indexes in [&mut row.next_indexes, &mut row.match_indexes] {
+                *indexes = indexes
+                    .iter()
+                    .filter_map(|(&peer, &index)| Some((renamed(peer)?, index)))
+                    .collect();
+            }
         }
-        Self::of_rows(rows, self.first_index)
+        let mut table = Self {
+            rows,
+            ..self.clone()
+        };
+        let lists = table
+            .changes
+            .values_mut()
+            .flat_map(|own| [&mut own.voters, &mut own.outgoing]);
+        for list in lists.chain(&mut table.members) {
+            *list = list.iter().copied().filter_map(renamed).collect();
+        }
+        table.checked()
     }
 
     /// The table with another index for its first column.
     pub fn with_first_index(&self, first_index: u64) -> Result<Self, TableError> {
-        Self::of_rows(self.rows.clone(), first_index)
+        let moved = |index: u64| {
+            index
+                .saturating_add(first_index)
+                .saturating_sub(self.first_index)
+        };
+        let changes = self
+            .changes
+            .iter()
+            .map(|(&(term, index), own)| ((term, length(moved(index as u64))), own.clone()));
+        let mut table = Self {
+            first_index,
+            changes: changes.collect(),
+            ..self.clone()
+        };
+        for row in table.rows.iter_mut().filter(|row| row.snapshot > 0) {
+            row.snapshot = moved(row.snapshot);
+        }
+        table.checked()
+    }
+
+    /// The members before any configuration entry, if the table names them. Otherwise all nodes are members.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn members(&self) -> Option<&[NodeId]> {
+        self.members.as_deref()
+    }
+
+    /// Whether the table names the first members, as each with a configuration entry does.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_membership(&self) -> bool {
+        self.members.is_some()
+    }
+
+    /// Whether a row begins with a snapshot.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_snapshots(&self) -> bool {
+        self.last_snapshot() > 0
+    }
+
+    /// The configuration that an entry holds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn configuration_at(&self, cell: Cell) -> Option<&Configuration> {
+        self.changes.get(&(self.term_at(cell)?, length(cell.index)))
+    }
+
+    /// The latest configuration of a node; `None` if that depends on its unknown log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn configuration_of(&self, node: NodeId) -> Option<Configuration> {
+        let log = self
+            .row(node)?
+            .log()
+            .or(self.changes.is_empty().then_some(&[]))?;
+        Some(
+            self.membership()
+                .of(&[&self.hidden_entries(), log].concat())
+                .clone(),
+        )
+    }
+
+    /// Whether the term of an entry was filled in, because the row shows only the snapshot that covers it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_guessed(&self, cell: Cell) -> bool {
+        self.row(cell.node)
+            .is_some_and(|row| row.is_folded && cell.index < row.snapshot)
+    }
+
+    /// The table with other first members.
+    #[doc(hidden)]
+    pub fn with_members(&self, members: Option<Vec<NodeId>>) -> Result<Self, TableError> {
+        Self {
+            members,
+            ..self.clone()
+        }
+        .checked()
+    }
+
+    /// The table with a configuration in an entry, or with an ordinary command, in all logs that have the entry.
+    #[doc(hidden)]
+    pub fn with_configuration(
+        &self,
+        index: u64,
+        term: u64,
+        configuration: Option<Configuration>,
+    ) -> Result<Self, TableError> {
+        let (mut table, entry) = (self.clone(), (term, length(index)));
+        table.changes.remove(&entry);
+        table
+            .changes
+            .extend(configuration.filter(|_| term > 0).map(|own| (entry, own)));
+        table.checked()
+    }
+
+    pub(crate) fn membership(&self) -> Membership {
+        Membership {
+            first: plain(
+                self.members
+                    .clone()
+                    .unwrap_or_else(|| self.nodes().collect()),
+            ),
+            changes: self.changes.clone(),
+        }
+    }
+
+    /// The highest index that a snapshot covers.
+    pub(crate) fn last_snapshot(&self) -> usize {
+        length(self.rows.iter().map(Row::snapshot).max().unwrap_or(0))
+    }
+
+    /// Whether it has configurations, snapshots, a matchIndex, a lastApplied or a candidate.
+    pub(crate) fn is_detailed(&self) -> bool {
+        let has_details = |row: &Row| {
+            row.snapshot > 0
+                || row.is_candidate
+                || row.applied.is_some()
+                || !row.match_indexes.is_empty()
+        };
+        self.has_membership() || self.rows.iter().any(has_details)
     }
 
     fn existing(&self, node: NodeId) -> Result<&Row, TableError> {

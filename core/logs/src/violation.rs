@@ -38,6 +38,14 @@ pub enum Property {
     NextIndex,
     /// A commit index goes back to a leader that had a majority for an entry of its own term.
     CommitRule,
+    /// The members change one step at a time, and only they stand for election.
+    Membership,
+    /// A snapshot covers only entries that its node has applied.
+    Snapshot,
+    /// A follower has what its leader's matchIndex says.
+    MatchIndex,
+    /// A node applies only entries that it knows to be committed.
+    LastApplied,
 }
 
 impl Property {
@@ -56,6 +64,10 @@ impl Property {
             Self::CommitIndex => "commit-index",
             Self::NextIndex => "next-index",
             Self::CommitRule => "commit-rule",
+            Self::Membership => "membership",
+            Self::Snapshot => "snapshot",
+            Self::MatchIndex => "match-index",
+            Self::LastApplied => "last-applied",
         }
     }
 
@@ -74,6 +86,10 @@ impl Property {
             Self::CommitIndex => wording!("Commit index"),
             Self::NextIndex => wording!("Range of nextIndex"),
             Self::CommitRule => wording!("Commit rule"),
+            Self::Membership => wording!("Membership rule"),
+            Self::Snapshot => wording!("Snapshot rule"),
+            Self::MatchIndex => wording!("Range of matchIndex"),
+            Self::LastApplied => wording!("Range of lastApplied"),
         }
     }
 
@@ -86,10 +102,14 @@ impl Property {
             Self::ElectionRestriction => "5.4.1",
             Self::LeaderCompleteness => "5.4",
             Self::CommitRule => "5.4.2",
+            Self::Membership => "6",
+            Self::Snapshot => "7",
             Self::RisingTerms
             | Self::LogMatching
             | Self::LeaderAppendOnly
             | Self::CommitIndex
+            | Self::MatchIndex
+            | Self::LastApplied
             | Self::NextIndex => "5.3",
         }
     }
@@ -129,6 +149,18 @@ impl Property {
             Self::NextIndex => wording!(
                 "A leader starts nextIndex just after its last entry, and lowers it when a follower refuses."
             ),
+            Self::Membership => wording!(
+                "The members change in steps whose majorities overlap, and each step is committed before the next begins."
+            ),
+            Self::Snapshot => {
+                wording!("A snapshot covers only entries that are committed and applied.")
+            }
+            Self::MatchIndex => wording!(
+                "A leader raises matchIndex only when a follower has acknowledged these entries."
+            ),
+            Self::LastApplied => {
+                wording!("A node applies only entries that it knows to be committed.")
+            }
         }
     }
 }

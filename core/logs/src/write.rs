@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::membership::{joined, sides};
+use crate::rank::length;
 use crate::row::{Row, commit_everywhere};
 use crate::table::Table;
 
@@ -10,12 +12,32 @@ impl fmt::Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut terms = self.rows.iter().filter_map(Row::log).flatten();
         let needs_brackets = terms.any(|&term| term > 9);
-        let logs = self.rows.iter().map(|row| log(row, needs_brackets));
+        let logs = self
+            .rows
+            .iter()
+            .map(|row| log(row, self.first_index, needs_brackets));
         let mut parts = vec![logs.collect::<Vec<_>>().join(" ")];
         if self.first_index > 1 {
             parts.push(format!("first index {}", self.first_index));
         }
-        let settings: [fn(&Row) -> Option<String>; 4] = [
+        parts.extend(
+            self.members()
+                .map(|nodes| format!("members {}", joined(nodes, " "))),
+        );
+        for ((term, index), configuration) in &self.changes {
+            let lists = Vec::from_iter(sides(configuration).map(|side| joined(side, " ")));
+            // An address would turn a plus into a space.
+            let kind = if lists.len() > 1 { "joint " } else { "" };
+            parts.push(format!(
+                "entry {index} of term {term} is {kind}{}",
+                lists.join(" to ")
+            ));
+        }
+        let settings: [fn(&Row) -> Option<String>; 7] = [
+            |row| {
+                (row.snapshot > 0 && !row.is_folded).then(|| format!("snapshot {}", row.snapshot))
+            },
+            |row| row.is_candidate.then(|| "candidate".to_owned()),
             |row| {
                 let term = row.term.map(|term| format!(" term {term}"));
                 (row.leads).then(|| format!("leads{}", term.unwrap_or_default()))
@@ -26,6 +48,7 @@ impl fmt::Display for Table {
                 None => Some("voted for nobody".to_owned()),
             },
             |row| row.is_down.then(|| "down".to_owned()),
+            |row| Some(format!("lastApplied {}", row.applied?)),
         ];
         for setting in settings {
             parts.extend(self.grouped(setting));
@@ -37,16 +60,26 @@ impl fmt::Display for Table {
         for (node, row) in self.nodes().zip(&self.rows) {
             let indexes = row.next_indexes.iter();
             parts.extend(indexes.map(|(peer, index)| format!("{node} nextIndex {peer} {index}")));
+            let matched: String = row
+                .match_indexes
+                .iter()
+                .map(|(peer, index)| format!(" {peer} {index}"))
+                .collect();
+            parts.extend((!matched.is_empty()).then(|| format!("{node} matchIndex{matched}")));
         }
         f.write_str(&parts.join("; "))
     }
 }
 
-fn log(row: &Row, needs_brackets: bool) -> String {
+fn log(row: &Row, first_index: u64, needs_brackets: bool) -> String {
     let Some(log) = row.log() else {
         return "?".to_owned();
     };
-    let terms: Vec<String> = log.iter().map(u64::to_string).collect();
+    let mut terms: Vec<String> = log.iter().map(u64::to_string).collect();
+    if row.is_folded {
+        terms.drain(..length(row.snapshot - first_index));
+        terms[0] = format!("snapshot({},{})", row.snapshot, terms[0]);
+    }
     if terms.is_empty() {
         "-".to_owned()
     } else if needs_brackets {
@@ -80,7 +113,8 @@ impl Table {
                 return value;
             }
             let verb = match (value.as_str(), nodes.len()) {
-                ("down", 1) => " is",
+                ("down" | "candidate", 1) => " is",
+                ("candidate", _) => return format!("{} are candidates", nodes.join(" ")),
                 ("down", _) => " are",
                 _ => "",
             };

@@ -2,8 +2,8 @@
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::notation;
-use glassraft_logs::{Answers, Deed, Effort, Held, Table};
-use glassraft_raft::{Order, Request, Setting};
+use glassraft_logs::{Answers, Deed, Duty, Effort, Held, Table};
+use glassraft_raft::{Deferral, Order, Request, Setting};
 use glassraft_run::Run;
 use glassraft_world::{Action, DurationRange, LinkChange, Setup, SystemKind};
 
@@ -20,12 +20,11 @@ const MAX_PROPOSED: u64 = 64;
 /// played the history, and have ended with all that the table states.
 #[must_use]
 pub fn replayed_answers(table: &Table, effort: Effort) -> Answers {
-    Answers::replayed(table, effort, |deeds| {
-        replay(table.nodes().last()?.number(), deeds)
-    })
+    Answers::replayed(table, effort, |deeds| replay(table, deeds))
 }
 
-fn replay(nodes: u8, deeds: &[Deed]) -> Option<Vec<Held>> {
+fn replay(table: &Table, deeds: &[Deed]) -> Option<Vec<Held>> {
+    let nodes = table.nodes().last()?.number();
     let mut setup = Setup {
         nodes,
         ..Setup::of_system(SystemKind::Raft)
@@ -40,6 +39,9 @@ fn replay(nodes: u8, deeds: &[Deed]) -> Option<Vec<Held>> {
     run.stop_keeping_frames();
     for setting in [Setting::Timers(false), Setting::Sending(false)] {
         run.act(Order::Set(setting).action()).ok()?;
+    }
+    if let Some(members) = table.members() {
+        run.act(Order::Members(members.to_vec()).action()).ok()?;
     }
     let mut crashed = vec![None; nodes.into()];
     for deed in deeds {
@@ -69,6 +71,16 @@ fn held(run: &Run, node: NodeId) -> Option<Held> {
         leads: real.next_index.is_some(),
         is_down: real.is_down,
         log: real.log,
+        configurations: real.configurations,
+        snapshot: usize::try_from(real.snapshot).ok()?,
+        applied: usize::try_from(real.applied).ok()?,
+        is_candidate: real.votes.is_some(),
+        matched: real
+            .match_index
+            .into_iter()
+            .flatten()
+            .flat_map(usize::try_from)
+            .collect(),
     })
 }
 
@@ -150,7 +162,60 @@ pub(super) fn actions(deed: &Deed) -> Vec<(Action, String)> {
             (Action::Restart { node }, format!("restart {node}\n")),
         ],
         Deed::Crash(node) => vec![crash(node)],
+        Deed::Configure {
+            leader,
+            ref configuration,
+            single,
+        } => vec![change(leader, &configuration.voters, single)],
+        Deed::BackUp { leader, to, count } => {
+            let order = Order::Replicate {
+                to,
+                through: Some(0),
+                once: true,
+            };
+            vec![
+                (
+                    order.at(leader),
+                    format!("replicate {leader} > {to} through 0 once\n")
+                );
+                count
+            ]
+        }
+        Deed::Snapshot(node, index) => vec![(
+            Order::Snapshot(Some(index as u64)).at(node),
+            format!("snapshot {node} through {index}\n"),
+        )],
+        Deed::Defer(node, duty) => vec![deferral(node, duty)],
     }
+}
+
+fn change(leader: NodeId, members: &[NodeId], single: Option<NodeId>) -> (Action, String) {
+    let (order, words) = match single {
+        Some(node) if members.contains(&node) => {
+            (Order::AddMember(node), format!("member add {node}"))
+        }
+        Some(node) => (Order::RemoveMember(node), format!("member remove {node}")),
+        None => (
+            Order::Reconfigure(members.to_vec()),
+            format!("reconfigure {}", notation::nodes(members)),
+        ),
+    };
+    (order.at(leader), format!("{words} on {leader}\n"))
+}
+
+fn deferral(node: NodeId, duty: Duty) -> (Action, String) {
+    let (deferred, words) = match duty {
+        Duty::Applying(index) => (
+            Deferral::Applying(index as u64),
+            format!("applying after {index}"),
+        ),
+        Duty::Committing => (Deferral::Committing, "committing".to_owned()),
+        Duty::Finishing => (Deferral::Finishing, "finishing".to_owned()),
+    };
+    (
+        Order::Defer(deferred).at(node),
+        format!("defer {node} {words}\n"),
+    )
 }
 
 /// A node's requests to some peers. If they are not answered, the links back are cut meanwhile.

@@ -180,8 +180,35 @@ fn of_passage(example: &Example, index: usize, passage: &Passage) -> Beat {
         Deed::Restart(node) => Some(*node),
         _ => None,
     });
-    let mut checks = expect_logs(passage.nodes.iter().map(|own| notation::log(&own.log)), 1);
+    let mut deeds: String = passage
+        .deeds
+        .iter()
+        .flat_map(actions)
+        .map(|(_, lines)| lines)
+        .collect();
+    let whole = passage.nodes.iter().map(|own| match own.snapshot {
+        0 => notation::log(&own.log),
+        _ => "?".to_owned(),
+    });
+    let mut checks = expect_logs(whole, 1);
+    for (node, own) in example
+        .start()
+        .nodes()
+        .zip(&passage.nodes)
+        .filter(|(_, own)| own.snapshot > 0)
+    {
+        checks += &format!(
+            "expect log {node} = {} from {}\n",
+            notation::log(&own.log[own.snapshot..]),
+            own.snapshot + 1
+        );
+    }
     if index + 1 == example.passages().len() {
+        // Whoever plays on from here should find ordinary nodes.
+        let mut all = example.passages().iter().flat_map(|each| &each.deeds);
+        if all.any(|deed| matches!(deed, Deed::Defer(..))) {
+            deeds += "defer all nothing\n";
+        }
         for (node, own) in example
             .start()
             .nodes()
@@ -199,12 +226,7 @@ fn of_passage(example: &Example, index: usize, passage: &Passage) -> Beat {
         rounds: rounds_before(passage.term)..rounds_before(passage.term + 1),
         restarted: restarted.collect(),
         passages: index..index + 1,
-        deeds: passage
-            .deeds
-            .iter()
-            .flat_map(actions)
-            .map(|(_, lines)| lines)
-            .collect(),
+        deeds,
         checks,
     }
 }

@@ -1,31 +1,110 @@
-//! Nodes that follow Figure 2. They know nothing of the search, so a history that they play is a proof.
+//! Nodes that follow Figure 2, §6 and §7. They know nothing of the search, so a history that they play is a proof.
 
-use glassraft_base::NodeId;
+use glassraft_base::{Configuration, NodeId};
 
-use crate::deed::{Deed, Held};
-use crate::rank::{majority, rank, shared};
+use crate::deed::{Deed, Duty, Held};
+use crate::membership::{Membership, difference, is_joint, is_member, is_quorum};
+use crate::rank::{length, rank, shared};
+use crate::table::{Table, node};
 
 #[derive(Clone, Debug)]
 pub(super) struct Cluster {
     pub nodes: Vec<Held>,
-    /// For each leader and each follower, the index before nextIndex, and matchIndex.
-    progress: Vec<Vec<(usize, usize)>>,
+    /// For each leader and each follower, the index before nextIndex.
+    previous: Vec<Vec<usize>>,
+    /// With the configuration entries so far.
+    pub membership: Membership,
+    deferred: Vec<(NodeId, Duty)>,
     /// Each RequestVote so far: its sender, its term, and the rank of the sender's log.
     pub requests: Vec<(NodeId, u64, (u64, usize))>,
 }
 
 impl Cluster {
-    pub(super) fn new(size: usize) -> Self {
+    /// The nodes of a table before anything has happened.
+    pub(super) fn new(table: &Table) -> Self {
+        let (size, mut membership) = (table.rows.len(), table.membership());
+        membership.changes.clear();
         Self {
             nodes: vec![Held::default(); size],
-            progress: vec![Vec::new(); size],
+            previous: vec![Vec::new(); size],
+            membership,
+            deferred: Vec::new(),
             requests: Vec::new(),
         }
     }
 
+    /// Followers with the logs of a table, in its highest term.
+    pub(super) fn loaded(table: &Table) -> Self {
+        let nodes = table
+            .rows
+            .iter()
+            .zip(table.whole_logs())
+            .map(|(row, log)| Held {
+                log: log.unwrap_or_default(),
+                term: table.highest_term(),
+                commit: length(row.least_commit()).max(table.hidden()),
+                snapshot: length(row.snapshot),
+                is_down: row.is_down,
+                ..Held::default()
+            });
+        Self {
+            nodes: nodes.collect(),
+            membership: table.membership(),
+            ..Self::new(table)
+        }
+    }
+
+    pub(super) fn defers(&self, row: usize, duty: Duty) -> bool {
+        self.deferred.contains(&(node(row), duty))
+    }
+
+    pub(super) fn configuration(&self, row: usize) -> &Configuration {
+        self.membership.of(&self.nodes[row].log)
+    }
+
+    pub(super) fn may_stand(&self, row: usize) -> bool {
+        let own = &self.nodes[row];
+        !own.leads && self.membership.may_stand(row, &own.log, own.commit)
+    }
+
+    /// The deed with which a leader appends a configuration.
+    pub(super) fn configuring(&self, leader: usize, new: &Configuration) -> Deed {
+        let old = self.configuration(leader);
+        Deed::Configure {
+            leader: node(leader),
+            configuration: new.clone(),
+            single: difference(&old.voters, &new.voters)
+                .pop()
+                .filter(|_| !is_joint(new)),
+        }
+    }
+
+    /// The deeds with which a follower gets entries, while its leader learns nothing of it.
+    pub(super) fn unacknowledged(&self, leader: usize, row: usize, through: usize) -> Vec<Deed> {
+        let own = &self.nodes[leader];
+        let matching = shared(&own.log, &self.nodes[row].log);
+        let send = |last, is_answered| Deed::Replicate {
+            leader: node(leader),
+            to: node(row),
+            through: last,
+            is_answered,
+        };
+        let count = self.previous[leader][row].saturating_sub(matching);
+        let first = if matching < own.snapshot {
+            Some(send(own.snapshot, true))
+        } else {
+            (count > 0).then(|| Deed::BackUp {
+                leader: node(leader),
+                to: node(row),
+                count,
+            })
+        };
+        first.into_iter().chain([send(through, false)]).collect()
+    }
+
     /// The prevLogIndex of a leader's next request to a follower.
     pub(super) fn previous_index(&self, leader: usize, follower: usize) -> usize {
-        self.progress[leader][follower].0
+        self.previous[leader][follower]
     }
 
     /// `None` if the deed cannot happen now.
@@ -36,20 +115,7 @@ impl Cluster {
                 term,
                 ref asks,
                 is_answered,
-            } => {
-                let own = self.up(node).filter(|own| !own.leads && own.term < term)?;
-                (own.term, own.vote) = (term, Some(node));
-                let last = rank(&own.log);
-                self.requests.push((node, term, last));
-                let mut votes = 1;
-                for &voter in asks {
-                    self.up(voter)
-                        .filter(|other| other.term <= term && voter != node)?;
-                    votes += usize::from(self.grants(voter, node, term, last) && is_answered);
-                }
-                self.nodes[node.index()].leads = votes >= majority(self.nodes.len());
-                self.progress[node.index()] = vec![(last.1, 0); self.nodes.len()];
-            }
+            } => self.stand(node, term, asks, is_answered)?,
             Deed::LateRequest {
                 from,
                 to,
@@ -61,6 +127,7 @@ impl Cluster {
                 let is_over = self.up(to)?.term > term
                     || self.nodes.iter().any(|own| own.leads && own.term == term);
                 (is_over && self.requests.contains(&(from, term, last))).then_some(())?;
+                is_member(self.configuration(from.index()), to.index()).then_some(())?;
                 self.grants(to, from, term, last);
                 self.observe(from, self.nodes[to.index()].term);
             }
@@ -77,10 +144,76 @@ impl Cluster {
             } => self.replicate(leader, to, through, is_answered)?,
             Deed::Restart(node) => {
                 let own = self.up(node)?;
-                (own.leads, own.commit) = (false, 0);
+                (own.leads, own.is_candidate, own.commit) = (false, false, own.snapshot);
             }
             Deed::Crash(node) => self.up(node)?.is_down = true,
+            Deed::Configure {
+                leader,
+                ref configuration,
+                ..
+            } => {
+                let own = self.up(leader).filter(|own| own.leads)?;
+                own.log.push(own.term);
+                let (log, commit) = (own.log.clone(), own.commit);
+                self.membership
+                    .changes
+                    .insert(rank(&log), configuration.clone());
+                (commit >= self.membership.precondition(&log)).then_some(())?;
+                self.advance_commit(leader.index());
+            }
+            Deed::BackUp { leader, to, count } => {
+                for _ in 0..count {
+                    self.replicate(leader, to, 0, false)?;
+                    self.previous[leader.index()][to.index()] -= 1;
+                }
+            }
+            Deed::Snapshot(node, index) => {
+                self.up(node)
+                    .filter(|own| own.snapshot < index && index <= own.applied)?
+                    .snapshot = index;
+            }
+            Deed::Defer(node, duty) => self.deferred.push((node, duty)),
         }
+        for own in &mut self.nodes {
+            (own.applied, own.configurations) = (own.commit, self.membership.held(&own.log));
+        }
+        for &(node, duty) in &self.deferred {
+            if let (own, Duty::Applying(last)) = (&mut self.nodes[node.index()], duty) {
+                own.applied = own.commit.min(last).max(own.snapshot);
+            }
+        }
+        Some(())
+    }
+
+    fn stand(
+        &mut self,
+        candidate: NodeId,
+        term: u64,
+        asks: &[NodeId],
+        is_answered: bool,
+    ) -> Option<()> {
+        let (row, size) = (candidate.index(), self.nodes.len());
+        let is_allowed = self.may_stand(row)
+            && asks
+                .iter()
+                .all(|&voter| self.configuration(row).is_voter(voter));
+        let own = self
+            .up(candidate)
+            .filter(|own| is_allowed && own.term < term)?;
+        (own.term, own.vote, own.matched) = (term, Some(candidate), vec![0; size]);
+        let last = rank(&own.log);
+        self.requests.push((candidate, term, last));
+        let mut votes = vec![row];
+        for &voter in asks {
+            self.up(voter)
+                .filter(|other| other.term <= term && voter != candidate)?;
+            votes.extend(
+                (self.grants(voter, candidate, term, last) && is_answered).then_some(voter.index()),
+            );
+        }
+        let wins = is_quorum(self.configuration(row), &|voter| votes.contains(&voter));
+        (self.nodes[row].leads, self.nodes[row].is_candidate) = (wins, !wins);
+        self.previous[row] = vec![last.1; size];
         Some(())
     }
 
@@ -92,6 +225,7 @@ impl Cluster {
         let own = &mut self.nodes[node.index()];
         if term > own.term {
             (own.term, own.vote, own.leads) = (term, None, false);
+            own.is_candidate = false;
         }
         own
     }
@@ -119,30 +253,43 @@ impl Cluster {
         self.up(to).filter(|own| own.term <= sender.term)?;
         let previous = self.previous_index(leader.index(), to.index());
         let own = self.observe(to, sender.term);
+        own.is_candidate = false;
         let matching = shared(&own.log, &sender.log);
         if previous > matching && !is_answered {
             return Some(());
         }
-        let last = previous.min(matching).max(through);
+        if previous.min(matching) < sender.snapshot {
+            // The entries that the follower needs are gone, so it gets InstallSnapshot first.
+            own.snapshot = own.snapshot.max(sender.snapshot);
+        }
+        let last = previous.min(matching).max(through).max(sender.snapshot);
         if last > matching {
             own.log = sender.log.get(..last)?.to_vec();
         }
         own.commit = own.commit.max(sender.commit.min(last));
         if is_answered {
-            self.progress[leader.index()][to.index()] = (last, last);
+            self.previous[leader.index()][to.index()] = last;
+            self.nodes[leader.index()].matched[to.index()] = last;
             self.advance_commit(leader.index());
         }
         Some(())
     }
 
     fn advance_commit(&mut self, leader: usize) {
-        let own = &mut self.nodes[leader];
-        let mut matched: Vec<usize> = self.progress[leader].iter().map(|peer| peer.1).collect();
-        matched[leader] = own.log.len();
-        matched.sort_unstable();
-        let index = matched[matched.len() - majority(matched.len())];
-        if index > own.commit && own.log[index - 1] == own.term {
-            own.commit = index;
+        if self.defers(leader, Duty::Committing) {
+            return;
         }
+        let own = &mut self.nodes[leader];
+        own.matched[leader] = own.log.len();
+        let configuration = self.membership.of(&own.log);
+        for &index in &own.matched {
+            if index > own.commit
+                && own.log[index - 1] == own.term
+                && is_quorum(configuration, &|row| own.matched[row] >= index)
+            {
+                own.commit = index;
+            }
+        }
+        own.leads = self.membership.may_stand(leader, &own.log, own.commit);
     }
 }

@@ -10,25 +10,31 @@
 //! only once a [`cluster`] has played it and holds all that the table states.
 
 mod cluster;
+mod milestones;
 mod narrate;
 mod perform;
 mod plan;
+mod planned;
 mod search;
+mod sequel;
+mod stage;
 mod tree;
 
 use std::collections::BTreeSet;
 
 use self::cluster::Cluster;
-use self::plan::{Demand, Plan, Planner};
+use self::plan::Planner;
+use self::planned::{Demand, Plan};
 use self::search::{Election, Event, Search};
+pub(crate) use self::sequel::sequel;
 use self::tree::{Set, Tree, members};
 use crate::consistency;
 use crate::deed::Passage;
 use crate::example::{Example, Move, Round};
-use crate::rank::{before, rank, shared};
+use crate::rank::{before, length, rank, shared};
 use crate::row::Row;
 use crate::state::{Rules, State};
-use crate::table::{MAX_ENTRIES, MAX_TERM, Table, length};
+use crate::table::{MAX_ENTRIES, MAX_TERM, Table};
 use crate::violation::Violation;
 
 /// The most terms that are tried between two that the table shows, and after the highest.
@@ -143,16 +149,22 @@ struct Finder<'a> {
 
 /// Searches a history for a state that [`consistency`] has accepted. The answer is never a no.
 pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
-    if state.table.has_settings() {
+    let table = state.table;
+    if table.has_settings() || table.is_detailed() {
+        let names_commits =
+            table.is_detailed() || table.rows.iter().any(|row| row.commit.is_some());
         return widen(state, effort, |tier, finder| {
             let (deeds, rounds) = finder.plan(tier, Rules::Figure2, |tree, plans| {
                 perform::perform(state, tree, plans)
             })?;
-            Some(finder.history(rounds, narrate::narrate(state, &deeds)?))
+            Some(finder.history(
+                rounds,
+                narrate::narrate(Cluster::new(table), &deeds, names_commits)?,
+            ))
         });
     }
     let ends_in_table = |history: &History| {
-        let mut cluster = Cluster::new(state.size());
+        let mut cluster = Cluster::new(table);
         history
             .example
             .deeds()
@@ -168,6 +180,9 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
 /// Searches rounds that lead to the logs, and heeds the settings only roughly. They fill in what a table leaves open for
 /// a run, so an address keeps its run only as long as they stay the same.
 pub(crate) fn outline(state: &State<'_>, effort: Effort) -> Possibility {
+    if state.table.is_detailed() {
+        return find(state, effort);
+    }
     widen(state, effort, |tier, finder| finder.rounds(tier))
 }
 
@@ -285,7 +300,21 @@ impl<'a> Finder<'a> {
             return None;
         }
         let mut ends = [&self.ends[..], tier.vanished.as_slice()].concat();
-        for index in (0..state.size()).filter_map(|row| state.commit(row)) {
+        let matched = state
+            .table
+            .rows
+            .iter()
+            .flat_map(|row| row.match_indexes.values().copied().map(length));
+        let changed = state
+            .table
+            .changes
+            .keys()
+            .flat_map(|&(_, index)| [index - 1, index]);
+        for index in (0..state.size())
+            .map(|row| state.least_commit(row))
+            .chain(matched)
+            .chain(changed)
+        {
             ends.extend(self.ends.iter().filter_map(|log| log.get(..index)));
         }
         let tree = Tree::new(&ends)?;
@@ -296,7 +325,12 @@ impl<'a> Finder<'a> {
         terms.dedup();
         let demand = |row| Demand {
             logs: self.final_logs(&tree, row),
-            commit: state.commit(row).unwrap_or(0),
+            commit: state.least_commit(row),
+            // A restart takes a follower's commit index back to its snapshot.
+            is_least: state.least_commit(row) > 0
+                && state.commit(row).is_none_or(|index| {
+                    index == state.snapshot(row) && !state.table.rows[row].leads
+                }),
             ..Demand::default()
         };
         let demands: Vec<Demand> = (0..state.size()).map(demand).collect();
@@ -343,8 +377,12 @@ impl<'a> Finder<'a> {
         if let Some(log) = &self.state.logs[row] {
             return 1 << tree.number(log);
         }
-        let hidden = self.state.table.hidden();
-        let least = length(self.state.table.rows[row].commit.unwrap_or(0));
+        let hidden = self
+            .state
+            .table
+            .hidden()
+            .max(self.state.table.last_snapshot().saturating_sub(1));
+        let least = self.state.least_commit(row);
         let fits = |log: &[u64]| {
             (least..=hidden + MAX_ENTRIES).contains(&log.len()) && rank(log).0 <= MAX_TERM
         };
@@ -417,7 +455,7 @@ impl<'a> Finder<'a> {
                 appends: tree.logs[tip].len() - logs[leader].len(),
                 copies: (0..state.size()).filter_map(copy).collect(),
             };
-            let round = Round::play(&logs, term, &planned, |row| {
+            let round = Round::play(&state.membership, &logs, term, &planned, |row| {
                 state.may_vote(row, term, leader)
             })?;
             logs = round.logs_after().to_vec();
@@ -428,8 +466,8 @@ impl<'a> Finder<'a> {
 
     fn history(&self, rounds: Vec<Round>, passages: Vec<Passage>) -> History {
         let start = Table {
-            rows: vec![Row::new(Some(Vec::new())); self.state.size()],
-            first_index: 1,
+            members: self.state.table.members.clone(),
+            ..Table::unchecked(vec![Row::new(Some(Vec::new())); self.state.size()], 1)
         };
         History {
             unshown_terms: rounds

@@ -5,16 +5,19 @@ use std::collections::BTreeSet;
 use glassraft_base::{NodeId, Wording, wording};
 
 use super::cluster::Cluster;
-use crate::deed::{Deed, Held, Passage};
-use crate::state::State;
+use crate::deed::{Deed, Duty, Held, Passage};
+use crate::membership::configuration_text;
 use crate::table::node;
 
 /// The most sentences in a passage, unless a single deed needs more.
 const MAX_SENTENCES: usize = 4;
 
-pub(super) fn narrate(state: &State<'_>, deeds: &[Deed]) -> Option<Vec<Passage>> {
-    let names_commits = state.rows().any(|(_, row)| row.commit.is_some());
-    let mut cluster = Cluster::new(state.size());
+pub(super) fn narrate(
+    mut cluster: Cluster,
+    deeds: &[Deed],
+    names_commits: bool,
+) -> Option<Vec<Passage>> {
+    let mut untold = Vec::new();
     let mut passages: Vec<Passage> = Vec::new();
     for alike in deeds.chunk_by(are_alike) {
         let before = cluster.nodes.clone();
@@ -27,6 +30,10 @@ pub(super) fn narrate(state: &State<'_>, deeds: &[Deed]) -> Option<Vec<Passage>>
         if names_commits {
             sentences.extend(change.commits());
         }
+        untold.extend_from_slice(alike);
+        if sentences.is_empty() {
+            continue;
+        }
         let (term, nodes) = (
             cluster.nodes.iter().map(|own| own.term).max()?,
             cluster.nodes.clone(),
@@ -35,13 +42,13 @@ pub(super) fn narrate(state: &State<'_>, deeds: &[Deed]) -> Option<Vec<Passage>>
             Some(last)
                 if last.term == term && last.sentences.len() + sentences.len() <= MAX_SENTENCES =>
             {
-                last.deeds.extend_from_slice(alike);
+                last.deeds.append(&mut untold);
                 last.sentences.extend(sentences);
                 last.nodes = nodes;
             }
             _ => passages.push(Passage {
                 term,
-                deeds: alike.to_vec(),
+                deeds: std::mem::take(&mut untold),
                 sentences,
                 nodes,
             }),
@@ -110,6 +117,37 @@ impl Change<'_> {
                 return vec![wording!("{node} restarts as a follower.", node = node)];
             }
             Deed::Crash(node) => vec![wording!("{node} goes down.", node = node)],
+            Deed::Configure {
+                leader,
+                ref configuration,
+                ..
+            } => vec![wording!(
+                "{leader} appends the configuration {members} at index {index}.",
+                leader = leader,
+                members = configuration_text(configuration),
+                index = self.after[leader.index()].log.len()
+            )],
+            Deed::Snapshot(node, index) => vec![wording!(
+                "{node} takes a snapshot up to index {index}.",
+                node = node,
+                index = index
+            )],
+            Deed::BackUp { leader, to, .. } => vec![wording!(
+                "{node} refuses the requests of {leader}, which lowers its nextIndex.",
+                node = to,
+                leader = leader
+            )],
+            Deed::Defer(node, Duty::Committing) => vec![wording!(
+                "From here on, {node} puts off raising its commit index.",
+                node = node
+            )],
+            Deed::Defer(node, Duty::Applying(index)) => vec![wording!(
+                "{node} puts off applying the entries after index {index}.",
+                node = node,
+                index = index
+            )],
+            // The story says when the new configuration is appended.
+            Deed::Defer(_, Duty::Finishing) => Vec::new(),
         };
         if let Deed::Stand {
             is_answered: false, ..
@@ -121,11 +159,16 @@ impl Change<'_> {
             all.push(wording!("No reply arrives."));
         }
         let deposed = self.nodes(|before, after| before.leads && !after.leads);
-        all.extend(
-            deposed
-                .into_iter()
-                .map(|node| wording!("{node} sees the later term and steps down.", node = node)),
-        );
+        all.extend(deposed.into_iter().map(|node| {
+            if self.after[node.index()].term > self.before[node.index()].term {
+                wording!("{node} sees the later term and steps down.", node = node)
+            } else {
+                wording!(
+                    "{node} has committed its own removal and steps down.",
+                    node = node
+                )
+            }
+        }));
         all
     }
 
@@ -188,7 +231,15 @@ impl Change<'_> {
                 nodes = &others[..]
             )
         });
-        news.into_iter().chain(repetition).collect()
+        let installed = self.nodes(|before, after| after.snapshot > before.snapshot);
+        let snapshot = (!installed.is_empty()).then(|| {
+            wording!(
+                "{leader} sends its snapshot to {nodes}.",
+                leader = leader,
+                nodes = &installed[..]
+            )
+        });
+        snapshot.into_iter().chain(news).chain(repetition).collect()
     }
 
     fn commits(&self) -> impl Iterator<Item = Wording> {

@@ -3,21 +3,15 @@
 use std::cmp::Reverse;
 
 use super::cluster::Cluster;
-use super::plan::{Ballot, Learning, Plan, Reign};
+use super::planned::{Ballot, Learning, Plan, Reign};
+use super::stage::Performance;
 use super::tree::{Tree, members};
-use crate::deed::Deed;
+use crate::deed::{Deed, Duty};
 use crate::example::{Move, Round};
-use crate::rank::{rank, shared};
+use crate::membership::{is_joint, is_member};
+use crate::rank::{length, rank, shared};
 use crate::state::State;
 use crate::table::node;
-
-#[derive(Clone)]
-struct Performance<'a> {
-    state: &'a State<'a>,
-    tree: &'a Tree<'a>,
-    cluster: Cluster,
-    deeds: Vec<Deed>,
-}
 
 /// The deeds for some plans, of which the latest comes first, and a round for each term with a leader.
 pub(super) fn perform(
@@ -25,12 +19,28 @@ pub(super) fn perform(
     tree: &Tree<'_>,
     plans: &[Plan],
 ) -> Option<(Vec<Deed>, Vec<Round>)> {
-    let mut play = Performance {
-        state,
-        tree,
-        cluster: Cluster::new(state.size()),
-        deeds: Vec::new(),
+    let attempt = |is_eager| {
+        play_through(
+            Performance {
+                state,
+                tree,
+                cluster: Cluster::new(state.table),
+                deeds: Vec::new(),
+                is_eager,
+            },
+            plans,
+        )
     };
+    attempt(false).or_else(|| state.table.has_snapshots().then(|| attempt(true))?)
+}
+
+fn play_through(mut play: Performance<'_>, plans: &[Plan]) -> Option<(Vec<Deed>, Vec<Round>)> {
+    let state = play.state;
+    for (at, row) in state.rows().filter(|(_, row)| row.applied != row.commit) {
+        if let Some(index) = row.applied {
+            play.act(Deed::Defer(node(at), Duty::Applying(length(index))))?;
+        }
+    }
     let mut rounds = Vec::new();
     for plan in plans.iter().rev() {
         play.hold_elections(plan)?;
@@ -47,11 +57,14 @@ pub(super) fn perform(
         }
     }
     for (at, row) in state.rows() {
+        play.compact(at)?;
         let own = &play.cluster.nodes[at];
+        let must_step_down = own.leads && !row.leads && !row.is_down && state.table.has_settings();
+        if must_step_down || own.commit > own.snapshot && state.commit(at) == Some(own.snapshot) {
+            play.restart(at)?;
+        }
         if row.is_down {
             play.act(Deed::Crash(node(at)))?;
-        } else if own.leads && !row.leads || own.commit > 0 && row.commit == Some(0) {
-            play.act(Deed::Restart(node(at)))?;
         }
     }
     state
@@ -60,35 +73,6 @@ pub(super) fn perform(
 }
 
 impl Performance<'_> {
-    fn act(&mut self, deed: Deed) -> Option<()> {
-        self.cluster.play(&deed)?;
-        self.deeds.push(deed);
-        Some(())
-    }
-
-    fn log(&self, row: usize) -> &[u64] {
-        &self.cluster.nodes[row].log
-    }
-
-    fn commit(&self, row: usize) -> usize {
-        self.cluster.nodes[row].commit
-    }
-
-    /// Takes some steps, unless their result is unfit. Returns whether it has.
-    fn tries(
-        &mut self,
-        steps: impl FnOnce(&mut Self) -> Option<()>,
-        fits: impl FnOnce(&Self) -> bool,
-    ) -> bool {
-        let (cluster, count) = (self.cluster.clone(), self.deeds.len());
-        let is_kept = steps(self).is_some() && fits(self);
-        if !is_kept {
-            self.cluster = cluster;
-            self.deeds.truncate(count);
-        }
-        is_kept
-    }
-
     /// Delivers the latest RequestVote of a node.
     fn deliver_request(&mut self, sender: usize, receiver: usize) -> Option<()> {
         let &(from, term, last) = self
@@ -114,7 +98,10 @@ impl Performance<'_> {
                 .iter()
                 .any(|request| request.0 == node(row));
             part.ballot == Ballot::Stands
-                || part.ballot == Ballot::Open && part.end.has_stood && !has_stood
+                || part.ballot == Ballot::Open
+                    && part.end.has_stood
+                    && !has_stood
+                    && is_member(self.cluster.configuration(row), row)
         });
         // These must learn of the term, because they end in it, or have to step down without a restart.
         let listeners = plan.rows(|row, part| {
@@ -126,28 +113,50 @@ impl Performance<'_> {
                 && (must_step_down || state.is_dated && state.terms[row] == term)
         });
         if candidates.is_empty() && !listeners.is_empty() {
-            let others =
-                plan.rows(|row, _| !listeners.contains(&row) && state.may_vote(row, term, row));
+            let others = plan.rows(|row, _| {
+                !listeners.contains(&row)
+                    && is_member(self.cluster.configuration(row), row)
+                    && state.may_vote(row, term, row)
+            });
             candidates.extend(others.first());
         }
         candidates.sort_by_key(|&row| Some(row) == leader);
         for &candidate in &candidates {
             let is_leader = Some(candidate) == leader;
-            let knows_too_much = is_leader
-                && plan.parts[candidate].start.commit == 0
+            let is_bound =
+                |row: usize| is_leader || row == candidate && state.still_stands(row, term);
+            let kept = plan.parts[candidate].start.commit;
+            let knows_too_much = (kept == 0
+                || kept == state.snapshot(candidate) && kept < self.commit(candidate))
                 && (0..state.size())
+                    .filter(|&row| is_bound(row))
                     .filter_map(|row| state.commit(row))
                     .any(|index| index < self.commit(candidate));
-            if self.cluster.nodes[candidate].leads || knows_too_much {
+            if !self.cluster.may_stand(candidate) || knows_too_much {
+                if kept > 0 {
+                    self.compact(candidate)?;
+                }
                 self.act(Deed::Restart(node(candidate)))?;
             }
+            if is_leader
+                && state.membership.all().any(is_joint)
+                && !self.cluster.defers(candidate, Duty::Finishing)
+            {
+                self.act(Deed::Defer(node(candidate), Duty::Finishing))?;
+            }
+            let is_last_to_ask = |row| {
+                candidates
+                    .iter()
+                    .rfind(|&&other| is_member(self.cluster.configuration(other), row))
+                    == Some(&candidate)
+            };
             let asked = plan.rows(|row, part| match part.ballot {
                 Ballot::Elects => is_leader,
                 Ballot::Grants(chosen) => {
                     chosen == candidate && rank(self.log(row)) <= rank(self.log(candidate))
                 }
                 Ballot::Refuses(refused) => refused == candidate,
-                _ => listeners.contains(&row) && candidates.last() == Some(&candidate),
+                _ => listeners.contains(&row) && is_last_to_ask(row),
             });
             let stand = |is_answered| Deed::Stand {
                 node: node(candidate),
@@ -176,12 +185,13 @@ impl Performance<'_> {
             .map(|own| own.log.clone())
             .collect();
         let appends = tip.len().checked_sub(logs[leader].len())?;
-        if appends > 0 {
-            self.act(Deed::Append {
-                leader: node(leader),
-                count: appends,
-            })?;
-        }
+        self.append(
+            leader,
+            &tip[..plan
+                .milestones
+                .first()
+                .map_or(tip.len(), |first| first.length)],
+        )?;
         let mut copies = Vec::new();
         for row in plan.rows(|row, part| row != leader && part.learning != Learning::Unreached) {
             let late_vote = match plan.parts[row].ballot {
@@ -203,11 +213,20 @@ impl Performance<'_> {
         });
         let is_as_demanded = |play: &Self| {
             let fixed = play.state.final_commit_of_leader(plan.term);
-            plan.rows(|row, part| part.end.commit > 0 && part.end.commit != play.commit(row))
-                .is_empty()
+            plan.rows(|row, part| {
+                !(part.end.commit..=part.end.most_commit()).contains(&play.commit(row))
+            })
+            .is_empty()
                 && fixed.is_none_or(|index| index == play.commit(leader))
         };
-        if !self.tries(
+        if self.state.table.is_detailed() {
+            if !self.tries(
+                |play| play.pass_milestones(plan, reign, &copies, false),
+                is_as_demanded,
+            ) {
+                self.pass_milestones(plan, reign, &copies, true)?;
+            }
+        } else if !self.tries(
             |play| play.replicate_plainly(plan, leader, &copies),
             is_as_demanded,
         ) {
@@ -219,7 +238,7 @@ impl Performance<'_> {
             appends,
             copies,
         };
-        Round::play(&logs, plan.term, &planned, |row| {
+        Round::play(&self.state.membership, &logs, plan.term, &planned, |row| {
             plan.parts[row].ballot == Ballot::Elects
         })
     }
@@ -233,22 +252,8 @@ impl Performance<'_> {
         let offered = members(allowed & tree.prefixes[reign.tip] & !tree.prefixes[own])
             .map(|log| tree.logs[log]);
         let best = offered.min_by_key(|log| Reverse(shared(log, goal)));
-        best.filter(|log| is_cut || allowed >> own & 1 == 0 || *log == goal)
+        best.filter(|log| is_cut || self.is_eager || allowed >> own & 1 == 0 || *log == goal)
             .map_or(0, <[u64]>::len)
-    }
-
-    fn send(&mut self, leader: usize, row: usize, through: usize, is_answered: bool) -> Option<()> {
-        if !is_answered
-            && self.cluster.previous_index(leader, row) > shared(self.log(leader), self.log(row))
-        {
-            self.send(leader, row, 0, true)?;
-        }
-        self.act(Deed::Replicate {
-            leader: node(leader),
-            to: node(row),
-            through,
-            is_answered,
-        })
     }
 
     /// Sends entries, and loses the acknowledgement if the leader would otherwise commit more than it should.

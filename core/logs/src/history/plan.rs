@@ -6,122 +6,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::planned::{Ballot, Demand, Learning, Milestone, Part, Plan, Reign};
 use super::tree::{Set, Tree, members, up_to};
-use crate::rank::{before, majority, shared};
+use crate::membership::{is_member, sides};
+use crate::rank::{before, shared};
 use crate::state::{Rules, State};
 use crate::table::node;
-
-/// What must hold for a node between two terms.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Demand {
-    pub logs: Set,
-    /// Its commit index. Zero demands nothing, because a restart brings that about.
-    pub commit: usize,
-    /// Whether it has been a candidate, so that a late reply can tell it of a term.
-    pub has_stood: bool,
-    /// Whether it stands in the next term and keeps its commit index, which a leader cannot do.
-    pub stands_next: bool,
-}
-
-/// What a follower has to do with the leader's commit index.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Learning {
-    /// It keeps its own, or none is demanded of it.
-    #[default]
-    Nothing,
-    /// It must not hear from the leader, whose commit index is too high.
-    Unreached,
-    /// It hears from the leader when that has the demanded commit index.
-    Whole,
-    /// It gets a request that ends at the demanded index, which is below the leader's.
-    Part,
-}
-
-/// How a node takes part in the elections of a term.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Ballot {
-    #[default]
-    Open,
-    Stands,
-    /// It is in the majority that elects the leader.
-    Elects,
-    /// It votes for this candidate, if need be after the leader has cut its log.
-    Grants(usize),
-    Refuses(usize),
-    /// It learns of the term from the leader.
-    Follows,
-    /// It learns of the term from the reply to an old request.
-    IsTold,
-}
-
-/// The part of one node in one term.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Part {
-    pub start: Demand,
-    pub end: Demand,
-    pub ballot: Ballot,
-    pub learning: Learning,
-    /// Whether the leader counts its acknowledgements in order to commit.
-    pub acknowledges: bool,
-}
-
-/// The leader of a term. Its logs are numbers in the tree.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Reign {
-    pub leader: usize,
-    pub base: usize,
-    pub tip: usize,
-    /// The index of its own term up to which it commits, or 0.
-    pub commits: usize,
-}
-
-/// What happens in one term.
-#[derive(Clone, Debug)]
-pub(super) struct Plan {
-    pub term: u64,
-    pub reign: Option<Reign>,
-    pub parts: Vec<Part>,
-    /// How many earlier terms may have a leader that the table does not show.
-    spare: usize,
-}
-
-impl Plan {
-    fn with(&self, row: usize, change: impl FnOnce(&mut Part)) -> Self {
-        let mut plan = self.clone();
-        change(&mut plan.parts[row]);
-        plan
-    }
-
-    pub(super) fn rows(&self, fits: impl Fn(usize, &Part) -> bool) -> Vec<usize> {
-        (0..self.parts.len())
-            .filter(|&row| fits(row, &self.parts[row]))
-            .collect()
-    }
-
-    /// Each way to `enlist` enough of some rows that they form a majority with the leader. A row whose `cost` is zero
-    /// loses no option by it, and is always preferred.
-    fn majorities(
-        &self,
-        mut rows: Vec<usize>,
-        cost: impl Fn(&Part) -> u32,
-        enlist: impl Fn(&mut Part),
-    ) -> Vec<Self> {
-        let needed = majority(self.parts.len()) - 1;
-        rows.sort_by_key(|&row| cost(&self.parts[row]));
-        let free = rows
-            .partition_point(|&row| cost(&self.parts[row]) == 0)
-            .min(needed);
-        let fits = |chosen: &Set| {
-            chosen.count_ones() as usize == needed && chosen.trailing_ones() as usize >= free
-        };
-        let ways = (0..1 << rows.len()).filter(fits).map(|chosen| {
-            let mut plan = self.clone();
-            members(chosen).for_each(|at| enlist(&mut plan.parts[rows[at]]));
-            plan
-        });
-        ways.collect()
-    }
-}
 
 /// The decisions about a term, in their order.
 #[derive(Clone, Copy, Debug)]
@@ -129,9 +19,11 @@ enum Choice {
     Leader,
     Commit,
     Learning(usize),
-    Acknowledgements,
+    /// For the milestone that is so many before the last.
+    Acknowledgements(usize),
     Election,
     Vote(usize),
+    Standing,
 }
 
 /// The number of terms that remain, and the demands on the nodes with their kinds.
@@ -168,12 +60,14 @@ impl<'a> Planner<'a> {
         let mut choices = vec![Choice::Leader, Choice::Commit];
         let rows = 0..state.size();
         choices.extend(rows.clone().map(Choice::Learning));
-        choices.extend([Choice::Acknowledgements, Choice::Election]);
+        choices.extend((0..=state.table.changes.len()).map(Choice::Acknowledgements));
+        choices.push(Choice::Election);
         choices.extend(
             rows.clone()
                 .filter(|&row| state.vote(row).is_some())
                 .map(Choice::Vote),
         );
+        choices.extend(state.table.has_membership().then_some(Choice::Standing));
         let traits = |row: usize| {
             let is_chosen = rows
                 .clone()
@@ -183,11 +77,27 @@ impl<'a> Planner<'a> {
                 state.terms[row],
                 state.vote(row),
                 state.table.rows[row].is_down,
+                state.snapshot(row),
+                Vec::from_iter(
+                    state
+                        .membership
+                        .all()
+                        .flat_map(sides)
+                        .map(|side| side.contains(&node(row))),
+                ),
+                Vec::from_iter(
+                    state
+                        .table
+                        .rows
+                        .iter()
+                        .filter_map(|leader| leader.match_index(node(row))),
+                ),
             )
         };
-        let kind = |row| {
-            (0..row)
-                .find(|&other| traits(other) == traits(row))
+        let all = Vec::from_iter(rows.clone().map(traits));
+        let kind = |row: usize| {
+            all.iter()
+                .position(|other| *other == all[row])
                 .unwrap_or(row)
         };
         Self {
@@ -235,6 +145,11 @@ impl<'a> Planner<'a> {
             } else {
                 Ballot::Open
             },
+            learning: if self.state.still_stands(row, term) {
+                Learning::Unreached
+            } else {
+                Learning::Nothing
+            },
             ..Part::default()
         });
         let mut open = vec![(
@@ -243,6 +158,7 @@ impl<'a> Planner<'a> {
                 term,
                 reign: None,
                 parts: parts.collect(),
+                milestones: Vec::new(),
                 spare,
             },
         )];
@@ -283,13 +199,16 @@ impl<'a> Planner<'a> {
             (Choice::Leader, _) => self.leaders(&plan),
             (Choice::Commit, Some(reign)) => self.commits(&plan, reign),
             (Choice::Learning(row), Some(reign))
-                if row != reign.leader && plan.parts[row].end.commit > 0 =>
+                if row != reign.leader
+                    && plan.parts[row].end.commit > 0
+                    && plan.parts[row].learning != Learning::Unreached =>
             {
                 self.learnings(&plan, reign, row)
             }
-            (Choice::Acknowledgements, Some(reign)) if reign.commits > 0 => {
-                self.acknowledgements(&plan, reign)
+            (Choice::Acknowledgements(later), Some(reign)) if later < plan.milestones.len() => {
+                self.acknowledgements(&plan, reign, plan.milestones.len() - 1 - later)
             }
+            (Choice::Standing, _) => vec![self.standing(plan)],
             (Choice::Election, Some(reign)) => self.elections(plan, reign),
             (Choice::Election, None) => self.openers(plan),
             (Choice::Vote(row), _)
@@ -314,12 +233,21 @@ impl<'a> Planner<'a> {
         };
         let mut rows = plan.rows(|row, part| {
             let own = &state.table.rows[row];
-            // Within its term, only a restart makes a leader a follower.
+            // Within its term, only a restart or its own removal makes a leader a follower.
             let must_restart = part.end.stands_next
                 || !state.has_reached(row, term + 1) && !own.leads && !own.is_down;
+            let resigns = written.is_some_and(|tip| {
+                !state
+                    .membership
+                    .may_stand(row, tree.logs[tip], part.end.commit)
+            });
             named.is_none_or(|leader| leader == row)
                 && state.may_back(row, term, row)
-                && (part.end.commit == 0 || !must_restart || self.rules.may_keep_commit())
+                && !state.still_stands(row, term)
+                && (part.end.commit <= state.snapshot(row)
+                    || !must_restart
+                    || resigns
+                    || self.rules.may_keep_commit())
         });
         rows.sort_by_key(|&row| plan.parts[row].end.logs.count_ones());
         for leader in rows {
@@ -327,6 +255,9 @@ impl<'a> Planner<'a> {
             let may_lose = self.rules.may_send_early() && named.is_none() && end.commit == 0;
             for tip in members(written.map_or(end.logs, |log| 1 << log)) {
                 let base = tree.number(before(tree.logs[tip], term));
+                if !state.membership.may_stand(leader, tree.logs[base], 0) {
+                    continue;
+                }
                 let kept = if may_lose {
                     tree.prefixes[tip] & tree.extensions[base]
                 } else {
@@ -354,7 +285,8 @@ impl<'a> Planner<'a> {
     fn commits(&self, plan: &Plan, reign: Reign) -> Vec<Plan> {
         let [base, tip] = [reign.base, reign.tip].map(|log| self.tree.logs[log].len());
         let own = plan.parts[reign.leader].end.commit;
-        let is_fixed = own > 0 || self.state.final_commit_of_leader(plan.term).is_some();
+        let is_fixed = own > 0 && !plan.parts[reign.leader].end.is_least
+            || self.state.final_commit_of_leader(plan.term).is_some();
         let learners =
             plan.rows(|row, part| part.end.commit > 0 && self.state.has_reached(row, plan.term));
         let demanded = || learners.iter().map(|&row| plan.parts[row].end.commit);
@@ -362,6 +294,21 @@ impl<'a> Planner<'a> {
             .filter(|&index| index <= base)
             .chain([0])
             .collect();
+        let (membership, log) = (&self.state.membership, self.tree.logs[reign.tip]);
+        // For each configuration that the leader appends, the length of its log before, and what it must have committed.
+        let changes = Vec::from_iter(
+            membership
+                .entries(log)
+                .into_iter()
+                .filter(|entry| entry.0 > base)
+                .map(|(index, _)| (index - 1, membership.precondition(&log[..index]))),
+        );
+        inherited.extend(
+            changes
+                .iter()
+                .map(|change| change.1)
+                .filter(|&index| index <= base),
+        );
         let mut reached: BTreeSet<usize> = demanded()
             .map(|index| index.max(base + 1))
             .chain([0])
@@ -371,13 +318,55 @@ impl<'a> Planner<'a> {
         } else if is_fixed {
             reached = [own].into();
         }
-        let ways = inherited.iter().flat_map(|&first| {
-            reached.range(..=tip).map(move |&commits| Plan {
-                reign: Some(Reign { commits, ..reign }),
-                ..plan.with(reign.leader, |part| part.start.commit = first)
-            })
-        });
-        ways.collect()
+        let mut ways = Vec::new();
+        for &first in &inherited {
+            let milestone = |index, length| Milestone {
+                index,
+                length,
+                rows: Vec::new(),
+            };
+            let due = Vec::from_iter(
+                changes
+                    .iter()
+                    .filter(|change| change.1 > first)
+                    .map(|&(length, index)| milestone(index.max(base + 1), length)),
+            );
+            if due.iter().any(|step| step.index > step.length)
+                || !membership.may_stand(reign.leader, &log[..base], first)
+            {
+                continue;
+            }
+            let least = due.last().map_or(0, |step| step.index);
+            let is_exact =
+                |&row: &usize| !plan.parts[row].end.is_least && plan.parts[row].end.commit == first;
+            let is_least = first > 0
+                && (first == self.state.snapshot(reign.leader) || !learners.iter().any(is_exact));
+            let mut ends = reached.clone();
+            ends.extend((!is_fixed).then_some(least));
+            for &commits in ends
+                .range(least..=tip)
+                .filter(|&&commits| commits.max(first) >= own)
+            {
+                // The last commit may come before a change, and so go by an earlier configuration.
+                let earlier = changes
+                    .iter()
+                    .map(|change| change.0)
+                    .filter(|&length| commits > least && length >= commits);
+                for length in [tip].into_iter().chain(earlier) {
+                    let mut next = plan.with(reign.leader, |part| {
+                        (part.start.commit, part.start.is_least) = (first, is_least);
+                    });
+                    next.reign = Some(Reign { commits, ..reign });
+                    next.milestones = due
+                        .iter()
+                        .cloned()
+                        .chain((commits > least).then(|| milestone(commits, length)))
+                        .collect();
+                    ways.push(next);
+                }
+            }
+        }
+        ways
     }
 
     /// The logs that agree with the leader's up to an index.
@@ -395,19 +384,29 @@ impl<'a> Planner<'a> {
         let learns = |learning| {
             plan.with(row, |part| {
                 (part.learning, part.start.commit) = (learning, 0);
+                part.start.is_least = false;
                 part.end.logs &= self.sharing(reign, index);
             })
         };
-        let can_learn =
-            self.state.has_reached(row, plan.term) && index <= inherited.max(reign.commits);
-        if can_learn && (index > base || index == inherited) {
+        let is_least = plan.parts[row].end.is_least;
+        // A leader that commits its own removal steps down before it can tell anybody.
+        let stays = index <= inherited
+            || self.state.membership.may_stand(
+                reign.leader,
+                self.tree.logs[reign.tip],
+                index.max(base + 1),
+            );
+        let can_learn = stays
+            && self.state.has_reached(row, plan.term)
+            && index <= inherited.max(reign.commits);
+        if can_learn && (is_least || index > base || index == inherited) {
             return vec![learns(Learning::Whole)];
         }
         // By Leader Completeness, the leader was elected with whatever the node had committed.
         let keeps = (index <= base).then(|| {
             plan.with(row, |part| {
                 part.end.logs &= self.sharing(reign, index);
-                if inherited > index {
+                if inherited > index && !is_least {
                     part.learning = Learning::Unreached;
                 }
             })
@@ -418,8 +417,9 @@ impl<'a> Planner<'a> {
             .collect()
     }
 
-    fn acknowledgements(&self, plan: &Plan, reign: Reign) -> Vec<Plan> {
-        let wanted = self.sharing(reign, reign.commits);
+    fn acknowledgements(&self, plan: &Plan, reign: Reign, at: usize) -> Vec<Plan> {
+        let Milestone { index, length, .. } = plan.milestones[at];
+        let wanted = self.sharing(reign, index);
         if plan.parts[reign.leader].end.logs & wanted == 0 {
             return Vec::new();
         }
@@ -427,14 +427,25 @@ impl<'a> Planner<'a> {
             row != reign.leader
                 && self.state.has_reached(row, plan.term)
                 && part.end.logs & wanted != 0
+                && self
+                    .state
+                    .matched(plan.term, row)
+                    .is_none_or(|last| last >= index)
                 && matches!(part.learning, Learning::Nothing | Learning::Whole)
         });
         plan.majorities(
+            (
+                reign.leader,
+                self.state
+                    .membership
+                    .of(&self.tree.logs[reign.tip][..length]),
+            ),
             rows,
             |part| (part.end.logs & !wanted).count_ones(),
-            |part| {
-                part.end.logs &= wanted;
-                part.acknowledges = true;
+            |next, row| {
+                next.parts[row].end.logs &= wanted;
+                next.parts[row].acknowledges = true;
+                next.milestones[at].rows.push(row);
             },
         )
     }
@@ -446,7 +457,18 @@ impl<'a> Planner<'a> {
             if !state.has_reached(row, term) {
                 part.learning = Learning::Unreached;
             }
-            let sources = tree.sources(part.end.logs, reign.tip);
+            let matched = state.matched(term, row).filter(|&index| index > 0);
+            if let Some(index) = matched {
+                if part.learning == Learning::Unreached {
+                    return Vec::new();
+                }
+                part.end.logs &= self.sharing(reign, index);
+            }
+            let mut sources = tree.sources(part.end.logs, reign.tip);
+            if let Some(index) = matched {
+                // The first request that a follower accepts confirms all that it shares with the leader.
+                sources &= !self.sharing(reign, index + 1);
+            }
             part.start.logs = tree.older_than(term)
                 & match part.learning {
                     _ if row == reign.leader => 1 << reign.base,
@@ -467,10 +489,43 @@ impl<'a> Planner<'a> {
         });
         let cost =
             |part: &Part| (part.start.logs & !wanted).count_ones() + u32::from(part.end.has_stood);
-        plan.majorities(rows, cost, |part| {
-            part.start.logs &= wanted;
-            part.ballot = Ballot::Elects;
-        })
+        plan.majorities(
+            (reign.leader, state.membership.of(tree.logs[reign.base])),
+            rows,
+            cost,
+            |next, row| {
+                next.parts[row].start.logs &= wanted;
+                next.parts[row].ballot = Ballot::Elects;
+            },
+        )
+    }
+
+    /// Leaves each candidate the logs whose configuration lets it stand, and ask those who are to hear from it.
+    fn standing(&self, mut plan: Plan) -> Plan {
+        let (state, candidates) = (
+            self.state,
+            plan.rows(|_, part| part.ballot == Ballot::Stands),
+        );
+        for &candidate in &candidates {
+            let asked = plan.rows(|row, part| match part.ballot {
+                Ballot::Grants(other) | Ballot::Refuses(other) => other == candidate,
+                Ballot::Open => {
+                    plan.reign.is_none()
+                        && candidates.len() == 1
+                        && state.terms[row] == plan.term
+                        && state.must_reach_term(row)
+                }
+                _ => false,
+            });
+            let start = &mut plan.parts[candidate].start;
+            start.logs &= self.tree.such_that(|log| {
+                state.membership.may_stand(candidate, log, start.commit)
+                    && asked
+                        .iter()
+                        .all(|&row| is_member(state.membership.of(log), row))
+            });
+        }
+        plan
     }
 
     /// Chooses a candidate for a term without a leader, if a node is to end in that term.

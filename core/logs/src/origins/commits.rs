@@ -7,56 +7,75 @@ use glassraft_base::{Wording, wording};
 
 use super::elections::Leaders;
 use crate::invariants::cell;
-use crate::rank::{majority, rank};
+use crate::membership::is_quorum;
+use crate::rank::rank;
 use crate::state::{Rules, State};
 use crate::table::node;
 use crate::violation::{Property, Violation};
 
+/// A term and an index after those of all entries.
+const EVER: (u64, usize) = (u64::MAX, 0);
+
 pub(super) fn check(state: &State<'_>, rules: Rules, leaders: &Leaders) -> Result<(), Violation> {
     let known = state.known();
     for &(row, log) in &known {
-        let Some(index) = state
-            .commit(row)
-            .filter(|&index| index > state.table.hidden())
-        else {
+        let index = state.least_commit(row);
+        if index <= state.table.hidden() || rank(&log[..index]) < state.table.guess.until {
             continue;
-        };
+        }
+        let is_exact = state.commit(row).is_some();
         let (prefix, term) = (&log[..index], log[index - 1]);
-        let Some(obstacle) = obstacle(state, rules, leaders, prefix) else {
+        let Some(obstacle) = obstacle(state, rules, leaders, prefix, EVER) else {
             continue;
         };
         // In its own term, a leader's commit index jumps straight to an entry of that term.
-        let leads = leaders
-            .get(&state.terms[row])
-            .is_some_and(|rows| *rows == [row]);
-        let may_tell =
-            |later: u64| later > term && state.has_reached(row, later + u64::from(leads));
+        let leads = is_exact
+            && leaders
+                .get(&state.terms[row])
+                .is_some_and(|rows| *rows == [row]);
+        let may_tell = |later: u64| {
+            later > term
+                && state.has_reached(row, later + u64::from(leads))
+                && !state.still_stands(row, later)
+        };
         let longer = (known.iter().filter(|(_, other)| other.starts_with(prefix)))
             .flat_map(|(_, other)| (index + 1..=other.len()).map(|end| &other[..end]));
-        let may_be_unseen =
-            state.size() - known.len() >= majority(state.size()) && may_tell(term + 1);
+        let may_be_unseen = has_unknown_quorum(state) && may_tell(term + 1);
         let sources: Vec<&[u64]> = longer
             .filter(|end| {
-                may_tell(rank(end).0) && self::obstacle(state, rules, leaders, end).is_none()
+                may_tell(rank(end).0) && self::obstacle(state, rules, leaders, end, EVER).is_none()
             })
             .collect();
-        // Once a follower has acknowledged an entry, no request of that leader ends before it.
+        // Once a follower has acknowledged an entry, no request of that leader ends before it. But a restart takes the
+        // commit index back to a snapshot, which may end anywhere.
         let is_counted = |end: &&[u64]| {
-            !may_tell(rank(end).0 + 1)
+            is_exact
+                && index > state.table.last_snapshot()
+                && !may_tell(rank(end).0 + 1)
                 && !leads
                 && log.starts_with(end)
-                && holders(state, end) == majority(state.size())
+                && !has_quorum(state, end, EVER, &|other| other != row)
         };
         if may_be_unseen || !sources.iter().all(is_counted) {
             continue;
         }
-        let mut reason = wording!(
-            "{node} has commit index {index}, but entry {index} was not committed in its own term {term}. {obstacle}",
-            node = node(row),
-            index = index,
-            term = term,
-            obstacle = obstacle
-        );
+        let mut reason = if is_exact {
+            wording!(
+                "{node} has commit index {index}, but entry {index} was not committed in its own term {term}. {obstacle}",
+                node = node(row),
+                index = index,
+                term = term,
+                obstacle = obstacle
+            )
+        } else {
+            wording!(
+                "{node} has applied entry {index}, but that entry was not committed in its own term {term}. {obstacle}",
+                node = node(row),
+                index = index,
+                term = term,
+                obstacle = obstacle
+            )
+        };
         let detail = if leads && state.terms[row] > term {
             Some(wording!(
                 "As the leader of term {term}, {node} can commit it only together with an entry of that term, and its commit index would then be higher (Figure 8).",
@@ -84,22 +103,62 @@ pub(super) fn check(state: &State<'_>, rules: Rules, leaders: &Leaders) -> Resul
     Ok(())
 }
 
-/// How many nodes may have a log, or one that continues it.
-fn holders(state: &State<'_>, log: &[u64]) -> usize {
-    let may_hold = |&row: &usize| {
-        state.has_reached(row, rank(log).0)
+/// Whether the unknown logs may hold a committed entry that no known log has.
+pub(super) fn has_unknown_quorum(state: &State<'_>) -> bool {
+    state
+        .membership
+        .all()
+        .any(|any| is_quorum(any, &|row| state.logs[row].is_none()))
+}
+
+/// Whether enough of the nodes that `count` may have a log, in a configuration by which the leader that completed it
+/// went before it appended the entry `until`.
+fn has_quorum(
+    state: &State<'_>,
+    log: &[u64],
+    until: (u64, usize),
+    count: &dyn Fn(usize) -> bool,
+) -> bool {
+    let may_hold = |row: usize| {
+        count(row)
+            && state.has_reached(row, rank(log).0)
             && state.logs[row]
                 .as_ref()
                 .is_none_or(|own| own.starts_with(log))
     };
-    (0..state.size()).filter(may_hold).count()
+    let later = state
+        .membership
+        .changes
+        .range(rank(log)..)
+        .take_while(|(entry, _)| entry.0 == rank(log).0 && **entry < until);
+    later
+        .map(|(_, own)| own)
+        .chain([state.membership.of(log)])
+        .any(|own| is_quorum(own, &may_hold))
 }
 
-/// Why the last entry of a log cannot have been committed by the leader that created it.
-fn obstacle(state: &State<'_>, rules: Rules, leaders: &Leaders, log: &[u64]) -> Option<Wording> {
+/// Why the last entry of a log cannot have been committed by the leader that created it, before the entry `until`.
+pub(super) fn obstacle(
+    state: &State<'_>,
+    rules: Rules,
+    leaders: &Leaders,
+    log: &[u64],
+    until: (u64, usize),
+) -> Option<Wording> {
     let (term, index) = rank(log);
-    if holders(state, log) < majority(state.size()) {
-        return Some(wording!("No majority has it."));
+    if !has_quorum(state, log, until, &|_| true) {
+        return Some(if state.table.has_membership() {
+            wording!("Too few of the members have it.")
+        } else {
+            wording!("No majority has it.")
+        });
+    }
+    if !has_quorum(state, log, until, &|row| {
+        state.matched(term, row).is_none_or(|last| last >= index)
+    }) {
+        return Some(wording!(
+            "By the leader's matchIndex, too few nodes have acknowledged it."
+        ));
     }
     for (row, other) in state
         .known()
@@ -121,7 +180,9 @@ fn obstacle(state: &State<'_>, rules: Rules, leaders: &Leaders, log: &[u64]) -> 
     }
     // A leader that restarts forgets its commit index, and only a later leader can tell it another.
     let is_behind = |&row: &usize| {
-        let has_kept = |own| state.table.rows[row].leads || own > 0 && !rules.may_keep_commit();
+        let has_kept = |own| {
+            state.table.rows[row].leads || own > state.snapshot(row) && !rules.may_keep_commit()
+        };
         state.terms[row] == term
             && state
                 .commit(row)

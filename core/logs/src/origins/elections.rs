@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use glassraft_base::{NodeId, Wording, wording};
 
-use crate::rank::{before, majority, rank};
+use crate::rank::before;
 use crate::state::{Rules, State};
 use crate::table::node;
 use crate::violation::{Property, Violation};
@@ -36,7 +36,11 @@ pub(super) fn check(state: &State<'_>, rules: Rules) -> Result<Leaders, Violatio
         settled: state.logs.iter().map(Option::as_deref).collect(),
         later_leaders: vec![0; state.size()],
     };
-    for number in (1..=state.highest).rev().filter(|_| state.is_dated) {
+    // Nothing is certain about the terms that a snapshot hides.
+    for number in (state.table.guess.until.0.max(1)..=state.highest)
+        .rev()
+        .filter(|_| state.is_dated)
+    {
         (term.number, term.tip) = (number, state.tip(number));
         let leaders = term.leaders()?;
         (0..state.size()).try_for_each(|row| term.check_vote(row, &leaders))?;
@@ -62,7 +66,10 @@ impl<'a> Term<'a> {
     /// The log of a node when the term began, if it is certain whichever of these nodes led.
     fn at_start(&self, row: usize, leaders: &[usize]) -> Option<&'a [u64]> {
         let log = self.settled[row]?;
-        if log.is_empty() || !self.state.has_reached(row, self.number) {
+        if log.is_empty()
+            || self.state.still_stands(row, self.number)
+            || !self.state.has_reached(row, self.number)
+        {
             return Some(log);
         }
         let may_have_sent = |&leader: &usize| {
@@ -99,7 +106,7 @@ impl<'a> Term<'a> {
         let logs = self
             .at_start(row, &[leader])
             .zip(self.log_as_leader(leader));
-        logs.is_some_and(|(own, other)| rank(own) > rank(before(other, self.number)))
+        logs.is_some_and(|(own, other)| self.state.outranks(own, before(other, self.number)))
     }
 
     fn leaders(&self) -> Result<Vec<usize>, Violation> {
@@ -108,13 +115,14 @@ impl<'a> Term<'a> {
         let fits = |&row: &usize| {
             named.is_none_or(|leader| leader == row)
                 && state.has_reached(row, term)
+                && !state.still_stands(row, term)
                 && self.may_have_written(row)
         };
         let writers: Vec<usize> = (0..state.size()).filter(fits).collect();
         let can_win = |&leader: &usize| {
-            let voters = (0..state.size())
-                .filter(|&row| state.may_back(row, term, leader) && !self.refuses(row, leader));
-            state.may_back(leader, term, leader) && voters.count() >= majority(state.size())
+            let votes = |row| state.may_back(row, term, leader) && !self.refuses(row, leader);
+            let log = self.log_as_leader(leader).map(|own| before(own, term));
+            state.may_back(leader, term, leader) && state.membership.may_elect(leader, log, &votes)
         };
         let leaders: Vec<usize> = writers.iter().copied().filter(can_win).collect();
         if leaders.is_empty() && (self.tip.is_some() || named.is_some()) {
@@ -133,7 +141,10 @@ impl<'a> Term<'a> {
         );
         let mut property = Property::Vote;
         for row in 0..state.size() {
-            let detail = if writers
+            let base = self.tip.map(|tip| before(tip, term));
+            let detail = if base.is_some_and(|log| !state.membership.may_stand(row, log, 0)) {
+                wording!("{node} was not a member.", node = node(row))
+            } else if writers
                 .iter()
                 .any(|&leader| !state.may_back(row, term, leader))
             {
@@ -154,6 +165,10 @@ impl<'a> Term<'a> {
 
     fn missing_vote(&self, row: usize) -> Wording {
         match self.state.vote(row).flatten() {
+            _ if self.state.still_stands(row, self.number) => wording!(
+                "{node} is a candidate, so it has voted for itself.",
+                node = node(row)
+            ),
             _ if self.state.has_stood(row, self.number) => {
                 wording!(
                     "{node} received a vote in that term, so it stood and voted for itself.",
@@ -204,7 +219,7 @@ impl<'a> Term<'a> {
             let logs = self
                 .at_start(row, leader)
                 .zip(led.or(self.at_start(candidate, leader)));
-            logs.is_some_and(|(own, other)| rank(own) > rank(other))
+            logs.is_some_and(|(own, other)| self.state.outranks(own, other))
         };
         leaders.chunks(1).all(under) && (self.tip.is_some() || under(&[]))
     }

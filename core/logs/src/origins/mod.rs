@@ -1,7 +1,8 @@
-//! Checks that the votes and commit indexes of a table can have come about. Each violation found here is certain.
+//! Checks that the votes, configurations and commit indexes of a table can have come about. Each violation found here is certain.
 //!
 //! Unlike those that [`consistency`](crate::consistency) finds, it does no harm to nodes that start from the table.
 
+mod changes;
 mod commits;
 mod elections;
 
@@ -9,6 +10,8 @@ use crate::state::{Rules, State};
 use crate::violation::Violation;
 
 pub(crate) fn check(state: &State<'_>, rules: Rules) -> Result<(), Violation> {
+    changes::check(state, &|log| changes::misfit(state, log))?;
     let leaders = elections::check(state, rules)?;
+    changes::check(state, &|log| changes::haste(state, rules, &leaders, log))?;
     commits::check(state, rules, &leaders)
 }

@@ -4,13 +4,14 @@
 
 use glassraft_base::{shorten, wording};
 
-use super::tokens::{Kind, Token};
+use super::phrases::{Change, Cursor, Members};
+use super::tokens::{Kind, Token, is_plain_name};
 use crate::error::{Place, TableError};
 
 /// Words that make a setting a sentence, and mean nothing.
 const FILLERS: &str = "is are was has have had the in of for and with at to up as just now new old \
     stale current currently its log logs all every each everyone nodes servers followers candidate off \
-    possible already been hline";
+    possible already been hline only";
 const LEADS: &str = "leads leader lead leading elected";
 const DOWN: &str =
     "down crashed offline dead failed stopped cut partitioned isolated disconnected unreachable";
@@ -28,6 +29,21 @@ pub(super) enum Fact {
     /// Without a peer, it holds for all.
     NextIndex(Option<Token>, u64),
     FirstIndex(u64),
+    Candidate,
+    Applied(u64),
+    /// The index of its last entry, and maybe the term.
+    Snapshot(u64, Option<u64>),
+    /// Values without peers are in the order of the rows.
+    MatchIndexes(Vec<(Option<Token>, u64)>),
+    Members(Members),
+}
+
+/// What a cell holds besides a term.
+#[derive(Clone, Debug)]
+pub(super) enum Mark {
+    /// It is the last entry of a snapshot, with this index and term.
+    Snapshot(u64, u64),
+    Change(Change),
 }
 
 #[derive(Clone, Debug, Default)]
@@ -39,6 +55,8 @@ pub(super) struct Clause {
     pub has_colon: bool,
     /// Whether it calls its numbers indexes.
     pub has_indexes: bool,
+    /// Each with the place of a number in the body, and the digit of that number which it belongs to.
+    pub marks: Vec<(Place, usize, Mark)>,
 }
 
 impl Clause {
@@ -60,6 +78,8 @@ struct Parser<'a> {
     rest: &'a [Token],
     done: Vec<Clause>,
     clause: Clause,
+    /// Whether the clause has a verb or follows unlabelled logs, so that it is not a row.
+    is_sentence: bool,
 }
 
 pub(super) fn clauses(line: &[Token]) -> Result<Vec<Clause>, TableError> {
@@ -67,10 +87,16 @@ pub(super) fn clauses(line: &[Token]) -> Result<Vec<Clause>, TableError> {
         rest: line,
         done: Vec::new(),
         clause: Clause::default(),
+        is_sentence: false,
     };
     parser.begin(line[0].place);
     parser.list_marker();
-    while let Some(token) = parser.take(|_| true) {
+    while let Some((token, rest)) = parser.rest.split_first() {
+        if let Some(after) = parser.phrase(token) {
+            parser.rest = after;
+            continue;
+        }
+        parser.rest = rest;
         match token.kind {
             Kind::Word => parser.word(token)?,
             Kind::Number => parser.clause.body.push(token.clone()),
@@ -92,6 +118,95 @@ impl<'a> Parser<'a> {
         Some(first)
     }
 
+    /// Reads a phrase that begins with the next token, and returns what follows it.
+    fn phrase(&mut self, first: &Token) -> Option<&'a [Token]> {
+        let [mut mark, mut snapshot, mut members, mut matched] = [Cursor(self.rest); 4];
+        if first.kind != Kind::Word {
+            let change = mark.mark()?;
+            return self.mark(Mark::Change(change), mark.0, false);
+        }
+        // `a` is an article only after a subject, and otherwise the name of a node.
+        let has_subject = !self.clause.names.is_empty() && !self.clause.has_log();
+        let (fact, rest) = match snapshot
+            .snapshot()
+            .filter(|_| has_subject || !first.is_word("a"))
+        {
+            Some((index, Some(term)))
+                if !has_subject || self.clause.has_colon || !self.is_sentence =>
+            {
+                return self.snapshot_cell(first, index, term, snapshot.0);
+            }
+            Some((index, term)) => (Fact::Snapshot(index, term), snapshot.0),
+            None => match members.members() {
+                Some(found) => (Fact::Members(found), members.0),
+                None => (Fact::MatchIndexes(matched.match_indexes()?), matched.0),
+            },
+        };
+        self.clause.facts.push(fact);
+        Some(rest)
+    }
+
+    /// Lets a digit stand for a snapshot, so that the layout treats it like any other entry.
+    fn snapshot_cell(
+        &mut self,
+        first: &Token,
+        index: u64,
+        term: u64,
+        after: &'a [Token],
+    ) -> Option<&'a [Token]> {
+        let is_labelled = !self.clause.names.is_empty();
+        let mut cell = Token {
+            kind: Kind::Number,
+            text: term.clamp(1, 9).to_string(),
+            ..first.clone()
+        };
+        let rest = match after {
+            [plus, tail @ ..] if plus.is_sign("+") => tail,
+            [close, next, ..]
+                if close.is_sign("])") && next.is_number() && (is_labelled || !next.is_apart) =>
+            {
+                cell.is_apart |= self.clause.body.pop_if(|open| open.is_sign("[(")).is_some();
+                &after[1..]
+            }
+            _ => after,
+        };
+        // In `S1: snapshot(5,3) 34`, each digit is a term.
+        let cells = rest
+            .iter()
+            .take_while(|next| next.kind != Kind::Word)
+            .filter(|next| next.is_number());
+        let are_digits = is_labelled
+            && term <= 9
+            && cells.count() == 1
+            && cell.text.bytes().chain(rest[0].text.bytes()).is_sorted();
+        self.clause.body.push(cell);
+        self.mark(Mark::Snapshot(index, term), rest, are_digits)
+    }
+
+    /// Marks the last digit so far. Digits that follow the mark directly continue the same number.
+    fn mark(
+        &mut self,
+        mark: Mark,
+        mut rest: &'a [Token],
+        spans_space: bool,
+    ) -> Option<&'a [Token]> {
+        let number = self
+            .clause
+            .body
+            .last_mut()
+            .filter(|last| last.is_number())?;
+        self.clause
+            .marks
+            .push((number.place, number.text.len() - 1, mark));
+        if rest
+            .first()
+            .is_some_and(|next| next.is_number() && (spans_space || !next.is_apart))
+        {
+            number.text += &rest.split_off_first()?.text;
+        }
+        Some(rest)
+    }
+
     /// Skips what may stand between a setting and its value.
     fn skip_links(&mut self) {
         let is_link = |it: &Token| {
@@ -106,6 +221,10 @@ impl<'a> Parser<'a> {
             self.done.push(old);
         }
         self.clause.place = place;
+        self.is_sentence = self
+            .done
+            .iter()
+            .any(|done| done.has_log() && done.names.is_empty());
     }
 
     /// Reads a number that labels a row, as in `1:`, `(1)` or `1.`, and skips a bullet before a label.
@@ -165,7 +284,14 @@ impl<'a> Parser<'a> {
     fn word(&mut self, token: &'a Token) -> Result<(), TableError> {
         let has_log = self.clause.has_log();
         let is_labelled = !self.clause.names.is_empty();
-        if is_cell(token) && !self.sees(0, |it| it.is_sign(":")) {
+        self.is_sentence |= token.is_word("has have");
+        let is_article = token.is_word("a")
+            && is_labelled
+            && !has_log
+            && self.sees(0, |next| next.is_word("candidate"));
+        if is_article || token.is_word("last") && self.sees(0, |next| next.is_word("applied")) {
+            // The next word says it all.
+        } else if is_cell(token) && !self.sees(0, |it| it.is_sign(":")) {
             self.clause.body.push(as_cell(token));
         } else if token.is_word("term terms") && self.heads_a_row() {
             // The row of terms below a row of indexes.
@@ -194,6 +320,15 @@ impl<'a> Parser<'a> {
             self.clause.names.push(name);
         }
         Ok(())
+    }
+
+    /// Whether the word just taken is about a named node, and is not the label of a row.
+    fn has_subject(&self) -> bool {
+        if self.clause.names.is_empty() {
+            self.sees(0, |next| next.kind == Kind::Word && is_plain_name(next))
+        } else {
+            !self.clause.has_log() || !self.sees(0, |next| next.is_sign(":"))
+        }
     }
 
     /// Whether several numbers follow, and no setting came before.
@@ -242,6 +377,10 @@ impl<'a> Parser<'a> {
             Fact::Leads
         } else if token.is_word(DOWN) {
             Fact::Down
+        } else if token.is_word("candidate candidates stands stand") && self.has_subject() {
+            Fact::Candidate
+        } else if token.is_word("applied lastapplied") {
+            Fact::Applied(self.number(token)?)
         } else if token.is_word("term currentterm") {
             Fact::Term(self.number(token)?)
         } else if token.is_word("commit commits commitindex") {
@@ -280,14 +419,6 @@ impl<'a> Parser<'a> {
             return Ok(None);
         }))
     }
-}
-
-/// Whether a name can only be a node's, such as `S1`, `b` or `Server 2`.
-pub(super) fn is_plain_name(name: &Token) -> bool {
-    name.text.chars().count() == 1
-        || name
-            .text
-            .contains(|it: char| it == ' ' || it.is_ascii_digit())
 }
 
 /// Whether a word stands for a cell: `empty`, `unknown`, or a term as in `T2`.

@@ -370,6 +370,7 @@ pub(super) fn transposed(head: &Clause, lines: &[Clause]) -> Result<Vec<Clause>,
     let labelled = |name: &Token| Clause {
         place: name.place,
         names: vec![name.clone()],
+        marks: lines.iter().flat_map(|line| line.marks.clone()).collect(),
         has_colon: true,
         ..Clause::default()
     };

@@ -1,10 +1,13 @@
 //! Reads a table as people write it. `docs/tables.md` describes the forms.
 //!
 //! The text becomes [`tokens`], and these [`clauses`], each of which is a row or a setting. [`layout`] finds the cells
-//! of each log, [`terms`] their meaning, and [`settings`] applies the rest.
+//! of each log, [`terms`] their meaning, and [`settings`] applies the rest. Configurations and snapshots have
+//! [`phrases`] of their own, and the [`members`] are worked out last.
 
 mod clauses;
 mod layout;
+mod members;
+mod phrases;
 mod settings;
 mod terms;
 mod tokens;
@@ -13,10 +16,10 @@ use std::str::FromStr;
 
 use glassraft_base::{Wording, shorten, wording};
 
-use self::clauses::{Clause, is_cell, is_plain_name, not_understood};
+use self::clauses::{Clause, is_cell, not_understood};
 use self::layout::Strip;
 use self::settings::{Draft, key, number_in};
-use self::tokens::{Kind, Token};
+use self::tokens::{Kind, Token, is_plain_name};
 use crate::error::TableError;
 use crate::row::Row;
 use crate::table::{MAX_ROWS, Table, node, too_many_rows};
@@ -98,11 +101,13 @@ impl Table {
             }
         };
         let labels = labels(&mut strips, &mut remarks)?;
-        let logs = terms::logs(&strips, &mut remarks)?;
+        let mut marked = Vec::new();
+        let logs = terms::logs(&strips, &mut marked, &mut remarks)?;
         let mut draft = Draft {
             rows: logs.into_iter().map(Row::new).collect(),
             labels,
             first_index: first_index.unwrap_or(1),
+            members: Vec::new(),
         };
         if !strips.is_empty() {
             let in_rows = strips
@@ -112,11 +117,14 @@ impl Table {
             let all: Vec<_> = in_rows
                 .chain(settings.iter().map(|clause| (None, clause)))
                 .collect();
-            draft.apply(&all)?;
+            draft.apply(&all, &marked)?;
         }
         remarks.dedup();
         Ok(Reading {
-            table: Self::of_rows(draft.rows, draft.first_index)?,
+            table: members::apply(
+                &draft,
+                Self::of_rows(draft.rows.clone(), draft.first_index)?,
+            )?,
             remarks,
             labels: draft.labels,
         })

@@ -2,11 +2,19 @@
 
 use glassraft_base::wording;
 
-use super::clauses::{Clause, Fact, not_understood};
+use super::clauses::{Clause, Fact, Mark, not_understood};
+use super::phrases::Members;
+use super::terms::Marked;
 use super::tokens::Token;
-use crate::error::TableError;
+use crate::covered;
+use crate::error::{Place, TableError};
+use crate::membership::Changes;
+use crate::rank::length;
 use crate::row::{Row, commit_everywhere};
-use crate::table::{MAX_FIRST_INDEX, MAX_TERM, first_index_out_of_range, node, term_out_of_range};
+use crate::table::{
+    MAX_FIRST_INDEX, MAX_ROWS, MAX_TERM, first_index_out_of_range, node, snapshot_out_of_range,
+    term_out_of_range, too_many_rows,
+};
 
 /// The number in a name such as `S2`, `n2` or `Server 2`.
 pub(super) fn number_in(name: &str) -> Option<usize> {
@@ -31,10 +39,12 @@ pub(super) struct Draft {
     pub rows: Vec<Row>,
     pub labels: Vec<Option<String>>,
     pub first_index: u64,
+    /// What is said about configurations, and of which rows. It is applied once the logs are complete.
+    pub members: Vec<(Place, Vec<usize>, Members)>,
 }
 
 impl Draft {
-    fn find(&self, name: &Token) -> Result<usize, TableError> {
+    pub(super) fn find(&self, name: &Token) -> Result<usize, TableError> {
         let wanted = key(&name.text);
         let labelled = |test: &dyn Fn(&str) -> bool| {
             (self.labels.iter()).position(|label| label.as_deref().is_some_and(test))
@@ -76,12 +86,17 @@ impl Draft {
     }
 
     /// Applies settings, each either to the row that it stands in or to the nodes that it names.
-    pub(super) fn apply(&mut self, clauses: &[(Option<usize>, &Clause)]) -> Result<(), TableError> {
+    pub(super) fn apply(
+        &mut self,
+        clauses: &[(Option<usize>, &Clause)],
+        marked: &[Marked],
+    ) -> Result<(), TableError> {
         // Other settings depend on the first index and on who leads, and one for all nodes yields to one for some.
         let turn = |fact: &Fact, is_general: bool| match fact {
             Fact::FirstIndex(_) => 0,
             Fact::Leads => 1 + u8::from(is_general),
-            _ => 4 - u8::from(is_general),
+            Fact::MatchIndexes(_) | Fact::Snapshot(..) => 4 - u8::from(is_general),
+            _ => 6 - u8::from(is_general),
         };
         let mut steps = Vec::new();
         for &(row, clause) in clauses {
@@ -95,7 +110,19 @@ impl Draft {
             );
         }
         steps.sort_by_key(|step| step.0);
-        for (_, row, clause, fact, about_leader) in steps {
+        let (early, late) = steps.split_at(steps.partition_point(|step| step.0 == 0));
+        early.iter().try_for_each(|&(_, _, clause, fact, _)| {
+            clause.names.iter().try_for_each(|name| {
+                if clause.has_log() {
+                    Ok(())
+                } else {
+                    self.find(name).map(drop)
+                }
+            })?;
+            self.set(clause, fact, &[])
+        })?;
+        self.place_marks(marked)?;
+        for &(_, row, clause, fact, about_leader) in late {
             let named: Vec<usize> = match row {
                 Some(row) => vec![row],
                 None if about_leader && clause.names.is_empty() => self.leaders(),
@@ -110,6 +137,176 @@ impl Draft {
         Ok(())
     }
 
+    /// Moves the entries after each snapshot to their indexes, and notes the configuration entries.
+    fn place_marks(&mut self, marked: &[Marked]) -> Result<(), TableError> {
+        let snapshots =
+            Vec::from_iter(
+                marked
+                    .iter()
+                    .filter_map(|&(row, at, place, ref mark)| match *mark {
+                        Mark::Snapshot(index, term) => Some((row, at, place, index, term)),
+                        Mark::Change(_) => None,
+                    }),
+            );
+        let mut starts = vec![self.first_index; self.rows.len()];
+        // If the columns begin just after a snapshot, all nodes have its last entry.
+        if let Some(&(.., index, term)) = snapshots
+            .iter()
+            .find(|own| own.3 > 0 && own.3 == self.first_index - 1)
+        {
+            self.first_index = index;
+            for row in (0..self.rows.len()).filter(|&row| snapshots.iter().all(|own| own.0 != row))
+            {
+                self.rows[row]
+                    .log
+                    .iter_mut()
+                    .for_each(|log| log.insert(0, term));
+            }
+        }
+        for (row, at, place, index, term) in snapshots {
+            if at > 0 {
+                return Err(TableError::at(
+                    place,
+                    wording!(
+                        "A snapshot must be at the beginning of its row, as in snapshot(5,2)23."
+                    ),
+                ));
+            }
+            self.begin_with_snapshot(row, place, index, term)?;
+            starts[row] = index;
+        }
+        for (row, at, place, mark) in marked {
+            if let Mark::Change(change) = mark {
+                self.members.push((
+                    *place,
+                    vec![*row],
+                    Members::Entry(Some(starts[*row] + *at as u64), None, change.clone()),
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Puts a snapshot in the place of a row's first cell, if it has one.
+    fn begin_with_snapshot(
+        &mut self,
+        row: usize,
+        place: Place,
+        index: u64,
+        term: u64,
+    ) -> Result<(), TableError> {
+        if !(self.first_index..=MAX_FIRST_INDEX).contains(&index) {
+            return Err(TableError::at(place, snapshot_out_of_range()));
+        } else if !(1..=MAX_TERM).contains(&term) {
+            return Err(TableError::at(place, term_out_of_range()));
+        }
+        let own = &mut self.rows[row];
+        let mut log = vec![0; length(index - self.first_index)];
+        log.push(term);
+        log.extend(own.log.iter().flatten().skip(1));
+        (own.log, own.snapshot, own.is_folded) = (Some(log), index, true);
+        covered::fill(
+            &mut self.rows,
+            length(self.first_index - 1),
+            &Changes::new(),
+        );
+        Ok(())
+    }
+
+    /// Without names, the snapshot is for all nodes that have its last entry.
+    fn set_snapshot(
+        &mut self,
+        place: Place,
+        named: &[usize],
+        index: u64,
+        term: Option<u64>,
+    ) -> Result<(), TableError> {
+        let column = index.checked_sub(self.first_index).map(length);
+        let holders = Vec::from_iter((0..self.rows.len()).filter(|&row| {
+            let cell = self.rows[row]
+                .log()
+                .zip(column)
+                .map(|(log, at)| log.get(at));
+            cell.map_or(term.is_none(), |entry| {
+                entry.is_some_and(|&own| term.is_none_or(|stated| stated == own))
+            })
+        }));
+        let unfit = Err(TableError::at(place, snapshot_out_of_range()));
+        if named.is_empty() && holders.is_empty() {
+            return unfit;
+        }
+        for &row in if named.is_empty() { &holders } else { named } {
+            match term {
+                _ if holders.contains(&row)
+                    && index >= self.rows[row].snapshot * u64::from(self.rows[row].is_folded) =>
+                {
+                    self.rows[row].snapshot = index;
+                }
+                Some(last) if self.rows[row].log() == Some(&[]) => {
+                    self.begin_with_snapshot(row, place, index, last)?;
+                }
+                _ => return unfit,
+            }
+        }
+        Ok(())
+    }
+
+    fn set_match_indexes(
+        &mut self,
+        place: Place,
+        named: &[usize],
+        values: &[(Option<Token>, u64)],
+    ) -> Result<(), TableError> {
+        let unclear = Err(TableError::at(
+            place,
+            wording!(
+                "Name one leader, and give its matchIndex for each follower, as in “n1 leads; matchIndex 4 3” or “n1 matchIndex n2 4”."
+            ),
+        ));
+        let is_list = values.iter().all(|(peer, _)| peer.is_none());
+        // In `n2 matchIndex 3`, a follower is the peer.
+        let names_peers =
+            is_list && values.len() == 1 && named.iter().all(|&row| !self.rows[row].leads);
+        let owner = match (named, &self.leaders()[..]) {
+            (&[row], _) if !names_peers => row,
+            (_, &[leader]) if named.is_empty() || names_peers => leader,
+            ([], []) => 0,
+            _ => return unclear,
+        };
+        self.rows[owner].leads |= self.leaders().is_empty();
+        // A question may show only the leader's log.
+        if self.rows.len() == 1 {
+            if values.len() >= MAX_ROWS {
+                return Err(TableError::at(place, too_many_rows()));
+            }
+            self.rows.resize(values.len() + 1, Row::new(None));
+            self.labels.resize(values.len() + 1, None);
+        }
+        let mut peers = Vec::from_iter(
+            (0..self.rows.len()).filter(|&row| row != owner || values.len() == self.rows.len()),
+        );
+        if !is_list {
+            peers = values
+                .iter()
+                .flat_map(|(peer, _)| peer)
+                .map(|name| self.find(name))
+                .collect::<Result<_, _>>()?;
+        } else if names_peers && !named.is_empty() {
+            peers = named.to_vec();
+        }
+        if values.len() > 1 && values.len() != peers.len() {
+            return unclear;
+        }
+        let pairs = peers
+            .into_iter()
+            .zip(values.iter().cycle())
+            .filter(|&(row, _)| row != owner);
+        self.rows[owner]
+            .match_indexes
+            .extend(pairs.map(|(row, value)| (node(row), value.1)));
+        Ok(())
+    }
+
     fn set(&mut self, clause: &Clause, fact: &Fact, named: &[usize]) -> Result<(), TableError> {
         let refuse = |problem| Err(TableError::at(clause.place, problem));
         let all: Vec<usize> = (0..self.rows.len()).collect();
@@ -118,13 +315,34 @@ impl Draft {
             Fact::FirstIndex(index @ 1..=MAX_FIRST_INDEX) => self.first_index = index,
             Fact::FirstIndex(_) => return refuse(first_index_out_of_range()),
             Fact::Term(term) if term > MAX_TERM => return refuse(term_out_of_range()),
-            Fact::Leads | Fact::Down if named.is_empty() => {
+            Fact::Leads if all.len() == 1 => self.rows[0].leads = true,
+            Fact::Leads | Fact::Down | Fact::Candidate if named.is_empty() => {
                 return refuse(wording!(
                     "Say which node is meant, as in “n1 leads” or “n2 is down”."
                 ));
             }
             Fact::Leads => rows.iter().for_each(|&row| self.rows[row].leads = true),
             Fact::Down => rows.iter().for_each(|&row| self.rows[row].is_down = true),
+            Fact::Candidate => rows
+                .iter()
+                .for_each(|&row| self.rows[row].is_candidate = true),
+            Fact::Applied(index) if named.is_empty() => {
+                let mut reached = self.rows.clone();
+                commit_everywhere(&mut reached, self.first_index, index);
+                rows.iter()
+                    .for_each(|&row| self.rows[row].applied = reached[row].commit);
+            }
+            Fact::Applied(index) => rows
+                .iter()
+                .for_each(|&row| self.rows[row].applied = Some(index)),
+            Fact::Snapshot(index, term) => self.set_snapshot(clause.place, named, index, term)?,
+            Fact::MatchIndexes(ref values) => {
+                self.set_match_indexes(clause.place, named, values)?;
+            }
+            Fact::Members(ref said) => {
+                self.members
+                    .push((clause.place, named.to_vec(), said.clone()));
+            }
             Fact::Term(term) => rows
                 .iter()
                 .for_each(|&row| self.rows[row].term = Some(term)),

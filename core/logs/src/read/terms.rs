@@ -2,9 +2,9 @@
 
 use glassraft_base::{Wording, wording};
 
-use super::clauses::is_plain_name;
+use super::clauses::Mark;
 use super::layout::{Strip, read_as_two_entries};
-use super::tokens::{Token, counts_up};
+use super::tokens::{Token, counts_up, is_plain_name};
 use crate::error::{Place, TableError};
 use crate::table::{
     MAX_ENTRIES, MAX_FIRST_INDEX, MAX_TERM, first_index_out_of_range, term_out_of_range,
@@ -61,6 +61,9 @@ pub(super) fn take_indexes(
     let [head, rows @ ..] = &strips[..] else {
         return Ok(None);
     };
+    if !head.clause.marks.is_empty() {
+        return Ok(None);
+    }
     let indexes = values(head);
     let has_corner = head
         .clause
@@ -184,7 +187,8 @@ fn check_alignment(head: &Strip, strip: &Strip) -> Result<(), TableError> {
             .position(|index| index.place.1 == token.place.1 || end(index) == end(token))
     };
     let columns: Option<Vec<usize>> = strip.numbers().map(below).collect();
-    let is_spaced = !strip.clause.body.iter().any(Token::is_separator);
+    let is_spaced =
+        strip.clause.marks.is_empty() && !strip.clause.body.iter().any(Token::is_separator);
     let skipped = columns
         .filter(|all| is_spaced && all.first() == Some(&0))
         .and_then(|all| all.iter().enumerate().position(|(at, &column)| column > at));
@@ -194,9 +198,13 @@ fn check_alignment(head: &Strip, strip: &Strip) -> Result<(), TableError> {
     }
 }
 
+/// A mark with its row, the position of its entry among the cells, and its place in the text.
+pub(super) type Marked = (usize, usize, Place, Mark);
+
 /// The logs; `None` for an unknown one.
 pub(super) fn logs(
     strips: &[Strip],
+    marked: &mut Vec<Marked>,
     remarks: &mut Vec<Wording>,
 ) -> Result<Vec<Option<Vec<u64>>>, TableError> {
     let lists = strips.iter().filter(|strip| strip.is_list);
@@ -220,7 +228,23 @@ pub(super) fn logs(
             continue;
         }
         let mut terms = Vec::new();
-        for cell in &strip.cells {
+        let marks = |cell: &Token| {
+            let place = cell.place;
+            strip
+                .clause
+                .marks
+                .iter()
+                .filter(move |mark| mark.0 == place)
+        };
+        let is_snapshot =
+            |cell: &Token| marks(cell).any(|mark| matches!(mark.2, Mark::Snapshot(..)));
+        // The cells that a snapshot covers may be left empty.
+        let covered = strip
+            .cells
+            .iter()
+            .position(Token::is_number)
+            .filter(|&at| is_snapshot(&strip.cells[at]));
+        for cell in &strip.cells[covered.unwrap_or(0)..] {
             if cell.is_sign("?") {
                 let problem = wording!(
                     "“?” stands for a whole log that is unknown, and not for a single entry."
@@ -230,16 +254,27 @@ pub(super) fn logs(
                 return Err(gap(cell.place));
             }
             // A lone number among lists of terms above 9 is one of these terms.
-            let is_one_term = strip.is_list
-                || highest.is_some_and(|it| it > 9 && cell.text.len() <= it.to_string().len())
-                || has_own_lines && has_ten && are_all_short;
+            let is_split =
+                is_snapshot(cell) || marks(cell).any(|mark| mark.1 + 1 < cell.text.len());
+            let is_one_term = !is_split
+                && (strip.is_list
+                    || highest.is_some_and(|it| it > 9 && cell.text.len() <= it.to_string().len())
+                    || has_own_lines && has_ten && are_all_short);
+            marked.extend(marks(cell).map(|(place, digit, mark)| {
+                (
+                    logs.len(),
+                    terms.len() + if is_one_term { 0 } else { *digit },
+                    *place,
+                    mark.clone(),
+                )
+            }));
             // So is each number of `[112] [11]`, which may have been meant as two logs.
             let is_doubtful = if strip.is_list {
                 cell.text.len() > 1 && strips.iter().all(|it| it.cells.len() < 2)
             } else {
                 cell.text.len() == 2 && (is_one_term || highest.is_some())
             };
-            if is_doubtful {
+            if is_doubtful && !is_split {
                 remarks.push(if is_one_term {
                     wording!(
                         "{number} was read as a single entry of that term.",
@@ -255,43 +290,46 @@ pub(super) fn logs(
                 digits(cell)
             });
         }
-        if let Some(&(term, place)) = terms
-            .iter()
-            .find(|(term, _)| !(1..=MAX_TERM).contains(term))
-        {
-            let problem = if term == 0 {
-                wording!(
-                    "No entry has term 0. Write - for an empty log, and terms above 9 in brackets, as in [9,10]."
-                )
-            } else {
-                term_out_of_range()
-            };
-            return Err(TableError::at(place, problem));
-        }
-        if let Some(&(_, place)) = terms.get(MAX_ENTRIES) {
-            return Err(TableError::at(place, too_many_entries()));
-        }
+        check_limits(&terms)?;
         logs.push(Some(
             terms.into_iter().map(|(term, _)| term).collect::<Vec<_>>(),
         ));
     }
+    remarks.extend(remark_on_bare_lists(strips));
+    Ok(logs)
+}
+
+fn remark_on_bare_lists(strips: &[Strip]) -> Option<Wording> {
     let is_bare = |strip: &&Strip| {
         strip.is_list
             && !strip
                 .clause
                 .body
                 .iter()
-                .any(|it| it.is_separator() || it.is_sign("["))
+                .any(|token| token.is_separator() || token.is_sign("["))
     };
-    if strips
+    let mut numbers = strips.iter().filter(is_bare).flat_map(Strip::numbers);
+    numbers.any(|number| number.text.len() > 1).then(|| {
+        wording!("Each row was read as one log, and each number in it as the term of one entry.")
+    })
+}
+
+fn check_limits(terms: &[(u64, Place)]) -> Result<(), TableError> {
+    if let Some(&(term, place)) = terms
         .iter()
-        .filter(is_bare)
-        .flat_map(Strip::numbers)
-        .any(|it| it.text.len() > 1)
+        .find(|(term, _)| !(1..=MAX_TERM).contains(term))
     {
-        remarks.push(wording!(
-            "Each row was read as one log, and each number in it as the term of one entry."
-        ));
+        let problem = if term == 0 {
+            wording!(
+                "No entry has term 0. Write - for an empty log, and terms above 9 in brackets, as in [9,10]."
+            )
+        } else {
+            term_out_of_range()
+        };
+        return Err(TableError::at(place, problem));
     }
-    Ok(logs)
+    if let Some(&(_, place)) = terms.get(MAX_ENTRIES) {
+        return Err(TableError::at(place, too_many_entries()));
+    }
+    Ok(())
 }

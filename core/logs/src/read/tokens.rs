@@ -256,3 +256,11 @@ fn with_empty_rows(mut lines: Vec<Vec<Token>>) -> Vec<Vec<Token>> {
     }
     lines
 }
+
+/// Whether a name can only be a node's, such as `S1`, `b` or `Server 2`.
+pub(super) fn is_plain_name(name: &Token) -> bool {
+    name.text.chars().count() == 1
+        || name
+            .text
+            .contains(|it: char| it == ' ' || it.is_ascii_digit())
+}

@@ -16,8 +16,8 @@ use crate::arguments::{
 use crate::output;
 
 const DESCRIPTION: &str = "\
-Prints a sheet of questions on Raft, in any number of variants and with an answer key. The questions come from random \
-runs of Raft as the paper describes it, and the answers are those of the real nodes. The same seed gives the same \
+Prints a sheet of questions on Raft, in any number of variants and with an answer key. The questions are about \
+Raft as the paper describes it, and the answers are those of the real nodes. The same seed gives the same \
 questions in every release.
 
 The key names each question by an id. Given such ids, the command prints those questions instead of a sheet.";
@@ -27,6 +27,7 @@ For example:
   glassraft practice --seed 7 --variants 30 --key without > sheets.txt
   glassraft practice --seed 7 --variants 30 --key only > key.txt
   glassraft practice --kinds vote,append --questions 10
+  glassraft practice --kinds membership,snapshot,timing
   glassraft practice vote1-48213 --lesson ask > vote.md";
 
 /// The options that describe a sheet.
@@ -70,7 +71,7 @@ pub(crate) fn command() -> Command {
             option("seed", "N").value_parser(seed).help("Generate the sheet from this seed. The default is 1."),
             repeatable(option("kinds", "KINDS"))
                 .value_parser(suggesting(kind_names(), kinds))
-                .help("Let these kinds of questions take turns; separate them with commas. The default is all."),
+                .help("Let these kinds of questions take turns; separate them with commas. The default is all but membership, snapshot and timing."),
             option("questions", "N")
                 .value_parser(number::<usize>)
                 .help("Put this many questions on the sheet. The default is 6."),
@@ -185,7 +186,9 @@ fn questions_json(questions: &[Question], shown: Shown) -> Value {
         if shown.question {
             let nodes = question.rows().iter().map(|row| {
                 let (node, state) = (row.node().number(), fields_json(row.facts()));
-                json!({"node": node, "log": row.log(), "leads": row.is_leader(), "state": state})
+                let mut fields = json!({"node": node, "log": row.log(), "leads": row.is_leader(), "state": state});
+                if row.compacted() > 0 { fields["snapshot"] = row.compacted().into(); }
+                fields
             });
             let message = question.message().map(
                 |it| json!({"title": it.title().to_string(), "fields": fields_json(it.fields())}),

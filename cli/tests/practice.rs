@@ -48,6 +48,19 @@ fn json_names_each_question_by_its_id() {
 }
 
 #[test]
+fn compacted_entries_are_marked_in_both_formats() {
+    let node = &json("snapshot1-5")["questions"][0]["nodes"][0];
+    let count = usize::try_from(node["snapshot"].as_u64().unwrap()).unwrap();
+    let start = format!(
+        "n{}     {}{}",
+        node["node"],
+        ". ".repeat(count),
+        node["log"][count]
+    );
+    assert!(printed("snapshot1-5").contains(&start), "{start}");
+}
+
+#[test]
 fn a_question_is_printed_as_a_lesson_that_plays() {
     let lesson = printed("append1-5 --lesson ask");
     assert!(lesson.contains("- [x] "), "{lesson}");
@@ -62,10 +75,7 @@ fn a_question_is_printed_as_a_lesson_that_plays() {
 #[test]
 fn invalid_input_is_explained() {
     for (line, message) in [
-        (
-            "--kinds vote,snapshot",
-            "`snapshot' is not one of vote, append",
-        ),
+        ("--kinds vote,lease", "`lease' is not one of vote, append"),
         ("--questions 0", "1 to 60 questions"),
         ("--questions 61", "1 to 60 questions"),
         ("--variants 1001", "between 1 and 1000"),

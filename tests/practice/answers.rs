@@ -5,24 +5,11 @@ use std::collections::BTreeSet;
 use glassraft_core::base::Wording;
 use glassraft_core::logs::{Answers, Possibility, Table};
 use glassraft_core::practice::{
-    Answer, Input, Kind, MAX_LOG, Message, Question, QuestionId, Sheet, ShownNode, Value,
+    Answer, Input, Kind, MAX_LOG, Question, QuestionId, Sheet, ShownNode, Value,
 };
 
+use super::solvers::{self, field};
 use super::{of_all_kinds, questions};
-
-/// A variable of the first node, or a field of the message.
-fn field(question: &Question, name: &str) -> String {
-    let message = question.message().into_iter().flat_map(Message::fields);
-    let mut all = question
-        .rows()
-        .iter()
-        .flat_map(ShownNode::facts)
-        .chain(message);
-    all.find(|it| it.name() == name)
-        .unwrap()
-        .value()
-        .to_string()
-}
 
 fn rank(log: &[u64]) -> (u64, u64) {
     (*log.last().unwrap(), log.len() as u64)
@@ -32,7 +19,7 @@ fn shared(one: &[u64], other: &[u64]) -> usize {
     one.iter().zip(other).take_while(|(a, b)| a == b).count()
 }
 
-/// Answers by Figure 2, from nothing but what the student sees.
+/// Answers by the paper, from nothing but what the student sees.
 fn solve(question: &Question) -> Vec<Value> {
     let number = |name| field(question, name).parse::<u64>().unwrap();
     let (rows, log) = (question.rows(), question.rows()[0].log());
@@ -85,6 +72,9 @@ fn solve(question: &Question) -> Vec<Value> {
                 Possibility::Yes(_)
             ))]
         }
+        Kind::Membership => solvers::membership(question),
+        Kind::Snapshot => solvers::snapshot(question),
+        Kind::Timing => solvers::timing(question),
         _ => vec![Value::Number(
             number("nextIndex") - shared(log, rows[1].log()) as u64,
         )],
@@ -138,7 +128,12 @@ fn figure_2_gives_the_right_answer() {
         }
         let options: BTreeSet<String> = poll.options().iter().map(Wording::to_string).collect();
         assert_eq!(options.len(), poll.answers().len(), "{id}");
-        assert!([2, 4].contains(&options.len()), "{id}");
+        let counts: &[usize] = if id.kind() == Kind::Snapshot {
+            &[3]
+        } else {
+            &[2, 4]
+        };
+        assert!(counts.contains(&options.len()), "{id}");
         assert_eq!(poll.answers()[poll.right()], *right, "{id}");
         assert_eq!(
             question.read_answer(&right.to_string()).as_ref(),
@@ -169,7 +164,7 @@ fn the_feedback_names_the_misconception() {
         assert_eq!(feedback.mistake(), Some(mistakes[0].wording()), "{id}");
         named.extend(mistakes.iter().map(|it| it.wording().to_string()));
     }
-    assert!(named.len() >= 28, "{named:#?}");
+    assert!(named.len() >= 37, "{named:#?}");
     assert!(named.iter().all(|it| it.starts_with("You ")), "{named:#?}");
 }
 
@@ -239,7 +234,8 @@ fn sheets_have_variants_that_fit_the_page() {
     for (one, other) in first.questions().iter().zip(second.questions()) {
         assert!(one.kind() == other.kind() && one.id() != other.id());
     }
-    let text = first.text(Wording::to_string) + &first.key_text(Wording::to_string);
+    let mixed = Sheet::new(7, Kind::ALL, 45).unwrap().variant(1);
+    let text = mixed.text(Wording::to_string) + &mixed.key_text(Wording::to_string);
     assert!(
         text.lines().all(|line| line.chars().count() <= 80),
         "{text}"

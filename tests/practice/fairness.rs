@@ -205,6 +205,21 @@ fn by_lengths(all: &[Question]) -> Vec<Score> {
     scores.collect()
 }
 
+fn by_timeouts(all: &[Question]) -> Score {
+    let hits = all.iter().filter(|question| {
+        let first = question
+            .rows()
+            .iter()
+            .min_by_key(|row| row.facts()[0].to_string());
+        option(question, question.poll().right()).starts_with(&first.unwrap().node().to_string())
+    });
+    (
+        "the shortest timeout wins".to_owned(),
+        share(hits.count(), all.len()),
+        0.5,
+    )
+}
+
 fn check(kind: Kind) {
     let all: Vec<Question> = questions(kind, QUESTIONS).collect();
     let options = all[0].poll().options().len();
@@ -235,6 +250,9 @@ fn check(kind: Kind) {
     }
     if kind == Kind::AppendEntries {
         scores.extend(without_thought(&all));
+    }
+    if kind == Kind::Timing {
+        scores.push(by_timeouts(&all));
     }
     scores.sort_by(|a, b| (b.1 - b.2).total_cmp(&(a.1 - a.2)));
     println!("{kind:?}, best of {}: {:.3?}", scores.len(), &scores[..6]);
@@ -279,4 +297,19 @@ fn guessing_whether_logs_are_possible_gains_nothing() {
 #[test]
 fn guessing_a_repair_gains_nothing() {
     check(Kind::Repair);
+}
+
+#[test]
+fn guessing_a_quorum_gains_nothing() {
+    check(Kind::Membership);
+}
+
+#[test]
+fn guessing_what_a_snapshot_leaves_gains_nothing() {
+    check(Kind::Snapshot);
+}
+
+#[test]
+fn guessing_the_timing_gains_nothing() {
+    check(Kind::Timing);
 }

@@ -4,6 +4,7 @@ mod answers;
 mod fairness;
 mod lessons;
 mod records;
+mod solvers;
 
 use glassraft_core::practice::{Kind, Question, QuestionId};
 

@@ -53,14 +53,14 @@ fn practice_covers_the_chosen_kinds() {
     );
     assert_eq!((record.right(), record.answered()), (39, 40));
     let saved = serde_json::to_string(&record).unwrap();
-    assert!(saved.len() < 600, "{saved}");
+    assert!(saved.len() < 66 * Topic::ALL.len(), "{saved}");
     assert_eq!(serde_json::from_str::<Record>(&saved).unwrap(), record);
 }
 
 #[test]
 fn a_saved_record_may_have_unknown_topics_and_huge_numbers() {
     let saved =
-        r#"{"topics": {"snapshots": {"owed": 2}, "votes": {"answered": 4294967295, "owed": 1}}}"#;
+        r#"{"topics": {"leases": {"owed": 2}, "votes": {"answered": 4294967295, "owed": 1}}}"#;
     let mut record: Record = serde_json::from_str(saved).unwrap();
     assert_eq!(record.weak_topics(), [Topic::Votes]);
     let id = record.next(1, &[]);

@@ -41,7 +41,12 @@ impl Cluster {
     /// Nodes in a state that a run has reached, which follow Figure 2 apart from one change.
     pub(crate) fn at(state: &State, change: Option<RuleChange>) -> Self {
         let mut cluster = Self::new(u8::try_from(state.len()).unwrap_or(u8::MAX));
-        cluster.tell_all(&Order::Load(state.clone()));
+        // A question shows none of these, and may have changed commitIndex or the role on which they depend.
+        let mut nodes = state.clone();
+        for node in &mut nodes {
+            (node.applied, node.match_index, node.votes) = (node.commit, None, None);
+        }
+        cluster.tell_all(&Order::Load(nodes));
         if let Some(change) = change {
             cluster.tell_all(&Order::Set(Setting::Break(change)));
         }

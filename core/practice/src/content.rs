@@ -60,6 +60,7 @@ impl Content {
 pub struct ShownNode {
     pub(crate) node: NodeId,
     pub(crate) log: Vec<u64>,
+    pub(crate) compacted: usize,
     pub(crate) commit: Option<u64>,
     pub(crate) is_leader: bool,
     pub(crate) facts: Vec<Field>,
@@ -71,6 +72,7 @@ impl ShownNode {
         Self {
             node,
             log: log.to_vec(),
+            compacted: 0,
             commit: None,
             is_leader: false,
             facts: Vec::new(),
@@ -83,10 +85,17 @@ impl ShownNode {
         self.node
     }
 
-    /// The terms of its entries, from index 1.
+    /// The terms of its entries, from index 1, including any that a snapshot has replaced.
     #[must_use]
     pub fn log(&self) -> &[u64] {
         &self.log
+    }
+
+    /// How many of the first entries of [`Self::log`] a snapshot has replaced.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn compacted(&self) -> usize {
+        self.compacted
     }
 
     /// Its commitIndex, if that is part of the question.
@@ -121,7 +130,7 @@ impl Field {
         Self { name, value }
     }
 
-    /// Its name in Figure 2, which is the same in every language.
+    /// Its name in the paper, which is the same in every language.
     #[must_use]
     pub fn name(&self) -> &'static str {
         self.name
@@ -252,7 +261,7 @@ impl Poll {
         &self.question
     }
 
-    /// The two or four options.
+    /// The two to four options.
     #[must_use]
     pub fn options(&self) -> &[Wording] {
         &self.options

@@ -37,7 +37,12 @@ impl Question {
         for paragraph in self.situation(demonstration.has_logs, say) {
             lesson.text(&paragraph);
         }
-        lesson.console(&format!("expect logs = {logs}"));
+        lesson.console(&match self.rows() {
+            [row] if row.compacted() > 0 => {
+                format!("expect snapshot = {} on {}", row.compacted(), row.node())
+            }
+            _ => format!("expect logs = {logs}"),
+        });
         let poll = self.poll();
         lesson.text(&say(poll.question()));
         if form == LessonForm::AskFirst {

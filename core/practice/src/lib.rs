@@ -3,7 +3,9 @@
 //! A seed first chooses a *case*, such as a candidate whose log is longer but less up-to-date. In each case a common
 //! misconception gives a different answer, and the cases of a kind are weighted so that guessing gains nothing. Real
 //! nodes then play a random run that contains the case. The right answer is what a real node does in that
-//! state, and a student's mistake is recognised by what a node with a changed rule does.
+//! state, and a student's mistake is recognised by what a node with a changed rule does. The kinds on
+//! membership, snapshots and timing instead construct a state for their case, and their lessons check the answer on real
+//! nodes.
 //!
 //! - `sketch.rs`, `cluster.rs`: the random runs, and the real nodes that play them;
 //! - `kinds/`: the cases, texts and misconceptions of each kind;

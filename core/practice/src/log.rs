@@ -1,5 +1,7 @@
 //! Logs as the terms of their entries, from index 1. These functions only choose states and explain answers.
 
+use crate::dice::Dice;
+
 /// The most entries in a log of a question.
 pub const MAX_LOG: usize = 8;
 
@@ -36,4 +38,13 @@ pub(crate) fn term_at(log: &[u64], index: u64) -> Option<u64> {
 pub(crate) fn term_count(logs: &[&[u64]]) -> usize {
     let occurs = |term: &u64| logs.iter().any(|log| log.contains(term));
     (1..=TERMS + 1).filter(occurs).count()
+}
+
+/// A log of this length, whose terms rise from 1 to at most [`TERMS`].
+pub(crate) fn random_log(length: usize, dice: &mut Dice) -> Vec<u64> {
+    let mut log = vec![1; length];
+    for position in 1..length {
+        log[position] = TERMS.min(log[position - 1] + dice.below(2));
+    }
+    log
 }

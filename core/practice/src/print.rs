@@ -41,9 +41,12 @@ impl Question {
         lines.extend([String::new(), format!("{corner}  {indexes}")]);
         for row in self.rows() {
             let role = row.is_leader().then(|| say(&wording!("leader")));
-            let facts = joined(role.into_iter().chain(said(row.facts(), &say)), ", ");
-            let (node, log) = (row.node().to_string(), joined(row.log(), " "));
-            lines.push(format!("{node:left$}  {log:width$}    {facts}"));
+            let log = ". ".repeat(row.compacted()) + &joined(&row.log()[row.compacted()..], " ");
+            let head = format!("{:left$}  {log:width$}    ", row.node().to_string());
+            lines.extend(listed(
+                head,
+                role.into_iter().chain(said(row.facts(), &say)),
+            ));
         }
         if let Some(message) = self.message() {
             lines.extend([String::new(), format!("{}:", say(&message.title()))]);
@@ -89,6 +92,22 @@ fn numbered(title: &str, texts: impl Iterator<Item = String>) -> String {
         }
     }
     ended(&lines)
+}
+
+/// Lists facts after the head of a line. Those that do not fit continue below the first.
+fn listed(head: String, facts: impl Iterator<Item = String>) -> Vec<String> {
+    let (indent, mut line, mut lines) = (head.chars().count(), head, Vec::new());
+    for fact in facts {
+        if line.chars().count() > indent {
+            line += ", ";
+            if line.chars().count() + fact.chars().count() >= WIDTH {
+                lines.push(std::mem::replace(&mut line, " ".repeat(indent)));
+            }
+        }
+        line += &fact;
+    }
+    lines.push(line);
+    lines
 }
 
 /// Breaks a text at spaces.

@@ -14,16 +14,6 @@ pub const MAX_QUESTIONS: usize = 60;
 /// The most variants that are printed at once.
 pub const MAX_VARIANTS: u32 = 1_000;
 
-/// The kinds on a sheet that names none. A new kind must not join them, because that would change such sheets.
-const USUAL_KINDS: [Kind; 6] = [
-    Kind::RequestVote,
-    Kind::AppendEntries,
-    Kind::Commit,
-    Kind::Election,
-    Kind::Possible,
-    Kind::Repair,
-];
-
 /// The recipe for a sheet, which gives the same questions in every release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sheet {
@@ -33,7 +23,7 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// A sheet on which these kinds take turns, or all kinds if there are none.
+    /// A sheet on which these kinds take turns, or the first six of [`Kind::ALL`] if there are none.
     ///
     /// # Errors
     /// The number of questions is 0 or above [`MAX_QUESTIONS`].
@@ -44,11 +34,7 @@ impl Sheet {
                 most = MAX_QUESTIONS
             )));
         }
-        let kinds = if kinds.is_empty() {
-            &USUAL_KINDS
-        } else {
-            kinds
-        };
+        let kinds = if kinds.is_empty() { Kind::USUAL } else { kinds };
         Ok(Self {
             seed,
             kinds: kinds.to_vec(),

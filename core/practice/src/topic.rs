@@ -24,6 +24,12 @@ pub enum Topic {
     BackUp,
     /// What holds for the logs in every run.
     Invariants,
+    /// The latest configuration in a node's log decides which majorities it needs.
+    Configurations,
+    /// A follower keeps the entries after a snapshot only if its log matches the snapshot.
+    Snapshots,
+    /// Timeouts and delays decide who wins an election.
+    Timing,
 }
 
 impl Topic {
@@ -38,6 +44,9 @@ impl Topic {
         Self::EarlierTerms,
         Self::BackUp,
         Self::Invariants,
+        Self::Configurations,
+        Self::Snapshots,
+        Self::Timing,
     ];
 
     /// Its name for programs and in saved records, such as `up-to-date`.
@@ -53,6 +62,9 @@ impl Topic {
             Self::EarlierTerms => "earlier-terms",
             Self::BackUp => "back-up",
             Self::Invariants => "invariants",
+            Self::Configurations => "configurations",
+            Self::Snapshots => "snapshots",
+            Self::Timing => "timing",
         }
     }
 
@@ -69,6 +81,9 @@ impl Topic {
             Self::EarlierTerms => wording!("Entries from earlier terms"),
             Self::BackUp => wording!("Repairing a log"),
             Self::Invariants => wording!("Possible logs"),
+            Self::Configurations => wording!("Membership changes"),
+            Self::Snapshots => wording!("Snapshots"),
+            Self::Timing => wording!("Election timing"),
         }
     }
 }

@@ -26,7 +26,7 @@ pub(crate) fn spoken(question: &Question) -> String {
     let pair = |field: &Field| format!("{} {}", field.name(), told(field.value()));
     let rows = question.rows().iter().flat_map(|row| {
         let role = row.is_leader().then(|| texts::what_if::leads().to_owned());
-        let log = [spoken_log(row.node(), row.log())];
+        let log = [spoken_log(row.node(), &row.log()[row.compacted()..])];
         log.into_iter()
             .chain(role)
             .chain(row.facts().iter().map(pair))

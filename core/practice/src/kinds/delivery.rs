@@ -92,20 +92,7 @@ impl Delivery {
     }
 
     pub(super) fn term_reason(&self, term: u64) -> Reason {
-        let own = self.own().term;
-        let rule = match term.cmp(&own) {
-            Ordering::Greater => wording!(
-                "A node that sees a higher term adopts it and forgets its vote, even if it then refuses the request."
-            ),
-            Ordering::Equal => {
-                wording!("A request from the current term leaves the term as it is.")
-            }
-            Ordering::Less => {
-                wording!("A node refuses a request from an earlier term, and changes nothing.")
-            }
-        };
-        let check = format!("term {term} {} currentTerm {own}", sign(term, own));
-        Reason::new(rule, check)
+        term_reason(term, self.own().term)
     }
 
     /// The answer that is right apart from the term.
@@ -135,6 +122,23 @@ impl Delivery {
             acts: vec![act],
         }
     }
+}
+
+/// What a request's term means for a node in the term `own`.
+pub(super) fn term_reason(term: u64, own: u64) -> Reason {
+    let rule = match term.cmp(&own) {
+        Ordering::Greater => wording!(
+            "A node that sees a higher term adopts it and forgets its vote, even if it then refuses the request."
+        ),
+        Ordering::Equal => {
+            wording!("A request from the current term leaves the term as it is.")
+        }
+        Ordering::Less => {
+            wording!("A node refuses a request from an earlier term, and changes nothing.")
+        }
+    };
+    let check = format!("term {term} {} currentTerm {own}", sign(term, own));
+    Reason::new(rule, check)
 }
 
 /// `<`, `=` or `>`.

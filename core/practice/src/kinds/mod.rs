@@ -5,10 +5,13 @@ mod append_cases;
 mod commit;
 mod delivery;
 mod election;
+mod membership;
 mod misconception;
 mod possible;
 mod repair;
+mod snapshot;
 mod subject;
+mod timing;
 mod vote;
 
 pub(crate) use subject::Subject;
@@ -42,6 +45,12 @@ pub enum Kind {
     Possible = 4,
     /// How many round trips does this repair take?
     Repair = 5,
+    /// Are these nodes enough while the configuration changes?
+    Membership = 6,
+    /// What is left of your log after this InstallSnapshot?
+    Snapshot = 7,
+    /// Who wins with these timeouts and delays, and when?
+    Timing = 8,
 }
 
 impl Kind {
@@ -53,7 +62,14 @@ impl Kind {
         Self::Election,
         Self::Possible,
         Self::Repair,
+        Self::Membership,
+        Self::Snapshot,
+        Self::Timing,
     ];
+
+    /// The kinds on a sheet that names none. A new kind must not join them, because that would change such sheets.
+    #[doc(hidden)]
+    pub const USUAL: &[Self] = Self::ALL.split_at(6).0;
 
     /// Its name in ids and options, such as `vote`.
     #[must_use]
@@ -65,6 +81,9 @@ impl Kind {
             Self::Election => "win",
             Self::Possible => "possible",
             Self::Repair => "repair",
+            Self::Membership => "membership",
+            Self::Snapshot => "snapshot",
+            Self::Timing => "timing",
         }
     }
 
@@ -85,6 +104,9 @@ impl Kind {
             Self::Election => wording!("Winning an election"),
             Self::Possible => Topic::Invariants.name(),
             Self::Repair => Topic::BackUp.name(),
+            Self::Membership => Topic::Configurations.name(),
+            Self::Snapshot => answering("InstallSnapshot"),
+            Self::Timing => Topic::Timing.name(),
         }
     }
 
@@ -96,6 +118,9 @@ impl Kind {
             Self::Election => &election::CASES,
             Self::Possible => &possible::CASES,
             Self::Repair => &repair::CASES,
+            Self::Membership => &membership::CASES,
+            Self::Snapshot => &snapshot::CASES,
+            Self::Timing => &timing::CASES,
         }
     }
 

@@ -10,7 +10,7 @@ use crate::topic::Topic;
 
 /// The situation that a question is about.
 pub(crate) trait Subject: Debug {
-    /// The question, with the answer of the real nodes.
+    /// The question, with its answer.
     fn content(&self, dice: &mut Dice) -> Content;
 
     /// The answer to which each misconception leads, even if it is right here. The likeliest comes first.
@@ -23,7 +23,7 @@ pub(crate) trait Subject: Debug {
 pub(super) trait Case: Copy {
     fn topic(self) -> Topic;
 
-    /// Plays one random run, and returns a situation of this sort if the run has one.
+    /// Makes one random attempt at a situation of this sort, usually by playing a run.
     fn find(self, dice: &mut Dice) -> Option<Rc<dyn Subject>>;
 }
 

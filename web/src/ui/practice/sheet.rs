@@ -89,7 +89,7 @@ impl Order {
         let mut line = format!(
             "glassraft practice --seed {seed} --questions {questions} --variants {variants}"
         );
-        if sheet.kinds() != Kind::ALL {
+        if sheet.kinds() != Kind::USUAL {
             let keys: Vec<_> = sheet.kinds().iter().map(|kind| kind.key()).collect();
             line = line + " --kinds " + &keys.join(",");
         }
@@ -103,7 +103,7 @@ pub(crate) fn SheetMaker() -> Html {
         seed: browser::random_seed().to_string(),
         questions: "6".to_owned(),
         variants: "1".to_owned(),
-        kinds: Kind::ALL.to_vec(),
+        kinds: Kind::USUAL.to_vec(),
         has_key: true,
     });
     // The order that is being printed, and how often the button has been pressed.

@@ -9,7 +9,7 @@ use crate::texts::told;
 use crate::ui::widgets::px;
 use crate::words;
 
-use super::figure::{LEFT, PITCH, TOP, draw_entry, draw_indexes, draw_row, framed};
+use super::figure::{Grid, LEFT, PITCH, TOP, draw_entry, framed};
 use super::text_width::text_em;
 
 /// The least width of the picture, so that short logs are not drawn larger than long ones.
@@ -32,10 +32,14 @@ const FIELD_HEIGHT: f64 = 48.0;
 /// The fields in a line of the card. With more, their names could not be read on a phone.
 const FIELDS_IN_LINE: usize = 3;
 
+/// The most letters in a name that fits into such a line.
+const MAX_NAME: usize = 12;
+
 /// Without a size, the rows are as high as two lines of text.
 pub(crate) fn question_svg(question: &Question, size: Option<Size>) -> Html {
     let figure = Figure::of_question(question);
-    let width = (LEFT + PITCH * figure.columns() as f64 + 4.0).max(MIN_WIDTH);
+    let grid = Grid::of(&figure, 0);
+    let width = (grid.right() + 4.0).max(MIN_WIDTH);
     let mut bottom = TOP;
     let mut rows = Vec::new();
     for (row, shown) in figure.rows.iter().zip(question.rows()) {
@@ -44,20 +48,20 @@ pub(crate) fn question_svg(question: &Question, size: Option<Size>) -> Html {
         bottom += PITCH + FACT_LINE * lines.len() as f64 + gap;
         rows.push(html! {
             <g transform={format!("translate(0 {middle})")}>
-                <>{ draw_row(row, width) }</>
+                <>{ grid.row(row) }</>
                 <>{ for lines.iter().enumerate().map(|(number, line)| draw_facts(number, line)) }</>
             </g>
         });
     }
     let card = question.message().map(|message| {
-        let (top, lines) = (bottom, message.fields().len().div_ceil(FIELDS_IN_LINE));
+        let (top, lines) = (bottom, message.fields().len().div_ceil(fields_in_line(message)));
         let height = TITLE_HEIGHT + FIELD_HEIGHT * lines as f64 + GAP / 2.0;
         bottom += height;
         html! { <g transform={format!("translate(2 {top})")}>{ draw_card(message, width - 4.0, height) }</g> }
     });
     let content = html! {
         <>
-            { draw_indexes(1, figure.columns()) }
+            { grid.indexes() }
             <g font-size="26">{ for rows }</g>
             { card }
         </>
@@ -67,11 +71,17 @@ pub(crate) fn question_svg(question: &Question, size: Option<Size>) -> Html {
     framed(content, Size { width, height }, size, &label)
 }
 
+fn fields_in_line(message: &Message) -> usize {
+    let is_long = |field: &Field| field.name().len() > MAX_NAME;
+    FIELDS_IN_LINE - usize::from(message.fields().iter().any(is_long))
+}
+
 fn draw_card(message: &Message, width: f64, height: f64) -> Html {
-    let (left, pitch) = (2.0 * GAP, (width - 4.0 * GAP) / FIELDS_IN_LINE as f64);
+    let in_line = fields_in_line(message);
+    let (left, pitch) = (2.0 * GAP, (width - 4.0 * GAP) / in_line as f64);
     let field = |(place, field): (usize, &Field)| {
-        let x = px(left + pitch * (place % FIELDS_IN_LINE) as f64);
-        let y = TITLE_HEIGHT + FIELD_HEIGHT * (place / FIELDS_IN_LINE) as f64;
+        let x = px(left + pitch * (place % in_line) as f64);
+        let y = TITLE_HEIGHT + FIELD_HEIGHT * (place / in_line) as f64;
         html! {
             <>
                 <text class="field-name start" x={x.clone()} y={px(y + 14.0)} font-size="16">{ field.name() }</text>

@@ -94,6 +94,27 @@ fn the_longest_lecture_has_a_vote_on_each_section_and_all_three_views() {
 }
 
 #[test]
+fn each_of_sections_6_to_8_has_a_lesson_a_changed_rule_and_a_vote() {
+    let source = LectureSource::built_in("sections-6-to-8-in-60-minutes").unwrap();
+    let all = contents(source.text());
+    let between_slides = all.split(|part| matches!(part, Content::Slide(_)));
+    let sections = Vec::from_iter(between_slides.filter(|parts| !parts.is_empty()));
+    assert_eq!(sections.len(), 3);
+    for (parts, section) in sections.into_iter().zip(["6", "7", "8"]) {
+        let teaches = |lesson: &SceneSource| {
+            Scene::parse(lesson.text()).unwrap().paper_sections() == [section]
+        };
+        assert!(
+            parts
+                .iter()
+                .any(|part| matches!(part, Content::Lesson(lesson) if teaches(lesson)))
+        );
+        assert!(parts.iter().any(|part| matches!(part, Content::Change(_))));
+        assert!(parts.iter().any(|part| matches!(part, Content::Vote(_))));
+    }
+}
+
+#[test]
 fn a_lecture_is_read_as_people_type_and_save_it() {
     let plain = example();
     assert_eq!(contents(&format!("\u{feff}\n{plain}")), contents(&plain));

@@ -148,6 +148,11 @@ fn the_remote_leads_through_45_minutes_and_back() -> Result<()> {
 }
 
 #[test]
+fn the_remote_leads_through_60_minutes_and_back() -> Result<()> {
+    give("sections-6-to-8-in-60-minutes")
+}
+
+#[test]
 fn the_remote_leads_through_90_minutes_and_back() -> Result<()> {
     give("the-raft-paper-in-90-minutes")
 }

@@ -24,9 +24,10 @@ macro_rules! lecture {
     };
 }
 
-static LECTURES: [BuiltInLecture; 3] = [
+static LECTURES: [BuiltInLecture; 4] = [
     lecture!("raft-in-15-minutes"),
     lecture!("raft-in-45-minutes"),
+    lecture!("sections-6-to-8-in-60-minutes"),
     lecture!("the-raft-paper-in-90-minutes"),
 ];
 

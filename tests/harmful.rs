@@ -68,6 +68,10 @@ pub fn shows(script: &Script, change: RuleChange, harm: Harm) -> bool {
     };
     let writes = script.steps().last().is_some_and(|it| it == Script::WRITE);
     let is_shown = match harm {
+        Harm::Safety(promise @ Promise::PersistentVote) => {
+            let is_held = |played: &PlayedScript| played.observer().verdict(promise).is_held();
+            holds(only, &|played| !is_held(played)) && holds(none, &is_held)
+        }
         Harm::Safety(_) => {
             holds(only, &|it| violated(it).is_some()) && holds(none, &|it| violated(it).is_none())
         }

@@ -23,9 +23,13 @@ fn start(table: &str) -> BlockingConsole {
     BlockingConsole::with_run(start.run().expect("nodes can start from it"))
 }
 
-/// Runs lines that have to succeed.
+/// Runs lines that have to succeed, except those that begin with `try`, which correct nodes refuse.
 fn play<'a>(console: &mut BlockingConsole, lines: impl IntoIterator<Item = &'a str>) {
     for line in lines {
+        if let Some(attempt) = line.strip_prefix("try ") {
+            console.run_line(attempt);
+            continue;
+        }
         let output = console.run_line(line).unwrap_or_default();
         let has_failed = output.contains("[exit ") && !output.ends_with("[exit 0]\n");
         assert!(!has_failed, "{output}");
@@ -43,10 +47,33 @@ fn random_changes(dice: &mut Dice) -> RuleChanges {
     (0..count).map(|_| dice.choose(RuleChange::ALL)).collect()
 }
 
+/// The number and the case in each line of `real_bugs.txt`.
+fn real_bugs() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let lines = include_str!("real_bugs.txt").lines().skip(1);
+    lines.map(|line| line.split_once(" | ").expect("it has a number"))
+}
+
+/// The next test plays their cases.
+#[test]
+fn thirty_real_bugs_have_a_change_with_a_report() {
+    let mut numbers = BTreeSet::new();
+    for (number, case) in real_bugs() {
+        let change = case
+            .split(' ')
+            .next()
+            .and_then(RuleChange::from_name)
+            .unwrap();
+        assert!(!change.reports().is_empty(), "{change}");
+        numbers.insert(number.parse::<u32>().unwrap());
+    }
+    assert_eq!(numbers, (1..=30).collect());
+}
+
 #[test]
 fn each_change_does_what_it_says() {
-    let mut tried = Vec::new();
-    for case in include_str!("changes.txt").lines().skip(1) {
+    let mut tried = BTreeSet::new();
+    let reported = real_bugs().map(|(_, case)| case);
+    for case in include_str!("changes.txt").lines().skip(1).chain(reported) {
         let [name, table, lines, condition] = case.split(" | ").collect::<Vec<_>>()[..] else {
             panic!("{case}");
         };
@@ -60,7 +87,7 @@ fn each_change_does_what_it_says() {
         }
         tried.extend(RuleChange::from_name(name));
     }
-    assert_eq!(tried, RuleChange::ALL);
+    assert_eq!(Vec::from_iter(tried), RuleChange::ALL);
 }
 
 #[test]

@@ -29,8 +29,8 @@ fn each_change_has_a_verdict_and_each_harmful_one_a_script() {
         assert_eq!(Harm::of(change) == Harm::NotFound, is_harmless, "{change}");
         assert_eq!(Script::of(change).is_none(), is_harmless, "{change}");
         let sentences = match Harm::of(change) {
+            Harm::Progress | Harm::Safety(Promise::PersistentVote) => 1,
             Harm::Safety(_) => 0,
-            Harm::Progress => 1,
             _ => 2,
         };
         assert_eq!(

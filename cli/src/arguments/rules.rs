@@ -17,9 +17,13 @@ use crate::output::wrapped;
 /// The value that asks for the names.
 const LIST: &str = "list";
 
+/// The value that asks for the changes that real projects have reported.
+const REAL_BUGS: &str = "real-bugs";
+
 const HELP: &str = "\
 Make every node break this rule, with --system etcd or raft. You can repeat the option or separate several rules with \
-commas, and `--break list' lists the rules of the system.";
+commas, and `--break list' lists the rules of the system. For the paper's Raft, `--break real-bugs' lists the mistakes \
+of real projects, with their reports.";
 
 /// The rules to break. Only those of the chosen system are set.
 #[derive(Clone, Copy, Debug, Default)]
@@ -38,7 +42,12 @@ fn names(system: SystemKind) -> Vec<&'static str> {
 }
 
 fn all_values() -> Vec<&'static str> {
-    let mut all = [names(SystemKind::Etcd), names(SystemKind::Raft), vec![LIST]].concat();
+    let mut all = [
+        names(SystemKind::Etcd),
+        names(SystemKind::Raft),
+        vec![LIST, REAL_BUGS],
+    ]
+    .concat();
     all.sort_unstable();
     all.dedup();
     all
@@ -63,17 +72,38 @@ impl ToBreak {
     }
 
     /// The text for `--break list`, with one name a line, and for the paper's Raft its verdict; `None` if the command
-    /// line does not ask for it.
+    /// line asks neither for it nor for the real bugs.
     ///
     /// # Errors
     /// The system has no rules to break.
     pub(crate) fn list(matches: &ArgMatches, system: SystemKind) -> anyhow::Result<Option<String>> {
-        if !values::<&str>(matches, "break").contains(&LIST) {
+        let typed: Vec<&str> = values(matches, "break");
+        let only_real = typed.contains(&REAL_BUGS);
+        if !only_real && !typed.contains(&LIST) {
             return Ok(None);
         }
-        let all = checked_names(system)?;
+        ensure!(
+            !only_real || system == SystemKind::Raft,
+            "`--break real-bugs' can only be used with --system raft"
+        );
+        let mut all = checked_names(system)?;
+        if only_real {
+            all.retain(|name| {
+                RuleChange::from_name(name).is_some_and(|change| !change.reports().is_empty())
+            });
+        }
+        // Scripts may rely on the order of the whole list.
+        if system == SystemKind::Raft && (only_real || io::stdout().is_terminal()) {
+            all.sort_by_key(|name| {
+                RuleChange::INSTRUCTIVE
+                    .iter()
+                    .take_while(|change| change.name() != *name)
+                    .count()
+            });
+        }
         let width = all.iter().map(|name| name.len()).max().unwrap_or(0);
         let line = |name: &&str| match RuleChange::from_name(name) {
+            Some(change) if only_real => format!("{name:width$}  {}\n", reports(change)),
             Some(change) if system == SystemKind::Raft => {
                 format!("{name:width$}  {}", verdict(change, width + 4))
             }
@@ -124,6 +154,23 @@ fn verdict(change: RuleChange, indent: usize) -> String {
     } else {
         format!("{harm}  {details}\n")
     }
+}
+
+/// The verdict on a change, and its reports. A terminal gets a line for each, and a script a column.
+fn reports(change: RuleChange) -> String {
+    let separator = if io::stdout().is_terminal() {
+        "\n    "
+    } else {
+        "  "
+    };
+    let mut parts = vec![Harm::of(change).to_string()];
+    parts.extend(
+        change
+            .reports()
+            .iter()
+            .map(|report| format!("{}: {}", report.project, report.url)),
+    );
+    parts.join(separator)
 }
 
 fn checked_names(system: SystemKind) -> anyhow::Result<Vec<&'static str>> {

@@ -6,7 +6,7 @@ use glassraft_raft::RuleChange;
 use super::findings::Harm;
 
 /// The sentences that follow a verdict: when the harm occurs, or why there is none, and what was tried to find worse.
-/// There are none for a change that violates a property.
+/// There are none for a change that violates a property other than Persistent Vote.
 #[must_use]
 pub fn conditions(change: RuleChange) -> Vec<Wording> {
     let is_mild = matches!(Harm::of(change), Harm::Time | Harm::NotFound);
@@ -73,6 +73,39 @@ fn explanation(change: RuleChange) -> Option<Wording> {
         }
         RuleChange::StopAtOlderTerm => wording!(
             "That can happen if a new leader has an entry from an earlier term beyond its commitIndex."
+        ),
+        RuleChange::ResignBeforeCommit => wording!(
+            "That can happen if the removed node is the only one whose log can win, because it then steps down after every election."
+        ),
+        RuleChange::StandOnlyAsMember => wording!(
+            "That can happen if only the removed node has the new configuration, while the others still need its vote."
+        ),
+        RuleChange::HearRemovedNodes => wording!(
+            "That can happen if a removed node keeps running, and times out so often that no leader lasts long enough to commit."
+        ),
+        RuleChange::KeepLogOnSnapshot => wording!(
+            "That happens if a majority needs this follower, because it rejects every AppendEntries after the snapshot."
+        ),
+        RuleChange::ClearVoteAsCandidate => wording!(
+            "The node can vote twice in a term, but that cannot elect two leaders, because it no longer counts its vote for itself."
+        ),
+        RuleChange::LowerCommitIndex => wording!(
+            "The entries stay committed, and lastApplied does not fall, so none of them is lost or applied twice."
+        ),
+        RuleChange::LowerMatchIndex | RuleChange::BackUpAgain => wording!(
+            "It usually only makes the leader send entries again. Progress stops if so many replies are late or duplicated that the needless requests overload a slow link."
+        ),
+        RuleChange::VoteByTermAndLength => wording!(
+            "That happens if a majority needs two nodes of which one has the longer log and the other the later last term, and no third log satisfies both."
+        ),
+        RuleChange::ResetTimerOnOldLeader => wording!(
+            "That can happen if a stale leader can send but not receive, so that no rejection deposes it."
+        ),
+        RuleChange::KeepTimerOnVote => wording!(
+            "That can happen if the links are so slow that a voter times out before the winner's first heartbeat arrives."
+        ),
+        RuleChange::KeepTimerOnRejection => wording!(
+            "That can happen if backing up takes longer than an election timeout, because each new leader starts again."
         ),
         _ => return None,
     })

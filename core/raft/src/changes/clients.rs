@@ -5,12 +5,15 @@ use std::rc::Rc;
 use glassraft_base::{NodeContents as _, Role};
 
 use super::RuleChange::{
-    AnswerByIndex, AnswerEarly, ApplyTwice, ApplyUncommitted, FilterOnArrival, NoDuplicateFilter,
-    ReadAtLeader, ReadLocally,
+    AnswerByIndex, AnswerEarly, ApplyTwice, ApplyUncommitted, FilterOnArrival, ForgetSessions,
+    KeepLastApplied, NoDuplicateFilter, NumberAtLeader, ReadAtLeader, ReadLocally,
 };
 use crate::client::{Answer, ClientRequest};
 use crate::server::{Host, Server};
 use crate::store::{Command, Proposal, RaftContents, Response};
+
+/// The client in whose name leaders number requests.
+const LEADER: &str = "leader";
 
 impl Server {
     /// Returns whether a change has dealt with a request, so that it does not take its usual course.
@@ -29,6 +32,9 @@ impl Server {
             self.present_response(command)
         } else if leads && !reads && settings.breaks(AnswerEarly) {
             self.append_and_foresee(&request.proposal, host)
+        } else if leads && settings.breaks(NumberAtLeader) && !(reads && settings.read_index()) {
+            self.append_numbered(request, host);
+            return true;
         } else {
             if leads && settings.breaks(AnswerByIndex) {
                 let index = self.raft.last_index() + 1;
@@ -49,6 +55,38 @@ impl Server {
         }
         self.append([proposal.clone()], host);
         future.apply(proposal).unwrap_or(Response::Done)
+    }
+
+    /// Appends a request with the leader's next number, or with the one that it has already got in this term.
+    fn append_numbered(&mut self, request: &ClientRequest, host: &mut Host<'_>) {
+        let (term, numbers) = (self.raft.term(), &mut self.changed.numbers);
+        if numbers.keys().next().is_some_and(|(of, ..)| *of != term) {
+            numbers.clear();
+        }
+        let (mut proposal, next) = (request.proposal.clone(), numbers.len() as u64);
+        proposal.origin = proposal.origin.map(|(client, serial)| {
+            (
+                LEADER.to_owned(),
+                *numbers.entry((term, client, serial)).or_insert(next),
+            )
+        });
+        self.changed
+            .numbered
+            .insert((self.raft.last_index() + 1, term), request.clone());
+        self.append([proposal], host);
+    }
+
+    /// Answers the request whose numbered entry is about to be applied, even if the filter takes it for a duplicate.
+    fn answer_numbered(&mut self, index: u64, proposal: &Proposal, host: &mut Host<'_>) {
+        let term = self.raft.log().term_at(index).unwrap_or(0);
+        if let Some(request) = self.changed.numbered.remove(&(index, term)) {
+            let mut future = self.store.clone();
+            let executed = future
+                .apply(proposal)
+                .filter(|_| future.duplicates() == self.store.duplicates());
+            let response = executed.unwrap_or_else(|| self.present_response(&proposal.command));
+            self.respond(&request, response, host);
+        }
     }
 
     /// What a node responds if it looks at its store, and executes nothing.
@@ -93,6 +131,13 @@ impl Server {
         {
             self.store.forget_client(client);
         }
+        let log = self.raft.log();
+        if settings.breaks(ForgetSessions) && log.term_at(index) != log.term_at(index - 1) {
+            self.store = self.store.only_keys();
+        }
+        if let Some(numbered) = proposal.filter(|_| !self.changed.numbered.is_empty()) {
+            self.answer_numbered(index, numbered, host);
+        }
         let waiting = self.changed.requests.remove(&index);
         let Some(request) = waiting.filter(|_| settings.breaks(AnswerByIndex)) else {
             return;
@@ -107,6 +152,15 @@ impl Server {
                 let response = self.present_response(&request.proposal.command);
                 self.respond(&request, response, host);
             }
+        }
+    }
+
+    /// The index up to which the node will skip entries after a crash.
+    pub(crate) fn executed_after_crash(&self) -> u64 {
+        if self.breaks(KeepLastApplied) {
+            self.last_applied.max(self.machine.executed)
+        } else {
+            0
         }
     }
 

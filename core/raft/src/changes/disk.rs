@@ -5,7 +5,8 @@ use raft::eraftpb::HardState;
 use glassraft_world::raft_log::{CrashRollback, Entries};
 
 use super::RuleChange::{
-    AcknowledgeUnsynced, ForgetLastEntry, ForgetLog, ForgetTerm, ForgetVote, KeepCommitIndex,
+    AcknowledgeUnsynced, DeleteBeforeWriting, ForgetLastEntry, ForgetLog, ForgetTerm, ForgetVote,
+    KeepCommitIndex, TermFromLog, VoteUnsynced,
 };
 use crate::log::Log;
 use crate::machine::Machine;
@@ -15,13 +16,21 @@ use crate::settings::Settings;
 /// Whether a message leaves without waiting for the disk.
 pub(crate) fn skips_disk(rpc: &Rpc, settings: Settings) -> bool {
     settings.breaks(AcknowledgeUnsynced) && matches!(rpc.body, Body::Accepted { .. })
+        || settings.breaks(VoteUnsynced) && matches!(rpc.body, Body::Vote { is_granted: true })
 }
 
 /// [`Log::crash`], for a node with this commitIndex.
 pub(crate) fn lose_in_crash(log: &mut Log, commit_index: u64, machine: &Machine) -> CrashRollback {
+    let first = log.first();
     let rollback = log.crash();
     let kept = if machine.settings.breaks(ForgetLog) {
         log.first() - 1
+    } else if machine.settings.breaks(DeleteBeforeWriting)
+        && rollback.from >= first
+        && rollback.from <= log.last()
+    {
+        // The deletion has reached the disk, whereas the entries that were to follow it have not.
+        rollback.from - 1
     } else {
         let lost = machine.settings.breaks(ForgetLastEntry);
         log.last().saturating_sub(lost.into()).max(log.first() - 1)
@@ -48,8 +57,15 @@ pub(crate) fn lose_in_crash(log: &mut Log, commit_index: u64, machine: &Machine)
 
 /// Removes from a disk what a node that starts does not read.
 pub(crate) fn before_start(log: &mut Log, machine: &Machine) {
-    if machine.settings.breaks(ForgetTerm) {
+    let remembered = if machine.settings.breaks(ForgetTerm) {
+        Some(0)
+    } else {
+        log.term_at(log.last())
+            .filter(|term| machine.settings.breaks(TermFromLog) && *term != log.hard_state().term)
+    };
+    if let Some(term) = remembered {
         let state = HardState {
+            term,
             commit: log.hard_state().commit,
             ..HardState::default()
         };

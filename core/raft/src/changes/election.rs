@@ -3,9 +3,10 @@
 use glassraft_base::{NodeId, Role};
 
 use super::RuleChange::{
-    FixedTimeout, ForgetTerm, NoHeartbeats, NoSelfVote, RefuseRepeatedRequest, ShortTimeout,
-    StandInSameTerm, StandOnce, VoteByLastTerm, VoteForAnyLog, VoteForBetterLogOnly,
-    VoteForLongestLog, VoteTwice, WinWithFewerVotes,
+    ClearVoteAsLeader, CountDuplicateVotes, CountRefusals, FixedTimeout, ForgetTerm,
+    KeepCountedVotes, LowerTerm, NoHeartbeats, NoSelfVote, RefuseRepeatedRequest, ShortTimeout,
+    SkipOwnVotedFor, StandInSameTerm, StandOnce, TermFromLog, VoteByLastTerm, VoteByTermAndLength,
+    VoteForAnyLog, VoteForBetterLogOnly, VoteForLongestLog, VoteTwice, WinWithFewerVotes,
 };
 use super::leader;
 use crate::adjusted::{Adjusted, Decision};
@@ -30,7 +31,9 @@ pub(crate) fn may_time_out(settings: Settings, role: Role) -> bool {
 
 /// Whether a node's term can fall, or a node can stand in a term that it is already in.
 pub(crate) fn reuses_terms(settings: Settings) -> bool {
-    settings.breaks(ForgetTerm) || settings.breaks(StandInSameTerm)
+    [ForgetTerm, StandInSameTerm, LowerTerm, TermFromLog]
+        .into_iter()
+        .any(|change| settings.breaks(change))
 }
 
 /// Whether an election timer has to start again, because other rules apply to it from now on.
@@ -62,6 +65,9 @@ pub(crate) fn start_election(raft: &mut Adjusted, settings: Settings) -> Option<
     if settings.breaks(StandInSameTerm) && raft.term() > 0 && !raft.is_alone() {
         raft.set_term(raft.term() - 1);
     }
+    let keeps_votes = settings.breaks(KeepCountedVotes) && raft.role() == Role::Candidate;
+    let kept = keeps_votes.then(|| raft.counted_votes());
+    raft.leftovers.repeated_votes = 0;
     let mut request = raft.start_election();
     if raft.has_lost_last_term()
         && let Some(Body::RequestVote { last_log_term, .. }) =
@@ -71,6 +77,12 @@ pub(crate) fn start_election(raft: &mut Adjusted, settings: Settings) -> Option<
     }
     if settings.breaks(NoSelfVote) {
         raft.forget_votes();
+    }
+    for voter in kept.into_iter().flatten() {
+        raft.count_vote(voter);
+    }
+    if settings.breaks(SkipOwnVotedFor) {
+        raft.set_vote(None);
     }
     request
 }
@@ -87,6 +99,10 @@ pub(super) fn on_request_vote(
     mut rpc: Rpc,
     settings: Settings,
 ) -> Decision {
+    if settings.breaks(ClearVoteAsLeader) && raft.role() == Role::Leader {
+        raft.follow_in(rpc.term);
+        raft.set_vote(None);
+    }
     let vote = raft.vote();
     let mut is_refused = settings.breaks(RefuseRepeatedRequest) && vote == Some(from);
     if let Body::RequestVote {
@@ -122,6 +138,10 @@ fn compare_logs(candidate: (u64, u64), raft: &Adjusted, settings: Settings) -> O
         (VoteForLongestLog, candidate.1 >= own.1),
         (VoteByLastTerm, candidate.0 >= own.0),
         (VoteForBetterLogOnly, candidate > own),
+        (
+            VoteByTermAndLength,
+            candidate.0 >= own.0 && candidate.1 >= own.1,
+        ),
     ];
     let results = comparisons
         .into_iter()
@@ -132,8 +152,16 @@ fn compare_logs(candidate: (u64, u64), raft: &Adjusted, settings: Settings) -> O
 }
 
 /// Handles a reply of the node's own term.
-pub(super) fn on_vote(raft: &mut Adjusted, machine: &Machine, from: NodeId, rpc: Rpc) -> Decision {
+pub(super) fn on_vote(
+    raft: &mut Adjusted,
+    machine: &Machine,
+    from: NodeId,
+    mut rpc: Rpc,
+) -> Decision {
     let settings = machine.settings;
+    if settings.breaks(CountRefusals) {
+        rpc.body = Body::Vote { is_granted: true };
+    }
     let counts = matches!(rpc.body, Body::Vote { is_granted: true })
         && raft.role() == Role::Candidate
         && !raft.is_writing()
@@ -142,13 +170,17 @@ pub(super) fn on_vote(raft: &mut Adjusted, machine: &Machine, from: NodeId, rpc:
         return Decision::default();
     }
     let last_index = raft.last_index();
-    let has_half = |voters: &[NodeId]| {
+    if settings.breaks(CountDuplicateVotes) && from != machine.node && raft.has_vote_of(from) {
+        raft.leftovers.repeated_votes += 1;
+    }
+    let unearned = raft.leftovers.repeated_votes + usize::from(settings.breaks(WinWithFewerVotes));
+    let is_enough = |voters: &[NodeId]| {
         let granted = voters
             .iter()
             .filter(|voter| **voter == from || raft.has_vote_of(**voter));
-        granted.count() >= voters.len() / 2
+        granted.count() + unearned > voters.len() / 2
     };
-    if settings.breaks(WinWithFewerVotes) && voter_sets(&raft.deciding_members()).all(has_half) {
+    if unearned > 0 && voter_sets(&raft.deciding_members()).all(is_enough) {
         for voter in NodeId::first(machine.nodes) {
             raft.count_vote(voter);
         }

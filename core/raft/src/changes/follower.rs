@@ -6,14 +6,16 @@ use glassraft_base::{NodeId, Role};
 use glassraft_world::raft_log::LogEntry;
 
 use super::RuleChange::{
-    AppendAgain, AppendAtEnd, AppendCompactedAgain, CommitOnRejection, CommitToEndOfLog,
-    IgnoreNewLeader, KeepTail, SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit,
-    TruncateAlways, TruncateNever,
+    AcknowledgeWholeLog, AppendAgain, AppendAtEnd, AppendCompactedAgain, ClearVoteAsCandidate,
+    ClearVoteOnHeartbeat, CommitOnRejection, CommitToEndOfLog, DeleteBeforeWriting,
+    IgnoreNewLeader, KeepTail, KeepTimerOnRejection, LowerCommitIndex, MatchFromRejection,
+    SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit, TruncateAlways,
+    TruncateNever,
 };
 use super::levers::renumber;
 use crate::adjusted::{Adjusted, Decision};
 use crate::log::Log;
-use crate::rpc::{Body, Rpc};
+use crate::rpc::{Body, Conflict, Rpc};
 use crate::settings::Settings;
 
 /// Handles a request of the node's own term. `None` if the log would have a gap.
@@ -64,17 +66,42 @@ pub(super) fn on_append_entries(
             entry.term = log.term_at(entry.index).unwrap_or(entry.term);
         }
     }
+    let clearing = if raft.role() == Role::Candidate {
+        ClearVoteAsCandidate
+    } else {
+        ClearVoteOnHeartbeat
+    };
+    if settings.breaks(clearing) {
+        raft.set_vote(None);
+    }
     let mut decision = raft.receive(from, rpc, settings);
     let known = match decision.reply.as_mut().map(|reply| &mut reply.body) {
         Some(Body::Accepted { last_index, .. }) => {
-            *last_index = leaders_end;
             change_end_of_log(raft, previous, sent, settings);
+            *last_index = if settings.breaks(AcknowledgeWholeLog) {
+                raft.last_index()
+            } else {
+                leaders_end
+            };
+            if settings.breaks(LowerCommitIndex) {
+                // The crate needs the entries after commitIndex.
+                raft.set_commit_index(raft.commit_index().min(leaders_commit.max(compacted)));
+            }
             commit_after_success(leaders_commit, raft.last_index(), settings)
         }
         _ if settings.breaks(CommitOnRejection) => leaders_commit.min(raft.last_index()),
         _ => 0,
     };
     raft.set_commit_index(raft.commit_index().max(known));
+    if let Some(Body::Rejected { conflict, .. }) =
+        decision.reply.as_mut().map(|reply| &mut reply.body)
+    {
+        decision.resets_timer &= !settings.breaks(KeepTimerOnRejection);
+        if settings.breaks(MatchFromRejection) {
+            let last_index = raft.last_index();
+            *conflict = Some(Conflict::TooShort { last_index });
+        }
+    }
     Some(decision)
 }
 
@@ -104,6 +131,16 @@ fn change_end_of_log(raft: &mut Adjusted, previous: u64, sent: Vec<Entry>, setti
         (old.last() + 1, sent)
     } else if settings.breaks(AppendAgain) && known > 0 {
         (previous + known as u64 + 1, sent)
+    } else if settings.breaks(DeleteBeforeWriting) && known > 0 {
+        let is_all_known = known == sent.len();
+        (
+            previous + 1,
+            if is_all_known {
+                old_entries(previous + 1, old.last())
+            } else {
+                sent
+            },
+        )
     } else {
         return;
     };

@@ -3,15 +3,17 @@
 use glassraft_base::{NodeId, Role};
 
 use super::RuleChange::{
-    CommitByCounting, CommitWithFewerReplicas, CountRemovedLeader, MatchEndAfterSnapshot,
-    MatchFromNextIndex, MatchIndexFromEnd, MatchOwnLastIndex, NeverBackUp, NextIndexFromStart,
-    NoHeartbeats, SendWithHeartbeats, StopAtOlderTerm, WaitForAllReplicas,
+    AcknowledgeWholeLog, BackUpAgain, CommitByCounting, CommitMostFrequent,
+    CommitWithFewerReplicas, CountRemovedLeader, KeepMatchIndex, LowerMatchIndex,
+    MatchEndAfterSnapshot, MatchFromNextIndex, MatchFromRejection, MatchIndexFromEnd,
+    MatchOwnLastIndex, NeverBackUp, NextIndexFromStart, NoHeartbeats, SendWithHeartbeats,
+    StopAtOlderTerm, WaitForAllReplicas,
 };
 use crate::adjusted::{Adjusted, Decision};
 use crate::configuration::voter_sets;
 use crate::machine::Machine;
 use crate::replication::Occasion;
-use crate::rpc::{Body, Rpc};
+use crate::rpc::{Body, Conflict, Rpc};
 use crate::settings::{Setting, Settings};
 
 /// Initialises nextIndex and matchIndex for a node that has won with a log of this length.
@@ -30,7 +32,22 @@ pub(super) fn take_office(raft: &mut Adjusted, machine: &Machine, last_index: u6
     for follower in machine.peers() {
         raft.set_progress(follower, assumed + 1, matched);
     }
+    for (follower, kept) in std::mem::take(&mut raft.leftovers.matched) {
+        if breaks(KeepMatchIndex) {
+            raft.set_progress(follower, assumed + 1, kept);
+        }
+    }
     commit(raft, machine, raft.commit_index());
+}
+
+/// Notes a leader's matchIndex, if that is to outlast its term.
+pub(super) fn keep_match_index(raft: &mut Adjusted, machine: &Machine) {
+    if machine.settings.breaks(KeepMatchIndex) && raft.role() == Role::Leader {
+        let all = machine
+            .peers()
+            .filter_map(|peer| Some((peer, raft.progress(peer)?.match_index())));
+        raft.leftovers.matched = all.filter(|(_, index)| *index > 0).collect();
+    }
 }
 
 /// The occasion and the settings by which a leader decides whether to send.
@@ -72,6 +89,31 @@ pub(super) fn on_reply(
             *last_index = raft.last_index();
         }
         Body::Rejected { .. } if settings.breaks(NeverBackUp) => return Decision::default(),
+        Body::Accepted { last_index, .. } if settings.breaks(AcknowledgeWholeLog) => {
+            *last_index = raft.last_index().min(*last_index);
+        }
+        Body::Rejected { prev_log_index, .. } if settings.breaks(BackUpAgain) => {
+            *prev_log_index = progress.next_index() - 1;
+        }
+        _ => {}
+    }
+    match rpc.body {
+        Body::Accepted { last_index, .. }
+            if settings.breaks(LowerMatchIndex)
+                && last_index < progress.match_index().min(raft.last_index()) =>
+        {
+            raft.set_progress(from, last_index + 1, last_index);
+        }
+        Body::Rejected {
+            conflict: Some(Conflict::TooShort { last_index }),
+            ..
+        } if settings.breaks(MatchFromRejection) => {
+            raft.set_progress(
+                from,
+                progress.next_index(),
+                last_index.min(raft.last_index()),
+            );
+        }
         _ => {}
     }
     let decision = raft.receive(from, rpc, settings);
@@ -101,6 +143,9 @@ pub(crate) fn commit(raft: &mut Adjusted, machine: &Machine, before: u64) {
         CommitByCounting,
         StopAtOlderTerm,
         CountRemovedLeader,
+        CommitMostFrequent,
+        MatchFromRejection,
+        KeepMatchIndex,
     ];
     if !changes.into_iter().any(breaks) || raft.role() != Role::Leader {
         return;
@@ -119,12 +164,17 @@ pub(crate) fn commit(raft: &mut Adjusted, machine: &Machine, before: u64) {
             (voters.len() / 2).max(1)
         } else if breaks(WaitForAllReplicas) {
             voters.len()
+        } else if breaks(CommitMostFrequent) {
+            let groups = matched.chunk_by(u64::eq).rev();
+            return groups
+                .max_by_key(|group| group.len())
+                .map_or(0, |group| group[0]);
         } else {
             voters.len() / 2 + 1
         };
         matched[matched.len() - replicas]
     });
-    let replicated = before + 1..=reached.min().unwrap_or(0);
+    let replicated = before + 1..=reached.min().unwrap_or(0).min(raft.last_index());
     let is_own = |index: &u64| raft.log().term_at(*index) == Some(raft.term());
     let found = if breaks(CommitByCounting) {
         replicated.last()

@@ -8,7 +8,7 @@ use glassraft_base::NodeId;
 use crate::adjusted::Adjusted;
 
 impl Adjusted {
-    /// Becomes a follower in a higher term.
+    /// Becomes a follower in a term. That clears votedFor, unless the term is the current one.
     pub(super) fn follow_in(&mut self, term: u64) {
         self.raft.become_follower(term, INVALID_ID);
     }
@@ -40,11 +40,22 @@ impl Adjusted {
         self.raft.mut_prs().record_vote(voter.raft_id(), true);
     }
 
+    /// The nodes whose votes a candidate has counted, in no particular order.
+    pub(super) fn counted_votes(&self) -> Vec<NodeId> {
+        self.raft
+            .prs()
+            .votes()
+            .keys()
+            .copied()
+            .filter_map(NodeId::from_raft)
+            .collect()
+    }
+
     pub(super) fn forget_votes(&mut self) {
         self.raft.mut_prs().reset_votes();
     }
 
-    /// Sets a leader's nextIndex, from 1 to just beyond its log, and its matchIndex, within its log.
+    /// Sets a leader's nextIndex, from 1 to just beyond its log, and its matchIndex.
     pub(super) fn set_progress(&mut self, follower: NodeId, next_index: u64, match_index: u64) {
         if let Some(progress) = self.raft.mut_prs().get_mut(follower.raft_id()) {
             (progress.next_idx, progress.matched) = (next_index, match_index);

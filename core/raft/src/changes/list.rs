@@ -4,11 +4,12 @@ use std::fmt;
 
 use glassraft_base::{Wording, wording};
 
-/// Declares the rules, and the changes of each with their names, labels and descriptions.
+/// Declares the rules, and the changes of each with their names, labels and descriptions. The number of a change
+/// is part of the API, so a new one goes at the end, after the semicolon, where it names its rule.
 macro_rules! changes {
     ($($(#[$about:meta])+ $rule:ident $rule_name:literal {
         $($change:ident $name:literal: $label:expr, $description:expr;)+
-    })+) => {
+    })+; $($late:ident $late_name:literal in $late_rule:ident: $late_label:expr, $late_description:expr;)+) => {
         /// A rule of Figure 2 of the paper, or of its sections 6 to 8.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         #[non_exhaustive]
@@ -17,7 +18,10 @@ macro_rules! changes {
         /// A way to get a rule of the paper's Raft wrong. Some of them do no harm.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         #[non_exhaustive]
-        pub enum RuleChange { $($(#[doc = concat!("`", $name, "`")] $change),+),+ }
+        pub enum RuleChange {
+            $($(#[doc = concat!("`", $name, "`")] $change),+),+,
+            $(#[doc = concat!("`", $late_name, "`")] $late),+
+        }
 
         impl PaperRule {
             /// All rules, in the order in which they are shown.
@@ -31,31 +35,31 @@ macro_rules! changes {
         }
 
         impl RuleChange {
-            /// All changes, in the order of their rules.
-            pub const ALL: &[Self] = &[$($(Self::$change),+),+];
+            /// All changes. New ones are added at the end, and [`PaperRule::changes`] groups them by rule.
+            pub const ALL: &[Self] = &[$($(Self::$change),+),+, $(Self::$late),+];
 
             /// The name in the console, in lessons, in links and on the command line. It never changes.
             #[must_use]
             pub fn name(self) -> &'static str {
-                match self { $($(Self::$change => $name),+),+ }
+                match self { $($(Self::$change => $name),+),+, $(Self::$late => $late_name),+ }
             }
 
             /// The rule that it changes.
             #[must_use]
             pub fn rule(self) -> PaperRule {
-                match self { $($(Self::$change)|+ => PaperRule::$rule),+ }
+                match self { $($(Self::$change)|+ => PaperRule::$rule),+, $(Self::$late => PaperRule::$late_rule),+ }
             }
 
             /// A few words for a menu.
             #[must_use]
             pub fn label(self) -> Wording {
-                match self { $($(Self::$change => $label),+),+ }
+                match self { $($(Self::$change => $label),+),+, $(Self::$late => $late_label),+ }
             }
 
             /// One sentence that says what a changed node does.
             #[must_use]
             pub fn description(self) -> Wording {
-                match self { $($(Self::$change => $description),+),+ }
+                match self { $($(Self::$change => $description),+),+, $(Self::$late => $late_description),+ }
             }
         }
     };
@@ -337,7 +341,58 @@ changes! {
             wording!("A follower that has compacted the entry at prevLogIndex sees a conflict, and deletes its log.");
         AppendCompactedAgain "append-compacted-again": wording!("Append compacted entries again"),
             wording!("If an AppendEntries begins within its snapshot, a follower puts all of its entries after the snapshot.");
-    }
+    };
+
+    ClearVoteOnHeartbeat "clear-vote-on-heartbeat" in OneVote: wording!("Clear the vote on a heartbeat"),
+        wording!("A follower clears votedFor whenever an AppendEntries of its own term arrives.");
+    ClearVoteAsCandidate "clear-vote-as-candidate" in Concede: wording!("Clear the vote after losing"),
+        wording!("A candidate clears votedFor when it follows the leader of its own term.");
+    ClearVoteAsLeader "clear-vote-as-leader" in NewerTerm: wording!("Step down in the same term"),
+        wording!("A leader steps down on a RequestVote of its own term, and clears votedFor as it would in a higher term.");
+    CountDuplicateVotes "count-duplicate-votes" in CountVotes: wording!("Count a vote twice"),
+        wording!("A candidate counts replies instead of voters, so a duplicated vote counts twice.");
+    LowerTerm "lower-term" in NewerTerm: wording!("Go back to an earlier term"),
+        wording!("A node adopts the term of a late refusal, even if that is lower than its currentTerm.");
+    MatchFromRejection "match-from-rejection" in BackUp: wording!("Take matchIndex from a rejection"),
+        wording!("A follower names its last index in a rejection, and the leader stores that hint in matchIndex.");
+    AcknowledgeWholeLog "acknowledge-whole-log" in AppendNew: wording!("Acknowledge the whole log"),
+        wording!("A follower's success reports the end of its own log instead of the last entry of the request.");
+    LowerCommitIndex "lower-commit-index" in FollowCommit: wording!("Let commitIndex fall"),
+        wording!("A follower copies leaderCommit even if it is lower than its commitIndex.");
+    LowerMatchIndex "lower-match-index" in Acknowledged: wording!("Let matchIndex fall"),
+        wording!("A leader lets a late success lower matchIndex and nextIndex.");
+    BackUpAgain "back-up-again" in BackUp: wording!("Back up on a late rejection"),
+        wording!("A leader lowers nextIndex for every rejection, even for a late or duplicated one.");
+    VoteByTermAndLength "vote-by-term-and-length" in UpToDate: wording!("Demand both term and length"),
+        wording!("A voter demands both a last term and a last index that are at least its own.");
+    CommitMostFrequent "commit-most-frequent" in Majority: wording!("Commit the most frequent index"),
+        wording!("A leader commits up to the most frequent matchIndex instead of the median, and takes the lowest in a tie.");
+    ResetTimerOnOldLeader "reset-timer-on-old-leader" in Timeout: wording!("Reset the timer for an old leader"),
+        wording!("An AppendEntries from an earlier term resets the election timer, although the node rejects it.");
+    KeepTimerOnVote "keep-timer-on-vote" in Timeout: wording!("Keep the timer after a vote"),
+        wording!("A node does not reset its election timer when it grants its vote.");
+    KeepTimerOnRejection "keep-timer-on-rejection" in Timeout: wording!("Keep the timer after a failed check"),
+        wording!("A follower does not reset its election timer when the consistency check fails.");
+    TermFromLog "term-from-log" in Persist: wording!("Take the term from the log"),
+        wording!("A node restarts in the term of its last entry, and forgets any vote from a later term.");
+    VoteUnsynced "vote-unsynced" in Persist: wording!("Vote before the disk"),
+        wording!("A node grants its vote before votedFor is on its disk.");
+    DeleteBeforeWriting "delete-before-writing" in Persist: wording!("Delete first, then write again"),
+        wording!("A follower deletes the entries after prevLogIndex and then writes them again, so a crash between the two loses them.");
+    KeepLastApplied "keep-last-applied" in Start: wording!("Keep lastApplied on disk"),
+        wording!("A node skips the entries that it executed before a crash, although its state machine has lost them.");
+    SkipOwnVotedFor "skip-own-voted-for" in Campaign: wording!("Stand without setting votedFor"),
+        wording!("A candidate counts its own vote, but does not record it in votedFor.");
+    KeepCountedVotes "keep-counted-votes" in Campaign: wording!("Keep the votes of the last election"),
+        wording!("A candidate that starts another election keeps the votes that it has counted so far.");
+    CountRefusals "count-refusals" in CountVotes: wording!("Count refusals as votes"),
+        wording!("A candidate counts every reply of its term as a vote, without looking at voteGranted.");
+    KeepMatchIndex "keep-match-index" in TakeOffice: wording!("Keep the old matchIndex"),
+        wording!("A leader that is elected again keeps matchIndex from the last term that it led.");
+    NumberAtLeader "number-at-leader" in Duplicates: wording!("Let the leader number requests"),
+        wording!("Each leader numbers the requests from 0, and the duplicate filter uses these numbers instead of the clients' own.");
+    ForgetSessions "forget-sessions" in Duplicates: wording!("Forget clients in a new term"),
+        wording!("A node forgets the serial numbers of all clients when it applies the first entry of a term.");
 }
 
 impl PaperRule {
@@ -349,6 +404,21 @@ impl PaperRule {
 }
 
 impl RuleChange {
+    /// The changes with which a list begins. Each teaches another rule, and has a short run.
+    #[doc(hidden)]
+    pub const INSTRUCTIVE: [Self; 10] = [
+        Self::ForgetVote,
+        Self::ClearVoteOnHeartbeat,
+        Self::VoteForLongestLog,
+        Self::CommitByCounting,
+        Self::SkipPrevLogTerm,
+        Self::TruncateAlways,
+        Self::CommitToEndOfLog,
+        Self::ChangeBeforeOwnCommit,
+        Self::DiscardLogOnSnapshot,
+        Self::ReadBeforeOwnCommit,
+    ];
+
     /// The change with this name.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {

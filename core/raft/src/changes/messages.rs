@@ -4,8 +4,9 @@ use glassraft_base::{NodeId, Role};
 use glassraft_world::NodeEvent;
 
 use super::RuleChange::{
-    AcceptOldLeader, CountOldAcknowledgements, CountOldVotes, KeepLeading, KeepVoteInNewTerm,
-    LeadInNewTerm, ResetTimerOnAnyMessage, ResetTimerOnRefusedVote, VoteInOldTerm,
+    AcceptOldLeader, CountOldAcknowledgements, CountOldVotes, KeepLeading, KeepTimerOnVote,
+    KeepVoteInNewTerm, LeadInNewTerm, LowerTerm, ResetTimerOnAnyMessage, ResetTimerOnOldLeader,
+    ResetTimerOnRefusedVote, VoteInOldTerm,
 };
 use super::{election, follower, leader};
 use crate::adjusted::{Adjusted, Decision};
@@ -28,14 +29,24 @@ impl Server {
         let settings = self.machine.settings;
         let asks_for_vote = matches!(rpc.body, Body::RequestVote { .. });
         let commit_index = self.raft.commit_index();
+        let is_from_old_leader =
+            matches!(rpc.body, Body::AppendEntries { .. }) && rpc.term < self.raft.term();
+        // A leader can step down for this message, or resign after it.
+        leader::keep_match_index(&mut self.raft, &self.machine);
         let decided = receive(&mut self.raft, &self.machine, from, rpc);
+        leader::keep_match_index(&mut self.raft, &self.machine);
+        if self.raft.role() != Role::Candidate {
+            self.raft.leftovers.repeated_votes = 0;
+        }
         let is_within_log = self.raft.commit_index() <= self.raft.last_index();
         let Some(mut decision) = decided.filter(|_| is_within_log) else {
             self.get_stuck(commit_index, host);
             return Decision::default();
         };
         let resets_timer = settings.breaks(ResetTimerOnAnyMessage) && from != self.machine.node
-            || settings.breaks(ResetTimerOnRefusedVote) && asks_for_vote;
+            || settings.breaks(ResetTimerOnRefusedVote) && asks_for_vote
+            || settings.breaks(ResetTimerOnOldLeader) && is_from_old_leader;
+        decision.resets_timer &= !(settings.breaks(KeepTimerOnVote) && asks_for_vote);
         decision.resets_timer |= resets_timer && !self.is_leader();
         decision
     }
@@ -61,6 +72,19 @@ fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -
         return Some(Decision::default());
     }
     if rpc.term < raft.term() {
+        let is_refusal = matches!(
+            rpc.body,
+            Body::Vote { is_granted: false }
+                | Body::Rejected { .. }
+                | Body::Installed {
+                    is_refused: true,
+                    ..
+                }
+        );
+        if settings.breaks(LowerTerm) && is_refusal {
+            raft.follow_in(rpc.term);
+            return Some(Decision::default());
+        }
         if !passes_for_current(&rpc.body, raft.role(), settings) {
             return Some(raft.receive(from, rpc, settings));
         }

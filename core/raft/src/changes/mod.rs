@@ -5,11 +5,13 @@
 //! one condition of sections 6 to 8, it is named beside that condition.
 //!
 //! - `list.rs`, `set.rs`: the changes with their names, and sets of them;
+//! - `reports.rs`: the projects that have made these mistakes;
 //! - `messages.rs`: the way of a message through a changed node, and the changes of terms;
 //! - `follower.rs`, `election.rs`, `leader.rs`: the changes of each part of Figure 2;
 //! - `disk.rs`: what a node forgets or keeps when it crashes;
 //! - `clients.rs`: the changes of the state machine and of responses;
 //! - `members.rs`, `snapshots.rs`: the changes of sections 6 and 7;
+//! - `leftovers.rs`: the votes and indexes that a node keeps for too long;
 //! - `levers.rs`: what the changes do to the fields of the raft crate.
 
 mod clients;
@@ -17,10 +19,12 @@ mod disk;
 mod election;
 mod follower;
 mod leader;
+mod leftovers;
 mod levers;
 mod list;
 mod members;
 mod messages;
+mod reports;
 mod set;
 mod snapshots;
 
@@ -30,8 +34,10 @@ pub(crate) use election::{
     timer_settings,
 };
 pub(crate) use leader::{commit, on_synced, sending};
+pub use leftovers::Leftovers;
 pub use list::{PaperRule, RuleChange};
 pub(crate) use messages::passes_for_current;
+pub use reports::Report;
 pub use set::RuleChanges;
 
 use std::collections::BTreeMap;
@@ -47,4 +53,10 @@ pub(crate) struct Memory {
     has_rewound: bool,
     /// The request for which it has appended an entry at each index that it has not applied yet.
     requests: BTreeMap<u64, ClientRequest>,
+    /// Whether it has ever cleared votedFor within a term.
+    pub(crate) has_cleared_vote: bool,
+    /// The numbers that it has given to requests, by its term, their client and their serial number. Each has an entry.
+    numbers: BTreeMap<(u64, String, u64), u64>,
+    /// The requests of these numbers that it has yet to answer, by the index and the term of their entry.
+    numbered: BTreeMap<(u64, u64), ClientRequest>,
 }

@@ -189,3 +189,39 @@ fn the_editor_takes_the_variants_of_the_run() -> Result<()> {
         },
     )
 }
+
+#[test]
+fn a_message_is_handed_to_a_node_of_a_table_and_the_result_is_a_table_again() -> Result<()> {
+    with_page(
+        "table-hand",
+        "#logs=11222+1122+11222;+n1+leads;+n1+snapshot+3",
+        |page| {
+            page.wait_for_text("card-ranking", "n1 = n3 > n2")?;
+            page.check_accessibility()?;
+            for control in ["hand-from-table", "hand-deliver", "edit-logs"] {
+                page.click(control)?;
+            }
+            page.wait_for_text("table-legend", "snapshot").map(drop)
+        },
+    )
+}
+
+#[test]
+fn timeouts_in_the_field_for_a_table_lead_to_their_answer() -> Result<()> {
+    with_page("timing", "#exam", |page| {
+        wait_for_table(page, "")?;
+        type_table(page, "timeouts 190 160 240 rtt 30")?;
+        page.click("time-table")?;
+        page.wait_for_text("timing-answer", "n2 becomes leader of term 1 at 190 ms.")?;
+        page.wait_for("the times of the diagram", "[...document.querySelectorAll('.sequence .time')].map(time => time.textContent).join() === '0,160,175,190,205'")?;
+        page.wait_for(
+            "the address",
+            "location.hash === '#timing=timeouts+190+160+240;+delay+15'",
+        )?;
+        page.check_accessibility()?;
+        page.click("play-timing")?;
+        page.wait_for_attribute("picture", "data-picture", "sequence")?;
+        page.session().run("history.back()", &[])?;
+        page.wait_for_text("timing-answer", "at 190 ms.").map(drop)
+    })
+}

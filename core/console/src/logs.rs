@@ -1,7 +1,8 @@
 //! The logs of a frame as terms, and as a table from which a new run can start.
 
 use glassraft_base::{NodeId, Role, Wording, wording};
-use glassraft_logs::{MAX_ENTRIES, MAX_FIRST_INDEX, MAX_ROWS, NodeStart, Row, Table};
+use glassraft_logs::{MAX_ENTRIES, MAX_FIRST_INDEX, MAX_ROWS, NodeStart, Row, Table, TableError};
+use glassraft_raft::configuration_of;
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::SystemKind;
 use glassraft_world::raft_log::LogEntry;
@@ -34,7 +35,7 @@ pub(crate) fn described_log(node: &NodeFrame) -> String {
 
 /// The logs, terms, votes, commit indexes, leaders and crashed nodes of a frame as a table. It names only the settings
 /// that differ from a table's defaults. Long logs begin at a later index if the entries before it are committed on
-/// all nodes.
+/// all nodes. A table of the paper's Raft also has its candidates, snapshots and configurations.
 ///
 /// # Errors
 /// The system has no Raft log, or the cluster does not fit the limits of a table.
@@ -51,26 +52,44 @@ pub fn current_table(system: SystemKind, frame: &Frame) -> Result<Table, Wording
             count = frame.nodes.len()
         ));
     }
-    if let Some(node) = non_voter(frame) {
+    let is_paper = system == SystemKind::Raft;
+    if let Some(node) = non_voter(frame).filter(|_| !is_paper) {
         return Err(wording!(
             "All nodes of a table are voters, but {node} is not.",
             node = node
         ));
     }
-    let first_index = first_index(frame)?;
+    let has_snapshots = is_paper && frame.nodes.iter().any(|node| node.snapshot_index > 0);
+    let first_index = if has_snapshots {
+        1
+    } else {
+        first_index(frame)?
+    };
     let plain = frame.nodes.iter().map(|node| {
-        let log = terms_from(node, first_index)
-            .into_iter()
-            .flatten()
+        // A table takes term 0 for one that a snapshot hides.
+        let indexes = first_index..=node.last_index();
+        let log = indexes
+            .map(|index| node.term_at(index).unwrap_or(0))
             .collect();
         let leads = node.role() == Some(Role::Leader);
         let row = Row::new(Some(log))
             .with_leading(leads)
             .with_down(node.role().is_none());
-        row.with_term(leads.then_some(node.term))
+        let named = row.with_term(leads.then_some(node.term));
+        if is_paper {
+            with_paper_state(named, node, frame)
+        } else {
+            named
+        }
     });
     let table_of = |rows: &[Row]| {
-        Table::of_rows(rows.to_vec(), first_index).map_err(|error| error.wording().clone())
+        let table =
+            Table::of_rows(rows.to_vec(), first_index).map_err(|error| error.wording().clone())?;
+        if is_paper {
+            with_membership(&table, frame)
+        } else {
+            Ok(table)
+        }
     };
     let mut rows: Vec<Row> = plain.collect();
     // The default of a vote depends on the terms, so naming one setting can change the default of another.
@@ -82,9 +101,103 @@ pub fn current_table(system: SystemKind, frame: &Frame) -> Result<Table, Wording
             .map(|(at, (node, row))| with_differences(row, node, defaults.get(at), first_index));
         let next: Vec<Row> = named.collect();
         if next == rows {
-            return with_fixed_members(table, frame);
+            return if is_paper {
+                Ok(table)
+            } else {
+                with_fixed_members(table, frame)
+            };
         }
         rows = next;
+    }
+}
+
+/// A row with the node's snapshot and candidacy, and with its lastApplied if that lags. It has a leader's matchIndex only
+/// if the run began with one, because that number would stand in the way of editing the logs.
+fn with_paper_state(row: Row, node: &NodeFrame, frame: &Frame) -> Row {
+    let stands = node.role() == Some(Role::Candidate);
+    let lags = node.role().is_some() && node.applied < node.commit;
+    let term = row.term().or(stands.then_some(node.term));
+    let mut named = row
+        .with_candidacy(stands)
+        .with_term(term)
+        .with_applied(lags.then_some(node.applied));
+    if let Some(snapshot) = node
+        .raft_contents()
+        .and_then(|contents| contents.snapshot())
+    {
+        if node.term_at(snapshot.index) != Some(snapshot.term) {
+            // The node has crashed before discarding its log, which it will do when it restarts.
+            named = named.with_log(Some(
+                (1..snapshot.index)
+                    .map(|_| 0)
+                    .chain([snapshot.term])
+                    .collect(),
+            ));
+        }
+        named = named.with_snapshot(snapshot.index);
+    }
+    if named.leads()
+        && frame
+            .loaded_rows()
+            .iter()
+            .any(|loaded| loaded.match_index.is_some())
+    {
+        for peer in frame.nodes.iter().filter(|peer| peer.node != node.node) {
+            let progress = frame.progress(node.node, peer.node);
+            named = named.with_match_index(peer.node, progress.map(|known| known.match_index()));
+        }
+    }
+    named
+}
+
+/// A table with the configuration entries of the logs. If earlier ones are gone, it begins with the members that they
+/// have led to, provided that each node then has its real configuration.
+fn with_membership(plain: &Table, frame: &Frame) -> Result<Table, Wording> {
+    let entries = frame.nodes.iter().flat_map(|node| node.log.iter());
+    let changes =
+        entries.filter_map(|entry| Some((entry.index(), entry.term(), configuration_of(entry)?)));
+    let (hidden, shown): (Vec<_>, Vec<_>) =
+        changes.partition(|(index, ..)| *index < plain.first_index());
+    let starting_with = |members: Option<&[NodeId]>| -> Result<Table, TableError> {
+        let start = plain.with_members(members.map(<[_]>::to_vec))?;
+        shown.iter().try_fold(start, |table, (index, term, next)| {
+            table.with_configuration(*index, *term, Some(next.clone()))
+        })
+    };
+    let snapshots = frame
+        .nodes
+        .iter()
+        .filter_map(|node| node.raft_contents()?.snapshot());
+    let first_change = shown
+        .iter()
+        .map(|(index, ..)| *index)
+        .min()
+        .unwrap_or(u64::MAX);
+    let saved = snapshots.map(|snapshot| (snapshot.index, &snapshot.configuration));
+    let earlier = saved.chain(hidden.iter().map(|(index, _, next)| (*index, next)));
+    let latest = earlier
+        .filter(|(index, _)| *index < first_change)
+        .max_by_key(|(index, _)| *index);
+    let members = latest
+        .map(|(_, known)| &known.voters[..])
+        .or(frame.initial_members());
+    let table = starting_with(members.filter(|all| all.len() < frame.nodes.len()))
+        .map_err(|error| error.wording().clone())?;
+    // A node with an empty log outside the cluster plays no part, whichever members it assumes.
+    let differs = |node: &NodeFrame| {
+        table.configuration_of(node.node).is_some_and(|own| {
+            let is_idle = node.last_index() == 0
+                && !own.is_voter(node.node)
+                && !node.configuration.is_voter(node.node);
+            own != *node.configuration && node.role().is_some() && !is_idle
+        })
+    };
+    match frame.nodes.iter().find(|node| differs(node)) {
+        Some(node) => Err(wording!(
+            "The configuration of {node} does not follow from the entries that are left, so a table cannot show it.",
+            node = node.node
+        )),
+        None => Ok(table),
     }
 }
 
@@ -106,7 +219,7 @@ fn with_differences(
     start: Option<&NodeStart>,
     first_index: u64,
 ) -> Row {
-    let commit = node.commit.max(first_index - 1);
+    let commit = node.commit.max(first_index - 1).max(row.snapshot());
     let mut named = row.clone();
     if start.is_none_or(|usual| usual.term() != node.term) {
         named = named.with_term(Some(node.term));

@@ -127,7 +127,8 @@ fn the_answers_and_marks_are_those_of_the_core() {
         match answered.answers.possible() {
             Possibility::No(violation) => {
                 assert!(
-                    said[0].starts_with("No: ") && said[1..].concat().is_empty(),
+                    said[0].starts_with("No: ")
+                        && said[1..].concat() == answered.table.ranking_line(),
                     "{text}: {said:?}"
                 );
                 let drawn = violation
@@ -200,7 +201,11 @@ fn each_headline_holds_and_its_storyboard_ends_as_it_says() {
                         .iter()
                         .zip(end.map(logs_in).unwrap_or_default())
                     {
-                        assert!(row.log().is_none_or(|known| known == log), "{context}");
+                        let compacted = (table.first_index()..=row.snapshot()).count();
+                        assert!(
+                            row.log().is_none_or(|known| known[compacted..] == log),
+                            "{context}"
+                        );
                     }
                 }
                 Asked::Leader(node) => {
@@ -211,7 +216,9 @@ fn each_headline_holds_and_its_storyboard_ends_as_it_says() {
                     );
                     let caption = story.as_ref().map(|it| it.panels[0].caption.text());
                     assert!(
-                        caption.is_none_or(|it| it.starts_with(&format!("{node} wins"))),
+                        caption.is_none_or(|it| ["wins", "is elected"]
+                            .iter()
+                            .any(|verb| it.starts_with(&format!("{node} {verb}")))),
                         "{context}"
                     );
                 }
@@ -299,7 +306,8 @@ fn real_nodes_end_with_the_last_table_of_the_storyboard() {
             store.show_still_pause(pauses - 1);
             let view = store.view();
             let logs = view.frame.nodes.iter().map(|node| {
-                let entries = (answered.table.first_index()..).map_while(|index| node.entry(index));
+                let entries = (answered.table.first_index().max(node.first_index)..)
+                    .map_while(|index| node.entry(index));
                 entries.map(LogEntry::term).collect()
             });
             let end = Story::of(answered, asked, &example).panels.pop();
@@ -423,5 +431,27 @@ fn a_leader_may_commit_up_to_its_last_own_entry_on_a_majority() {
             .find(|card| card.id == "commit")
             .map(|card| card.answer.text());
         assert_eq!(answer.as_deref(), expected, "{table}");
+    }
+}
+
+/// Each line has a table, a card, and a part of what the card has to say.
+#[test]
+fn the_cards_answer_the_usual_exam_questions() {
+    for case in include_str!("exam_questions.txt").lines() {
+        let [table, id, expected] = case.split(" | ").collect::<Vec<_>>()[..] else {
+            panic!("{case}");
+        };
+        let draft = TableDraft::new(table, 1);
+        assert_eq!(draft.error, None, "{case}");
+        let card = cards(&draft)
+            .into_iter()
+            .find(|card| card.id == id)
+            .expect(case);
+        let said = card
+            .notes
+            .into_iter()
+            .fold(card.answer, Phrase::then)
+            .text();
+        assert!(said.contains(expected), "{case}: {said}");
     }
 }

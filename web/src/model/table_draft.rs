@@ -9,6 +9,7 @@ use glassraft_core::logs::{
 use glassraft_core::scene::Repair;
 use glassraft_core::systems::raft::Settings;
 use glassraft_lessons::scene::replayed_answers;
+use glassraft_lessons::timing::Timing;
 
 /// The maximum number of changes that can be undone.
 const MAX_UNDONE: usize = 100;
@@ -110,12 +111,15 @@ impl Answered {
             .collect()
     }
 
-    /// The cells with an entry, by index and then by node.
+    /// The cells with an entry that is not compacted, by index and then by node.
     pub(crate) fn cells(&self) -> impl Iterator<Item = Cell> {
         let indexes = (self.table.first_index()..).take(self.longest());
         indexes
             .flat_map(|index| self.table.nodes().map(move |node| Cell { node, index }))
-            .filter(|cell| self.table.term_at(*cell).is_some())
+            .filter(|cell| {
+                self.table.term_at(*cell).is_some()
+                    && cell.index > self.table.rows()[cell.node.index()].snapshot()
+            })
     }
 
     /// The number of entries in the longest log.
@@ -136,8 +140,9 @@ impl Answered {
         self.table.nodes().filter(has_it).count()
     }
 
+    /// With configurations, a majority of all nodes means nothing.
     pub(crate) fn is_on_majority(&self, cell: Cell) -> bool {
-        2 * self.holders(cell) > self.table.rows().len()
+        2 * self.holders(cell) > self.table.rows().len() && !self.table.has_membership()
     }
 
     pub(crate) fn fate(&self, cell: Cell) -> Option<Fate> {
@@ -168,6 +173,7 @@ impl Answered {
     pub(crate) fn loses_with_longest_log(&self, node: NodeId) -> bool {
         let is_shorter = |other| other == node || self.log(other).len() < self.log(node).len();
         self.can_win(node) == Some(Verdict::No)
+            && !self.table.has_membership()
             && self.table.row(node).is_some_and(|row| !row.is_down())
             && self.table.rows().iter().all(|row| row.log().is_some())
             && self.table.nodes().all(is_shorter)
@@ -268,6 +274,18 @@ impl TableDraft {
         &self.answered.table
     }
 
+    /// The node for a hand-made message: the one that the user has asked about, or else the first follower that is up.
+    pub(crate) fn receiver(&self) -> Option<NodeId> {
+        let (table, chosen) = (self.table(), self.asked);
+        let running = table
+            .nodes()
+            .zip(table.rows())
+            .filter(|(_, row)| !row.is_down() && table.rows().len() > 1);
+        running
+            .min_by_key(|(node, row)| (chosen != Some(Asked::Leader(*node)), row.leads()))
+            .map(|(node, _)| node)
+    }
+
     /// Takes the text of the field after a keystroke.
     pub(crate) fn type_text(&mut self, text: String) {
         if !std::mem::replace(&mut self.is_typing, true) {
@@ -314,6 +332,8 @@ impl TableDraft {
     fn read(&mut self, text: String) {
         (self.error, self.refusal) = (None, None);
         match Table::read(&text) {
+            // Timeouts would be taken for terms.
+            Ok(_) if Timing::is_meant_by(&text) => {}
             Ok(reading) => {
                 self.remarks = reading.remarks().to_vec();
                 self.labels = reading.labels().to_vec();

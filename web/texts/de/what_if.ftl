@@ -380,3 +380,57 @@ manual = Knoten handeln nur auf Befehl
 
 # reached-exactly = Yes, and real nodes have played a history that ends in this table.
 reached-exactly = Ja, und echte Knoten haben einen Verlauf gespielt, der in dieser Tabelle endet.
+
+# ranking = Whose log is more up-to-date?
+ranking = Wessen Log ist aktueller?
+
+# why = Why?
+why = Warum?
+
+# acknowledgements = Whose acknowledgements count?
+acknowledgements = Wessen Bestätigungen zählen?
+
+# applications = What may be applied next?
+applications = Was darf als Nächstes angewendet werden?
+
+# commit-known = What may { $leader } commit with this matchIndex?
+commit-known = Was darf { $leader } mit diesem matchIndex committen?
+
+# majority = { $votes } of { $members }
+majority = { $votes } von { $members }
+
+# majorities = votes: { $counts }
+majorities = Stimmen: { $counts }
+
+# outside = not a member of { $members }
+outside = kein Mitglied von { $members }
+
+# candidate = candidate
+candidate = Kandidat
+
+# initial-member = initial member
+initial-member = anfangs Mitglied
+
+# snapshot = snapshot
+snapshot = Snapshot
+
+# configuration = Configuration
+configuration = Konfiguration
+
+# configured = entry { $index } is { $members }
+configured = Eintrag { $index } ist { $members }
+
+# open-fate = The fate of this entry is undecided.
+open-fate = Das Schicksal dieses Eintrags ist offen.
+
+# example-joint = Two majorities
+example-joint = Zwei Mehrheiten
+
+# example-snapshot = The needed entries are compacted
+example-snapshot = Die nötigen Einträge sind kompaktiert
+
+# example-match = What the leader knows
+example-match = Was der Leader weiß
+
+# more = More
+more = Mehr

@@ -176,3 +176,23 @@ commit = What may { $leader } commit with these replicas?
 backs-up-alike = Its nextIndex goes { $plain }, even with the fast back-up.
 one-entry = One entry per AppendEntries
 manual = Nodes act only when told to
+
+# Configurations, snapshots and the rest of the state. $members is a set of nodes, written with braces.
+ranking = Whose log is more up-to-date?
+why = Why?
+acknowledgements = Whose acknowledgements count?
+applications = What may be applied next?
+commit-known = What may { $leader } commit with this matchIndex?
+majority = { $votes } of { $members }
+majorities = votes: { $counts }
+outside = not a member of { $members }
+candidate = candidate
+initial-member = initial member
+snapshot = snapshot
+configuration = Configuration
+configured = entry { $index } is { $members }
+open-fate = The fate of this entry is undecided.
+example-joint = Two majorities
+example-snapshot = The needed entries are compacted
+example-match = What the leader knows
+more = More

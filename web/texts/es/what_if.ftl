@@ -380,3 +380,57 @@ manual = Los nodos solo actúan si se les ordena
 
 # reached-exactly = Yes, and real nodes have played a history that ends in this table.
 reached-exactly = Sí, y nodos reales han reproducido una historia que termina en esta tabla.
+
+# ranking = Whose log is more up-to-date?
+ranking = ¿Qué log está más actualizado?
+
+# why = Why?
+why = ¿Por qué?
+
+# acknowledgements = Whose acknowledgements count?
+acknowledgements = ¿Qué acuses de recibo cuentan?
+
+# applications = What may be applied next?
+applications = ¿Qué se puede aplicar ahora?
+
+# commit-known = What may { $leader } commit with this matchIndex?
+commit-known = ¿Qué puede confirmar { $leader } con este matchIndex?
+
+# majority = { $votes } of { $members }
+majority = { $votes } de { $members }
+
+# majorities = votes: { $counts }
+majorities = votos: { $counts }
+
+# outside = not a member of { $members }
+outside = no es miembro de { $members }
+
+# candidate = candidate
+candidate = candidato
+
+# initial-member = initial member
+initial-member = miembro inicial
+
+# snapshot = snapshot
+snapshot = snapshot
+
+# configuration = Configuration
+configuration = Configuración
+
+# configured = entry { $index } is { $members }
+configured = la entrada { $index } es { $members }
+
+# open-fate = The fate of this entry is undecided.
+open-fate = El destino de esta entrada queda sin decidir.
+
+# example-joint = Two majorities
+example-joint = Dos mayorías
+
+# example-snapshot = The needed entries are compacted
+example-snapshot = Las entradas necesarias están compactadas
+
+# example-match = What the leader knows
+example-match = Lo que sabe el líder
+
+# more = More
+more = Más

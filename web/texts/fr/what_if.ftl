@@ -380,3 +380,57 @@ manual = Les nœuds n’agissent que sur ordre
 
 # reached-exactly = Yes, and real nodes have played a history that ends in this table.
 reached-exactly = Oui, et de vrais nœuds ont joué un historique qui aboutit à ce tableau.
+
+# ranking = Whose log is more up-to-date?
+ranking = Quel journal est le plus à jour ?
+
+# why = Why?
+why = Pourquoi ?
+
+# acknowledgements = Whose acknowledgements count?
+acknowledgements = Quels acquittements comptent ?
+
+# applications = What may be applied next?
+applications = Que peut-on appliquer ensuite ?
+
+# commit-known = What may { $leader } commit with this matchIndex?
+commit-known = Que peut valider { $leader } avec ce matchIndex ?
+
+# majority = { $votes } of { $members }
+majority = { $votes } sur { $members }
+
+# majorities = votes: { $counts }
+majorities = voix : { $counts }
+
+# outside = not a member of { $members }
+outside = pas membre de { $members }
+
+# candidate = candidate
+candidate = candidat
+
+# initial-member = initial member
+initial-member = membre initial
+
+# snapshot = snapshot
+snapshot = snapshot
+
+# configuration = Configuration
+configuration = Configuration
+
+# configured = entry { $index } is { $members }
+configured = l’entrée { $index } est { $members }
+
+# open-fate = The fate of this entry is undecided.
+open-fate = Le sort de cette entrée reste indécis.
+
+# example-joint = Two majorities
+example-joint = Deux majorités
+
+# example-snapshot = The needed entries are compacted
+example-snapshot = Les entrées requises sont compactées
+
+# example-match = What the leader knows
+example-match = Ce que sait le leader
+
+# more = More
+more = Plus

@@ -372,3 +372,57 @@ manual = ノードは指示されたときだけ動く
 
 # reached-exactly = Yes, and real nodes have played a history that ends in this table.
 reached-exactly = はい。この表に至る履歴を実際のノードで再生しました。
+
+# ranking = Whose log is more up-to-date?
+ranking = どのログが新しい？
+
+# why = Why?
+why = 理由
+
+# acknowledgements = Whose acknowledgements count?
+acknowledgements = どのノードの確認応答を数える？
+
+# applications = What may be applied next?
+applications = 次に適用できるのは？
+
+# commit-known = What may { $leader } commit with this matchIndex?
+commit-known = このmatchIndexで{ $leader }がコミットできるのは？
+
+# majority = { $votes } of { $members }
+majority = { $members }のうち{ $votes }
+
+# majorities = votes: { $counts }
+majorities = 得票：{ $counts }
+
+# outside = not a member of { $members }
+outside = { $members }のメンバーではない
+
+# candidate = candidate
+candidate = 候補者
+
+# initial-member = initial member
+initial-member = 初期メンバー
+
+# snapshot = snapshot
+snapshot = スナップショット
+
+# configuration = Configuration
+configuration = 構成
+
+# configured = entry { $index } is { $members }
+configured = エントリ{ $index }は{ $members }
+
+# open-fate = The fate of this entry is undecided.
+open-fate = このエントリが残るかは未確定です。
+
+# example-joint = Two majorities
+example-joint = 2つの過半数
+
+# example-snapshot = The needed entries are compacted
+example-snapshot = 必要なエントリが破棄済み
+
+# example-match = What the leader knows
+example-match = リーダーが知っていること
+
+# more = More
+more = その他

@@ -382,3 +382,57 @@ manual = Os nós só agem sob comando
 
 # reached-exactly = Yes, and real nodes have played a history that ends in this table.
 reached-exactly = Sim, e nós reais reproduziram um histórico que termina nesta tabela.
+
+# ranking = Whose log is more up-to-date?
+ranking = Qual log está mais atualizado?
+
+# why = Why?
+why = Por quê?
+
+# acknowledgements = Whose acknowledgements count?
+acknowledgements = Quais confirmações contam?
+
+# applications = What may be applied next?
+applications = O que pode ser aplicado a seguir?
+
+# commit-known = What may { $leader } commit with this matchIndex?
+commit-known = O que { $leader } pode efetivar com este matchIndex?
+
+# majority = { $votes } of { $members }
+majority = { $votes } de { $members }
+
+# majorities = votes: { $counts }
+majorities = votos: { $counts }
+
+# outside = not a member of { $members }
+outside = não é membro de { $members }
+
+# candidate = candidate
+candidate = candidato
+
+# initial-member = initial member
+initial-member = membro inicial
+
+# snapshot = snapshot
+snapshot = snapshot
+
+# configuration = Configuration
+configuration = Configuração
+
+# configured = entry { $index } is { $members }
+configured = a entrada { $index } é { $members }
+
+# open-fate = The fate of this entry is undecided.
+open-fate = O destino desta entrada fica em aberto.
+
+# example-joint = Two majorities
+example-joint = Duas maiorias
+
+# example-snapshot = The needed entries are compacted
+example-snapshot = As entradas necessárias foram compactadas
+
+# example-match = What the leader knows
+example-match = O que o líder sabe
+
+# more = More
+more = Mais

@@ -372,3 +372,57 @@ manual = 节点只按指令行动
 
 # reached-exactly = Yes, and real nodes have played a history that ends in this table.
 reached-exactly = 能，真实节点已经重放出一段以这张表结束的历史。
+
+# ranking = Whose log is more up-to-date?
+ranking = 谁的日志比较新？
+
+# why = Why?
+why = 为什么？
+
+# acknowledgements = Whose acknowledgements count?
+acknowledgements = 谁的确认算数？
+
+# applications = What may be applied next?
+applications = 接下来可以应用什么？
+
+# commit-known = What may { $leader } commit with this matchIndex?
+commit-known = 按此 matchIndex，{ $leader } 可以提交什么？
+
+# majority = { $votes } of { $members }
+majority = { $members } 中 { $votes } 票
+
+# majorities = votes: { $counts }
+majorities = 得票：{ $counts }
+
+# outside = not a member of { $members }
+outside = 不是 { $members } 的成员
+
+# candidate = candidate
+candidate = 候选者
+
+# initial-member = initial member
+initial-member = 初始成员
+
+# snapshot = snapshot
+snapshot = 快照
+
+# configuration = Configuration
+configuration = 配置
+
+# configured = entry { $index } is { $members }
+configured = 条目 { $index } 是 { $members }
+
+# open-fate = The fate of this entry is undecided.
+open-fate = 此条目的去留尚无定论。
+
+# example-joint = Two majorities
+example-joint = 两个多数
+
+# example-snapshot = The needed entries are compacted
+example-snapshot = 所需条目已被压缩
+
+# example-match = What the leader knows
+example-match = 领导者所知道的
+
+# more = More
+more = 更多

@@ -1,9 +1,9 @@
 //! How the leader of a table repairs the logs of its followers, as observed on real nodes.
 
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::{Micros, NodeId, Wording, wording};
 use glassraft_console::notation;
 use glassraft_logs::{MAX_ENTRIES, Row, Table};
-use glassraft_raft::{Order, Setting, Settings};
+use glassraft_raft::{Order, Setting, Settings, answers_snapshot};
 use glassraft_run::Run;
 use glassraft_share::TableStart;
 use glassraft_world::raft_log::LogEntry;
@@ -14,8 +14,8 @@ use super::story::expect_logs;
 /// The longest round trip with the default timing is shorter than this.
 const ROUND_TRIP_US: Micros = 500_000;
 
-/// A follower can refuse each entry of a table, and then accepts the one before them.
-const MAX_ROUND_TRIPS: usize = MAX_ENTRIES + 1;
+/// A follower can refuse each entry of a table, and then accepts the one before them, perhaps after a snapshot.
+const MAX_ROUND_TRIPS: usize = MAX_ENTRIES + 2;
 
 /// The AppendEntries requests with which a leader brings one follower's log into line with its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +24,11 @@ pub struct Repair {
     follower: NodeId,
     refused: Vec<(u64, u64)>,
     accepted: (u64, u64),
+    /// Whether the request that it accepts is InstallSnapshot.
+    is_snapshot: bool,
+    /// The last index in its snapshot afterwards, where `log` goes on; 0 without one.
+    snapshot: u64,
+    snapshot_term: u64,
     log: Vec<u64>,
     lines: String,
 }
@@ -48,19 +53,27 @@ impl Repair {
         let leader = run.frame().leader().filter(|it| it.term == highest)?.node;
         let own = table.row(leader)?.log()?;
         let is_shown = |row: &Row| row.log().is_some() && !row.is_down();
-        let followers: Vec<NodeId> = table
+        let mut followers: Vec<NodeId> = table
             .nodes()
             .filter(|node| *node != leader && table.row(*node).is_some_and(is_shown))
             .collect();
+        let members = &run.frame().node(leader)?.configuration;
+        followers.retain(|node| members.is_voter(*node));
         let packets = replicate(&mut run, leader, &followers);
         let repairs = followers.into_iter().filter_map(|follower| {
             let requests = packets.iter().filter(|it| it.to == follower);
             let mut refused: Vec<(u64, u64)> = requests
                 .map(|it| (it.index.into(), it.log_term.into()))
                 .collect();
+            let installed = packets
+                .iter()
+                .filter(|packet| packet.to == follower)
+                .position(|packet| packet.kind == MessageKind::Snapshot);
+            refused.truncate(installed.map_or(usize::MAX, |place| place + 1));
             let accepted = refused.pop()?;
             let node = run.frame().node(follower)?;
-            let entries = (table.first_index()..).map_while(|index| node.entry(index));
+            let first = table.first_index().max(node.first_index);
+            let entries = (first..).map_while(|index| node.entry(index));
             let log: Vec<u64> = entries.map(LogEntry::term).collect();
             let logs = table.nodes().map(|each| {
                 if each == follower {
@@ -69,13 +82,16 @@ impl Repair {
                     "?".to_owned()
                 }
             });
-            let check = expect_logs(logs, table.first_index());
+            let check = expect_logs(logs, first);
             let is_needed = !refused.is_empty() || table.row(follower)?.log() != Some(own);
             is_needed.then(|| Self {
                 leader,
                 follower,
                 refused,
                 accepted,
+                is_snapshot: installed.is_some(),
+                snapshot: node.snapshot_index,
+                snapshot_term: node.term_at(node.snapshot_index).unwrap_or(0),
                 log,
                 lines: format!("replicate {leader} > {follower}\n{check}"),
             })
@@ -118,7 +134,22 @@ impl Repair {
     /// The follower's log afterwards, as a table writes it. It keeps any further entries that conflict with none.
     #[must_use]
     pub fn log(&self) -> String {
-        notation::log(&self.log)
+        match (self.snapshot, &self.log[..]) {
+            (0, _) => notation::log(&self.log),
+            (index, []) => format!("snapshot({index},{})", self.snapshot_term),
+            (index, rest) => format!(
+                "snapshot({index},{}){}",
+                self.snapshot_term,
+                notation::log(rest)
+            ),
+        }
+    }
+
+    /// The whole repair in words, if the follower needs entries that the leader has compacted.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn snapshot_story(&self) -> Option<Wording> {
+        self.is_snapshot.then(|| wording!("The nextIndex of {node} reaches entries that {leader} has compacted, so {leader} sends InstallSnapshot up to index {index}, and {node} ends with {log}.", node = self.follower, leader = self.leader, index = self.accepted.0, log = self.log()))
     }
 
     /// The console lines that play it in manual mode, which end with an `expect` line for the log.
@@ -141,7 +172,9 @@ fn replicate(run: &mut Run, leader: NodeId, followers: &[NodeId]) -> Vec<Packet>
             .expect("the node leads, and the followers exist");
     }
     let mut packets: Vec<Packet> = Vec::new();
-    let is_success = |it: &&Packet| it.kind == MessageKind::AppendResponse && !it.reject;
+    let is_success = |it: &&Packet| {
+        it.kind == MessageKind::AppendResponse && !it.reject && !answers_snapshot(it)
+    };
     for _ in 0..MAX_ROUND_TRIPS {
         if packets.iter().filter(is_success).count() == followers.len() {
             break;

@@ -13,15 +13,18 @@ use crate::ui::widgets::px;
 /// The room for the names of the nodes, and the distance between two lanes, in px.
 const MARGIN_PX: f64 = 56.0;
 
-/// The columns share this width, as long as each has at least [`MARGIN_PX`].
-const WIDTH_PX: f64 = 1_040.0;
+/// The columns share the width of the page, but each has between [`MARGIN_PX`] and this much.
+const MAX_PITCH_PX: f64 = 220.0;
 
-/// The first event and the time of each column.
-struct Columns(Vec<(u64, Micros)>);
+struct Columns {
+    /// The first event and the time of each.
+    starts: Vec<(u64, Micros)>,
+    pitch: f64,
+}
 
 impl Columns {
     /// A message that takes no time arrives in the next column, so that its arrow does not cover that of the reply.
-    fn of(outcome: &Outcome, flights: &[&Flight], end: u64) -> Self {
+    fn of(outcome: &Outcome, flights: &[&Flight], end: u64, room: f64) -> Self {
         let mut moments = BTreeMap::new();
         for step in &outcome.steps {
             moments.insert(step.event, (step.at_us, 0));
@@ -39,12 +42,16 @@ impl Columns {
                 columns.push((event, at));
             }
         }
-        Self(columns)
+        let pitch = (room - 2.0 * MARGIN_PX) / (columns.len().max(2) - 1) as f64;
+        Self {
+            starts: columns,
+            pitch: pitch.clamp(MARGIN_PX, MAX_PITCH_PX).floor(),
+        }
     }
 
     fn x(&self, event: u64) -> f64 {
-        let pitch = (WIDTH_PX / self.0.len() as f64).max(MARGIN_PX).floor();
-        MARGIN_PX + pitch * (self.0.partition_point(|(first, _)| *first <= event) - 1) as f64
+        MARGIN_PX
+            + self.pitch * (self.starts.partition_point(|(first, _)| *first <= event) - 1) as f64
     }
 }
 
@@ -60,19 +67,19 @@ fn text(class: &'static str, x: f64, y: f64, words: &str) -> Html {
     html! { <text {class} x={px(x)} y={px(y)} dy="0.36em">{ words }</text> }
 }
 
-/// Draws the events before `end`.
-pub(super) fn diagram(timing: &Timing, outcome: &Outcome, end: u64) -> Html {
+/// Draws the events before `end`. It scrolls if it needs more than `room` px.
+pub(super) fn diagram(timing: &Timing, outcome: &Outcome, end: u64, room: f64) -> Html {
     let is_shown = |flight: &&Flight| {
         flight.arrival.unwrap_or(flight.sent).0 < end && !timing.is_down(flight.packet.to)
     };
     let flights: Vec<&Flight> = outcome.flights.iter().filter(is_shown).collect();
-    let (columns, table) = (Columns::of(outcome, &flights, end), timing.table());
+    let (columns, table) = (Columns::of(outcome, &flights, end, room), timing.table());
     let (width, height) = (
         columns.x(end) + MARGIN_PX,
         MARGIN_PX * (table.rows().len() as f64 + 0.4),
     );
     let (mut below, mut above) = (vec![text("", 14.0, 10.0, "ms")], Vec::new());
-    for &(first, at) in &columns.0 {
+    for &(first, at) in &columns.starts {
         let x = columns.x(first);
         below.extend([
             path("moment".into(), format!("M{x} 22V{height}")),

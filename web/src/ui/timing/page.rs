@@ -7,6 +7,7 @@ use glassraft_lessons::timing::{Outcome, Step, Timing, ms};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use crate::browser::use_size;
 use crate::session::{Store, TableCommand, use_store};
 use crate::texts::{exam, told, what_if};
 use crate::ui::widgets::{Button, Dropdown, Hub};
@@ -27,7 +28,8 @@ pub(crate) struct TimingProps {
 
 #[component]
 pub(crate) fn TimingPage(props: &TimingProps) -> Html {
-    let store = use_store();
+    let (store, line) = (use_store(), use_node_ref());
+    let room = use_size(&line).width;
     // While the line cannot be read, the form keeps the last one that could.
     let last = use_mut_ref(|| None::<Timing>);
     let outcome = use_memo(Rc::clone(&props.text), |text| {
@@ -43,14 +45,14 @@ pub(crate) fn TimingPage(props: &TimingProps) -> Html {
     };
     html! {
         <Hub name="timing" headline={exam::timing()}>
-            <div class="table-text">
+            <div class="table-text" ref={line}>
                 <textarea data-testid="timing-text" rows="1" value={props.text.to_string()} placeholder={FIRST_TIMING} aria-label={exam::timing_note()}
                     aria-invalid={outcome.is_err().to_string()} spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
                 <Dropdown test_id="timing-examples" label={what_if::examples()}>{ examples(&store) }</Dropdown>
             </div>
             { timing.as_ref().map(|read| fields(&store, read)) }
             <div role="status" data-testid="timing-answer"><p {class}>{ paragraph(&sentences[..1]) }</p><p>{ paragraph(&sentences[1..]) }</p></div>
-            if let (Ok(found), Some(read)) = (&*outcome, timing) { { course(&store, &read, found) } }
+            if let (Ok(found), Some(read)) = (&*outcome, timing) { { course(&store, &read, found, room) } }
         </Hub>
     }
 }
@@ -89,12 +91,12 @@ fn examples(store: &Store) -> Html {
     (1..).zip(all).map(example).collect()
 }
 
-fn course(store: &Store, timing: &Timing, outcome: &Outcome) -> Html {
+fn course(store: &Store, timing: &Timing, outcome: &Outcome, room: f64) -> Html {
     let (shown, rest) = outcome.steps.split_at(outcome.steps.len().min(MAX_STEPS));
     let item = |step: &Step| html! { <li><b>{ ms(step.at_us) + " ms " }</b>{ told(&step.wording()) }</li> };
     html! {
         <>
-            { diagram(timing, outcome, rest.first().map_or(u64::MAX, |step| step.event)) }
+            { diagram(timing, outcome, rest.first().map_or(u64::MAX, |step| step.event), room) }
             <ol data-testid="timing-steps">{ for shown.iter().map(item) }</ol>
             <div class="table-actions">
                 <Button primary=true test_id="play-timing" label={what_if::play()} onclick={store.on_click(TableCommand::StartTimed(timing.clone()))} />

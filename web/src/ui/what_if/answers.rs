@@ -39,10 +39,15 @@ pub(crate) fn AnswersPanel() -> Html {
     html! {
         <div class={classes!("table-answers", draft.error.is_some().then_some("stale"))} data-testid="table-answers">
             <h2>{ what_if::heading() }</h2>
-            <>{ for TableTopic::ALL.map(|topic| card(topic.id())) }</>
+            { card(TableTopic::Reach.id()) }
+            { card(TableTopic::Leaders.id()) }
+            { card(Card::ACKNOWLEDGEMENTS) }
+            { card(Card::APPLICATIONS) }
+            { card(TableTopic::Survival.id()) }
             { card(Card::ENTRY) }
             { card(Card::COMMIT) }
             { card(Card::REPAIR) }
+            { card(Card::RANKING) }
             <p class="note">if has_entries { { what_if::ask_entry() } }</p>
             <div class="class-buttons">
                 <Button test_id="cover-answers" {label} onclick={store.on_click(TableCommand::Cover(covered))} />
@@ -71,6 +76,11 @@ fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked
                 title={matches!(asked, Asked::Leader(_)).then(what_if::show_how)} onclick={show_example(store, *asked)}>{ label }</button>
         }
     };
+    let notes: Html = card
+        .notes
+        .iter()
+        .map(|note| html! { <p>{ note.text() }</p> })
+        .collect();
     let is_shown = draft.shows(card.topic);
     let mut others = draft.covered.clone();
     others.retain(|topic| *topic != card.topic);
@@ -81,7 +91,7 @@ fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked
                 <h3>{ card.question.text() }</h3>
                 if is_shown {
                     <p class="verdict">{ card.answer.text() }</p>
-                    { for card.notes.iter().map(|note| html! { <p>{ note.text() }</p> }) }
+                    if card.id == Card::RANKING { <details><summary>{ what_if::why() }</summary>{ notes }</details> } else { { notes } }
                 }
             </div>
             if !is_shown {

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use glassraft_core::logs::{MAX_ROWS, Table};
-use glassraft_core::systems::raft::{RuleChange, Setting};
+use glassraft_core::systems::raft::{PaperRule, RuleChange, Setting};
 use yew::prelude::*;
 
 use crate::browser;
 use crate::model::TableTopic;
 use crate::session::{Store, TableCommand, use_store};
-use crate::texts::{changes, series, told, what_if};
+use crate::texts::{changes, paper, series, told, what_if};
 use crate::ui::widgets::{Button, Dropdown};
 use crate::words::{self, changes::label};
 
@@ -67,17 +67,20 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
         }
         _ => what_if::hint().to_owned(),
     };
-    let change = |change: &RuleChange| {
-        let is_on = variants.breaks(*change);
+    let change = |change: RuleChange| {
+        let is_on = variants.breaks(change);
         let switch = if is_on { Setting::Keep } else { Setting::Break };
-        let name = label((*change).into());
-        check(change.name(), &name, is_on, toggle(switch(*change)))
+        let name = label(change.into());
+        check(change.name(), &name, is_on, toggle(switch(change)))
     };
     html! {
         <div class="table-actions">
             if may_tell {
                 <button type="button" class="primary" data-testid="start-table" aria-describedby="table-note"
                     disabled={obstacle.is_some() || draft.error.is_some()} onclick={store.on_click(TableCommand::Start)}>{ what_if::start() }</button>
+                if let Some(node) = draft.receiver().filter(|_| obstacle.is_none() && draft.error.is_none()) {
+                    <Button test_id="hand-from-table" label={paper::hand()} onclick={store.on_click(TableCommand::Hand(node))} />
+                }
                 <Dropdown test_id="table-variants" label={what_if::variants()}>
                     { check("variant-no-op", what_if::no_op(), variants.no_op(), toggle(Setting::NoOp(!variants.no_op()))) }
                     { check("variant-fast-back-up", what_if::fast_back_up(), variants.fast_back_up(), toggle(Setting::FastBackUp(!variants.fast_back_up()))) }
@@ -85,7 +88,7 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
                     { check("variant-manual", what_if::manual(), is_manual, toggle_manual) }
                     <details open={!variants.broken().is_empty()}>
                         <summary data-testid="variant-changes">{ changes::title() }</summary>
-                        { for RuleChange::ALL.iter().map(change) }
+                        { for PaperRule::ALL.iter().flat_map(|rule| rule.changes()).map(change) }
                     </details>
                 </Dropdown>
             }

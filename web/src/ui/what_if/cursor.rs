@@ -3,7 +3,7 @@
 use glassraft_core::base::NodeId;
 use glassraft_core::logs::{Cell, Row, Table, TableError};
 
-/// A place in a row: 0 is the badge, then come the entries, and the last place appends one.
+/// A place in a row: 0 is the badge, then come the entries after any snapshot, and the last place appends one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Cursor {
     pub(super) node: NodeId,
@@ -19,8 +19,50 @@ impl Cursor {
         format!("place-{}-{}", self.node.number(), self.place)
     }
 
+    /// The index of the entry at place 1.
+    fn first_index(self, table: &Table) -> u64 {
+        table
+            .first_index()
+            .max(table.row(self.node).map_or(0, Row::snapshot) + 1)
+    }
+
+    /// The terms in the snapshot, and those after it.
+    fn parts(self, table: &Table) -> (&[u64], &[u64]) {
+        let whole = table.row(self.node).and_then(Row::log).unwrap_or_default();
+        whole.split_at(
+            (table.first_index()..self.first_index(table))
+                .take(whole.len())
+                .count(),
+        )
+    }
+
     fn log(self, table: &Table) -> &[u64] {
-        table.row(self.node).and_then(Row::log).unwrap_or_default()
+        self.parts(table).1
+    }
+
+    /// Replaces the entries after the snapshot. Each term comes with the place that its entry had, whose configuration it
+    /// keeps, unless it becomes an entry that another node has.
+    fn rewrite(self, table: &Table, entries: &[(usize, u64)]) -> Edited {
+        let compacted = self.parts(table).0.iter().copied();
+        let log = compacted.chain(entries.iter().map(|(_, term)| *term));
+        let mut edited = table.with_log(self.node, Some(log.collect()))?;
+        for (index, &(place, term)) in (self.first_index(table)..).zip(entries) {
+            let is_shared = table
+                .nodes()
+                .any(|node| node != self.node && table.term_at(Cell { node, index }) == Some(term));
+            if table.has_membership() && !is_shared {
+                let held = self
+                    .at(place)
+                    .cell(table)
+                    .and_then(|cell| table.configuration_at(cell));
+                edited = edited.with_configuration(index, term, held.cloned())?;
+            }
+        }
+        Ok(edited)
+    }
+
+    fn entries(self, table: &Table) -> Vec<(usize, u64)> {
+        (1..).zip(self.log(table).iter().copied()).collect()
     }
 
     /// The nearest place that the row has; `None` if the table has no such row.
@@ -35,7 +77,7 @@ impl Cursor {
 
     /// The cell, if there is an entry at this place.
     pub(super) fn cell(self, table: &Table) -> Option<Cell> {
-        let index = table.first_index() + self.place.checked_sub(1)? as u64;
+        let index = self.first_index(table) + self.place.checked_sub(1)? as u64;
         let cell = Cell {
             node: self.node,
             index,
@@ -45,26 +87,26 @@ impl Cursor {
 
     /// Gives the entry another term, or appends one with that term.
     pub(super) fn set_term(self, table: &Table, term: u64) -> Edited {
-        let mut log = self.log(table).to_vec();
+        let mut log = self.entries(table);
         match log.get_mut(self.place.wrapping_sub(1)) {
-            Some(entry) => *entry = term,
-            None => log.push(term),
+            Some(entry) => entry.1 = term,
+            None => log.push((self.place, term)),
         }
-        table.with_log(self.node, Some(log))
+        self.rewrite(table, &log)
     }
 
     /// Appends an entry with the term of the last one.
     pub(super) fn append(self, table: &Table) -> Edited {
-        let log = self.log(table);
+        let (compacted, log) = self.parts(table);
         self.at(log.len() + 1)
-            .set_term(table, log.last().copied().unwrap_or(1))
+            .set_term(table, log.last().or(compacted.last()).copied().unwrap_or(1))
     }
 
     /// Removes the entry. Those after it move up.
     pub(super) fn delete(self, table: &Table) -> Edited {
-        let places = (1..).zip(self.log(table));
-        let kept = places.filter(|(place, _)| *place != self.place);
-        table.with_log(self.node, Some(kept.map(|(_, term)| *term).collect()))
+        let mut kept = self.entries(table);
+        kept.retain(|(place, _)| *place != self.place);
+        self.rewrite(table, &kept)
     }
 
     /// Makes the log unknown, or an unknown one empty.
@@ -121,6 +163,29 @@ mod tests {
             cursor = moved.within(&table).expect("the row exists");
         }
         table.to_string()
+    }
+
+    #[test]
+    fn an_edit_keeps_the_rest_of_the_table() {
+        for (start, keys, expected) in [
+            (
+                "snapshot(5,3)34 snapshot(5,3) 11",
+                "ArrowRight Delete End 5",
+                "snapshot(5,3)45 snapshot(5,3) 11",
+            ),
+            (
+                "112 1 1; entry 3 is n1 n2",
+                "ArrowRight Delete ArrowRight 3",
+                "13 1 1; entry 2 is n1 n2",
+            ),
+            (
+                "11 1 1; n1 leads; matchIndex 1 0; n2 lastApplied 0; n3 is candidate term 2",
+                "End 1",
+                "111 1 1; n1 leads; matchIndex 1 0; n2 lastApplied 0; n3 is candidate term 2",
+            ),
+        ] {
+            assert_eq!(after(start, keys), after(expected, "Home"), "{keys}");
+        }
     }
 
     #[test]

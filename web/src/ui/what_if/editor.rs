@@ -49,7 +49,7 @@ pub(crate) fn TableEditor(props: &DraftProps) -> Html {
                     { field(&store, draft, &draft.text) }
                     { sources(&store) }
                 </div>
-                { remarks(draft) }
+                { remarks(&store, draft) }
                 <Grid draft={Rc::clone(draft)} figure={Rc::clone(&figure)} {cursor} on_cursor={on_cursor.clone()} />
                 <div class="table-tools">
                     { legend(&figure) }

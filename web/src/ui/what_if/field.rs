@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use glassraft_lessons::timing::Timing;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::model::{FIRST_TABLE, TableDraft};
 use crate::session::{Store, TableCommand};
-use crate::texts::{told, what_if};
+use crate::texts::{exam, told, what_if};
+use crate::ui::widgets::Button;
 
 /// The field grows with its text up to this many lines, and then scrolls.
 const MAX_LINES: usize = 4;
@@ -33,9 +35,12 @@ pub(super) fn field(store: &Store, draft: &TableDraft, text: &str) -> Html {
     }
 }
 
-/// Why the text or a change in the grid was not accepted, or else how the text was read.
-pub(super) fn remarks(draft: &TableDraft) -> Html {
+/// Why the text or a change in the grid was not accepted, or else how the text was read. Timeouts have their own page.
+pub(super) fn remarks(store: &Store, draft: &TableDraft) -> Html {
     let content = match (&draft.refusal, &draft.error) {
+        _ if Timing::is_meant_by(&draft.text) => html! {
+            <Button primary=true test_id="time-table" label={exam::open_timing()} onclick={store.on_click(TableCommand::Time(draft.text.clone()))} />
+        },
         (Some(refusal), _) => html! { <p class="problem">{ told(refusal.wording()) }</p> },
         (None, Some(error)) => html! {
             <p>

@@ -4,11 +4,11 @@
 
 use std::rc::Rc;
 
-use glassraft_core::logs::Verdict;
+use glassraft_core::logs::{Cell, Verdict};
 use yew::prelude::*;
 
 use crate::browser::{self, Size, use_size};
-use crate::model::{Asked, Figure, FigureEntry, FigureRow, Ring, TableDraft};
+use crate::model::{Asked, Figure, FigureEntry, FigureRow, Ring, TableDraft, members_label};
 use crate::session::{Store, TableCommand, use_store};
 use crate::texts::{self, phrase, what_if};
 use crate::ui::views::{badge, entry_classes, verdict_sign};
@@ -32,6 +32,9 @@ const MIN_ROW_PX: f64 = 30.0;
 
 /// Cells that a finger has to hit are at least this large, in px.
 const MIN_TOUCHED_PX: f64 = 34.0;
+
+/// A grid with more columns than these leaves out those that only snapshots cover.
+const FEW_COLUMNS: usize = 16;
 
 /// The longest label of a node that is shown.
 const MAX_LABEL_CHARS: usize = 16;
@@ -58,7 +61,7 @@ struct Measures {
 
 impl Measures {
     fn of(figure: &Figure, room: Size, scrolls_page: bool) -> Self {
-        let (columns, rows) = (figure.columns() + 1, figure.rows.len() as f64);
+        let (columns, rows) = (shown_indexes(figure).count(), figure.rows.len() as f64);
         // The badge takes a little more than a column.
         let across = |free: f64| free / (columns as f64 + 1.3);
         let has_verdicts_beside = across(room.width - VERDICT_PX) >= MIN_TOUCHED_PX;
@@ -89,6 +92,19 @@ impl Measures {
     }
 }
 
+/// The indexes that have a column. Each row needs those from the end of its snapshot to the button that appends.
+fn shown_indexes(figure: &Figure) -> impl Iterator<Item = u64> {
+    let columns = figure.columns();
+    (figure.first_index..)
+        .take(columns + 1)
+        .filter(move |index| {
+            let needs = |row: &FigureRow| {
+                (row.snapshot.map_or(0, |(last, _)| last)..=row.last_index() + 1).contains(index)
+            };
+            columns <= FEW_COLUMNS || figure.rows.iter().any(needs)
+        })
+}
+
 #[component]
 pub(super) fn Grid(props: &GridProps) -> Html {
     let (store, room) = (use_store(), use_node_ref());
@@ -110,7 +126,7 @@ pub(super) fn Grid(props: &GridProps) -> Html {
         }
     });
     let rows = figure.rows.iter().map(|row| draw_row(&store, props, row));
-    let indexes = (figure.first_index..).take(measures.columns);
+    let indexes = shown_indexes(figure);
     let has_verdicts = figure.rows.iter().any(|row| row.can_win.is_some());
     let on_cursor = props.on_cursor.clone();
     let onkeydown = on_key(
@@ -196,7 +212,12 @@ fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
     let entries = row.entries.as_deref().unwrap_or_default();
     let cells = (1..).zip(entries).map(|(place, entry)| {
         let long = (entry.term > 99).then_some("long");
-        let class = classes!("slot", entry_classes(entry), long);
+        let class = classes!(
+            "slot",
+            entry_classes(entry),
+            long,
+            row.configuration_at(entry.index).map(|_| "members")
+        );
         let term = html! { <i>{ entry.term }</i> };
         button(place, class, spoken(row, entry), term)
     });
@@ -214,7 +235,11 @@ fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
     let settings = button(0, "badge".into(), what_if::settings(node).text(), shape);
     let plus = html! { <i>{ sign }</i> };
     let last = button(entries.len() + 1, classes!("slot", end), append, plus);
-    let places = [settings].into_iter().chain(cells).chain([last]);
+    let places = [settings]
+        .into_iter()
+        .chain(compacted(draft, row, &props.figure))
+        .chain(cells)
+        .chain([last]);
     let label = draft.labels.get(node.index()).cloned().flatten();
     html! {
         <div class="table-row" data-testid={format!("row-{}", node.number())}>
@@ -225,6 +250,23 @@ fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
             </p>
         </div>
     }
+}
+
+/// The cells of a snapshot, which form one block. They show the terms that the table states.
+fn compacted(draft: &TableDraft, row: &FigureRow, figure: &Figure) -> Vec<Html> {
+    let (table, last) = (draft.table(), row.snapshot.map_or(0, |(index, _)| index));
+    let slot = |index| {
+        let cell = Cell {
+            node: row.node,
+            index,
+        };
+        let term = table.term_at(cell).filter(|_| !table.is_guessed(cell));
+        html! { <span class="slot compacted" title={what_if::snapshot()}><i>{ term }</i></span> }
+    };
+    shown_indexes(figure)
+        .take_while(|index| *index <= last)
+        .map(slot)
+        .collect()
 }
 
 fn verdict(draft: &TableDraft, row: &FigureRow, can_win: Verdict) -> Html {
@@ -250,5 +292,12 @@ fn spoken(row: &FigureRow, entry: &FigureEntry) -> String {
     let fate = entry.fate.map(words::what_if::fate);
     let offence =
         (entry.ring == Some(Ring::Offending)).then(|| what_if::example_impossible().to_owned());
-    texts::series([name.text()].into_iter().chain(fate).chain(offence)).text()
+    texts::series(
+        [name.text()]
+            .into_iter()
+            .chain(row.configuration_at(entry.index).map(members_label))
+            .chain(fate)
+            .chain(offence),
+    )
+    .text()
 }

@@ -3,7 +3,8 @@
 use glassraft_core::logs::Fate;
 use yew::prelude::*;
 
-use crate::model::{Asked, Figure, TableDraft};
+use crate::model::{Asked, Figure, TableDraft, members_label};
+use crate::texts::{phrase, what_if};
 use crate::ui::views::fate_class;
 use crate::words;
 
@@ -18,10 +19,32 @@ pub(super) fn legend(figure: &Figure) -> Html {
     let used = all
         .into_iter()
         .filter(|fate| figure.entries().any(|entry| entry.fate == Some(*fate)));
-    let item = |fate: Fate| {
-        html! {
-            <li><span class={classes!("slot", "uncommitted", fate_class(fate))}><i /></span>{ words::what_if::fate(fate) }</li>
+
+    let mut items: Vec<_> = used
+        .map(|fate| {
+            (
+                classes!("uncommitted", fate_class(fate)),
+                words::what_if::fate(fate),
+            )
+        })
+        .collect();
+    for row in &figure.rows {
+        let snapshot = row
+            .snapshot
+            .map(|_| (classes!("compacted"), what_if::snapshot().to_owned()));
+        let configured = row.entries.iter().flatten().filter_map(|entry| {
+            let members = members_label(row.configuration_at(entry.index)?);
+            Some((
+                classes!("members", format!("term-{}", entry.term % 8)),
+                phrase!(what_if::Configured, index = entry.index, members).text(),
+            ))
+        });
+        for item in configured.chain(snapshot) {
+            if !items.contains(&item) {
+                items.push(item);
+            }
         }
-    };
-    html! { <ul class="table-legend" data-testid="table-legend" aria-hidden="true">{ for used.map(item) }</ul> }
+    }
+    let item = |(class, text): (Classes, String)| html! { <li><span class={classes!("slot", class)}><i /></span>{ text }</li> };
+    html! { <ul class="table-legend" data-testid="table-legend" aria-hidden="true">{ for items.into_iter().map(item) }</ul> }
 }

@@ -1,5 +1,6 @@
 //! The table on the page *Exam practice*. It shares its text with the editor, and answers once that text is the user's.
 
+use glassraft_lessons::timing::Timing;
 use gloo::events::EventListener;
 use gloo::utils::document;
 use wasm_bindgen::JsCast;
@@ -25,13 +26,15 @@ pub(crate) fn TableTile(props: &DraftProps) -> Html {
     });
     // The first table is only a placeholder here, so that typing or pasting replaces it.
     let is_own = draft.can_undo() || draft.text != FIRST_TABLE;
-    let focus = draft.focus().filter(|_| is_own && draft.error.is_none());
+    let focus = draft
+        .focus()
+        .filter(|_| is_own && draft.error.is_none() && !Timing::is_meant_by(&draft.text));
     let figure = Figure::of(&draft.answered, |_| false, focus.and_then(Asked::cell));
     html! {
         <Tile title={exam::tables()} note={exam::tables_note()}>
             <div class="picture" tabindex="0">{ figure_svg(&figure, 0, None, &figure.to_text()) }</div>
             <div class="table-text">{ field(&store, draft, if is_own { &draft.text } else { "" }) }</div>
-            { remarks(draft) }
+            { remarks(&store, draft) }
             <p data-testid="table-headline" role="status">if focus.is_some() { { phrase_html(&headline(&draft.answered, focus)) } }</p>
             <Button test_id="open-table" label={exam::open_table()} onclick={store.on_click(TableCommand::Open)} />
         </Tile>

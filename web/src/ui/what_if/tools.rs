@@ -1,7 +1,7 @@
 //! The controls for the selected entry or node. Each change appears in the text field, which thereby teaches its syntax.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Row, Table};
+use glassraft_core::base::{Configuration, NodeId};
+use glassraft_core::logs::{Cell, Row, Table};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -10,6 +10,9 @@ use crate::texts::what_if;
 use crate::ui::widgets::{Button, Select};
 
 use super::cursor::{Cursor, Edited};
+
+/// What the field for a configuration accepts.
+const MEMBERS: &str = r"[nsS1-9, \{\}]+(\+[nsS1-9, \{\}]+)?";
 
 pub(super) fn tools(store: &Store, table: &Table, cursor: Option<Cursor>) -> Html {
     let Some(cursor) = cursor else {
@@ -20,9 +23,11 @@ pub(super) fn tools(store: &Store, table: &Table, cursor: Option<Cursor>) -> Htm
         table,
         cursor,
     };
-    let entry = cursor.cell(table).and_then(|cell| table.term_at(cell));
+    let entry = cursor
+        .cell(table)
+        .and_then(|cell| Some((cell, table.term_at(cell)?)));
     let content = match (entry, table.row(cursor.node)) {
-        (Some(term), _) => tools.of_entry(term),
+        (Some((cell, term)), _) => tools.of_entry(cell, term),
         (None, Some(row)) if cursor.place == 0 => tools.of_node(row),
         _ => return html! {},
     };
@@ -57,15 +62,94 @@ impl Tools<'_> {
         })
     }
 
-    fn of_entry(&self, term: u64) -> Html {
+    fn of_entry(&self, cell: Cell, term: u64) -> Html {
         let set = self.edit(move |table, cursor, typed: Option<u64>| {
             cursor.set_term(table, typed.unwrap_or(term))
         });
         html! {
             <>
                 { number("entry-term", what_if::term(), Some(term), set) }
+                { self.configuration(cell, term) }
                 <Button test_id="delete-entry" label={what_if::delete()} onclick={self.edit(|table, cursor, _| cursor.delete(table))} />
             </>
+        }
+    }
+
+    /// The field takes the numbers of the members, with a plus between the old and the new ones of a joint configuration.
+    fn configuration(&self, cell: Cell, term: u64) -> Html {
+        let written = |nodes: &[NodeId]| {
+            nodes
+                .iter()
+                .map(NodeId::to_string)
+                .collect::<Vec<_>>()
+                .join(" ")
+        };
+        let value = match self.table.configuration_at(cell) {
+            Some(joint) if !joint.outgoing.is_empty() => {
+                format!("{} + {}", written(&joint.outgoing), written(&joint.voters))
+            }
+            Some(plain) => written(&plain.voters),
+            None => String::new(),
+        };
+        let set = self.edit(move |table, _, typed: String| {
+            let named = |text: &str| {
+                NodeId::first(9)
+                    .filter(|node| text.contains(&node.number().to_string()))
+                    .collect()
+            };
+            let (old, new) = typed.split_once('+').unwrap_or(("", &typed));
+            let read = Configuration {
+                voters: named(new),
+                outgoing: named(old),
+                learners: Vec::new(),
+            };
+            table.with_configuration(cell.index, term, Some(read).filter(|_| !typed.is_empty()))
+        });
+        html! {
+            <label>
+                { what_if::configuration() }
+                <input data-testid="entry-members" placeholder="n1 n2 n3 + n3 n4 n5" pattern={MEMBERS} autocapitalize="off" {value} onchange={if_valid(set)} />
+            </label>
+        }
+    }
+
+    /// The settings that few questions need, which stay folded.
+    fn more(&self, row: &Row) -> Html {
+        let (table, node) = (self.table, self.cursor.node);
+        let is_member =
+            |among: &Table, other| among.members().is_none_or(|all| all.contains(&other));
+        let toggle_member = self.edit(move |before, _, ()| {
+            let members: Vec<_> = before
+                .nodes()
+                .filter(|other| is_member(before, *other) != (*other == node))
+                .collect();
+            before.with_members(Some(members).filter(|all| all.len() < before.rows().len()))
+        });
+        let match_index = |peer: NodeId| {
+            let set = self.edit_row(row, move |row, index| row.with_match_index(peer, index));
+            number(
+                "match-index",
+                &format!("matchIndex[{peer}]"),
+                row.match_index(peer),
+                set,
+            )
+        };
+        let followers = table.nodes().filter(|peer| *peer != node && row.leads());
+        let stands = row.is_candidate();
+        let set_snapshot = self.edit_row(row, |row, index: Option<u64>| {
+            row.with_snapshot(index.unwrap_or(0))
+        });
+        html! {
+            <details>
+                <summary data-testid="node-more">{ what_if::more() }</summary>
+                <div class="place-tools">
+                    { check("node-candidate", what_if::candidate(), stands, self.edit_row(row, move |row, ()| row.with_candidacy(!stands))) }
+                    { check("node-member", what_if::initial_member(), is_member(table, node), toggle_member) }
+                    { number("node-snapshot", what_if::snapshot(), Some(row.snapshot()).filter(|index| *index > 0), set_snapshot) }
+                    { number("node-applied", "lastApplied", row.applied(), self.edit_row(row, Row::with_applied)) }
+                    <>{ for followers.map(match_index) }</>
+                </div>
+            </details>
         }
     }
 
@@ -91,6 +175,7 @@ impl Tools<'_> {
                 <>{ for followers.map(next_index) }</>
                 { number("first-index", what_if::first_index(), Some(table.first_index()), set_first) }
                 <Button test_id="remove-node" label={what_if::remove_node()} onclick={self.edit(|table, cursor, _| table.without_node(cursor.node))} />
+                { self.more(row) }
             </>
         }
     }
@@ -114,6 +199,16 @@ impl Tools<'_> {
     }
 }
 
+/// Passes on the text of an input, or lets the browser say what is wrong with it.
+fn if_valid(on_change: Callback<String>) -> Callback<Event> {
+    Callback::from(move |event: Event| {
+        let input = event.target_unchecked_into::<HtmlInputElement>();
+        if input.report_validity() {
+            on_change.emit(input.value());
+        }
+    })
+}
+
 /// An input for a number. An empty one leaves the value open.
 fn number(
     test_id: &'static str,
@@ -121,12 +216,9 @@ fn number(
     value: Option<u64>,
     on_change: Callback<Option<u64>>,
 ) -> Html {
-    let onchange = Callback::from(move |event: Event| {
-        let input = event.target_unchecked_into::<HtmlInputElement>();
-        if input.report_validity() {
-            on_change.emit(input.value().parse().ok());
-        }
-    });
+    let onchange = if_valid(Callback::from(move |typed: String| {
+        on_change.emit(typed.parse().ok());
+    }));
     html! {
         <label>
             { label }

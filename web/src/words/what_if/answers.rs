@@ -1,9 +1,9 @@
 //! The answers about a table, and its headline.
 
-use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::logs::{Cell, Fate, Possibility, Verdict};
+use glassraft_core::base::{Configuration, NodeId, Wording};
+use glassraft_core::logs::{Candidate, Cell, Fate, Possibility, Verdict};
 
-use crate::model::{Answered, Asked, TableDraft, TableTopic};
+use crate::model::{Answered, Asked, TableDraft, TableTopic, members_label};
 use crate::texts::{Argument, Phrase, list, phrase, told, what_if};
 
 use super::repair;
@@ -27,6 +27,9 @@ impl Card {
     pub(crate) const ENTRY: &str = "entry";
     pub(crate) const COMMIT: &str = "commit";
     pub(crate) const REPAIR: &str = "repair";
+    pub(crate) const RANKING: &str = "ranking";
+    pub(crate) const ACKNOWLEDGEMENTS: &str = "acknowledgements";
+    pub(crate) const APPLICATIONS: &str = "applications";
 
     pub(super) fn of(answered: &Answered, topic: TableTopic) -> Self {
         let question = match topic {
@@ -37,7 +40,8 @@ impl Card {
         let mut card = Self::pointless(topic.id(), topic, question.into());
         match topic {
             TableTopic::Reach => card.tell_reach(answered),
-            _ if answered.is_impossible() => {}
+            // A table that only a wrong change of members reaches still has its candidates.
+            TableTopic::Leaders if answered.answers.candidates().is_empty() => {}
             TableTopic::Leaders => card.tell_leaders(answered),
             TableTopic::Survival => card.tell_survival(answered),
         }
@@ -107,6 +111,7 @@ impl Card {
             Some(perhaps) if sure.is_empty() => (perhaps, Vec::new()),
             _ => (winners(&sure), Vec::from_iter(perhaps)),
         };
+        self.notes.extend(notes_of(answered.answers.elections()));
         let example = |node: NodeId| (node.to_string(), Asked::Leader(node));
         self.examples = sure.into_iter().map(example).collect();
     }
@@ -115,34 +120,69 @@ impl Card {
         let Some(survival) = answered.answers.survival() else {
             return;
         };
-        self.answer = if survival.is_exact() || answered.last_safe().is_some() {
-            safe_entries(answered, survival.safe_prefix())
-        } else {
-            what_if::none_known().into()
-        };
+        self.answer =
+            if survival.is_exact() || survival.safe_prefix() >= answered.table.first_index() {
+                safe_entries(answered, survival.safe_prefix())
+            } else {
+                what_if::none_known().into()
+            };
         self.notes = notes_of(&survival.caveats());
         let example = |cell| (what_if::show_how().to_owned(), Asked::Survival(cell));
         self.examples.extend(answered.last_safe().map(example));
     }
 
-    /// `None` unless the table names a leader, and all logs are known.
+    /// `None` unless the table names a leader, and all logs or its matchIndex.
     fn of_commit(answered: &Answered) -> Option<Self> {
         let found = answered.answers.committable()?;
+        let leader = answered.table.row(found.leader)?;
+        let has_match_index = answered
+            .table
+            .nodes()
+            .any(|peer| leader.match_index(peer).is_some());
         Some(Self {
             answer: safe_entries(answered, found.index.unwrap_or(0)),
             notes: notes_of(found.reason().as_slice()),
             ..Self::pointless(
                 Self::COMMIT,
                 TableTopic::Survival,
-                what_if::commit(found.leader),
+                if has_match_index {
+                    what_if::commit_known(found.leader)
+                } else {
+                    what_if::commit(found.leader)
+                },
             )
+        })
+    }
+
+    /// A card with sentences of the core, if there are any.
+    fn of_notes(id: &'static str, question: &'static str, sentences: &[Wording]) -> Option<Self> {
+        (!sentences.is_empty()).then(|| Self {
+            notes: notes_of(sentences),
+            ..Self::pointless(id, TableTopic::Leaders, question.into())
+        })
+    }
+
+    fn of_ranking(answered: &Answered) -> Option<Self> {
+        Some(Self {
+            answer: answered.table.ranking_line().into(),
+            ..Self::of_notes(
+                Self::RANKING,
+                what_if::ranking(),
+                &answered.table.ranking_reasons(),
+            )?
         })
     }
 
     fn of_repairs(answered: &Answered) -> Option<Self> {
         let question = what_if::repair(answered.repairs.first()?.leader());
         let mut notes = repair::paragraphs(answered);
-        notes.push(what_if::probes().into());
+        if answered
+            .repairs
+            .iter()
+            .any(|repair| repair.snapshot_story().is_none())
+        {
+            notes.push(what_if::probes().into());
+        }
         Some(Self {
             notes,
             ..Self::pointless(Self::REPAIR, TableTopic::Survival, question)
@@ -159,7 +199,8 @@ impl Card {
             id: Self::ENTRY,
             topic: TableTopic::Survival,
             question: phrase!(what_if::Loss, index = cell.index, term),
-            answer: what_if::loss_answer(fate_name(fate)),
+            answer: open_fate(answered, fate)
+                .unwrap_or_else(|| what_if::loss_answer(fate_name(fate))),
             notes: Vec::new(),
             examples: examples
                 .map(|(label, asked)| (label.to_owned(), asked))
@@ -177,17 +218,47 @@ pub(super) fn notes_of(sentences: &[Wording]) -> Vec<Phrase> {
         .collect()
 }
 
-/// The three questions, the one about the entry in focus, and those about the leader unless they give an answer away.
+/// The three questions, the one about the entry in focus, and further ones unless they give an answer away.
 pub(crate) fn cards(draft: &TableDraft) -> Vec<Card> {
     let answered = &draft.answered;
     let cell = draft.asked.or_else(|| draft.focus()).and_then(Asked::cell);
     let entry = cell.and_then(|cell| Card::of_entry(answered, cell));
-    let topics = TableTopic::ALL.map(|topic| Card::of(answered, topic));
+    let [reach, mut leaders, survival] = TableTopic::ALL.map(|topic| Card::of(answered, topic));
+    let answers = &answered.answers;
+    if let Some(Asked::Leader(node)) = draft.asked {
+        let reason = answers
+            .candidates()
+            .get(node.index())
+            .and_then(Candidate::reason);
+        leaders.notes.extend(notes_of(reason.as_slice()));
+    }
+    let further = [
+        Card::of_ranking(answered),
+        Card::of_notes(
+            Card::ACKNOWLEDGEMENTS,
+            what_if::acknowledgements(),
+            answers.acknowledgements(),
+        ),
+        Card::of_notes(
+            Card::APPLICATIONS,
+            what_if::applications(),
+            answers.applications(),
+        ),
+    ];
+    let uncovered = further
+        .into_iter()
+        .flatten()
+        .filter(|_| draft.covered.is_empty());
     let of_leader = [Card::of_commit(answered), Card::of_repairs(answered)]
         .into_iter()
         .flatten()
         .filter(|_| draft.covered.is_empty() && !answered.is_impossible());
-    topics.into_iter().chain(entry).chain(of_leader).collect()
+    [reach, leaders, survival]
+        .into_iter()
+        .chain(entry)
+        .chain(uncovered)
+        .chain(of_leader)
+        .collect()
 }
 
 /// Some nodes as the answer to who can become leader.
@@ -240,8 +311,34 @@ fn entry_headline(answered: &Answered, cell: Cell) -> Option<Phrase> {
         let (holders, nodes) = (answered.holders(cell), answered.table.rows().len());
         phrase!(what_if::MajorityLoses, index, term, holders, nodes)
     } else {
-        phrase!(what_if::EntryFate, index, term, fate = fate_name(fate))
+        open_fate(answered, fate)
+            .unwrap_or_else(|| phrase!(what_if::EntryFate, index, term, fate = fate_name(fate)))
     })
+}
+
+/// With configurations, a fate can be undecided although all logs are known.
+fn open_fate(answered: &Answered, fate: Fate) -> Option<Phrase> {
+    let are_known = answered.table.rows().iter().all(|row| row.log().is_some());
+    (fate == Fate::Unknown && are_known).then(|| what_if::open_fate().into())
+}
+
+/// The votes that a node can get in each part of its configuration.
+fn majorities(candidate: &Candidate, own: &Configuration) -> Phrase {
+    if !candidate.may_stand() {
+        return what_if::outside(members_label(own));
+    }
+    what_if::majorities(list(candidate.majorities().iter().map(|majority| {
+        let part = Configuration {
+            voters: majority.members.clone(),
+            ..Configuration::default()
+        };
+        phrase!(
+            what_if::Majority,
+            votes = majority.present.len(),
+            members = members_label(&part)
+        )
+        .text()
+    })))
 }
 
 /// Who would vote for a node.
@@ -251,6 +348,9 @@ pub(crate) fn beside_row(answered: &Answered, node: NodeId) -> Option<Phrase> {
     Some(match (candidate.can_win(), candidate.voters()) {
         _ if answered.table.row(node)?.is_down() => what_if::down().into(),
         (Verdict::Unknown, _) => what_if::open_voters().into(),
+        _ if answered.table.has_membership() => {
+            majorities(candidate, &answered.table.configuration_of(node)?)
+        }
         (Verdict::Yes, []) => Phrase::default(),
         (Verdict::Yes, _) => what_if::voters(voters()),
         // A node with an unknown log might vote for it, too.

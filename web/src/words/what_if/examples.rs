@@ -5,7 +5,7 @@ use crate::texts::what_if;
 
 /// Each table with its name. The first three are from Ongaro and Ousterhout, "In Search of an Understandable Consensus
 /// Algorithm" (2014).
-pub(crate) fn examples() -> [(String, &'static str); 8] {
+pub(crate) fn examples() -> [(String, &'static str); 11] {
     let paper = |figure: &str| what_if::from_paper(figure).text();
     [
         (
@@ -25,5 +25,17 @@ pub(crate) fn examples() -> [(String, &'static str); 8] {
         ),
         (what_if::example_impossible().to_owned(), "1123 1223 11"),
         (what_if::example_unknown().to_owned(), "1122 1122 112 ? ?"),
+        (
+            what_if::example_joint().to_owned(),
+            "11 1 1 11 -; members n1 n2 n3; entry 2 is n1 n2 n3 + n3 n4 n5",
+        ),
+        (
+            what_if::example_snapshot().to_owned(),
+            "112222 11222 11; n1 leads; n1 snapshot 4",
+        ),
+        (
+            what_if::example_match().to_owned(),
+            "1133 1133 1133 11 1; n1 leads; matchIndex 4 3 2 0",
+        ),
     ]
 }

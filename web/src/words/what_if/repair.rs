@@ -4,10 +4,13 @@ use glassraft_core::scene::Repair;
 use glassraft_lessons::scene::writer::LessonWriter;
 
 use crate::model::Answered;
-use crate::texts::{Phrase, list, phrase, what_if};
+use crate::texts::{Phrase, list, phrase, told, what_if};
 
 /// What a follower does with the requests.
 fn outcome(repair: &Repair) -> Phrase {
+    if let Some(story) = repair.snapshot_story() {
+        return told(&story).into();
+    }
     let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
     phrase!(
         what_if::Repaired,
@@ -23,7 +26,7 @@ fn outcome(repair: &Repair) -> Phrase {
 pub(super) fn paragraphs(answered: &Answered) -> Vec<Phrase> {
     let both = answered.repairs.iter().zip(&answered.fast_repairs);
     let paragraph = |(plain, fast): (&Repair, &Repair)| {
-        if plain.refused().is_empty() {
+        if plain.refused().is_empty() || plain.snapshot_story().is_some() {
             return outcome(plain);
         }
         if plain.next_indexes() == fast.next_indexes() {

@@ -84,12 +84,7 @@ impl Story {
     /// Tells the example that answers a question about a table.
     pub(crate) fn of(answered: &Answered, asked: Asked, example: &Example) -> Self {
         let (title, entry) = (title(answered, asked), entry_of(answered, asked));
-        if !example.passages().is_empty() {
-            return Self {
-                title,
-                panels: passage_panels(example, answered.table.first_index()),
-            };
-        }
+
         let panel = |(round, phases): (&Round, Vec<Phase>)| {
             let sentences = phases.iter().flat_map(|phase| sentences(round, *phase));
             let logs = logs_after(round, phases.last().copied().unwrap_or(Phase::Election));
@@ -104,21 +99,36 @@ impl Story {
                 ),
             }
         };
-        let mut panels: Vec<_> = outline(example).into_iter().map(panel).collect();
+        let has_passages = !example.passages().is_empty();
+        let mut panels: Vec<_> = if has_passages {
+            passage_panels(
+                example,
+                Figure::of(answered, |_| false, None).first_index,
+                entry,
+            )
+        } else {
+            outline(example).into_iter().map(panel).collect()
+        };
         if let (Some(first), Some(restarts)) =
             (panels.first_mut(), restarts(&answered.restarted(asked)))
         {
             first.caption = restarts.then(first.caption.clone());
         }
-        if let (Some(last), Some(ending)) = (panels.last_mut(), ending(asked)) {
+        if let (Some(last), Some(ending)) =
+            (panels.last_mut(), ending(asked).filter(|_| !has_passages))
+        {
             last.caption = last.caption.clone().then(ending);
         }
         Self { title, panels }
     }
 }
 
-/// The panels for the history of a table with settings, in which several nodes may lead, or none.
-fn passage_panels(example: &Example, first_index: u64) -> Vec<StoryPanel> {
+/// The panels for a table with settings, in which several nodes may lead, or none.
+fn passage_panels(
+    example: &Example,
+    first_index: u64,
+    named: Option<(u64, u64)>,
+) -> Vec<StoryPanel> {
     let panels = example.passages().iter().map(|passage| {
         let logs: Vec<Vec<u64>> = passage.nodes.iter().map(|own| own.log.clone()).collect();
         let mut nodes = example.start().nodes().zip(&passage.nodes);
@@ -128,10 +138,16 @@ fn passage_panels(example: &Example, first_index: u64) -> Vec<StoryPanel> {
             leader.map(|(node, _)| node),
             &logs,
             first_index,
-            None,
+            named,
         );
         for (row, own) in drawn.rows.iter_mut().zip(&passage.nodes) {
             row.state = state_of(own.leads, own.is_down);
+            row.configurations.clone_from(&own.configurations);
+            row.complete(
+                own.snapshot as u64,
+                own.is_candidate,
+                example.start().members(),
+            );
         }
         StoryPanel {
             caption: notes_of(&passage.sentences)
@@ -213,16 +229,14 @@ fn figure(
             ..FigureEntry::plain(index, *term, None)
         };
         let shown = (1..).zip(log).filter(|(index, _)| *index >= first_index);
-        FigureRow {
+        FigureRow::new(
             node,
-            state: state_of(
+            state_of(
                 Some(node) == leader,
                 start.row(node).is_some_and(Row::is_down),
             ),
-            entries: Some(shown.map(entry).collect()),
-            can_win: None,
-            ballot: None,
-        }
+            Some(shown.map(entry).collect()),
+        )
     };
     Figure {
         first_index,

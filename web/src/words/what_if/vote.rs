@@ -112,7 +112,11 @@ fn leader_choices(answered: &Answered) -> Vec<Choice> {
     let miscounted = (1..up.len())
         .rev()
         .map(|votes| (winning(votes, &as_in_raft), None));
-    let wrong = misconceptions.into_iter().chain(miscounted);
+    // With configurations, these answers may be wrong for another reason, which is that they count all nodes.
+    let wrong = misconceptions
+        .into_iter()
+        .chain(miscounted)
+        .map(|(nodes, reason)| (nodes, reason.filter(|_| !table.has_membership())));
     arranged(
         &right,
         wrong.filter(|(nodes, _)| !nodes.is_empty()),

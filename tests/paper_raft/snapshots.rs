@@ -147,7 +147,7 @@ fn random_action(dice: &mut Dice, lab: &Lab) -> Action {
 
 #[test]
 fn no_order_causes_a_panic_or_a_wrong_frame() {
-    for seed in 0..60 {
+    for seed in 0..300 {
         // A panic of the raft crate would not name the seed.
         println!("seed {seed}");
         let (mut lab, mut dice) = (

@@ -121,6 +121,8 @@ impl Server {
         {
             self.note(Ruling::JointCommitted, host);
             self.append_configuration(&of_members(latest.voters.clone()), host);
+            // The new members alone may already have confirmed a query.
+            self.answer_queries(host);
         }
         if !self
             .raft

@@ -78,6 +78,17 @@ impl LoadedNode {
         let state = if self.is_down { "down" } else { "up" };
         let Self { term, commit, .. } = self;
         let mut fields = vec![format!("{log}/{term}/{vote}/{commit}/{next_index}/{state}")];
+        // A caller may have changed only the first six fields, so the others give way to them.
+        let match_index: Option<Vec<u64>> =
+            self.match_index.as_ref().zip(self.next_index.as_ref()).map(
+                |(all_matched, all_next)| {
+                    let pairs = all_matched.iter().zip(all_next);
+                    pairs
+                        .map(|(matched, next)| next.saturating_sub(1).min(*matched))
+                        .collect()
+                },
+            );
+        let stands = self.vote.is_some() && self.next_index.is_none();
         let named = [
             ("members", self.members.as_deref().map(list)),
             (
@@ -86,10 +97,10 @@ impl LoadedNode {
             ),
             (
                 "applied",
-                (self.applied != *commit).then(|| self.applied.to_string()),
+                (self.applied < *commit).then(|| self.applied.to_string()),
             ),
-            ("match", self.match_index.as_deref().map(list)),
-            ("votes", self.votes.as_deref().map(list)),
+            ("match", match_index.as_deref().map(list)),
+            ("votes", self.votes.as_deref().filter(|_| stands).map(list)),
         ];
         for (name, given) in named {
             fields.extend(given.map(|value| format!("{name}={value}")));

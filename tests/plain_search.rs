@@ -85,10 +85,7 @@ pub fn plain_search(
 impl PlainSearch {
     fn expand(&mut self, moment: &Moment) {
         for (at, node) in moment.nodes.iter().enumerate() {
-            for input in self
-                .stepper
-                .moves(node, self.bounds.terms, self.bounds.entries)
-            {
+            for input in self.stepper.moves(node, self.bounds.room()) {
                 self.give(moment, at, input);
             }
         }
@@ -117,10 +114,10 @@ impl PlainSearch {
         reaction
     }
 
-    /// Returns whether the node has sent something before its disk had synced.
+    /// Returns whether the node can also crash in the middle of this.
     fn give(&mut self, moment: &Moment, at: usize, input: Input) -> bool {
         let reaction = self.react(&moment.nodes[at], &moment.histories[at], &input);
-        let is_hasty = reaction.has_unawaited_write && !reaction.sent.is_empty();
+
         let mut next = moment.clone();
         if let Some(reply) = input.envelope().filter(|message| message.is_reply()) {
             next.reply_term = Some(reply.term);
@@ -129,7 +126,7 @@ impl PlainSearch {
         next.pending.extend(reaction.sent);
         Rc::make_mut(&mut next.histories[at]).push(input);
         self.go_on(next);
-        is_hasty
+        reaction.can_be_interrupted
     }
 
     fn deliver(&mut self, moment: &Moment, message: &Envelope) {

@@ -172,3 +172,26 @@ fn bad_input_is_refused() {
         assert!(message.contains(part), "{option}: {message}");
     }
 }
+
+/// A rule of sections 6 and 7 switches on the steps that it needs, and the answer says if the user switches them off.
+#[test]
+fn configurations_and_snapshots_are_searched_and_shown() {
+    for (change, shown, without, caveat) in [
+        (
+            "--break=count-removed-leader",
+            "now uses the configuration",
+            "--reconfigurations=0",
+            "No leader begins a membership change",
+        ),
+        (
+            "--break=snapshot-uncommitted",
+            "(snapshot through 1)",
+            "--snapshots=0",
+            "No node takes a snapshot",
+        ),
+    ] {
+        let report = printed(&[change, "--terms=2", "--entries=2"], 1);
+        assert!(report.contains(shown), "{report}");
+        assert!(printed(&[change, without], 0).contains(caveat));
+    }
+}

@@ -6,6 +6,7 @@ use glassraft_core::promises::Promise;
 use glassraft_explore::{
     Bounds, Budget, Ending, Goal, Job, Outcome, Question, Search, Way, unseen,
 };
+use glassraft_lessons::search::{around_known_run, question_about};
 use glassraft_raft::{RuleChange, RuleChanges};
 use glassraft_sample::{is_full, sample, seed, shuffled};
 
@@ -47,12 +48,24 @@ fn replay(way: &Way, changes: RuleChanges) -> PlayedScript {
     }
     for node in &way.end {
         let real = played.run().frame().node(node.node).unwrap();
-        let log: Vec<u64> = (1..=real.last_index())
+        assert_eq!(real.snapshot_index, node.snapshot_index(), "{case}");
+        assert!(
+            node.members
+                .is_none_or(|members| members.configuration() == *real.configuration),
+            "{case}"
+        );
+        let log: Vec<u64> = (real.first_index..=real.last_index())
             .map(|index| real.entry(index).unwrap().term())
             .collect();
         assert_eq!(
             (log, real.term, real.vote, real.role(), real.commit),
-            (node.terms(), node.term, node.vote, node.role, node.commit),
+            (
+                node.terms().split_off(node.discarded.0.try_into().unwrap()),
+                node.term,
+                node.vote,
+                node.role,
+                node.commit
+            ),
             "{}: {case}",
             node.node
         );
@@ -76,22 +89,32 @@ fn unsafe_changes() -> impl Iterator<Item = (RuleChange, Promise)> {
     RuleChange::ALL
         .iter()
         .filter_map(|&change| match Harm::of(change) {
-            Harm::Safety(property) if property != Promise::Linearizability => {
+            Harm::Safety(property)
+                if !matches!(property, Promise::Linearizability | Promise::PersistentVote) =>
+            {
                 Some((change, property))
             }
             _ => None,
         })
 }
 
+const FAR_BUT_WITHIN_BOUNDS: [RuleChange; 5] = [
+    RuleChange::KeepTail,
+    RuleChange::UseCommittedConfiguration,
+    RuleChange::DiscardLogOnSnapshot,
+    RuleChange::InstallOldSnapshot,
+    RuleChange::ConflictInSnapshot,
+];
+
 /// From new nodes and within the usual bounds, the search finds a violation, which a real run confirms.
 #[test]
 fn known_violations_are_rediscovered() {
-    // From new nodes, this one takes more terms than a search can cover.
-    let fitting =
-        unsafe_changes().filter(|(change, _)| *change != RuleChange::CountOldAcknowledgements);
-    // This one takes seconds, so a sample leaves it to the test that starts from its table.
-    let quick = fitting.filter(|(change, _)| is_full() || *change != RuleChange::KeepTail);
-    for (change, _) in sample(4, quick) {
+    // Those with a table lie beyond the usual bounds, or take seconds. The next test starts from their tables.
+    let near = unsafe_changes().filter(|(change, _)| {
+        question_about(*change).table.is_none()
+            || is_full() && FAR_BUT_WITHIN_BOUNDS.contains(change)
+    });
+    for (change, _) in sample(4, near) {
         let asked = question("", change.name(), "");
         let Ending::Violation(property, way) = answer(&asked).ending else {
             panic!("no violation was found for {change}");
@@ -100,25 +123,12 @@ fn known_violations_are_rediscovered() {
     }
 }
 
-/// From the table of each known script, the search finds a violation of the very property that the verdict names.
+/// From the table of each known run, the search finds a violation of the very property that the verdict names.
 #[test]
 fn the_property_of_each_verdict_is_violated_from_its_table() {
     for (change, property) in sample(8, unsafe_changes()) {
-        let script = Script::of(change).unwrap();
-        let mut asked = question(
-            &script.start().to_string(),
-            change.name(),
-            &format!("{} is violated", property.name()),
-        );
-        let known = script.play(asked.changes, Script::SEED).unwrap();
-        let frames = known
-            .steps()
-            .iter()
-            .map(|step| &step.frame)
-            .chain([known.start()]);
-        let nodes = frames.flat_map(|frame| frame.nodes.iter());
-        asked.bounds.terms = nodes.clone().map(|node| node.term).max().unwrap();
-        asked.bounds.entries = nodes.map(|node| node.last_index()).max().unwrap();
+        let mut asked = around_known_run(change).unwrap();
+        asked.goal = Goal::read(&format!("{} is violated", property.name())).ok();
         asked.bounds.messages = 2;
         let Ending::Reached(way) = answer(&asked).ending else {
             panic!("no violation was found for {change}");
@@ -149,6 +159,8 @@ fn ways_with_several_changes_replay() {
         "1 - 2; n1 leads term 3",
         "11 1 -; n3 is down",
         "2 1 2; n1 leads term 3; n1 commit 1",
+        "11 11 -; n1 leads term 1; n1 snapshot 2",
+        "11 1 -; members n1 n2; entry 2 adds n3; n1 leads; n1 commit 1",
     ];
     let goals = [
         "",
@@ -266,6 +278,61 @@ fn goals_get_their_shortest_ways() {
     }
 }
 
+/// The search starts from all that a table can say, and its ways change members and take and send snapshots.
+#[test]
+fn ways_through_the_whole_paper_replay() {
+    for (table, goal, steps) in [
+        ("- - -; n1 leads term 1", "members = n1 n2 n3 + n2", 1),
+        ("-; n1 leads term 1", "snapshot = 1", 2),
+        (
+            "1 - -; members n1; n1 leads; n1 commit 1",
+            "members = n1 n3",
+            1,
+        ),
+        (
+            "1 1 1; entry 1 is n1 n2 n3 + n2; n1 leads",
+            "members = n2 on n1 and commit = 2 on n1 and n1 is follower",
+            2,
+        ),
+        ("11 1 1; entry 2 removes n3", "members = n1 n2 on n2", 1),
+        (
+            "11 11 -; n1 leads; n1 snapshot 2; n3 nextIndex 1",
+            "snapshot = 2 on n3",
+            1,
+        ),
+        ("snapshot(2,1) 11 -; n1 is down", "leader n1", 2),
+        ("1 1 1; n2 is candidate term 2", "n2 leads term 2", 1),
+        ("1 1 1 - -; n1 leads; n1 matchIndex n2 1", "commit = 1", 1),
+        (
+            "1 1; n1 leads; n1 n2 commit 1; n2 lastApplied 0",
+            "applied = 1 on n2",
+            1,
+        ),
+    ] {
+        let asked = question(table, "", goal);
+        let outcome = Search::new(&asked, of_states(20_000)).unwrap().finish();
+        let played = outcome
+            .way()
+            .map(|way| replay(way, asked.changes).steps().len());
+        assert_eq!(played, Some(steps), "{goal} from {table}");
+    }
+}
+
+/// Correct nodes violate nothing with membership changes and snapshots together.
+#[test]
+fn the_whole_paper_is_safe() {
+    let mut asked = question("", "", "");
+    asked.bounds = Bounds {
+        nodes: if is_full() { 3 } else { 2 },
+        terms: 2,
+        entries: 2,
+        messages: 0,
+        reconfigurations: 1,
+        snapshots: 2,
+    };
+    assert_eq!(answer(&asked).ending, Ending::Exhausted);
+}
+
 /// The usual bounds grow to what a goal names.
 #[test]
 fn a_goal_raises_the_usual_bounds() {
@@ -378,6 +445,7 @@ fn bad_questions_are_explained() {
             terms,
             entries,
             messages,
+            ..Bounds::default()
         },
         ..question(table, "", "")
     };

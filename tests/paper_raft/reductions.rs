@@ -25,13 +25,32 @@ fn each_change() -> impl Iterator<Item = RuleChanges> {
         .map(|change| RuleChanges::default().with(*change))
 }
 
+/// The bounds with the steps that some changes need.
+fn widened(bounds: Bounds, changes: RuleChanges) -> Bounds {
+    let Bounds {
+        reconfigurations,
+        snapshots,
+        ..
+    } = Question::new(None, changes, None).bounds;
+    Bounds {
+        reconfigurations,
+        snapshots,
+        ..bounds
+    }
+}
+
 fn compare([nodes, terms, entries, messages]: [u8; 4], changes: RuleChanges, reactions: Reactions) {
     let bounds = Bounds {
         nodes,
         terms: terms.into(),
         entries: entries.into(),
         messages,
+        ..Bounds::default()
     };
+    compare_within(widened(bounds, changes), changes, reactions);
+}
+
+fn compare_within(bounds: Bounds, changes: RuleChanges, reactions: Reactions) {
     // With a goal that never holds, the search goes on after a violation.
     let question = Question {
         bounds,
@@ -40,18 +59,20 @@ fn compare([nodes, terms, entries, messages]: [u8; 4], changes: RuleChanges, rea
     let mut search = Search::new(&question, Budget::default()).unwrap();
     assert!(search.finish().is_complete());
     let mut reached = BTreeSet::new();
-    // Each stepper numbers the commands in its own order, so the logs are compared by their terms.
+    // Each stepper numbers the commands in its own order, so the logs are compared by their terms and members.
     let shown = |node: NodeState| {
         (
-            node.terms(),
+            Vec::from_iter(node.log.iter().map(|entry| (entry.term, entry.members()))),
+            node.snapshot_index(),
             NodeState {
                 log: Vec::new(),
+                snapshot: None,
                 ..node
             },
         )
     };
     search.visit(&mut |cluster| {
-        for names in renamings(nodes) {
+        for names in renamings(bounds.nodes) {
             reached.insert(BTreeSet::from_iter(
                 cluster.iter().map(|node| shown(node.renamed(&names))),
             ));
@@ -83,6 +104,15 @@ fn a_plain_search_reaches_the_same_states() {
     for bounds in [[3, 1, 1, 0], [3, 1, 0, 1], [2, 1, 0, 3], [2, 2, 1, 1]] {
         compare(bounds, correct, Reactions::Remembered);
     }
+    let whole_paper = Bounds {
+        terms: 1,
+        entries: 1,
+        messages: 0,
+        reconfigurations: 1,
+        snapshots: 1,
+        ..Bounds::default()
+    };
+    compare_within(whole_paper, correct, Reactions::Remembered);
     for changes in sample(2, each_change()) {
         compare(
             [2, if is_full() { 2 } else { 1 }, 1, 1],
@@ -91,6 +121,16 @@ fn a_plain_search_reaches_the_same_states() {
         );
     }
     if is_full() {
+        compare_within(
+            Bounds {
+                nodes: 2,
+                entries: 2,
+                messages: 1,
+                ..whole_paper
+            },
+            correct,
+            Reactions::Remembered,
+        );
         compare([3, 2, 1, 1], correct, Reactions::Remembered);
         compare([2, 2, 1, 2], correct, Reactions::Remembered);
     } else {
@@ -114,7 +154,11 @@ fn nodes_in_equal_states_react_alike() {
             for draw in run {
                 let (real, last) = &mut nodes[draw % 3];
                 let before = last.state.clone();
-                let mut inputs = stepper.moves(&before, 3.min(before.term + 1), 2);
+                let bounds = Bounds {
+                    terms: 3.min(before.term + 1),
+                    ..Bounds::default()
+                };
+                let mut inputs = stepper.moves(&before, widened(bounds, changes).room());
                 let own = sent
                     .iter()
                     .rev()

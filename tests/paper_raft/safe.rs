@@ -6,11 +6,11 @@ use std::{env, fs};
 
 use glassraft_core::harm::Harm;
 use glassraft_core::systems::raft::{RuleChange, RuleChanges};
-use glassraft_explore::{Bounds, Budget, Ending, Search, unseen, untimed};
+use glassraft_explore::{Bounds, Budget, Ending, Question, Search, unseen, untimed};
 use glassraft_lessons::harm::Searched;
 use glassraft_sample::{is_full, report, sample};
 
-/// The bounds of [`Searched::fingerprint`].
+/// The bounds of [`Searched::fingerprint`] for a change to Figure 2.
 const FINGERPRINT: Bounds = Bounds {
     terms: 2,
     ..Searched::BOUNDS
@@ -70,17 +70,28 @@ fn safe_states(changes: &[RuleChange], bounds: Bounds) -> u64 {
 fn the_numbers_of_states_are_those_of_a_search() {
     let safe = safe_changes();
     let correct = LazyCell::new(|| safe_states(&[], Searched::BOUNDS));
+    let correct_fingerprint = LazyCell::new(|| safe_states(&[], FINGERPRINT));
+    let small = |change| {
+        let bounds = Searched::bounds(change);
+        safe_states(
+            &[change],
+            Bounds {
+                terms: bounds.terms - 1,
+                ..bounds
+            },
+        )
+    };
     let large = |change, fingerprint| match Searched::of(change) {
         Some(known) if known.fingerprint == fingerprint && !is_full() => known.states,
-        _ if untimed(safe).contains(change) => {
-            assert_eq!(fingerprint, safe_states(&[], FINGERPRINT), "{change}");
+        _ if untimed(safe).contains(change) && Searched::bounds(change) == Searched::BOUNDS => {
+            assert_eq!(fingerprint, *correct_fingerprint, "{change}");
             *correct
         }
-        _ => safe_states(&[change], Searched::BOUNDS),
+        _ => safe_states(&[change], Searched::bounds(change)),
     };
     if env::var_os("GLASSRAFT_ACCEPT").is_some() {
         let lines = safe.iter().map(|change| {
-            let fingerprint = safe_states(&[change], FINGERPRINT);
+            let fingerprint = small(change);
             format!("{change}: {} {fingerprint}", large(change, fingerprint))
         });
         let text = format!("{HEADING}{}\n", Vec::from_iter(lines).join("\n"));
@@ -96,10 +107,7 @@ fn the_numbers_of_states_are_those_of_a_search() {
         );
     }
     for change in sample(2, safe.iter()) {
-        let (known, fingerprint) = (
-            Searched::of(change).unwrap(),
-            safe_states(&[change], FINGERPRINT),
-        );
+        let (known, fingerprint) = (Searched::of(change).unwrap(), small(change));
         assert_eq!(known.fingerprint, fingerprint, "{change}\n{HEADING}");
         if is_full() {
             assert_eq!(known.states, large(change, fingerprint), "{change}");
@@ -119,6 +127,23 @@ fn two_safe_changes_are_safe_together() {
         .iter()
         .flat_map(|one| seen.iter().map(move |other| [one, other]));
     for pair in sample(2, pairs.filter(|[one, other]| one <= other)) {
+        let Bounds {
+            reconfigurations,
+            snapshots,
+            ..
+        } = Question::new(None, pair.into_iter().collect(), None).bounds;
+        if reconfigurations + snapshots > 0 {
+            safe_states(
+                &pair,
+                Bounds {
+                    reconfigurations,
+                    snapshots,
+                    messages: 0,
+                    ..FINGERPRINT
+                },
+            );
+            continue;
+        }
         safe_states(&pair, FINGERPRINT);
         // The search for this change begins with an entry, and needs room for a new one.
         let entries =
@@ -133,7 +158,7 @@ fn two_safe_changes_are_safe_together() {
     }
 }
 
-/// Only these changes let a node do or believe something that a correct node would not.
+/// These changes let a node do or believe something that a correct node would not.
 #[test]
 fn the_permissive_changes_are_safe_all_at_once() {
     let permissive = [

@@ -54,11 +54,16 @@ fn steps(finding: &Finding) -> Value {
 }
 
 fn node(own: &NodeFrame) -> Value {
+    let numbers = |nodes: &[NodeId]| nodes.iter().copied().map(NodeId::number).collect::<Value>();
     json!({
         "role": own.role().map(Role::name),
         "term": own.term,
         "vote": own.vote.map(NodeId::number),
         "commit": own.commit,
         "log": Moment::terms(own),
+        "first": own.first_index,
+        "snapshot": own.snapshot_index,
+        "members": numbers(&own.configuration.voters),
+        "outgoing": numbers(&own.configuration.outgoing),
     })
 }

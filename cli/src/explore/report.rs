@@ -68,7 +68,7 @@ fn storyboard(finding: &Finding) -> Vec<String> {
 }
 
 fn row(own: &NodeFrame) -> String {
-    let terms: Vec<String> = Moment::terms(own).iter().map(u64::to_string).collect();
+    let terms = Moment::cells(own);
     format!(
         "      {}  {:9}  term {}  vote {:2}  commit {}  log {}\n",
         own.node,

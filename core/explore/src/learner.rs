@@ -53,10 +53,11 @@ impl Learner {
         let earlier = earlier_messages(&nodes);
         let named: Vec<NodeId> = goal.iter().flat_map(Goal::nodes).collect();
         let symmetry = Symmetry::new(stepper.nodes(), &named, |names| {
-            nodes
-                .iter()
-                .zip(names)
-                .all(|(node, name)| node.renamed(names) == *nodes[name.index()])
+            stepper.keeps_members(names)
+                && nodes
+                    .iter()
+                    .zip(names)
+                    .all(|(node, name)| node.renamed(names) == *nodes[name.index()])
                 && earlier
                     .iter()
                     .all(|message| earlier.contains(&message.renamed(names)))
@@ -151,7 +152,7 @@ impl Learner {
         let done = self.deeds(Some(&self.model.nodes[node]), &reaction);
         let has_unawaited_write = reaction.has_unawaited_write;
         let interrupted = match &self.model.inputs[input] {
-            Input::Receive(message) if has_unawaited_write && !reaction.sent.is_empty() => {
+            Input::Receive(message) if reaction.can_be_interrupted => {
                 self.add_input(&Input::ReceiveAndRestart(message.clone()))
             }
             _ => NONE,
@@ -240,10 +241,11 @@ impl Learner {
 
     fn add_node(&mut self, state: &NodeState) -> Id {
         let added = self.model.nodes.add(state, &self.model.symmetry);
-        let Bounds { terms, entries, .. } = self.bounds;
+        let room = self.bounds.room();
         while let Some(node) = self.model.nodes.values.get(self.origins.len()) {
-            let moves = self.stepper.moves(node, terms, entries);
-            self.model.value_bytes += ENTRY_BYTES * (node.log.len() + node.progress.len()) as u64
+            let moves = self.stepper.moves(node, room);
+            self.model.value_bytes += ENTRY_BYTES
+                * (node.last_index() + node.snapshot_index() + node.progress.len() as u64)
                 + 4 * moves.len() as u64;
             let known = self
                 .stances
@@ -262,7 +264,7 @@ impl Learner {
                     .try_into()
                     .unwrap_or(0),
                 is_up: node.role.is_some(),
-                is_within_bounds: node.last_index() <= entries,
+                is_within_bounds: node.last_index() <= room.entries,
                 rival_move: moves
                     .contains(&Input::Propose)
                     .then(|| self.add_input(&Input::ProposeRival)),

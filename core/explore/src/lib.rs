@@ -1,10 +1,11 @@
 //! Searches all states of the paper's Raft within small bounds, for a violation of a property or for a goal.
 //!
 //! # The model
-//! In one step, a node times out, restarts, appends an entry or sends an AppendEntries, or a delayed message arrives. Each
-//! message that this causes is lost, arrives within the same step, or is delayed. A delayed message can arrive at any later
-//! time and any number of times, and [`Bounds::messages`] limits how many are delayed at once. A disk syncs within the
-//! step, but a node that has replied without waiting for it can crash first.
+//! In one step, a node times out, restarts, appends an entry or a configuration, takes a snapshot or sends a request, or a
+//! delayed message arrives. Each message that this causes is lost, arrives within the same step, or is delayed.
+//! A delayed message can arrive at any later time and any number of times, and [`Bounds::messages`] limits how many are
+//! delayed at once. A disk syncs within the step, but a node that has replied without waiting for it can crash first, and
+//! any node can crash between the two writes for a snapshot.
 //!
 //! # The method
 //! Real nodes make every decision, but each only once: the states of single nodes and their inputs are numbered, and
@@ -16,6 +17,7 @@
 //! in slices, and it uses symmetry only in a depth-first search, which does not find the shortest run.
 //!
 //! - `question.rs`, `goal/`, `error.rs`, `outcome.rs`: what is asked, and the answer;
+//! - `reach.rs`: what a search can tell about each changed rule;
 //! - `start.rs`: the messages that are in flight at a table;
 //! - `past.rs`: the properties, and what they need to know about earlier states;
 //! - `symmetry.rs`, `model.rs`, `learner.rs`: the numbered values, the table of reactions, and how real nodes fill it;
@@ -31,6 +33,7 @@ mod model;
 mod outcome;
 mod past;
 mod question;
+mod reach;
 mod search;
 mod seen;
 mod start;
@@ -43,6 +46,7 @@ pub use error::ExploreError;
 pub use glassraft_raft::NodeState;
 pub use goal::Goal;
 pub use job::Job;
-pub use outcome::{Ending, Outcome, Progress, Way, unseen, untimed};
+pub use outcome::{Ending, Outcome, Progress, Way};
 pub use question::{Bounds, Budget, Question};
+pub use reach::{needs_reconfiguration, needs_snapshot, unseen, untimed};
 pub use search::Search;

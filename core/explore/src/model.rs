@@ -68,7 +68,7 @@ pub(crate) struct Transition {
     pub(crate) next: Id,
     pub(crate) deeds: Id,
     pub(crate) sent: Id,
-    /// If the node replies before its disk has synced, the input in which it crashes in between.
+    /// If the node replies before its disk has synced, or saves a snapshot, the input in which it crashes halfway.
     pub(crate) interrupted: Id,
     pub(crate) has_unawaited_write: bool,
 }

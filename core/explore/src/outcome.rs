@@ -1,7 +1,7 @@
-//! What a search has found, and what it cannot find.
+//! What a search has found.
 
 use glassraft_logs::Table;
-use glassraft_raft::{NodeState, PaperRule, RuleChange, RuleChanges};
+use glassraft_raft::{NodeState, RuleChanges};
 use glassraft_world::promises::Promise;
 
 use crate::question::Bounds;
@@ -19,9 +19,9 @@ pub struct Outcome {
     pub bounds: Bounds,
     /// The highest bound on delayed messages within which all states have been searched.
     pub searched_messages: Option<u8>,
-    /// See [`unseen`].
+    /// See [`unseen`](crate::unseen).
     pub unseen: RuleChanges,
-    /// See [`untimed`].
+    /// See [`untimed`](crate::untimed).
     pub untimed: RuleChanges,
 }
 
@@ -29,9 +29,9 @@ pub struct Outcome {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ending {
     /// A property of the paper's Figure 3 is violated.
-    Violation(Promise, Way),
+    Violation(Promise, Box<Way>),
     /// The goal holds.
-    Reached(Way),
+    Reached(Box<Way>),
     /// It has found nothing in any state within the bounds.
     Exhausted,
     /// There are more states than the budget allows.
@@ -90,32 +90,4 @@ impl Outcome {
     pub fn is_complete(&self) -> bool {
         self.ending == Ending::Exhausted
     }
-}
-
-/// The changes that affect only what clients see. A search has no clients, so it says nothing about these.
-#[must_use]
-pub fn unseen(changes: RuleChanges) -> RuleChanges {
-    let is_unseen = |change: &RuleChange| {
-        matches!(
-            change.rule(),
-            PaperRule::Propose | PaperRule::Duplicates | PaperRule::Reads
-        ) || *change == RuleChange::ApplyTwice
-    };
-    changes.iter().filter(is_unseen).collect()
-}
-
-/// The changes that affect only when nodes time out or send. A search tries every timing, so it covers their safety,
-/// but it does not notice a lack of progress.
-#[must_use]
-pub fn untimed(changes: RuleChanges) -> RuleChanges {
-    let is_untimed = |change: &RuleChange| {
-        change.rule() == PaperRule::Timeout
-            || matches!(
-                change,
-                RuleChange::FixedTimeout
-                    | RuleChange::NoHeartbeats
-                    | RuleChange::SendWithHeartbeats
-            )
-    };
-    changes.iter().filter(is_untimed).collect()
 }

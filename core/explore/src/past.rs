@@ -43,7 +43,7 @@ impl Deeds {
             (&node.log, node.commit, node.applied)
         });
         let has_led = before.is_some_and(|node| node.leads() && node.term == after.term);
-        let entries = || (1..).zip(after.log.iter().copied());
+        let entries = || (1..).zip(after.history());
         Self {
             won: (after.leads() && !has_led).then_some((after.term, after.node)),
             committed: entries()
@@ -62,10 +62,13 @@ impl Deeds {
     }
 
     pub(crate) fn renamed(&self, names: &[NodeId]) -> Self {
-        Self {
-            won: self.won.map(|(term, node)| (term, names[node.index()])),
-            ..self.clone()
+        let mut renamed = self.clone();
+        renamed.won = self.won.map(|(term, node)| (term, names[node.index()]));
+        let committed = renamed.committed.iter_mut().map(|(entry, _)| entry);
+        for entry in committed.chain(renamed.applied.iter_mut().map(|(_, entry)| entry)) {
+            entry.rename(names);
         }
+        renamed
     }
 }
 
@@ -132,6 +135,10 @@ impl Past {
         for leader in renamed.leaders.values_mut() {
             *leader = names[leader.index()];
         }
+        let committed = renamed.committed.iter_mut().map(|(entry, _)| entry);
+        for entry in committed.chain(renamed.applied.values_mut()) {
+            entry.rename(names);
+        }
         renamed
     }
 
@@ -162,13 +169,12 @@ impl Past {
 
     /// Whether a leader has the entries that were committed before its term.
     fn is_complete(&self, leader: &NodeState) -> bool {
-        let earlier = self
+        let mut earlier = self
             .committed
             .iter()
             .take_while(|(_, term)| *term < leader.term);
-        earlier
-            .enumerate()
-            .all(|(at, (entry, _))| leader.log.get(at) == Some(entry))
+        let mut own = leader.history();
+        earlier.all(|(entry, _)| own.next() == Some(*entry))
     }
 }
 

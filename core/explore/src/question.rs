@@ -3,11 +3,12 @@
 use std::fmt;
 
 use glassraft_base::{NodeId, wording};
-use glassraft_logs::{Row, Table};
-use glassraft_raft::{NodeState, RuleChange, RuleChanges};
+use glassraft_logs::{Cell, Row, Table};
+use glassraft_raft::{Members, NodeState, Room, RuleChange, RuleChanges};
 
 use crate::error::ExploreError;
 use crate::goal::Goal;
+use crate::reach::{needs_reconfiguration, needs_snapshot};
 
 /// The states that a search covers. Restarts and lost messages are not limited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +22,10 @@ pub struct Bounds {
     /// How many messages can be delayed at once. All others arrive at once or are lost, apart from those that are in
     /// flight at a table.
     pub messages: u8,
+    /// A leader begins a membership change, of either kind, only while its log has fewer of them than this.
+    pub reconfigurations: u64,
+    /// The highest index through which a node takes a snapshot.
+    pub snapshots: u64,
 }
 
 impl Default for Bounds {
@@ -30,6 +35,8 @@ impl Default for Bounds {
             terms: 3,
             entries: 2,
             messages: 1,
+            reconfigurations: 0,
+            snapshots: 0,
         }
     }
 }
@@ -41,17 +48,49 @@ impl Bounds {
         terms: 1_024,
         entries: 256,
         messages: 3,
+        reconfigurations: 256,
+        snapshots: 256,
     };
 
-    /// The usual bounds for new nodes. Some changes matter only in a story like that of Figure 8, which takes a fourth
-    /// term: two leaders create rival entries, a third replicates one of them, and a fourth overwrites it.
+    /// The usual bounds for new nodes, which include those of each change.
     fn of_changes(changes: RuleChanges) -> Self {
-        let usual = Self::default();
-        let needs_more = changes.contains(RuleChange::CommitByCounting)
-            || changes.contains(RuleChange::KeepTail);
+        let widest = changes
+            .iter()
+            .map(Self::of_change)
+            .reduce(|one, other| Self {
+                nodes: one.nodes.max(other.nodes),
+                terms: one.terms.max(other.terms),
+                entries: one.entries.max(other.entries),
+                messages: one.messages.max(other.messages),
+                ..one
+            });
+        widest.unwrap_or_default()
+    }
+
+    /// A change that needs more of one thing gets less of another, so that its search can still end.
+    fn of_change(change: RuleChange) -> Self {
+        let (nodes, terms, entries, messages) = match change {
+            // As in Figure 8, two leaders create rival entries, a third replicates one of them, and a fourth overwrites it.
+            RuleChange::CommitByCounting
+            | RuleChange::KeepTail
+            | RuleChange::MatchFromRejection => (3, 4, 2, 1),
+            // Among three nodes, the first vote that a candidate receives ends the election.
+            RuleChange::CountDuplicateVotes | RuleChange::KeepCountedVotes => (4, 2, 1, 1),
+            // Only with an even number of members can two rival changes have majorities that do not overlap.
+            RuleChange::ChangeBeforeOwnCommit => (4, 3, 1, 0),
+            // These take two configurations and one other entry.
+            RuleChange::OverlapChanges | RuleChange::UseCommittedConfiguration => (3, 2, 3, 0),
+            _ if needs_reconfiguration(change) => (3, 2, 2, 0),
+            // If terms can fall, no state can forget its earlier leaders, which multiplies the states just as snapshots do.
+            _ if needs_snapshot(change) || change == RuleChange::LowerTerm => (3, 2, 2, 1),
+            _ => return Self::default(),
+        };
         Self {
-            terms: usual.terms + u64::from(needs_more),
-            ..usual
+            nodes,
+            terms,
+            entries,
+            messages,
+            ..Self::default()
         }
     }
 
@@ -67,15 +106,29 @@ impl Bounds {
             .filter_map(Row::log)
             .map(<[u64]>::len)
             .max();
+        let entries = table.first_index() + longest.unwrap_or(0) as u64;
         Self {
             nodes,
             terms: table.highest_term() + if nodes > usual.nodes { 1 } else { 2 },
-            entries: table.first_index() + longest.unwrap_or(0) as u64,
+            entries,
             messages: if nodes > usual.nodes {
                 0
             } else {
                 usual.messages
             },
+            reconfigurations: changes_in(table).max(table.has_membership().into()),
+            snapshots: if table.has_snapshots() { entries } else { 0 },
+        }
+    }
+
+    /// The bounds that a single node keeps.
+    #[must_use]
+    pub fn room(self) -> Room {
+        Room {
+            terms: self.terms,
+            entries: self.entries,
+            reconfigurations: self.reconfigurations,
+            snapshots: self.snapshots,
         }
     }
 
@@ -111,16 +164,44 @@ impl Bounds {
     }
 }
 
+/// The most membership changes that any log of a table has begun.
+fn changes_in(table: &Table) -> u64 {
+    let counts = table.nodes().zip(table.rows()).map(|(node, row)| {
+        let cells = (table.first_index()..).zip(row.log().unwrap_or_default());
+        let entries = cells.filter_map(|(index, _)| table.configuration_at(Cell { node, index }));
+        Members::changes(entries.map(Members::of))
+    });
+    counts.max().unwrap_or(0)
+}
+
 impl fmt::Display for Bounds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let counted =
             |count: u64, one, many| format!("{count} {}", if count == 1 { one } else { many });
         write!(
             f,
-            "{}, {}, {} and {}",
+            "{}, {}, {}",
             counted(self.nodes.into(), "node", "nodes"),
             counted(self.terms, "term", "terms"),
-            counted(self.entries, "entry", "entries"),
+            counted(self.entries, "entry", "entries")
+        )?;
+        if self.reconfigurations > 0 {
+            write!(
+                f,
+                ", {}",
+                counted(
+                    self.reconfigurations,
+                    "membership change",
+                    "membership changes"
+                )
+            )?;
+        }
+        if self.snapshots > 0 {
+            write!(f, ", snapshots through index {}", self.snapshots)?;
+        }
+        write!(
+            f,
+            " and {}",
             counted(self.messages.into(), "delayed message", "delayed messages")
         )
     }
@@ -167,6 +248,19 @@ impl Question {
         let (terms, entries) = goal.as_ref().map_or((0, 0), Goal::needs);
         bounds.terms = terms.clamp(bounds.terms, Bounds::MAX.terms);
         bounds.entries = entries.clamp(bounds.entries, Bounds::MAX.entries);
+        if changes.iter().any(needs_reconfiguration)
+            || goal.as_ref().is_some_and(Goal::names_members)
+        {
+            let begun = table.as_ref().map_or(0, changes_in);
+            bounds.reconfigurations =
+                1 + begun.max(changes.contains(RuleChange::OverlapChanges).into());
+        }
+        if changes.iter().any(needs_snapshot)
+            || goal.as_ref().is_some_and(Goal::names_snapshots)
+            || bounds.snapshots > 0
+        {
+            bounds.snapshots = bounds.entries;
+        }
         Self {
             table,
             changes,

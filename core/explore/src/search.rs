@@ -10,8 +10,9 @@ use glassraft_raft::{NodeState, RuleChanges};
 use crate::error::ExploreError;
 use crate::job::{Found, Job, Successor, Target};
 use crate::learner::Learner;
-use crate::outcome::{Ending, Outcome, Progress, Way, unseen, untimed};
+use crate::outcome::{Ending, Outcome, Progress, Way};
 use crate::question::{Budget, Question};
+use crate::reach::{unseen, untimed};
 use crate::seen::Seen;
 use crate::state::{Cluster, Delayed, MAX_INPUTS, State};
 use crate::symmetry::{NONE, id};
@@ -241,14 +242,14 @@ impl Search {
         Ok(())
     }
 
-    fn way(&mut self) -> Way {
+    fn way(&mut self) -> Box<Way> {
         let mut path: Vec<State> = self
             .seen
             .ancestors()
             .map(|state| self.seen.state(state))
             .collect();
         path.reverse();
-        way::through(&path, self.messages.into(), &mut self.learner)
+        Box::new(way::through(&path, self.messages.into(), &mut self.learner))
     }
 
     fn bytes(&self) -> u64 {

@@ -112,9 +112,25 @@ impl<'a> Writer<'a> {
                     waits |= given.envelope().is_some()
                         && transition.is_some_and(|known| known.has_unawaited_write);
                     cause = cause.or_else(|| self.order(state, given, parts));
-                    if matches!(given, Input::ReceiveAndRestart(_)) {
-                        lines.push(format!("disk {} slow", state.node));
-                        afterwards.extend([restart(state), usual_disk(state.node)]);
+                    match given {
+                        Input::ReceiveAndRestart(message) if message.snapshot().is_some() => {
+                            lines.push(format!("kill {} between-writes", state.node));
+                            afterwards.push(format!("restart {}", state.node));
+                            waits = true;
+                        }
+                        Input::ReceiveAndRestart(_) => {
+                            // The order would wait for the reply, and so for the slow disk.
+                            if let Some(line) = cause.as_mut().filter(|_| !waits)
+                                && transition
+                                    .is_some_and(|known| self.model.sent_in(known).is_empty())
+                            {
+                                line.push_str(" &");
+                                waits = true;
+                            }
+                            lines.push(format!("disk {} slow", state.node));
+                            afterwards.extend([restart(state), usual_disk(state.node)]);
+                        }
+                        _ => {}
                     }
                 }
             }
@@ -155,6 +171,13 @@ impl<'a> Writer<'a> {
             }
             Input::Replicate(to, through) => {
                 format!("replicate {node} > {to} through {through} once")
+            }
+            Input::Reconfigure(voters) => format!("reconfigure {voters} on {node}; {WAIT}"),
+            Input::AddMember(member) => format!("member add {member} on {node}"),
+            Input::RemoveMember(member) => format!("member remove {member} on {node}"),
+            Input::Snapshot(through) => format!("snapshot {node} through {through}"),
+            Input::SnapshotAndRestart(through) => {
+                format!("snapshot {node} through {through} crash; restart {node}")
             }
             Input::Restart => restart(state),
             Input::Receive(_) | Input::ReceiveAndRestart(_) => return None,

@@ -88,7 +88,11 @@ impl Query {
                 .iter()
                 .map(|(name, value)| format!("{name}={value}")),
         );
-        parts.extend(filled(&self.goal).map(|goal| format!("goal={}", encoded(goal))));
+        // In an address, a plus stands for a space.
+        parts.extend(
+            filled(&self.goal)
+                .map(|goal| format!("goal={}", encoded(&goal.replace(" + ", " to ")))),
+        );
         // Punctuation at the end of an address is dropped unless it belongs to a table, so it must not end a goal.
         if filled(&self.table).is_some()
             || self

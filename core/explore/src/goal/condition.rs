@@ -2,8 +2,8 @@
 
 use std::cmp::Ordering;
 
-use glassraft_base::{NodeId, Role};
-use glassraft_raft::NodeState;
+use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_raft::{Members, NodeState};
 use glassraft_world::promises::Promise;
 
 use crate::past::Past;
@@ -20,6 +20,8 @@ pub(super) enum Condition {
     Log(NodeId, Vec<u64>),
     /// All nodes do, where `None` is any log.
     Logs(Vec<Option<Vec<u64>>>),
+    /// A node uses this configuration, or any joint one.
+    Members(Option<Configuration>, Place),
     Committed(Entry),
     /// The entry was in a log, and is in none now.
     Lost(Entry),
@@ -38,12 +40,14 @@ pub(super) enum Field {
     Commit,
     Applied,
     Last,
+    Snapshot,
 }
 
-/// Whose number is compared.
+/// Whose number or configuration is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Place {
-    Highest,
+    /// The highest number of any node, or the leader's configuration.
+    Unnamed,
     Node(NodeId),
     Leader,
     AllRunning,
@@ -85,6 +89,7 @@ impl Field {
             Self::Commit => node.commit,
             Self::Applied => node.applied,
             Self::Last => node.last_index(),
+            Self::Snapshot => node.snapshot_index(),
         }
     }
 }
@@ -107,6 +112,14 @@ impl Condition {
         let is_leader = |node: &NodeState| {
             node.leads() && all().all(|other| !other.leads() || other.term <= node.term)
         };
+        let holds_at = |place, fits: &dyn Fn(&NodeState) -> bool| match place {
+            Place::Node(node) => fits(nodes[node.index()]),
+            Place::Unnamed | Place::Leader => all().any(|node| is_leader(node) && fits(node)),
+            Place::AllRunning => {
+                let mut running = all().filter(|node| node.role.is_some()).peekable();
+                running.peek().is_some() && running.all(fits)
+            }
+        };
         let has =
             |node: &NodeState, terms: &[u64]| node.log.iter().map(|entry| &entry.term).eq(terms);
         let is_gone = |index, term| all().all(|node| term_at(node, index) != Some(term));
@@ -118,17 +131,18 @@ impl Condition {
             Self::Count(role, wanted) => {
                 wanted.admits(all().filter(|node| node.role == Some(*role)).count() as u64)
             }
+            Self::Number(field, wanted, Place::Unnamed) => all()
+                .map(|node| field.of(node))
+                .max()
+                .is_some_and(|most| wanted.admits(most)),
             Self::Number(field, wanted, place) => {
-                let fits = |node: &NodeState| wanted.admits(field.of(node));
-                match place {
-                    Place::Highest => all().max_by_key(|node| field.of(node)).is_some_and(fits),
-                    Place::Node(node) => fits(nodes[node.index()]),
-                    Place::Leader => all().any(|node| is_leader(node) && fits(node)),
-                    Place::AllRunning => {
-                        let mut running = all().filter(|node| node.role.is_some()).peekable();
-                        running.peek().is_some() && running.all(fits)
-                    }
-                }
+                holds_at(*place, &|node| wanted.admits(field.of(node)))
+            }
+            Self::Members(None, place) => {
+                holds_at(*place, &|node| node.members.is_some_and(Members::is_joint))
+            }
+            Self::Members(Some(wanted), place) => {
+                holds_at(*place, &|node| node.members == Some(Members::of(wanted)))
             }
             Self::Log(node, terms) => has(nodes[node.index()], terms),
             Self::Logs(logs) => all()
@@ -178,6 +192,17 @@ impl Condition {
             | Self::Role(node, _)
             | Self::Number(_, _, Place::Node(node))
             | Self::Log(node, _) => vec![*node],
+            Self::Members(wanted, place) => {
+                let mut named: Vec<NodeId> = wanted
+                    .iter()
+                    .flat_map(|all| all.voters.iter().chain(&all.outgoing))
+                    .copied()
+                    .collect();
+                if let Place::Node(node) = place {
+                    named.push(*node);
+                }
+                named
+            }
             Self::Logs(logs) => NodeId::first(u8::MAX)
                 .zip(logs)
                 .filter(|(_, log)| log.is_some())

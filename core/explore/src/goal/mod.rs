@@ -11,7 +11,7 @@ use glassraft_raft::NodeState;
 
 use crate::error::ExploreError;
 use crate::past::Past;
-use condition::{Condition, Entry, highest, term_at};
+use condition::{Condition, Entry, Field, highest, term_at};
 
 /// The most characters in a goal, and in the part of it that an error quotes.
 const MAX_LENGTH: usize = 1_000;
@@ -72,6 +72,20 @@ impl Goal {
     pub(crate) fn needs(&self) -> (u64, u64) {
         let wanted = self.conditions.iter().filter(|(is_wanted, _)| *is_wanted);
         highest(wanted.map(|(_, condition)| condition.needs()))
+    }
+
+    /// Whether it asks about configurations.
+    pub(crate) fn names_members(&self) -> bool {
+        self.conditions
+            .iter()
+            .any(|(_, condition)| matches!(condition, Condition::Members(..)))
+    }
+
+    /// Whether it asks about snapshots.
+    pub(crate) fn names_snapshots(&self) -> bool {
+        self.conditions
+            .iter()
+            .any(|(_, condition)| matches!(condition, Condition::Number(Field::Snapshot, ..)))
     }
 
     /// The nodes that it tells apart from the others.

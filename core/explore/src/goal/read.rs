@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering::{Equal, Greater, Less};
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::{Configuration, NodeId, Role};
 
 use super::condition::{Comparison, Condition, Entry, Field, Place};
 use crate::past::PROPERTIES;
@@ -93,12 +93,31 @@ fn condition(words: &[&str]) -> Option<Condition> {
             };
             Condition::Logs(logs.iter().map(read).collect::<Option<_>>()?)
         }
+        ["joint", ref rest @ ..] => Condition::Members(None, place(rest)?),
+        ["members", "=", ref rest @ ..] => {
+            let (named, at) = rest.split_at(rest.iter().take_while(|word| **word != "on").count());
+            Condition::Members(Some(members(named)?), place(at)?)
+        }
         [node, name] | ["role", node, name] => Condition::Role(NodeId::parse(node)?, role(name)?),
         [name, operator, number, ref rest @ ..] => {
             Condition::Number(field(name)?, comparison(operator, number)?, place(rest)?)
         }
         _ => return None,
     })
+}
+
+/// `n1 n2`, or `n1 n2 + n2 n3` with the old members first. An address has `to` for the plus.
+fn members(words: &[&str]) -> Option<Configuration> {
+    let mut configuration = Configuration::default();
+    for part in words.splitn(2, |word| ["+", "to"].contains(word)) {
+        part.first()?;
+        let voters = part
+            .iter()
+            .map(|name| NodeId::parse(name))
+            .collect::<Option<_>>()?;
+        configuration.outgoing = std::mem::replace(&mut configuration.voters, voters);
+    }
+    Some(configuration)
 }
 
 fn role(name: &str) -> Option<Role> {
@@ -116,13 +135,14 @@ fn field(name: &str) -> Option<Field> {
         "commit" => Some(Field::Commit),
         "applied" => Some(Field::Applied),
         "last" => Some(Field::Last),
+        "snapshot" => Some(Field::Snapshot),
         _ => None,
     }
 }
 
 fn place(words: &[&str]) -> Option<Place> {
     match words {
-        [] => Some(Place::Highest),
+        [] => Some(Place::Unnamed),
         ["on", "all"] => Some(Place::AllRunning),
         ["on", "leader"] => Some(Place::Leader),
         ["on", node] => NodeId::parse(node).map(Place::Node),

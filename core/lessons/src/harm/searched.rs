@@ -1,7 +1,7 @@
 //! How far an exhaustive search has shown each change to be safe. `tests/paper_raft/safe.rs` writes `searched.txt`.
 
 use glassraft_base::{Wording, wording};
-use glassraft_explore::{Bounds, Question, untimed};
+use glassraft_explore::{Bounds, Question, needs_reconfiguration, needs_snapshot, untimed};
 use glassraft_logs::Table;
 use glassraft_raft::{RuleChange, RuleChanges};
 
@@ -11,20 +11,34 @@ const FIGURES: &str = include_str!("searched.txt");
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Searched {
     change: RuleChange,
-    /// The number of states within [`Self::BOUNDS`].
+    /// The number of states within [`Self::bounds`].
     pub states: u64,
     /// Their number within much smaller bounds, by which a quick test notices that the model has changed.
     pub fingerprint: u64,
 }
 
 impl Searched {
-    /// The bounds, which [`Self::sentences`] spells out.
+    /// The bounds for a change to Figure 2.
     pub const BOUNDS: Bounds = Bounds {
         nodes: 3,
         terms: 3,
         entries: 2,
         messages: 1,
+        reconfigurations: 0,
+        snapshots: 0,
     };
+
+    /// The bounds for a change, which [`Self::sentences`] spells out.
+    #[must_use]
+    pub fn bounds(change: RuleChange) -> Bounds {
+        let mut bounds = Self::BOUNDS;
+        if needs_reconfiguration(change) {
+            (bounds.reconfigurations, bounds.terms, bounds.messages) = (1, 2, 0);
+        } else if needs_snapshot(change) {
+            (bounds.snapshots, bounds.terms) = (2, 2);
+        }
+        bounds
+    }
 
     /// `None` if the change violates a property, or if a search cannot see what it does.
     #[must_use]
@@ -56,10 +70,23 @@ impl Searched {
     /// The result and what qualifies it. `number` writes a large number for the reader.
     #[must_use]
     pub fn sentences(self, number: fn(u64) -> String) -> Vec<Wording> {
-        let mut sentences = vec![wording!(
-            "The change is safe in all {states} states within these bounds: three nodes, three terms, two entries in a log, and one delayed message at a time.",
-            states = number(self.states)
-        )];
+        let states = number(self.states);
+        let mut sentences = vec![if needs_reconfiguration(self.change) {
+            wording!(
+                "The change is safe in all {states} states within these bounds: three nodes, two terms, two entries in a log, one membership change, and no delayed message.",
+                states = states
+            )
+        } else if needs_snapshot(self.change) {
+            wording!(
+                "The change is safe in all {states} states within these bounds: three nodes, two terms, two entries in a log, snapshots of both, and one delayed message at a time.",
+                states = states
+            )
+        } else {
+            wording!(
+                "The change is safe in all {states} states within these bounds: three nodes, three terms, two entries in a log, and one delayed message at a time.",
+                states = states
+            )
+        }];
         if !untimed(RuleChanges::from_iter([self.change])).is_empty() {
             sentences.push(wording!("These are the states of correct Raft, because the change affects only timing, and the search has no clocks."));
         }

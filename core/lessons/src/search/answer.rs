@@ -1,7 +1,7 @@
 //! The outcome of a search in words, with everything that qualifies it.
 
 use glassraft_base::{Wording, wording};
-use glassraft_explore::{Ending, Outcome, Question};
+use glassraft_explore::{Ending, Outcome, Question, needs_reconfiguration, needs_snapshot};
 use glassraft_logs::{Answers, Possibility, Table};
 use glassraft_raft::RuleChange;
 use glassraft_world::promises::Promise;
@@ -117,6 +117,16 @@ fn about_absence(question: &Question, outcome: &Outcome, spelling: Spelling) -> 
         caveats.push(wording!("These nodes refuse a candidate with an equal log, so a search from the table “{table}” says more.", table = table.to_string()));
     }
     if outcome.is_complete() {
+        if question.bounds.reconfigurations == 0
+            && question.changes.iter().any(needs_reconfiguration)
+        {
+            caveats.push(wording!(
+                "No leader begins a membership change within these bounds."
+            ));
+        }
+        if question.bounds.snapshots == 0 && question.changes.iter().any(needs_snapshot) {
+            caveats.push(wording!("No node takes a snapshot within these bounds."));
+        }
         caveats.push(wording!("Larger bounds may give another answer."));
         if let Some(table) = &question.table {
             if question.bounds.terms == table.highest_term() + 1 {
@@ -167,7 +177,13 @@ fn about_change(
             change = change.label()
         ));
     }
-    if let (Harm::Safety(promise), None) = (Harm::of(change), &question.goal) {
+    if Harm::of(change) == Harm::Safety(Promise::PersistentVote) {
+        sentences.push(wording!(
+            "The change “{change}” violates {property}, which the search does not check.",
+            change = change.label(),
+            property = (spelling.property)(Promise::PersistentVote)
+        ));
+    } else if let (Harm::Safety(promise), None) = (Harm::of(change), &question.goal) {
         sentences.push(wording!(
             "On its own, the change “{change}” is known to violate {property}, in a run that this search did not cover.",
             change = change.label(),

@@ -48,4 +48,18 @@ pub const BOUNDS: &[Bound] = &[
         get: |bounds| bounds.messages.into(),
         set: |bounds, value| bounds.messages = value.try_into().unwrap_or(u8::MAX),
     },
+    Bound {
+        name: "reconfigurations",
+        label: || wording!("Membership changes"),
+        help: "Allow this many membership changes in a log, by joint consensus or of a single server.",
+        get: |bounds| bounds.reconfigurations,
+        set: |bounds, value| bounds.reconfigurations = value,
+    },
+    Bound {
+        name: "snapshots",
+        label: || wording!("Longest snapshot"),
+        help: "Let the nodes take snapshots of up to this many entries.",
+        get: |bounds| bounds.snapshots,
+        set: |bounds, value| bounds.snapshots = value,
+    },
 ];

@@ -1,7 +1,8 @@
 //! What has happened in a step of a finding, message by message.
 
 use glassraft_base::{NodeId, Role, Wording, wording};
-use glassraft_raft::Order;
+use glassraft_logs::configuration_text;
+use glassraft_raft::{Order, answers_snapshot};
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
 
@@ -21,10 +22,10 @@ pub(super) fn caption(run: &Run, before: &Frame, step: &ScriptStep) -> Vec<Wordi
         .all
         .iter()
         .filter_map(|(_, event)| events.deed(event));
-    let nodes = before.nodes.iter().zip(&step.frame.nodes);
-    let effects = [role_change, loss, advance]
+    let pairs = before.nodes.iter().zip(&step.frame.nodes);
+    let effects = [role_change, saving, loss, advance, adoption]
         .into_iter()
-        .flat_map(|effect| nodes.clone().filter_map(move |(was, is)| effect(was, is)));
+        .flat_map(|effect| pairs.clone().filter_map(move |(was, is)| effect(was, is)));
     let delays = events
         .all
         .iter()
@@ -51,12 +52,22 @@ impl Events<'_> {
 
     /// Whether the step delivers a message that was under way before the table.
     fn is_handed(&self) -> bool {
-        self.any(|event| matches!(event, EventKind::Acted { action, .. } if matches!(Order::of(action), Some(Order::Hand { .. }))))
+        self.has_order(|order| matches!(order, Order::Hand { .. }))
+    }
+
+    fn has_order(&self, fits: impl Fn(&Order) -> bool) -> bool {
+        self.any(|event| matches!(event, EventKind::Acted { action, .. } if Order::of(action).as_ref().is_some_and(&fits)))
     }
 
     fn deed(&self, event: &EventKind) -> Option<Wording> {
         match event {
             EventKind::Acted { node, action } => match Order::of(action)? {
+                Order::Stand { term, .. } if term == self.before.node(*node)?.term => {
+                    Some(wording!("{node} asks for votes.", node = *node))
+                }
+                Order::Reconfigure(_) | Order::AddMember(_) | Order::RemoveMember(_) => Some(
+                    wording!("{node} appends a configuration entry.", node = *node),
+                ),
                 Order::Stand { .. } => Some(wording!(
                     "{node} starts an election in term {term}.",
                     node = *node,
@@ -79,6 +90,14 @@ impl Events<'_> {
                 Some(wording!("{node}'s reply is lost.", node = packet.from))
             }
             EventKind::Node { node, event: own } => match own {
+                NodeEvent::Crashed(_)
+                    if self.has_order(|order| *order == Order::CrashInSnapshot) =>
+                {
+                    Some(wording!(
+                        "{node} crashes between the two writes for a snapshot.",
+                        node = *node
+                    ))
+                }
                 NodeEvent::Crashed(_) if self.has_unsynced_entries(*node) => Some(wording!(
                     "{node} crashes before its disk has synced.",
                     node = *node
@@ -178,6 +197,9 @@ fn sending(packet: &Packet) -> Option<Wording> {
             last = last,
             to = to
         ),
+        MessageKind::Snapshot => {
+            wording!("{from} sends its snapshot to {to}.", from = from, to = to)
+        }
         MessageKind::AppendResponse if packet.reject => {
             wording!("{node} rejects the request.", node = from)
         }
@@ -194,6 +216,7 @@ fn late_arrival(packet: &Packet) -> Wording {
     let (from, to, term) = (packet.from, packet.to, u64::from(packet.term));
     let call = match packet.kind {
         MessageKind::VoteRequest | MessageKind::VoteResponse => "RequestVote",
+        kind if kind == MessageKind::Snapshot || answers_snapshot(packet) => "InstallSnapshot",
         _ => "AppendEntries",
     };
     if is_reply(packet) {
@@ -236,9 +259,29 @@ fn role_change(was: &NodeFrame, is: &NodeFrame) -> Option<Wording> {
     }
 }
 
-/// The first entry that a node no longer has.
+fn saving(was: &NodeFrame, is: &NodeFrame) -> Option<Wording> {
+    (is.snapshot_index != was.snapshot_index && is.snapshot_index > 0).then(|| {
+        wording!(
+            "{node} now has a snapshot through index {index}.",
+            node = is.node,
+            index = is.snapshot_index
+        )
+    })
+}
+
+fn adoption(was: &NodeFrame, is: &NodeFrame) -> Option<Wording> {
+    (is.configuration != was.configuration).then(|| {
+        wording!(
+            "{node} now uses the configuration {members}.",
+            node = is.node,
+            members = configuration_text(&is.configuration)
+        )
+    })
+}
+
+/// The first entry that a node no longer has, apart from those that a snapshot replaces.
 fn loss(was: &NodeFrame, is: &NodeFrame) -> Option<Wording> {
-    (1..=was.last_index()).find_map(|index| {
+    (is.snapshot_index + 1..=was.last_index()).find_map(|index| {
         let term = was.entry(index)?.term();
         let is_lost = is.entry(index).is_none_or(|entry| entry.term() != term);
         is_lost.then(|| {

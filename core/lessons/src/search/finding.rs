@@ -2,7 +2,7 @@
 
 use glassraft_base::{Wording, wording};
 use glassraft_explore::Way;
-use glassraft_raft::{NodeState, RuleChanges};
+use glassraft_raft::{Members, NodeState, RuleChanges, configuration_of};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_share::{Position, link};
 use glassraft_world::promises::{Promise, Verdict};
@@ -80,7 +80,25 @@ impl Finding {
 }
 
 impl Moment {
-    /// The term of each entry in a node's log.
+    /// A node's snapshot, and then the term of each entry, with its configuration if it has one.
+    #[must_use]
+    pub fn cells(node: &NodeFrame) -> Vec<String> {
+        let snapshot = (node.snapshot_index > 0)
+            .then(|| format!("(snapshot through {})", node.snapshot_index));
+        let entries = node
+            .log
+            .as_vector()
+            .iter()
+            .map(|entry| match configuration_of(entry) {
+                Some(configuration) => {
+                    format!("{}{{{}}}", entry.term(), Members::of(&configuration))
+                }
+                None => entry.term().to_string(),
+            });
+        snapshot.into_iter().chain(entries).collect()
+    }
+
+    /// The term of each entry that a node has in its log, after those that it has discarded.
     #[must_use]
     pub fn terms(node: &NodeFrame) -> Vec<u64> {
         let entries = (1..=node.last_index()).filter_map(|index| node.entry(index));
@@ -91,7 +109,16 @@ impl Moment {
 /// A node that is down has only its log to show.
 fn is_alike(real: &NodeFrame, predicted: &NodeState) -> bool {
     real.role() == predicted.role
-        && Moment::terms(real) == predicted.terms()
+        && (real.snapshot_index, real.first_index - 1, real.last_index())
+            == (
+                predicted.snapshot_index(),
+                predicted.discarded.0,
+                predicted.last_index(),
+            )
+        && predicted.terms().ends_with(&Moment::terms(real))
+        && predicted
+            .members
+            .is_none_or(|members| members == Members::of(&real.configuration))
         && (predicted.role.is_none()
             || (real.term, real.vote, real.commit)
                 == (predicted.term, predicted.vote, predicted.commit))
@@ -112,11 +139,11 @@ fn last_violated(played: &PlayedScript) -> Option<Promise> {
 
 fn moments(script: &Script, played: &PlayedScript) -> Vec<Moment> {
     let mut before = played.start();
-    let opening = if before
-        .nodes
-        .iter()
-        .all(|node| node.term == 0 && node.role().is_some())
-    {
+    let opening = if before.nodes.iter().all(|node| {
+        node.term == 0
+            && node.role().is_some()
+            && node.configuration.voters.len() == before.nodes.len()
+    }) {
         wording!("All nodes start with empty logs.")
     } else {
         wording!(

@@ -12,4 +12,4 @@ mod starts;
 pub use answer::{Answer, Spelling};
 pub use bounds::{BOUNDS, Bound};
 pub use finding::{Finding, Moment};
-pub use starts::question_about;
+pub use starts::{around_known_run, question_about};

@@ -1,4 +1,4 @@
-//! Where a search has to start for the few changes about which a new cluster tells little.
+//! Where a search has to start for the changes about which a new cluster tells little.
 
 use glassraft_explore::{Bounds, Question};
 use glassraft_logs::Table;
@@ -10,22 +10,62 @@ use crate::harm::{Script, Searched};
 #[must_use]
 pub fn question_about(change: RuleChange) -> Question {
     let changes = RuleChanges::default().with(change);
-    let distant = if matches!(
-        change,
-        RuleChange::CountOldAcknowledgements | RuleChange::KeepTail
-    ) {
-        // From new nodes, these violations lie too many steps away for a quick search.
-        around_known_run(change)
-    } else {
-        None
-    };
+    let usual = Question::new(None, changes, None).bounds;
+    let bounds = Searched::of(change).map_or(usual, |_| Searched::bounds(change));
+    let distant = is_distant(change).then(|| around_known_run(change));
     distant
-        .unwrap_or_else(|| Searched::question(changes, Question::new(None, changes, None).bounds))
+        .flatten()
+        .unwrap_or_else(|| Searched::question(changes, bounds))
 }
 
-/// The table of a change's script, with bounds that just include its run.
-pub(super) fn around_known_run(change: RuleChange) -> Option<Question> {
+/// Whether a change does its harm too many steps away from new nodes for a quick search.
+fn is_distant(change: RuleChange) -> bool {
+    own_start(change).is_some()
+        || matches!(
+            change,
+            RuleChange::KeepTail
+                | RuleChange::KeepTailOnSnapshot
+                | RuleChange::CommitMostFrequent
+                | RuleChange::UseCommittedConfiguration
+        )
+}
+
+/// A table with a highest term and a longest log, if a change's script is long or has a hand-made message.
+fn own_start(change: RuleChange) -> Option<(&'static str, u64, u64)> {
+    Some(match change {
+        RuleChange::CountOldAcknowledgements | RuleChange::KeepMatchIndex => {
+            ("11 11 2; n1 leads term 3", 6, 2)
+        }
+        RuleChange::DiscardLogOnSnapshot
+        | RuleChange::InstallOldSnapshot
+        | RuleChange::ConflictInSnapshot => (
+            "11 11 -; n1 leads term 1; n1 n2 commit 2; n2 nextIndex 1",
+            2,
+            2,
+        ),
+        RuleChange::KeepOverwrittenConfiguration => (
+            "11 12 12 12; entry 2 of term 1 removes n4; n2 leads term 2; n2 commit 2; n1 nextIndex 2",
+            3,
+            3,
+        ),
+        _ => return None,
+    })
+}
+
+/// The table of a run in which a change does its harm, with bounds that just include that run.
+#[must_use]
+pub fn around_known_run(change: RuleChange) -> Option<Question> {
     let (script, changes) = (Script::of(change)?, RuleChanges::default().with(change));
+    if let Some((table, terms, entries)) = own_start(change) {
+        let mut question = Question::new(Some(table.parse().ok()?), changes, None);
+        let bounds = &mut question.bounds;
+        (bounds.terms, bounds.entries) = (terms, entries);
+        (bounds.snapshots, bounds.reconfigurations) = (
+            bounds.snapshots.min(entries),
+            bounds.reconfigurations.min(1),
+        );
+        return Some(question);
+    }
     let played = script.play(changes, Script::SEED).ok()?;
     let frames = played.steps().iter().map(|step| &step.frame);
     let nodes = || {
@@ -37,6 +77,8 @@ pub(super) fn around_known_run(change: RuleChange) -> Option<Question> {
     let mut question = Question::new(Some(script.start().clone()), changes, None);
     question.bounds.terms = nodes().map(|node| node.term).max()?;
     question.bounds.entries = nodes().map(|node| node.last_index()).max()?;
+    question.bounds.snapshots = nodes().map(|node| node.snapshot_index).max()?;
+
     Some(question)
 }
 

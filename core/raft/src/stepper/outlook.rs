@@ -2,6 +2,7 @@
 
 use glassraft_base::{NodeId, Role};
 
+use super::entries::{EntryId, Members, NodeSet};
 use super::real::Stepper;
 use super::values::{Envelope, Input, NodeState};
 use crate::changes::{self, RuleChange};
@@ -10,19 +11,56 @@ use crate::rpc::Body;
 /// The most timeouts in one [`Input::Stand`]. A higher term takes several of them.
 const MAX_TIMEOUTS: u64 = 16;
 
+/// How far a node may go by its own moves.
+#[derive(Clone, Copy, Debug)]
+pub struct Room {
+    /// The highest term.
+    pub terms: u64,
+    /// The longest log.
+    pub entries: u64,
+    /// The most membership changes in its log.
+    pub reconfigurations: u64,
+    /// The highest index through which it takes a snapshot.
+    pub snapshots: u64,
+}
+
 impl Stepper {
-    /// The inputs other than messages that keep a node within a highest term and a longest log.
+    /// The inputs other than messages that a node has room for. Those that its rules forbid have no effect.
     #[must_use]
-    pub fn moves(&self, state: &NodeState, terms: u64, entries: u64) -> Vec<Input> {
-        let mut moves = Vec::new();
+    pub fn moves(&self, state: &NodeState, room: Room) -> Vec<Input> {
+        let (mut moves, Room { terms, entries, .. }) = (Vec::new(), room);
+        // The requests of a table's candidate may still be under way.
+        if state.role == Some(Role::Candidate) && self.stands_at_start(state) {
+            moves.push(Input::Stand(state.term));
+        }
         match state.role {
             Some(Role::Leader) => {
                 let last = state.last_index();
                 moves.extend((last < entries).then_some(Input::Propose));
                 let all = NodeId::first(self.nodes()).zip(&state.progress);
                 for (to, (next, _)) in all.filter(|(to, _)| *to != state.node) {
-                    let ends = (last.min(next - 1)..=last).rev();
+                    let ends = (last.min(next.saturating_sub(1))..=last).rev();
                     moves.extend(ends.map(|through| Input::Replicate(to, through)));
+                }
+                if last < entries
+                    && Members::changes(state.log.iter().filter_map(EntryId::members))
+                        < room.reconfigurations
+                {
+                    let is_member = |node| {
+                        state
+                            .members
+                            .is_some_and(|members| members.voters.contains(node))
+                    };
+                    moves.extend(NodeId::first(self.nodes()).map(|node| {
+                        if is_member(node) {
+                            Input::RemoveMember(node)
+                        } else {
+                            Input::AddMember(node)
+                        }
+                    }));
+                    moves.extend(
+                        (1..1 << self.nodes()).map(|bits| Input::Reconfigure(NodeSet(bits))),
+                    );
                 }
             }
             Some(role) if changes::may_time_out(self.settings, role) => {
@@ -39,6 +77,12 @@ impl Stepper {
             _ => {}
         }
         moves.push(Input::Restart);
+        if state.role.is_some() {
+            let ends = state.snapshot_index() + 1..=room.snapshots.min(state.last_index());
+            moves.extend(ends.flat_map(|through| {
+                [Input::Snapshot(through), Input::SnapshotAndRestart(through)]
+            }));
+        }
         moves
     }
 
@@ -64,9 +108,14 @@ impl Stepper {
         }
         if message.term == term {
             let matters = match message.body {
-                Body::RequestVote { .. } | Body::AppendEntries { .. } => true,
-                Body::Vote { is_granted } => is_granted && role == Some(Role::Candidate),
-                Body::Accepted { .. } | Body::Rejected { .. } => {
+                Body::RequestVote { .. }
+                | Body::AppendEntries { .. }
+                | Body::InstallSnapshot(_) => true,
+                Body::Vote { is_granted } => {
+                    (is_granted || self.settings.breaks(RuleChange::CountRefusals))
+                        && role == Some(Role::Candidate)
+                }
+                Body::Accepted { .. } | Body::Rejected { .. } | Body::Installed { .. } => {
                     matches!(role, Some(Role::Leader | Role::Candidate))
                 }
             };
@@ -84,7 +133,11 @@ impl Stepper {
                 entries: Vec::new(),
                 leader_commit: 0,
             },
-            Body::Vote { .. } | Body::Accepted { .. } | Body::Rejected { .. } => return None,
+            Body::InstallSnapshot(_) => message.body.clone(),
+            Body::Vote { .. }
+            | Body::Accepted { .. }
+            | Body::Rejected { .. }
+            | Body::Installed { .. } => return None,
         };
         Some(Envelope {
             term: 0,

@@ -2,17 +2,10 @@
 
 use glassraft_base::{NodeId, Role};
 
+use super::entries::{EntryId, Members, NodeSet, SnapshotId};
+use crate::changes::Leftovers;
 use crate::order::Request;
 use crate::rpc::Body;
-
-/// An entry of a log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct EntryId {
-    /// Its term.
-    pub term: u64,
-    /// The number under which the stepper knows its command.
-    pub(super) command: usize,
-}
 
 /// A node whose disk has synced.
 ///
@@ -21,7 +14,7 @@ pub struct EntryId {
 pub struct NodeState {
     /// Which node it is.
     pub node: NodeId,
-    /// Its entries, from index 1.
+    /// Its entries, from index 1, including those that it has discarded after a snapshot.
     pub log: Vec<EntryId>,
     /// Its currentTerm.
     pub term: u64,
@@ -37,6 +30,16 @@ pub struct NodeState {
     pub progress: Vec<(u64, u64)>,
     /// If it is a candidate, the nodes whose votes it has counted, in ascending order.
     pub voters: Vec<NodeId>,
+    /// The configuration that it uses; `None` while it is down.
+    pub members: Option<Members>,
+    /// Those that it remembers, each with its index. With a changed rule, they can differ from those in its log.
+    pub configurations: Vec<(u64, Members)>,
+    /// Its snapshot.
+    pub snapshot: Option<Box<SnapshotId>>,
+    /// The index before the first entry that it still has, and the term that it remembers for that index.
+    pub discarded: (u64, u64),
+    /// What it remembers only because of a changed rule.
+    pub leftovers: Leftovers,
 }
 
 impl NodeState {
@@ -51,6 +54,24 @@ impl NodeState {
     #[inline]
     pub fn last_index(&self) -> u64 {
         self.log.len() as u64
+    }
+
+    /// The last index in its snapshot; 0 if it has none.
+    #[must_use]
+    pub fn snapshot_index(&self) -> u64 {
+        self.snapshot.as_deref().map_or(0, SnapshotId::index)
+    }
+
+    /// The entries from which its state machine is built. With a changed rule, its log can contradict its snapshot.
+    pub fn history(&self) -> impl Iterator<Item = EntryId> {
+        let covered = self
+            .snapshot
+            .as_ref()
+            .map_or(&[][..], |snapshot| &snapshot.entries);
+        covered
+            .iter()
+            .chain(self.log.iter().skip(covered.len()))
+            .copied()
     }
 
     /// Whether it takes itself for the leader.
@@ -69,6 +90,17 @@ impl NodeState {
             *node = names[node.index()];
         }
         renamed.voters.sort_unstable();
+        renamed.leftovers = self.leftovers.renamed(names);
+        renamed.members = self.members.map(|members| members.renamed(names));
+        for (_, members) in &mut renamed.configurations {
+            *members = members.renamed(names);
+        }
+        for entry in &mut renamed.log {
+            entry.rename(names);
+        }
+        if let Some(snapshot) = &mut renamed.snapshot {
+            snapshot.rename(names);
+        }
         for (name, progress) in names.iter().zip(&self.progress) {
             renamed.progress[name.index()] = *progress;
         }
@@ -85,7 +117,7 @@ pub struct Envelope {
     pub to: NodeId,
     /// The sender's term.
     pub term: u64,
-    pub(super) body: Body<EntryId>,
+    pub(super) body: Body<EntryId, SnapshotId>,
 }
 
 impl Envelope {
@@ -93,8 +125,22 @@ impl Envelope {
     #[must_use]
     pub fn is_reply(&self) -> bool {
         match self.body {
-            Body::RequestVote { .. } | Body::AppendEntries { .. } => false,
-            Body::Vote { .. } | Body::Accepted { .. } | Body::Rejected { .. } => true,
+            Body::RequestVote { .. } | Body::AppendEntries { .. } | Body::InstallSnapshot(_) => {
+                false
+            }
+            Body::Vote { .. }
+            | Body::Accepted { .. }
+            | Body::Rejected { .. }
+            | Body::Installed { .. } => true,
+        }
+    }
+
+    /// The snapshot, if it is an InstallSnapshot.
+    #[must_use]
+    pub fn snapshot(&self) -> Option<&SnapshotId> {
+        match &self.body {
+            Body::InstallSnapshot(snapshot) => Some(snapshot),
+            _ => None,
         }
     }
 
@@ -138,10 +184,19 @@ impl Envelope {
     /// See [`NodeState::renamed`].
     #[must_use]
     pub fn renamed(&self, names: &[NodeId]) -> Self {
+        let mut body = self.body.clone();
+        match &mut body {
+            Body::AppendEntries { entries, .. } => {
+                entries.iter_mut().for_each(|entry| entry.rename(names));
+            }
+            Body::InstallSnapshot(snapshot) => snapshot.rename(names),
+            _ => {}
+        }
         Self {
             from: names[self.from.index()],
             to: names[self.to.index()],
-            ..self.clone()
+            term: self.term,
+            body,
         }
     }
 }
@@ -161,8 +216,19 @@ pub enum Input {
     Restart,
     /// A message arrives.
     Receive(Envelope),
-    /// A message arrives, but the node crashes before its disk has synced, and starts again.
+    /// A message arrives, but the node crashes before its disk has synced, or between the two writes for a snapshot. It
+    /// then starts again.
     ReceiveAndRestart(Envelope),
+    /// As the leader, it begins a change to these members by joint consensus.
+    Reconfigure(NodeSet),
+    /// As the leader, it adds a single server.
+    AddMember(NodeId),
+    /// As the leader, it removes one.
+    RemoveMember(NodeId),
+    /// It takes a snapshot through this index.
+    Snapshot(u64),
+    /// The same, but it crashes between saving the snapshot and shortening its log, and starts again.
+    SnapshotAndRestart(u64),
 }
 
 impl Input {
@@ -179,7 +245,15 @@ impl Input {
     #[must_use]
     pub fn renamed(&self, names: &[NodeId]) -> Self {
         match self {
-            Self::Stand(_) | Self::Propose | Self::ProposeRival | Self::Restart => self.clone(),
+            Self::Stand(_)
+            | Self::Propose
+            | Self::ProposeRival
+            | Self::Restart
+            | Self::Snapshot(_)
+            | Self::SnapshotAndRestart(_) => self.clone(),
+            Self::Reconfigure(voters) => Self::Reconfigure(voters.renamed(names)),
+            Self::AddMember(node) => Self::AddMember(names[node.index()]),
+            Self::RemoveMember(node) => Self::RemoveMember(names[node.index()]),
             Self::Replicate(to, through) => Self::Replicate(names[to.index()], *through),
             Self::Receive(message) => Self::Receive(message.renamed(names)),
             Self::ReceiveAndRestart(message) => Self::ReceiveAndRestart(message.renamed(names)),
@@ -198,4 +272,6 @@ pub struct Reaction {
     pub sent: Vec<Envelope>,
     /// Whether it has written to its disk without making a message wait for that.
     pub has_unawaited_write: bool,
+    /// Whether a crash in the middle of this can have another effect than one before or after it.
+    pub can_be_interrupted: bool,
 }

@@ -1,4 +1,4 @@
-//! The exhaustive search.
+//! What can still happen: the exhaustive search, and the point of no return.
 
 use anyhow::{Result, ensure};
 
@@ -55,5 +55,22 @@ fn a_search_from_a_table_can_be_cancelled_and_given_a_goal() -> Result<()> {
             page.wait_for_text("explore-answer", answer)?;
         }
         Ok(())
+    })
+}
+
+/// The mark goes back to the step before the commit, and says why the write is safe there.
+#[test]
+fn the_timeline_leads_to_the_point_of_no_return() -> Result<()> {
+    with_page("no-return", "#system=raft&nodes=3&seed=7", |page| {
+        page.command(1, "until leader")?;
+        ensure!(page.count("no-return")? == 0);
+        page.command(1, "put shelf dune")?;
+        page.wait_for(
+            "a placed mark",
+            "document.querySelector('[data-testid=no-return]')?.offsetLeft > 0",
+        )?;
+        page.click("no-return")?;
+        page.wait_for_text("no-return-reason", "It is not committed yet.")?;
+        page.check_accessibility()
     })
 }

@@ -6,6 +6,7 @@ use glassraft_core::base::Micros;
 use glassraft_core::trace::{NodeFrame, RaftStep, Run};
 use glassraft_core::world::{EventId, RaftMessage};
 use glassraft_lessons::story::{Acknowledgement, Highlight, Stories, Story, arrival, step_behind};
+use glassraft_lessons::survival::NoReturn;
 
 use super::playback::Playback;
 
@@ -23,6 +24,8 @@ pub(crate) struct Insight {
     pub(crate) shows_table: bool,
     /// Whether the user has taken a step in this run.
     pub(crate) has_stepped: bool,
+    /// The points of no return around the shown moment, the nearest first. A lesson has its own marks instead.
+    pub(crate) no_return: Vec<NoReturn>,
     pub(super) acknowledgements: Vec<Acknowledgement>,
 }
 
@@ -54,6 +57,11 @@ impl Insight {
             arrival: arrived,
             shows_table: playback.picture().shows_table(),
             has_stepped: playback.has_stepped(),
+            no_return: if is_lesson {
+                Vec::new()
+            } else {
+                stories.survival().near(frame.events)
+            },
             acknowledgements: stories.recent(frame.events),
         }
     }

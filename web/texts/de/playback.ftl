@@ -168,3 +168,18 @@ speed = Tempo
 
 # routine = Show routine messages
 routine = Routinenachrichten zeigen
+
+# no-return = point of no return
+no-return = kein Zurück mehr
+
+# no-return-of = The point of no return for entry { $index }
+no-return-of = Kein Zurück mehr für Eintrag { $index }
+
+# no-return-reason = From this step on, entry { $index } from term { $term } is certain to survive, because no node that lacks it can win a future election.
+no-return-reason = Ab diesem Schritt bleibt Eintrag { $index } aus Term { $term } sicher erhalten, weil kein Knoten ohne ihn eine künftige Wahl gewinnen kann.
+
+# no-return-early = It is not committed yet.
+no-return-early = Er ist noch nicht committet.
+
+# no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
+no-return-assumes = Das gilt bei allen Abstürzen und verlorenen Nachrichten, solange die Platten behalten, was sie gespeichert haben.

@@ -168,3 +168,18 @@ speed = Velocidad
 
 # routine = Show routine messages
 routine = Mostrar mensajes rutinarios
+
+# no-return = point of no return
+no-return = punto de no retorno
+
+# no-return-of = The point of no return for entry { $index }
+no-return-of = El punto de no retorno de la entrada { $index }
+
+# no-return-reason = From this step on, entry { $index } from term { $term } is certain to survive, because no node that lacks it can win a future election.
+no-return-reason = Desde este paso, es seguro que la entrada { $index } del mandato { $term } sobrevivirá, porque ningún nodo que carezca de ella puede ganar una elección futura.
+
+# no-return-early = It is not committed yet.
+no-return-early = Aún no está confirmada.
+
+# no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
+no-return-assumes = Esto se cumple aunque caigan nodos o se pierdan mensajes, siempre que los discos conserven lo sincronizado.

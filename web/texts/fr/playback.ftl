@@ -168,3 +168,18 @@ speed = Vitesse
 
 # routine = Show routine messages
 routine = Afficher les messages de routine
+
+# no-return = point of no return
+no-return = point de non-retour
+
+# no-return-of = The point of no return for entry { $index }
+no-return-of = Le point de non-retour de l’entrée { $index }
+
+# no-return-reason = From this step on, entry { $index } from term { $term } is certain to survive, because no node that lacks it can win a future election.
+no-return-reason = Dès cette étape, l’entrée { $index } du mandat { $term } est sûre de survivre, car aucun nœud ne peut gagner une élection future sans elle.
+
+# no-return-early = It is not committed yet.
+no-return-early = Elle n’est pas encore validée.
+
+# no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
+no-return-assumes = Cela vaut malgré toute panne ou perte de messages, tant que les disques gardent ce qu’ils ont synchronisé.

@@ -168,3 +168,18 @@ speed = 速度
 
 # routine = Show routine messages
 routine = 定常メッセージを表示
+
+# no-return = point of no return
+no-return = 後戻りしない時点
+
+# no-return-of = The point of no return for entry { $index }
+no-return-of = エントリ{ $index }が後戻りしない時点
+
+# no-return-reason = From this step on, entry { $index } from term { $term } is certain to survive, because no node that lacks it can win a future election.
+no-return-reason = このステップ以降、任期{ $term }のエントリ{ $index }は必ず残ります。これを持たないノードは今後の選挙に勝てないためです。
+
+# no-return-early = It is not committed yet.
+no-return-early = まだコミットはされていません。
+
+# no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
+no-return-assumes = ディスクが同期済みの内容を保つ限り、どのノードがクラッシュしても、どのメッセージが失われても成り立ちます。

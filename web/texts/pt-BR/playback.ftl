@@ -168,3 +168,18 @@ speed = Velocidade
 
 # routine = Show routine messages
 routine = Mostrar mensagens de rotina
+
+# no-return = point of no return
+no-return = ponto sem volta
+
+# no-return-of = The point of no return for entry { $index }
+no-return-of = O ponto sem volta da entrada { $index }
+
+# no-return-reason = From this step on, entry { $index } from term { $term } is certain to survive, because no node that lacks it can win a future election.
+no-return-reason = A partir deste passo, é certo que a entrada { $index } do mandato { $term } sobreviverá, porque nenhum nó sem ela pode vencer uma eleição futura.
+
+# no-return-early = It is not committed yet.
+no-return-early = Ela ainda não foi efetivada.
+
+# no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
+no-return-assumes = Isso vale mesmo que nós caiam ou mensagens se percam, desde que os discos mantenham o que sincronizaram.

@@ -168,3 +168,18 @@ speed = 速度
 
 # routine = Show routine messages
 routine = 显示例行消息
+
+# no-return = point of no return
+no-return = 不可逆点
+
+# no-return-of = The point of no return for entry { $index }
+no-return-of = 条目 { $index } 的不可逆点
+
+# no-return-reason = From this step on, entry { $index } from term { $term } is certain to survive, because no node that lacks it can win a future election.
+no-return-reason = 从这一步起，任期 { $term } 的条目 { $index } 必定会保留下来，因为缺少它的节点无法赢得今后的选举。
+
+# no-return-early = It is not committed yet.
+no-return-early = 它尚未提交。
+
+# no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
+no-return-assumes = 只要磁盘保留已落盘的数据，无论哪些节点崩溃、哪些消息丢失，这都成立。

@@ -12,6 +12,7 @@ use super::acknowledgements::{Acknowledgement, beginning_with};
 use super::course::{Course, Deed, Story, Topic, is_called_off};
 use super::election;
 use super::write::Write;
+use crate::survival::Survival;
 
 /// How many writes are followed at once, and how many commands of client programs wait for their entries.
 const MAX_OPEN: usize = 16;
@@ -37,6 +38,7 @@ pub struct Stories {
     /// The commands of client programs that have neither an entry nor a response.
     commands: VecDeque<(RequestId, Rc<[String]>)>,
     acknowledgements: VecDeque<Acknowledgement>,
+    survival: Survival,
 }
 
 impl Stories {
@@ -52,6 +54,7 @@ impl Stories {
             ended: VecDeque::new(),
             commands: VecDeque::new(),
             acknowledgements: VecDeque::new(),
+            survival: Survival::new(run),
         }
     }
 
@@ -84,6 +87,12 @@ impl Stories {
         told.find(|later| later.topic == story.topic)
     }
 
+    /// The points of no return among the events that have been read.
+    #[must_use]
+    pub fn survival(&self) -> &Survival {
+        &self.survival
+    }
+
     fn courses(&self) -> impl Iterator<Item = &Course> {
         let writes = self.writes.iter().map(|write| &write.course);
         writes.chain(&self.election).chain(&self.ended)
@@ -103,6 +112,7 @@ impl Stories {
         let acks = beginning_with(trace, event, &self.frame);
         let was = self.frame.node(event.node()).and_then(|node| node.role());
         self.frame.apply(event);
+        self.survival.observe(trace, event, &self.frame);
         if event.cause().is_some() && event.cause() == self.frame.loaded_at() {
             // These events only report a table.
             return;

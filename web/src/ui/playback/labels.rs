@@ -47,7 +47,7 @@ pub(super) fn marks(all: &[ShownMark], x: impl Fn(Micros) -> f64) -> Vec<Mark> {
                 continue;
             }
             let Some(text) = text.take() else { continue };
-            let end = mark.x + texts::width(&text) as f64 * LETTER_PX + GAP_PX;
+            let end = mark.x + room_for(&text);
             if taken.iter().all(|(from, to)| end <= *from || *to <= mark.x) {
                 taken.push((mark.x, end));
                 mark.text = Some(text);
@@ -55,6 +55,21 @@ pub(super) fn marks(all: &[ShownMark], x: impl Fn(Micros) -> f64) -> Vec<Mark> {
         }
     }
     marks.into_iter().map(|(mark, _)| mark).collect()
+}
+
+/// Whether a text that ends at `x` stays clear of the left edge and of the marks' labels.
+pub(super) fn fits_before(x: f64, text: &str, marks: &[Mark]) -> bool {
+    let start = x - room_for(text);
+    let is_clear = |mark: &Mark| {
+        mark.text
+            .as_ref()
+            .is_none_or(|label| mark.x + 1.0 >= x || mark.x + room_for(label) <= start)
+    };
+    start >= 0.0 && marks.iter().all(is_clear)
+}
+
+fn room_for(text: &str) -> f64 {
+    texts::width(text) as f64 * LETTER_PX + GAP_PX
 }
 
 /// The maximum length of a committed value.

@@ -3,6 +3,7 @@
 mod conflict;
 mod labels;
 mod moments;
+mod no_return;
 mod requests;
 mod ribbon;
 mod story;

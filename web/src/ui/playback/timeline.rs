@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::world::EventId;
+use glassraft_lessons::survival::NoReturn;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -14,8 +15,9 @@ use crate::texts::numbers::seconds;
 use crate::ui::widgets::px;
 use crate::words;
 
-use super::labels::{Mark, marks};
+use super::labels::{Mark, fits_before, marks};
 use super::moments::{MomentScale, moments};
+use super::no_return::{MARK_PX, NoReturnMarks};
 use super::ribbon::ribbon;
 
 /// The free space at both ends, in CSS pixels.
@@ -96,6 +98,22 @@ pub(super) fn Timeline() -> Html {
     let x = |at: Micros| scale.length(at.saturating_sub(start));
     let y = (size.height * 0.52).round();
     let head = x(now).min(scale.width);
+    // Among the many writes of a workload, the marks would flicker.
+    let near = use_view(|view| {
+        (!view.playing || view.frame.workload.clients == 0)
+            .then(|| view.throttled.insight.no_return.clone())
+    });
+    let (mut points, mut has_label) = (Vec::<(NoReturn, f64)>::new(), false);
+    for point in near.into_iter().flatten() {
+        let left = x(point.at).round() + SIDE_PX;
+        if (start..=start + scale.window).contains(&point.at)
+            && points
+                .iter()
+                .all(|(_, other)| (left - other).abs() >= MARK_PX)
+        {
+            points.push((point, left));
+        }
+    }
     let drawn = match &scene {
         Some(scene) => {
             let moment_scale = MomentScale {
@@ -107,13 +125,15 @@ pub(super) fn Timeline() -> Html {
             moments(scene, moment_scale, x)
         }
         None => {
-            let shown = marks(&past.marks, x)
-                .into_iter()
-                .filter(|mark| mark.x >= 0.0);
+            let all = marks(&past.marks, x);
+            has_label = points.first().is_some_and(|(point, _)| {
+                fits_before(x(point.at), texts::playback::no_return(), &all)
+            });
+            let shown = all.into_iter().filter(|mark| mark.x >= 0.0);
             html! { <>{ for shown.map(|mark| draw_mark(mark, y)) }{ times(now, start, (head, scale.width), y) }</> }
         }
     };
-    html! {
+    let slider = html! {
         <div class="timeline" ref={place} data-testid="timeline" role="slider" tabindex="0"
             aria-label={texts::playback::timeline()} aria-valuemin="0" aria-valuemax={(end / 100_000).to_string()}
             aria-valuenow={(now / 100_000).to_string()} aria-valuetext={texts::views::time(seconds(now, 3)).text()}
@@ -132,7 +152,8 @@ pub(super) fn Timeline() -> Html {
                 </svg>
             }
         </div>
-    }
+    };
+    html! { <>if !points.is_empty() { <NoReturnMarks {points} {has_label} /> }{ slider }</> }
 }
 
 fn draw_mark(mark: Mark, y: f64) -> Html {

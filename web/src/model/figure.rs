@@ -105,9 +105,9 @@ impl Figure {
         let row = |own: &NodeFrame| {
             let entry = |entry: &LogEntry| {
                 let (index, term) = (entry.index(), entry.term());
-                // A snapshot does not tell which entries it has replaced.
-                let comparable = leader.filter(|other| index >= other.first_index);
-                let leaders = comparable.map(|other| other.entry(index).map(LogEntry::term));
+                // A snapshot does not tell which entries it has replaced, except for the last.
+                let comparable = leader.filter(|other| index + 1 >= other.first_index);
+                let leaders = comparable.map(|other| other.term_at(index));
                 let is_committed = index <= own.commit;
                 let is_lacking = leaders.is_some_and(|other| other != Some(term));
                 FigureEntry {

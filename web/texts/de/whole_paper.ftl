@@ -31,13 +31,13 @@ new-entry = die neue Konfiguration
 # menu-snapshot = Take a snapshot
 menu-snapshot = Snapshot erstellen
 
-# menu-crash = Crash during next snapshot
+# menu-crash = Crash in next snapshot
 menu-crash = Absturz beim nächsten Snapshot
 
-# menu-add = Add to the members
+# menu-add = Add as a member
 menu-add = Als Mitglied aufnehmen
 
-# menu-remove = Remove from the members
+# menu-remove = Remove as a member
 menu-remove = Als Mitglied entfernen
 
 # menu-members = Change the members…

@@ -19,9 +19,9 @@ new-entry = the new configuration
 ## Menus and forms.
 
 menu-snapshot = Take a snapshot
-menu-crash = Crash during next snapshot
-menu-add = Add to the members
-menu-remove = Remove from the members
+menu-crash = Crash in next snapshot
+menu-add = Add as a member
+menu-remove = Remove as a member
 menu-members = Change the members…
 read-mode-hint = whether reads go through the log, or the leader answers them without it
 

@@ -31,13 +31,13 @@ new-entry = la configuración nueva
 # menu-snapshot = Take a snapshot
 menu-snapshot = Tomar un snapshot
 
-# menu-crash = Crash during next snapshot
+# menu-crash = Crash in next snapshot
 menu-crash = Tumbar en el próximo snapshot
 
-# menu-add = Add to the members
+# menu-add = Add as a member
 menu-add = Añadir a los miembros
 
-# menu-remove = Remove from the members
+# menu-remove = Remove as a member
 menu-remove = Quitar de los miembros
 
 # menu-members = Change the members…

@@ -31,13 +31,13 @@ new-entry = la nouvelle configuration
 # menu-snapshot = Take a snapshot
 menu-snapshot = Prendre un snapshot
 
-# menu-crash = Crash during next snapshot
+# menu-crash = Crash in next snapshot
 menu-crash = Panne au prochain snapshot
 
-# menu-add = Add to the members
+# menu-add = Add as a member
 menu-add = Ajouter aux membres
 
-# menu-remove = Remove from the members
+# menu-remove = Remove as a member
 menu-remove = Retirer des membres
 
 # menu-members = Change the members…

@@ -31,13 +31,13 @@ new-entry = 新しい構成
 # menu-snapshot = Take a snapshot
 menu-snapshot = スナップショットを作成
 
-# menu-crash = Crash during next snapshot
+# menu-crash = Crash in next snapshot
 menu-crash = 次のスナップショット中にクラッシュ
 
-# menu-add = Add to the members
+# menu-add = Add as a member
 menu-add = メンバーに追加
 
-# menu-remove = Remove from the members
+# menu-remove = Remove as a member
 menu-remove = メンバーから削除
 
 # menu-members = Change the members…

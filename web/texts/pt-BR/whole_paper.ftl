@@ -31,13 +31,13 @@ new-entry = a nova configuração
 # menu-snapshot = Take a snapshot
 menu-snapshot = Criar um snapshot
 
-# menu-crash = Crash during next snapshot
+# menu-crash = Crash in next snapshot
 menu-crash = Derrubar no próximo snapshot
 
-# menu-add = Add to the members
+# menu-add = Add as a member
 menu-add = Adicionar aos membros
 
-# menu-remove = Remove from the members
+# menu-remove = Remove as a member
 menu-remove = Remover dos membros
 
 # menu-members = Change the members…

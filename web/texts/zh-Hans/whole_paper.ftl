@@ -31,13 +31,13 @@ new-entry = 新配置
 # menu-snapshot = Take a snapshot
 menu-snapshot = 生成快照
 
-# menu-crash = Crash during next snapshot
+# menu-crash = Crash in next snapshot
 menu-crash = 在下次快照时崩溃
 
-# menu-add = Add to the members
+# menu-add = Add as a member
 menu-add = 添加为成员
 
-# menu-remove = Remove from the members
+# menu-remove = Remove as a member
 menu-remove = 从成员中移除
 
 # menu-members = Change the members…

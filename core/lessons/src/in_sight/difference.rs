@@ -8,15 +8,18 @@ use glassraft_world::raft_log::LogEntry;
 /// The first index at which some logs have different entries, or one has an entry and another has none.
 #[must_use]
 pub fn first_difference(frame: &Frame) -> Option<u64> {
-    let longest = frame.nodes.iter().max_by_key(|node| node.last_index())?;
-    let differences = frame.nodes.iter().filter_map(|node| {
-        let missing = node.last_index() + 1;
-        first_conflict(node, longest).or((missing <= longest.last_index()).then_some(missing))
+    let nodes = || frame.nodes.iter();
+    let longest = nodes().max_by_key(|node| node.last_index())?;
+    // An entry that is only left in snapshots cannot be shown, but a shorter log may still have it.
+    let references =
+        nodes().filter(|node| node.node == longest.node || node.first_index < longest.first_index);
+    let differences = references.flat_map(|reference| {
+        nodes().filter_map(move |node| {
+            let missing = reference.entry((node.last_index() + 1).max(reference.first_index));
+            first_conflict(node, reference).or(missing.map(LogEntry::index))
+        })
     });
-    // An entry that is only left in snapshots cannot be shown.
-    let oldest = frame.nodes.iter().filter(|node| !node.log.is_empty());
-    let first = oldest.map(|node| node.first_index).min()?;
-    Some(differences.min()?.max(first))
+    differences.min()
 }
 
 /// The first index at which two logs have entries of different terms. By the Log Matching Property, they differ at every

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId, Role, TimerKind};
+use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId, TimerKind};
 use glassraft_redis::RedisContents;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::{
@@ -208,10 +208,11 @@ impl Narrator {
             NodeEvent::Applied { index, changes } => {
                 self.narrate_applied(is, *index, changes.is_empty(), event.at)
             }
-            // A configuration counts as soon as the leader has appended it.
+            // A configuration counts as soon as a node has appended it.
             NodeEvent::Configured { .. } if is.has_paper_raft() => {
-                let is_new =
-                    is.role() == Some(Role::Leader) && was.configuration != is.configuration;
+                let is_new = is.synced < is.last_index()
+                    && !is.log.is_empty()
+                    && was.configuration != is.configuration;
                 is_new.then(|| describe(event))
             }
             // The rest of installing a snapshot is no news.

@@ -18,7 +18,7 @@ use super::clients::{Clients, Exchange};
 use super::heartbeat::as_shown;
 use super::items::{Arrow, Content, Fault, Note, Party, Remark, Span};
 use super::payload::Payload;
-use super::routine::{Routine, confirms_query, is_change};
+use super::routine::{Routine, confirms_query, is_change, repeats_configuration};
 
 /// After each this many events, the chart notes which messages are under way.
 const UNDER_WAY_EVERY: u64 = 512;
@@ -139,6 +139,7 @@ impl Recorder {
             self.chart().under_way.insert(id.0, under_way);
         }
         let votes_before = self.votes_of(event.node());
+        let is_repeated = repeats_configuration(event, &self.frame);
         self.frame.apply(event);
         let exchange = self
             .clients
@@ -162,7 +163,9 @@ impl Recorder {
                     message.is_late = true;
                 }
             }
-            EventKind::Node { event: inner, .. } => self.node_event(trace, step, id.0, inner),
+            EventKind::Node { event: inner, .. } if !is_repeated => {
+                self.node_event(trace, step, id.0, inner);
+            }
             EventKind::Acted { action, .. } => self.act(trace, step, id.0, action),
             _ => {}
         }

@@ -108,3 +108,17 @@ pub(super) fn is_change(event: &NodeEvent) -> bool {
             | NodeEvent::ServesClients(_)
     )
 }
+
+/// Whether a node reports the configuration that it already uses.
+pub(super) fn repeats_configuration(event: &Event, before: &Frame) -> bool {
+    let EventKind::Node {
+        node,
+        event: NodeEvent::Configured { configuration },
+    } = &event.kind
+    else {
+        return false;
+    };
+    before
+        .node(*node)
+        .is_some_and(|own| own.configuration == *configuration)
+}

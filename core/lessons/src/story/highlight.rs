@@ -144,11 +144,13 @@ impl Stop<'_> {
                 NodeEvent::Became { term, .. } => {
                     self.was.role() == Some(Role::Leader) && *term == self.was.term
                 }
+                NodeEvent::Configured { .. } => {
+                    !self.is.has_paper_raft() || self.was.configuration != self.is.configuration
+                }
                 NodeEvent::Compacted { .. } => self.is.has_paper_raft(),
                 NodeEvent::Started { .. }
                 | NodeEvent::Crashed(_)
                 | NodeEvent::Halted { .. }
-                | NodeEvent::Configured { .. }
                 | NodeEvent::Restored(_)
                 | NodeEvent::ServesClients(_) => true,
                 _ => false,

@@ -407,6 +407,26 @@ fn check_majorities(rendered: &Rendered<'_>) -> Result<(), String> {
         return Ok(());
     };
     let (frame, heading) = (rendered.frame, texts(line, ".heading").concat());
+    let completing = rendered.view.throttled.step.as_ref().filter(|step| {
+        let (was, is) = (&step.before, &step.after);
+        !was.configuration.outgoing.is_empty()
+            && is.configuration.outgoing.is_empty()
+            && heading == format!("{}, entry {}:", step.node, is.commit.min(was.last_index()))
+    });
+    if let Some(step) = completing {
+        let index = step.after.commit.min(step.before.last_index());
+        let has_it = |name: &String| {
+            frame
+                .nodes
+                .iter()
+                .any(|own| own.node.to_string() == *name && own.last_index() >= index)
+        };
+        let is_complete =
+            inside(line, ".tally.yes").len() == 2 && texts(line, ".on text").iter().all(has_it);
+        return ensure(is_complete, || {
+            format!("“{}” has not committed", text(line))
+        });
+    }
     let is_named = |own: &NodeFrame| {
         heading
             == match own.role() {

@@ -145,7 +145,7 @@ fn backs_up_to(f: &Facts<'_>) -> Option<u64> {
 
 /// The leader's last entry with the term that a rejection names.
 fn last_of_term(f: &Facts<'_>) -> Option<u64> {
-    (1..=f.was.last_index()).rfind(|index| f.own_term(*index) == Some(f.log_term()))
+    (f.was.first_index..=f.was.last_index()).rfind(|index| f.own_term(*index) == Some(f.log_term()))
 }
 
 const BROKEN: &[Claim] = &[

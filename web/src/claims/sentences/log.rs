@@ -107,7 +107,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         ],
         holds: |moment, args| {
             let node = args.node(1);
-            let entry = named_entry(args.text(0), moment.node(node), committed(moment, node));
+            // A client's retry has the same name as its first attempt.
+            let mut newest_first = committed(moment, node).rev();
+            let entry = newest_first
+                .find_map(|index| named_entry(args.text(0), moment.node(node), index..=index));
             // Copies commit only what the leader has added in its own term (§5.4.2).
             entry.is_some_and(|entry| {
                 moment.has_role(node, Role::Leader)

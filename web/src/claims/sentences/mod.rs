@@ -60,6 +60,13 @@ fn patterns(system: SystemKind) -> Patterns {
     let topics = match system {
         SystemKind::Etcd => ETCD.to_vec(),
         SystemKind::Maelstrom => [OTHERS, &[program::CLAIMS], systems::CLAIMS].concat(),
+        SystemKind::Raft => [
+            &[restarts::CLAIMS],
+            OTHERS,
+            systems::CLAIMS,
+            systems::own(system),
+        ]
+        .concat(),
         _ => [OTHERS, systems::CLAIMS, systems::own(system)].concat(),
     };
     let claims = topics.into_iter().flatten();

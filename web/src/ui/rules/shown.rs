@@ -56,11 +56,12 @@ pub(crate) fn headline(view: &View) -> Option<Phrase> {
         return stop_caption(view);
     };
     let caption = view.throttled.caption.as_deref();
-    // The narrator knows why a node went down or started, and what follows from that for the cluster.
+    // The narrator knows why a node went down or started, and what follows from that for the cluster. It does not know
+    // of an interrupted snapshot.
     let has_run = step.before.role().is_some() && step.after.role().is_some();
     let is_narrated = caption.is_some_and(|caption| caption.events > step.events.start);
     let is_open = is_question_open(view);
-    if is_narrated && (is_open || !has_run) {
+    if is_narrated && (is_open || !has_run && step.rulings.is_empty()) {
         return None;
     }
     let reasoning = explain(step, &view.setup);

@@ -174,7 +174,7 @@ impl Grid {
             <g class="snapshot">
                 { cell_rect("block", inset(whole, 4.0)) }
                 <text x={px(f64::midpoint(LEFT + 8.0, last.x))} dy="0.36em" font-size={px(LABEL_FONT)}>{ word }</text>
-                { draw_term(last, term, row.configuration_at(index).map(members_label)) }
+                { draw_term(last, &format!("{}{term}", if word.is_none() { "S" } else { "" }), row.configuration_at(index).map(members_label)) }
             </g>
         })
     }
@@ -210,14 +210,14 @@ fn draw_cell(place: Area, entry: &FigureEntry, members: Option<String>) -> Html 
             }
             { cell_body(inset(place, 4.0), true, entry.fate == Some(Fate::Doomed)) }
             if entry.ring.is_some() { { cell_rect("outline", inset(place, 3.0)) } }
-            { draw_term(place, entry.term, members) }
+            { draw_term(place, &entry.term.to_string(), members) }
         </g>
     }
 }
 
-fn draw_term(place: Area, term: u64, members: Option<String>) -> Html {
+fn draw_term(place: Area, term: &str, members: Option<String>) -> Html {
     html! {
-        <text x={px(place.middle().x)} dy="0.36em" font-size={(term > 99).then_some("18")}>
+        <text x={px(place.middle().x)} dy="0.36em" font-size={(term.len() > 2).then_some("18")}>
             { term }
             if let Some(label) = members { <tspan class="written" dx="7" font-size={px(LABEL_FONT)}>{ label }</tspan> }
         </text>

@@ -191,7 +191,12 @@ pub(super) const OF_CANDIDATES: &[Claim] = &[
                 Some(Kind::PreVoteResponse) => Role::PreCandidate,
                 _ => Role::Leader,
             };
-            !f.has_role(role)
+            // The paper's leader hears from a node that it has removed, or that refuses a snapshot of an earlier term.
+            let is_obsolete = f.got.is_some_and(|got| {
+                f.says_no() && glassraft_raft::answers_snapshot(&got.packet)
+                    || !f.was.configuration.is_voter(got.packet.from)
+            });
+            !f.has_role(role) || f.is_paper() && is_obsolete
         },
     ),
 ];

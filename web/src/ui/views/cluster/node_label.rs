@@ -73,8 +73,8 @@ impl NodeLabel {
         // Where only one of them has room, it matters more that a node is down or still joining.
         let prefers_role = term.is_none()
             || look.state.is_down()
-            || look.state == DisplayState::Outside
-            || look.state == DisplayState::Waiting && look.term == 0;
+            || matches!(look.state, DisplayState::Waiting | DisplayState::Outside)
+                && look.term == 0;
         let second = (0.36, 0.4, 1.5);
         let placed = match details {
             Details::BothInside => [

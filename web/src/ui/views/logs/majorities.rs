@@ -4,6 +4,7 @@ use glassraft_core::base::{NodeId, Role};
 use glassraft_core::narration::Tally;
 use glassraft_core::trace::NodeFrame;
 use glassraft_core::world::PeerProgress;
+use glassraft_world::Ruling;
 use yew::prelude::*;
 
 use crate::texts::{self, Phrase, phrase, whole_paper};
@@ -49,10 +50,32 @@ fn count(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
     ))
 }
 
+/// The same for the step that has committed the joint configuration. The leader leaves that configuration at once, so its two
+/// majorities would otherwise never be seen complete.
+fn completed(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
+    let step = sheet.step.as_deref().filter(|step| {
+        step.rulings.contains(&Ruling::JointCommitted)
+            && step.changes.is_empty()
+            && step.after.commit > step.before.commit
+    })?;
+    let (node, index) = (step.node, step.after.commit.min(step.before.last_index()));
+    let earlier = step
+        .progress_before
+        .iter()
+        .filter(|peer| peer.match_index() >= index);
+    let last = step.received().map_or(node, |reply| reply.packet.from);
+    let holders = earlier.map(PeerProgress::peer).chain([last]);
+    Some((
+        &step.before,
+        phrase!(whole_paper::CountsEntry, node, index),
+        holders.collect(),
+    ))
+}
+
 pub(super) fn draw(sheet: &Sheet) -> Option<Html> {
     let heights = &sheet.heights;
     let y = heights.majorities.filter(|_| !sheet.is_asking)?;
-    let (node, heading, counted) = count(sheet)?;
+    let (node, heading, counted) = completed(sheet).or_else(|| count(sheet))?;
     let (old, new) = (&node.configuration.outgoing, &node.configuration.voters);
     let groups = [old, new]
         .into_iter()

@@ -14,6 +14,7 @@ const JOINT: &str =
 
 /// How a table is displayed, and other ways to write it.
 const SPELLINGS: &[(&str, &[&str])] = &[
+    ("- snapshot(2,1)1 11", &[]),
     // These only resemble configurations.
     (
         "12 - 123",

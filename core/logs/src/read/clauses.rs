@@ -229,7 +229,8 @@ impl<'a> Parser<'a> {
 
     /// Reads a number that labels a row, as in `1:`, `(1)` or `1.`, and skips a bullet before a label.
     fn list_marker(&mut self) {
-        if self.sees(1, |it| it.kind == Kind::Word || it.is_sign("(")) {
+        let is_snapshot = matches!(Cursor(&self.rest[1..]).snapshot(), Some((_, Some(_))));
+        if self.sees(1, |it| it.kind == Kind::Word || it.is_sign("(")) && !is_snapshot {
             self.take(|it| it.is_sign("-+"));
         }
         let at = usize::from(self.sees(0, |it| it.is_sign("(")));

@@ -4,16 +4,28 @@
 //! when a timer expires or a message arrives, saves [`Persistent`] to disk, and only then sends what the method has
 //! returned. `lockstep.rs` does that beside Glassraft's real nodes, and checks at every step that both agree.
 //!
-//! Servers are numbered from 0. Log indexes begin at 1, as in the paper, so the entry at index `i` is `log[i - 1]`.
+//! Servers are numbered from 0. Log indexes begin at 1, as in the paper, so the entry at index `i` is `log[i - 1]` until a
+//! snapshot shortens the log. `section6.rs`, `figure13.rs` and `section8.rs` add membership changes, snapshots and clients.
 //! The figure does not say what to do with a reply that arrives late or twice; comments mark what is added for that.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use super::figure13::Snapshot;
+use super::section6::Members;
+use super::section8::{Query, StateMachine};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Entry {
     /// The term in which a leader created the entry.
     pub(crate) term: u64,
-    pub(crate) command: String,
+    pub(crate) command: Command,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Command {
+    OfClient(String),
+    Configuration(Members),
 }
 
 /// What survives a crash.
@@ -24,6 +36,9 @@ pub(crate) struct Persistent {
     /// The candidate that has its vote in this term.
     pub(crate) voted_for: Option<usize>,
     pub(crate) log: Vec<Entry>,
+    /// How many entries have been removed from the start of the log (§7).
+    pub(crate) discarded: usize,
+    pub(crate) snapshot: Rc<Snapshot>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -38,6 +53,8 @@ pub(crate) enum Role {
 pub(crate) struct Message {
     pub(crate) term: u64,
     pub(crate) body: Body,
+    /// How many read-only queries the leader had received when it made this call (§8). A reply repeats it.
+    pub(crate) round: usize,
 }
 
 #[derive(Clone, Debug)]
@@ -56,6 +73,11 @@ pub(crate) enum Body {
         prev_log_index: usize,
         entry_count: usize,
     },
+    InstallSnapshot(Rc<Snapshot>),
+    SnapshotReply {
+        is_refused: bool,
+        last_included_index: usize,
+    },
 }
 
 #[derive(Clone, Debug)]
@@ -70,7 +92,7 @@ pub(crate) struct AppendEntries {
 
 #[derive(Debug)]
 pub(crate) struct Server {
-    id: usize,
+    pub(super) id: usize,
     cluster_size: usize,
     pub(crate) state: Persistent,
     pub(crate) role: Role,
@@ -78,6 +100,14 @@ pub(crate) struct Server {
     pub(crate) commit_index: usize,
     /// The state machine has executed the entries up to here.
     pub(crate) last_applied: usize,
+    pub(crate) machine: StateMachine,
+    /// The last term in which it has heard from a leader.
+    pub(super) followed_in: Option<u64>,
+    /// Of a leader: the queries that await a response, and how many it has received in all.
+    pub(crate) queries: Vec<Query>,
+    pub(super) round: usize,
+    /// What the disk had between the two writes of the last snapshot. Whoever runs the disk takes it.
+    pub(crate) between_writes: Option<Persistent>,
     /// Of a candidate: who has voted for it.
     votes: BTreeSet<usize>,
     /// Of a leader, for each server: where the next AppendEntries begins. This is a guess.
@@ -91,43 +121,52 @@ pub(crate) struct Server {
 impl Server {
     /// A server starts as a follower that knows only what its disk has.
     pub(crate) fn start(id: usize, cluster_size: usize, state: Persistent) -> Self {
-        Self {
+        let mut server = Self {
             id,
             cluster_size,
             state,
             role: Role::Follower,
             commit_index: 0,
             last_applied: 0,
+            machine: StateMachine::default(),
+            followed_in: None,
+            queries: Vec::new(),
+            round: 0,
+            between_writes: None,
             votes: BTreeSet::new(),
             next_index: Vec::new(),
             match_index: Vec::new(),
             restart_timer: true,
-        }
+        };
+        server.adopt_snapshot();
+        server
     }
 
-    fn last_index(&self) -> usize {
-        self.state.log.len()
+    pub(super) fn last_index(&self) -> usize {
+        self.state.discarded + self.state.log.len()
     }
 
-    /// The term of an entry, if the log has one there. Every log has the term 0 before its first entry.
-    fn term_at(&self, index: usize) -> Option<u64> {
-        match index {
-            0 => Some(0),
-            _ => self.state.log.get(index - 1).map(|entry| entry.term),
+    pub(super) fn entry(&self, index: usize) -> Option<&Entry> {
+        self.state
+            .log
+            .get(index.checked_sub(self.state.discarded + 1)?)
+    }
+
+    /// The term of an entry, if the log has one there. Before its first entry it has the snapshot's term, or 0.
+    pub(super) fn term_at(&self, index: usize) -> Option<u64> {
+        if index == self.state.discarded {
+            return Some(self.state.snapshot.last_included_term);
         }
+        self.entry(index).map(|entry| entry.term)
     }
 
     fn last_term(&self) -> u64 {
-        self.state.log.last().map_or(0, |entry| entry.term)
-    }
-
-    fn is_majority(&self, servers: usize) -> bool {
-        servers > self.cluster_size / 2
+        self.term_at(self.last_index()).expect("it is known")
     }
 
     fn message(&self, body: Body) -> Message {
-        let term = self.state.current_term;
-        Message { term, body }
+        let (term, round) = (self.state.current_term, self.round);
+        Message { term, body, round }
     }
 
     // Rules for all servers
@@ -141,6 +180,7 @@ impl Server {
             // A leader had no election timer, so it starts one. That of any other server keeps running.
             self.restart_timer |= self.role == Role::Leader;
             self.role = Role::Follower;
+            self.queries.clear();
         }
         let is_current = message.term == self.state.current_term;
         let reply = match message.body {
@@ -155,6 +195,26 @@ impl Server {
                 entry_count: request.entries.len(),
                 success: is_current && self.on_append_entries(request),
             },
+            Body::InstallSnapshot(snapshot) => {
+                let last_included_index = snapshot.last_included_index;
+                if is_current {
+                    self.on_install_snapshot(snapshot);
+                }
+                Body::SnapshotReply {
+                    is_refused: !is_current,
+                    last_included_index,
+                }
+            }
+            Body::SnapshotReply {
+                is_refused,
+                last_included_index,
+            } => {
+                if is_current && !is_refused && self.role == Role::Leader {
+                    self.confirm_queries(from, message.round);
+                    self.on_success(from, last_included_index);
+                }
+                return None;
+            }
             Body::VoteReply { granted } => {
                 // Added: a reply from an earlier term belongs to an election that is over.
                 if is_current && granted && self.role == Role::Candidate {
@@ -169,6 +229,7 @@ impl Server {
             } => {
                 // Added: likewise, a reply from an earlier term says nothing about the present log.
                 if is_current && self.role == Role::Leader {
+                    self.confirm_queries(from, message.round);
                     if success {
                         self.on_success(from, prev_log_index + entry_count);
                     } else {
@@ -178,16 +239,28 @@ impl Server {
                 return None;
             }
         };
-        Some(self.message(reply))
+        // Added: a call from an earlier term was made before all queries of the present leader.
+        let round = if is_current { message.round } else { 0 };
+        Some(Message {
+            round,
+            ..self.message(reply)
+        })
     }
 
-    /// The next committed command for the state machine, which executes them in the order of the log (§5.3).
-    pub(crate) fn apply_next(&mut self) -> Option<&str> {
-        if self.last_applied >= self.commit_index {
-            return None;
+    /// The state machine executes the committed commands in the order of the log (§5.3).
+    pub(crate) fn apply_committed(&mut self) {
+        while self.last_applied < self.commit_index {
+            self.machine
+                .apply(&self.state.log[self.last_applied - self.state.discarded].command);
+            self.last_applied += 1;
         }
-        self.last_applied += 1;
-        Some(&self.state.log[self.last_applied - 1].command)
+    }
+
+    /// The sender of a request leads this term, so a candidate has lost, and nobody needs to stand (§5.2).
+    pub(super) fn follow(&mut self) {
+        self.role = Role::Follower;
+        self.restart_timer = true;
+        self.followed_in = Some(self.state.current_term);
     }
 
     // The receiver of RequestVote. A request from an earlier term has already been refused (step 1).
@@ -208,12 +281,13 @@ impl Server {
     // The receiver of AppendEntries. A request from an earlier term has already been refused (step 1).
 
     fn on_append_entries(&mut self, request: AppendEntries) -> bool {
-        // The sender leads this term, so a candidate has lost, and nobody needs to stand (§5.2).
-        self.role = Role::Follower;
-        self.restart_timer = true;
+        self.follow();
 
         // Step 2. The consistency check: both logs must have the same entry before the new ones (§5.3).
-        if self.term_at(request.prev_log_index) != Some(request.prev_log_term) {
+        // Added: a discarded entry is committed, so the leader has the same.
+        if request.prev_log_index >= self.state.discarded
+            && self.term_at(request.prev_log_index) != Some(request.prev_log_term)
+        {
             return false;
         }
 
@@ -222,7 +296,7 @@ impl Server {
             index += 1;
             // Step 3. Only a conflict cuts the log, because a late request must not remove newer entries (§5.3).
             if self.term_at(index).is_some_and(|term| term != entry.term) {
-                self.state.log.truncate(index - 1);
+                self.state.log.truncate(index - 1 - self.state.discarded);
             }
             // Step 4. Add what is missing.
             if index > self.last_index() {
@@ -239,23 +313,24 @@ impl Server {
 
     // Rules for followers and candidates (§5.2)
 
-    /// The election timer has expired. Returns the request for all other servers.
+    /// The election timer has expired. Returns the request for all other members.
     pub(crate) fn on_election_timeout(&mut self) -> Message {
         self.role = Role::Candidate;
         self.state.current_term += 1;
         self.state.voted_for = Some(self.id);
         self.restart_timer = true;
         self.votes.clear();
-        self.count_vote(self.id);
+        self.votes.insert(self.id);
         self.message(Body::RequestVote {
             last_log_index: self.last_index(),
             last_log_term: self.last_term(),
         })
     }
 
-    fn count_vote(&mut self, voter: usize) {
+    /// The only member of a cluster calls this for its own vote, once that is on disk.
+    pub(crate) fn count_vote(&mut self, voter: usize) {
         self.votes.insert(voter);
-        if self.is_majority(self.votes.len()) {
+        if self.is_majority(|server| self.votes.contains(&server)) {
             self.become_leader();
         }
     }
@@ -271,16 +346,20 @@ impl Server {
     }
 
     /// A client's command goes to the end of the log. The client gets its response once the entry is applied (§5.3).
-    pub(crate) fn on_client_command(&mut self, command: String) {
+    pub(crate) fn append(&mut self, command: Command) {
         let term = self.state.current_term;
         self.state.log.push(Entry { term, command });
     }
 
     /// The request for a follower, with at most `limit` entries from its nextIndex on. A leader sends one after its
     /// election, whenever a follower lacks entries, and as a heartbeat when there is nothing else to send.
-    pub(crate) fn append_entries_for(&self, follower: usize, limit: usize) -> Message {
+    pub(crate) fn request_for(&self, follower: usize, limit: usize) -> Message {
         let prev_log_index = self.next_index[follower] - 1;
-        let missing = &self.state.log[prev_log_index..];
+        if prev_log_index < self.state.discarded {
+            // The leader no longer has the entries that this follower needs (§7).
+            return self.message(Body::InstallSnapshot(Rc::clone(&self.state.snapshot)));
+        }
+        let missing = &self.state.log[prev_log_index - self.state.discarded..];
         self.message(Body::AppendEntries(AppendEntries {
             prev_log_index,
             prev_log_term: self.term_at(prev_log_index).expect("it is in the log"),
@@ -319,11 +398,10 @@ impl Server {
 
     /// Counting replicas commits only entries of the leader's own term. Earlier ones are committed along with them,
     /// and Figure 8 shows why (§5.4.2).
-    fn advance_commit_index(&mut self) {
+    pub(super) fn advance_commit_index(&mut self) {
         for index in self.commit_index + 1..=self.last_index() {
-            let replicas = self.match_index.iter().filter(|last| **last >= index);
             let is_own = self.term_at(index) == Some(self.state.current_term);
-            if is_own && self.is_majority(replicas.count()) {
+            if is_own && self.is_majority(|server| self.match_index[server] >= index) {
                 self.commit_index = index;
             }
         }

@@ -60,9 +60,14 @@ pub(crate) fn violated(run: &mut Run) -> Option<Promise> {
 pub(crate) fn assert_frame_matches_nodes(run: &Run, what: &str) {
     for shown in &run.frame().nodes {
         let held = run.real_raft_node(shown.node).expect("the node exists");
+        let kept = (1..)
+            .zip(held.log)
+            .filter(|(index, _)| *index >= shown.first_index);
+        let log: Vec<u64> = kept.map(|(_, term)| term).collect();
+        assert_eq!(shown.snapshot_index, held.snapshot, "{what}");
         assert_eq!(
             (terms(shown), shown.term, shown.vote, shown.commit),
-            (held.log, held.term, held.vote, held.commit),
+            (log, held.term, held.vote, held.commit),
             "{what}, {}",
             shown.node
         );

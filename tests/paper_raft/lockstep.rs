@@ -1,290 +1,16 @@
-//! Runs the transcription of Figure 2 beside the real nodes.
-//!
-//! The trace says which input a real node has got, and the transcription gets the same. Its messages are its own: each
-//! is compared with the real one when that leaves, and is delivered when that arrives.
+//! The real nodes take the same steps as the transcription of Figure 2. `whole_paper.rs` adds sections 6 to 8.
 
-use std::collections::{BTreeMap, VecDeque};
-
-use glassraft_core::base::{NodeId, Role, TimerKind};
 use glassraft_core::logs::Table;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::{LoadedNode, Order, Request, Setting};
-use glassraft_core::trace::{NodeFrame, Run};
-use glassraft_core::world::{
-    Action, DiskChange, Event, EventId, EventKind, MessageFault, MessageKind, NodeEvent, Packet,
-    Workload,
-};
+use glassraft_core::systems::raft::{Order, Request, Setting};
+use glassraft_core::trace::Run;
+use glassraft_core::world::{Action, DiskChange, Workload};
 use glassraft_tests::chaos::{Dice, random_fault};
 
-use super::figure2::{self, Body, Entry, Message, Persistent, Server};
 use super::lab::{assert_frame_matches_nodes, random_node, random_request, setup, violated};
+use super::twins::{Lockstep, index};
 
 const RUNS: u64 = 60;
 const STEPS: u64 = 1_200;
-
-fn index(number: u64) -> usize {
-    usize::try_from(number).expect("it is small")
-}
-
-/// The transcription on one node, with its disk.
-struct Twin {
-    server: Server,
-    /// The states that the disk may have, oldest first. It must have the first, because a message has revealed it.
-    disk: Vec<Persistent>,
-    /// The messages that wait for the disk, each with its receiver and the state that it reveals.
-    outbox: VecDeque<(usize, Message, Persistent)>,
-}
-
-impl Twin {
-    fn new(node: usize, nodes: usize, state: Persistent) -> Self {
-        Self {
-            disk: vec![state.clone()],
-            server: Server::start(node, nodes, state),
-            outbox: VecDeque::new(),
-        }
-    }
-
-    fn save(&mut self) {
-        if self.disk.last() != Some(&self.server.state) {
-            self.disk.push(self.server.state.clone());
-        }
-        while self.server.apply_next().is_some() {}
-    }
-
-    fn post(&mut self, to: usize, message: Message) {
-        let state = self.server.state.clone();
-        self.outbox.push_back((to, message, state));
-    }
-}
-
-struct Lockstep {
-    twins: Vec<Twin>,
-    messages: BTreeMap<EventId, Message>,
-    seen: u64,
-    what: String,
-}
-
-impl Lockstep {
-    /// Gives the new events to the transcription, and compares all nodes.
-    fn catch_up(&mut self, run: &Run) {
-        for (id, event) in run.trace().since(EventId(self.seen)) {
-            self.observe(run, id, event);
-            self.twins[event.node().index()].save();
-        }
-        self.seen = run.trace().len();
-        assert_frame_matches_nodes(run, &self.what);
-        for (twin, real) in self.twins.iter().zip(&run.frame().nodes) {
-            let (server, at) = (&twin.server, (&self.what, self.seen, real.node));
-            assert_eq!(persistent(real), server.state, "{at:?}");
-            let role = match real.role() {
-                None => continue,
-                Some(Role::Leader) => figure2::Role::Leader,
-                Some(Role::Follower) => figure2::Role::Follower,
-                Some(_) => figure2::Role::Candidate,
-            };
-            assert_eq!(
-                (role, index(real.commit), index(real.applied)),
-                (server.role, server.commit_index, server.last_applied),
-                "{at:?}"
-            );
-            for progress in run.frame().progress_of(real.node) {
-                let peer = progress.peer().index();
-                let matched = index(progress.match_index());
-                assert_eq!(matched, server.match_index[peer], "{at:?}");
-                if progress.peer() != real.node {
-                    let next = index(progress.next_index());
-                    assert_eq!(next, server.next_index[peer], "{at:?}");
-                }
-            }
-        }
-    }
-
-    fn observe(&mut self, run: &Run, id: EventId, event: &Event) {
-        let node = event.node().index();
-        let is_loading = event.cause().is_some() && event.cause() == run.frame().loaded_at();
-        match &event.kind {
-            EventKind::Acted { action, .. } => match (Order::of(action), &**action) {
-                (Some(Order::Load(rows)), _) => self.load(run, &rows),
-                (Some(Order::Stand { .. }), _) | (_, Action::Campaign { .. }) => self.stand(node),
-                _ => {}
-            },
-            EventKind::Sent { packet, .. } => {
-                let message = self.message_for(run, id, packet);
-                let at = (&self.what, id);
-                assert_eq!(fields(&message), fields_of(packet), "{at:?}");
-                self.messages.insert(id, message);
-            }
-            EventKind::Delivered { sent, packet, .. } => {
-                let twin = &mut self.twins[node];
-                twin.server.restart_timer = false;
-                let from = packet.from.index();
-                if let Some(reply) = twin.server.receive(from, self.messages[sent].clone()) {
-                    twin.post(from, reply);
-                }
-                let restarts = twin.server.restart_timer && run.frame().raft_settings().timers();
-                assert_eq!(resets_timer(run, id), restarts, "{}, {id:?}", self.what);
-            }
-            EventKind::Node { event: inner, .. } if !is_loading => {
-                self.observe_node(run, event.node(), inner);
-            }
-            _ => {}
-        }
-    }
-
-    fn observe_node(&mut self, run: &Run, node: NodeId, event: &NodeEvent) {
-        let nodes = self.twins.len();
-        let twin = &mut self.twins[node.index()];
-        match event {
-            NodeEvent::TimedOut(TimerKind::Election) => self.stand(node.index()),
-            NodeEvent::Appended { entries } if twin.server.role == figure2::Role::Leader => {
-                let commands = entries.iter().filter_map(LogEntry::as_command);
-                let has_no_op = run.frame().raft_settings().no_op();
-                for command in commands.filter(|command| *command != "noop" || has_no_op) {
-                    twin.server.on_client_command(command.to_owned());
-                }
-            }
-            NodeEvent::Synced { through } => twin.server.on_saved(index(*through)),
-            NodeEvent::Crashed(_) => {
-                let saved = persistent(&run.frame().nodes[node.index()]);
-                assert!(twin.disk.contains(&saved), "{}, {node}", self.what);
-                *twin = Twin::new(node.index(), nodes, saved);
-            }
-            _ => {}
-        }
-    }
-
-    fn load(&mut self, run: &Run, rows: &[LoadedNode]) {
-        for (node, row) in rows.iter().enumerate() {
-            let state = persistent(&run.frame().nodes[node]);
-            let terms: Vec<u64> = state.log.iter().map(|entry| entry.term).collect();
-            let vote = row.vote.map(NodeId::index);
-            assert_eq!(
-                (&terms, state.current_term, state.voted_for),
-                (&row.log, row.term, vote)
-            );
-            self.twins[node] = Twin::new(node, rows.len(), state);
-            let server = &mut self.twins[node].server;
-            server.commit_index = if row.is_down { 0 } else { index(row.commit) };
-            if let Some(next_index) = &row.next_index {
-                server.become_leader();
-                server.next_index = next_index.iter().copied().map(index).collect();
-            }
-            self.twins[node].save();
-        }
-    }
-
-    fn stand(&mut self, node: usize) {
-        let request = self.twins[node].server.on_election_timeout();
-        for peer in (0..self.twins.len()).filter(|peer| *peer != node) {
-            self.twins[node].post(peer, request.clone());
-        }
-    }
-
-    /// What the transcription sends in place of a real message.
-    fn message_for(&mut self, run: &Run, id: EventId, packet: &Packet) -> Message {
-        let event = run.trace().get(id).expect("it has just happened");
-        let cause = event.cause().expect("a message has a cause");
-        match run.trace().get(cause).map(|cause| &cause.kind) {
-            Some(EventKind::Sent { packet: first, .. }) if first == packet => {
-                return self.messages[&cause].clone();
-            }
-            Some(EventKind::Acted { action, .. }) => {
-                if let Action::Message {
-                    sent,
-                    fault: MessageFault::Duplicate,
-                } = &**action
-                {
-                    return self.messages[sent].clone();
-                }
-                if matches!(Order::of(action), Some(Order::Hand { .. })) && id.0 == cause.0 + 1 {
-                    let body = Body::RequestVote {
-                        last_log_index: index(packet.index.into()),
-                        last_log_term: packet.log_term.into(),
-                    };
-                    let term = packet.term.into();
-                    return Message { term, body };
-                }
-            }
-            _ => {}
-        }
-        let (twin, to) = (&mut self.twins[packet.from.index()], packet.to.index());
-        if packet.kind == MessageKind::Append {
-            assert_eq!(twin.server.role, figure2::Role::Leader, "{}", self.what);
-            return twin.server.append_entries_for(to, packet.entries.into());
-        }
-        let waiting = twin.outbox.pop_front();
-        let (receiver, message, revealed) =
-            waiting.unwrap_or_else(|| panic!("{}: Figure 2 sends no {packet:?}", self.what));
-        assert_eq!(receiver, to, "{}", self.what);
-        let older = twin.disk.iter().position(|state| *state == revealed);
-        twin.disk.drain(..older.unwrap_or(0));
-        message
-    }
-}
-
-/// Whether the Raft step that begins with an event resets the election timer.
-fn resets_timer(run: &Run, first: EventId) -> bool {
-    for (_, event) in run.trace().since(first) {
-        if let EventKind::Node { event: inner, .. } = &event.kind
-            && matches!(inner, NodeEvent::TimerReset { .. })
-        {
-            return true;
-        }
-        if event.ends_raft_step() {
-            break;
-        }
-    }
-    false
-}
-
-fn persistent(node: &NodeFrame) -> Persistent {
-    let log = node.log.iter().map(|entry| Entry {
-        term: entry.term(),
-        command: entry.as_command().expect("it is a command").to_owned(),
-    });
-    Persistent {
-        current_term: node.term,
-        voted_for: node.vote.map(NodeId::index),
-        log: log.collect(),
-    }
-}
-
-/// The kind, whether it refuses, its two terms, and then index, entries and commitIndex.
-type Fields = (MessageKind, bool, [u64; 2], [usize; 3]);
-
-fn fields(message: &Message) -> Fields {
-    let (kind, refuses, log_term, indexes) = match message.body {
-        Body::RequestVote {
-            last_log_index,
-            last_log_term,
-        } => {
-            let indexes = [last_log_index, 0, 0];
-            (MessageKind::VoteRequest, false, last_log_term, indexes)
-        }
-        Body::VoteReply { granted } => (MessageKind::VoteResponse, !granted, 0, [0; 3]),
-        Body::AppendEntries(ref call) => {
-            let indexes = [call.prev_log_index, call.entries.len(), call.leader_commit];
-            (MessageKind::Append, false, call.prev_log_term, indexes)
-        }
-        Body::AppendReply {
-            success,
-            prev_log_index,
-            entry_count,
-        } => {
-            let taken = if success { entry_count } else { 0 };
-            let indexes = [prev_log_index + taken, taken, 0];
-            (MessageKind::AppendResponse, !success, 0, indexes)
-        }
-    };
-    (kind, refuses, [message.term, log_term], indexes)
-}
-
-fn fields_of(packet: &Packet) -> Fields {
-    let terms = [packet.term, packet.log_term].map(u64::from);
-    let numbers = [packet.index, packet.entries.into(), packet.commit];
-    let indexes = numbers.map(|number| index(number.into()));
-    (packet.kind, packet.reject, terms, indexes)
-}
 
 /// A cluster on a bad network, with slow disks in half of the runs.
 pub(crate) fn random_run(seed: u64, dice: &mut Dice) -> Run {
@@ -334,11 +60,11 @@ pub(crate) fn random_action(dice: &mut Dice, run: &Run) -> Action {
         // A vote request that arrives after the election, which chance alone hardly ever brings about.
         10 if frame.leader().is_some() => {
             let winner = &frame.nodes[leader.index()];
-            let last = winner.entry(winner.last_index());
+            let last = winner.term_at(winner.last_index());
             let request = Request::RequestVote {
                 term: winner.term,
                 last_log_index: winner.last_index(),
-                last_log_term: last.map_or(0, LogEntry::term),
+                last_log_term: last.unwrap_or(0),
             };
             let from = leader;
             Order::Hand { from, request }.at(node)
@@ -352,13 +78,7 @@ fn compare(seed: u64, has_table: bool) -> u64 {
     let mut dice = Dice::new(seed);
     let mut run = random_run(seed, &mut dice);
     let nodes = run.frame().nodes.len();
-    let twins = (0..nodes).map(|node| Twin::new(node, nodes, Persistent::default()));
-    let mut lockstep = Lockstep {
-        twins: twins.collect(),
-        messages: BTreeMap::new(),
-        seen: 0,
-        what: format!("seed {seed}"),
-    };
+    let mut lockstep = Lockstep::new(&run, seed);
     if has_table {
         let order = Order::load(&Table::random(seed, nodes, 10));
         run.act(order.expect("it is possible").action())
@@ -385,12 +105,7 @@ fn compare(seed: u64, has_table: bool) -> u64 {
         lockstep.catch_up(&run);
         committed = committed.max(run.frame().max_commit());
     }
-    for (twin, real) in lockstep.twins.iter().zip(&run.frame().nodes) {
-        // With all disks synced, a message that is still waiting would be one that the real node has left out.
-        let revealed = twin.outbox.front().map(|(.., state)| state);
-        let is_overdue = revealed.is_some() && twin.disk.len() == 1;
-        assert!(!is_overdue, "seed {seed}: {} owes a reply", real.node);
-    }
+    lockstep.assert_nothing_is_owed();
     assert_eq!(violated(&mut run), None, "seed {seed}");
     committed
 }

@@ -9,6 +9,7 @@ mod safety;
 mod transcript;
 mod tutorials;
 mod until;
+mod whole_paper;
 
 use glassraft_core::console::{self, Console, OutputLimits};
 use glassraft_tests::{Lab, n, printed, put};

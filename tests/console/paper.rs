@@ -10,7 +10,7 @@ use glassraft_core::trace::NodeFrame;
 use glassraft_core::world::{Setup, SystemKind};
 
 /// A console on a table, where nothing happens unless a line asks for it.
-fn manual(table: &str) -> BlockingConsole {
+pub(super) fn manual(table: &str) -> BlockingConsole {
     let start = TableStart::new(table.parse().unwrap(), 1);
     let settings = start
         .settings()
@@ -20,7 +20,7 @@ fn manual(table: &str) -> BlockingConsole {
 }
 
 /// Runs lines that have to succeed, and returns what the last one printed.
-fn play(console: &mut BlockingConsole, lines: &str) -> String {
+pub(super) fn play(console: &mut BlockingConsole, lines: &str) -> String {
     let mut printed = String::new();
     for line in lines.lines().map(str::trim) {
         let output = console.run_line(line).unwrap();
@@ -32,7 +32,7 @@ fn play(console: &mut BlockingConsole, lines: &str) -> String {
     printed
 }
 
-fn assert_fails(console: &mut BlockingConsole, line: &str, reason: &str) {
+pub(super) fn assert_fails(console: &mut BlockingConsole, line: &str, reason: &str) {
     let output = console.run_line(line).unwrap();
     assert!(
         output.contains(reason) && !output.ends_with("[exit 0]\n"),
@@ -133,7 +133,7 @@ fn the_usual_commands_work() {
     assert!(play(console, "show").contains("commit"));
     let help = play(console, "help");
     assert!(
-        help.contains("replicate") && !help.contains("reconfigure"),
+        help.contains("replicate") && help.contains("reconfigure") && !help.contains("transfer"),
         "{help}"
     );
     assert!(play(console, "help set").contains("fast-back-up"));
@@ -155,7 +155,10 @@ fn mistakes_are_explained() {
         ("propose 65", "must be"),
         ("replicate n1", "cannot replicate to itself"),
         ("replicate n2 through 3", "has no entry 3"),
-        ("hand n2 Heartbeat", "is not AppendEntries or RequestVote"),
+        (
+            "hand n2 Heartbeat",
+            "is not AppendEntries, RequestVote or InstallSnapshot",
+        ),
         (
             "hand n2 RequestVote entries 1",
             "is not a field of this message",

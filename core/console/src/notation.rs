@@ -4,7 +4,7 @@
 //! both accept the same. Everything is an integer; no floating-point number is involved.
 
 use glassraft_base::text::{decimal_seconds, parse_decimal};
-use glassraft_base::{MAX_TIME_US, Micros, NodeId, ReadMode};
+use glassraft_base::{Configuration, MAX_TIME_US, Micros, NodeId, ReadMode};
 use glassraft_world::{DurationRange, Latency, LatencyShape};
 
 /// A duration such as `40ms`, in the largest unit that needs no fraction.
@@ -110,6 +110,15 @@ pub fn read_mode(mode: ReadMode) -> &'static str {
 pub fn nodes(nodes: &[NodeId]) -> String {
     let names: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
     names.join(" ")
+}
+
+/// The voters of a configuration: `n1 n2`, or `n1 n2 + n2 n3` with the old ones first.
+pub(crate) fn members(configuration: &Configuration) -> String {
+    match (&configuration.outgoing[..], &configuration.voters[..]) {
+        ([], []) => "-".to_owned(),
+        ([], voters) => nodes(voters),
+        (old, new) => format!("{} + {}", nodes(old), nodes(new)),
+    }
 }
 
 /// The groups of a partition, such as `n1 n2 | n3`.

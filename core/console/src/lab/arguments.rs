@@ -109,6 +109,15 @@ impl<'a> Arguments<'a> {
         self.parse(expected, |word| word.parse().ok())
     }
 
+    /// Reads `=` or `!=`, and returns whether it was the first.
+    pub(crate) fn equality(&mut self) -> Result<bool, LabError> {
+        self.parse("`=' or `!='", |sign| match sign {
+            "=" | "==" => Some(true),
+            "!=" => Some(false),
+            _ => None,
+        })
+    }
+
     pub(crate) fn time_us(&mut self) -> Result<Micros, LabError> {
         let expected = "a duration of up to 24h with a unit, such as 500ms, 3s or 1m";
         self.parse(expected, notation::parse_time_us)

@@ -24,6 +24,8 @@ pub(crate) enum LabCommand {
         node: NodeId,
         orders: Vec<Order>,
     },
+    /// Orders nodes of the paper's Raft to take snapshots, and waits for their disks.
+    Snapshots(Vec<Action>),
     Print(String),
     /// Empties the console.
     Clear,

@@ -31,6 +31,9 @@ pub(crate) fn execute(
         LabCommand::Orders { node, orders } => {
             paper::execute(run, node, &orders).map_err(|error| error.into_output(name))?
         }
+        LabCommand::Snapshots(orders) => {
+            paper::take_snapshots(run, orders).map_err(|error| error.into_output(name))?
+        }
         LabCommand::Print(text) => Started::Ended(CommandOutput::success(&text)),
         LabCommand::Clear => Started::Clear,
         LabCommand::Run(us) => Started::waiting(Sleep::advancing_until(run.now() + us)),
@@ -63,6 +66,7 @@ pub(crate) fn execute(
 /// `rm` does with files.
 fn act(run: &mut Run, name: &str, actions: Vec<Action>, message: &str) -> CommandOutput {
     let mut output = CommandOutput::default();
+    let mut last_complaint = String::new();
     for action in actions {
         let checked = run.check(&action);
         if let Err(error) = &checked
@@ -79,7 +83,12 @@ fn act(run: &mut Run, name: &str, actions: Vec<Action>, message: &str) -> Comman
             _ => 1,
         };
         output.exit = output.exit.max(exit);
-        output.print(StdStream::Stderr, &format!("{name}: {error}"));
+        // A value that is out of bounds is so for every node.
+        let complaint = format!("{name}: {error}");
+        if complaint != last_complaint {
+            output.print(StdStream::Stderr, &complaint);
+        }
+        last_complaint = complaint;
         if matches!(error, ActionError::TooManyActions(_)) {
             break;
         }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use glassraft_base::BrokenRule;
-use glassraft_raft::RuleChange;
+use glassraft_raft::PaperRule;
 use glassraft_run::systems;
 use glassraft_world::SystemKind;
 
@@ -30,11 +30,12 @@ const CONDITIONS: &str = "\
 You can combine conditions with `and' and negate them with `not':
   leader | leader NODE | no leader | leader changes
   leader with majority                             a leader that a majority still follows
-  term | commit | applied | last | synced | snapshot | revision   (or: commit index, …)
+  term | commit | applied | first | last | synced | snapshot | revision   (or: commit index, …)
       = != > >= < <= NUMBER [on NODE|leader|all]   without `on', the highest value on any node
   next-index NODE | match-index NODE               the leader's nextIndex or matchIndex for NODE
       = != > >= < <= NUMBER [on NODE]              without `on', the leader with the highest term
   logs = LOG … | log NODE = LOG [from INDEX]       the terms of the entries: 1124, [9,10], - (empty) or ? (any)
+  members = NODES [+ NODES] [on …] | joint [on …]  a configuration (old + new), by default the leader's
   rejections [of NODE] = != > >= < <= NUMBER       AppendEntries that have failed the consistency check
   event = != > >= < <= NUMBER                      the latest event, numbered as in `trace'
   time = != > >= < <= TIME                         the time since the start of the run
@@ -87,8 +88,10 @@ macro_rules! topics {
 }
 
 topics! {
-    Kill: "nodes", "kill", ["kill NODES", "kill [-9|-STOP|-CONT] %JOB"], "crash nodes, which lose memory and unsynced writes",
+    Kill: "nodes", "kill", ["kill NODES", "kill NODES between-writes", "kill [-9|-STOP|-CONT] %JOB"], "crash nodes, which lose memory and unsynced writes",
         "NODES is a list such as n1 n2 (or n1,n2), or one of leader, followers and all.\n\
+         With `between-writes' (system Raft), a node crashes when it has saved its next snapshot, whether\n\
+         its own or the leader's, but has not yet shortened its log.\n\
          `kill %1' interrupts a background job, like Ctrl-C. With -9, the job has no chance to clean up.\n\
          -STOP pauses the job and -CONT resumes it.", ["kill n3", "kill leader", "kill n1 n2", "kill all"], ["leader", "followers", "all"];
     Restart: "nodes", "restart", ["restart NODES"], "start stopped nodes",
@@ -156,8 +159,11 @@ topics! {
         ["off", "keys", "reads", "serializable", "think", "rate", "timeout"];
 
     Campaign: "raft", "campaign", ["campaign NODES"], "start an election now", NODES, ["campaign n2"], ["followers"];
-    ElectionTimeout: "raft", "election-timeout", ["election-timeout NODES TICKS"], "set the election timeout for the current term",
-        "TICKS must be between election-ticks and 2 * election-ticks - 1, which is 10 to 19 by default.",
+    ElectionTimeout: "raft", "election-timeout", ["election-timeout NODES TICKS", "election-timeout NODES TIME[,TIME…]|random [NODES TIME …]"], "set election timeouts",
+        "TICKS must be between election-ticks and 2 * election-ticks - 1, which is 10 to 19 by default,\n\
+         and applies to the current term. In the system Raft, a TIME restarts the timer and applies until\n\
+         you say `random', as in `election-timeout n2 160ms n3 190ms'. Further times after commas are for\n\
+         the node's later elections.",
         ["election-timeout n2 15"], ["followers", "all"];
     Transfer: "raft", "transfer", ["transfer NODE"], "transfer leadership to a node", "", ["transfer n3"], [];
     Set: "raft", "set", ["set NODES SETTING VALUE …"], "change settings, effective at the next restart",
@@ -196,12 +202,18 @@ topics! {
          \x20 timers on|off              without timers, only `stand' and `campaign' start elections\n\
          \x20 sending on|off             without it, a leader sends only when you use `replicate'\n\
          \x20 manual on|off              `on' turns both timers and sending off\n\
+         \x20 members NODES              the initial configuration, before the first election; other nodes wait\n\
+         \x20 snapshot-entries N|off     a node takes a snapshot whenever it has applied N more entries\n\
+         \x20 read-mode log|read-index   with read-index, the leader answers `get' without a log entry\n\
+         \x20 heartbeat TIME|default     the interval between heartbeats\n\
          \x20 break RULE[,RULE …]        the nodes get a rule wrong\n\
          \x20 keep RULE[,RULE …]|all     they follow it again\n\
          RULE is one of:",
         ["set", "set no-op on", "set fast-back-up on max-entries 1", "set max-entries unlimited", "set manual on",
-        "set break vote-for-longest-log", "set keep all"],
-        ["no-op", "fast-back-up", "max-entries", "timers", "sending", "manual", "break", "keep", "all", "on", "off", "unlimited"];
+        "set break vote-for-longest-log", "set keep all", "set members n1 n2 n3", "set snapshot-entries 5",
+        "set read-mode read-index", "set heartbeat 50ms"],
+        ["no-op", "fast-back-up", "max-entries", "timers", "sending", "manual", "break", "keep", "all", "on", "off", "unlimited",
+        "members", "snapshot-entries", "read-mode", "read-index", "log", "heartbeat", "default"];
     Stand: "paper", "stand", ["stand NODE [term N] [asks NODES|nobody]"], "hold an election, and wait for the votes",
         "The node times out until it reaches term N, by default the next term that no node has seen. With\n\
          `asks', its other vote requests are lost. Use `set manual on' so that nothing else happens.",
@@ -212,16 +224,41 @@ topics! {
          one entry with a different command, which matters if a term has two leaders.", ["propose", "propose 3", "propose leader 2"], ["leader"];
     Replicate: "paper", "replicate", ["replicate [NODE >] NODES [through INDEX] [once]"], "make the leader send entries, and wait for the replies",
         "The leader sends AppendEntries until NODES have its log up to INDEX, by default to its end. With\n\
-         `once', it sends only one message to each. `through 0' sends a heartbeat.",
+         `once', it sends only one message to each. `through 0' sends a heartbeat. A node that needs\n\
+         entries which the leader has discarded receives InstallSnapshot. A node outside the configuration\n\
+         catches up without a vote.",
         ["replicate followers", "replicate n2 n3 once", "replicate leader > n2 n3 through 0"], ["followers", "leader", "through", "once"];
+    ReconfigureRaft: "paper", "reconfigure", ["reconfigure NODES [on NODE]"], "change the members by joint consensus",
+        "The leader, or the one after `on', appends the joint configuration of the old members and NODES.\n\
+         Once that is committed, it appends the new configuration by itself. Each node uses the latest\n\
+         configuration in its log, whether or not it is committed.",
+        ["reconfigure n3 n4 n5", "reconfigure n1 n2 on n1"], ["on", "all"];
+    MemberRaft: "paper", "member", ["member add|remove NODE [on NODE]", "member list [on NODE]"], "add or remove one member, or list the configurations",
+        "A single-server change needs no joint configuration, but the leader must have committed an entry\n\
+         of its own term, and the previous change. The nodes of a run are fixed, so use `set members' to\n\
+         begin with only some of them.",
+        ["member add n4", "member remove leader", "member list"], ["add", "remove", "list", "on", "leader"];
+    Snapshot: "paper", "snapshot", ["snapshot NODES [through INDEX] [crash]"], "replace applied entries with a snapshot",
+        "INDEX defaults to the node's lastApplied. With `crash', the node crashes after it has saved the\n\
+         snapshot and before it has shortened its log.",
+        ["snapshot leader", "snapshot n1 n2 through 3", "snapshot n2 crash"], ["leader", "followers", "all", "through", "crash"];
+    Defer: "paper", "defer", ["defer NODES applying after INDEX|committing|finishing|nothing"], "let nodes put off a duty",
+        "The paper does not say how soon a node applies entries, advances its commitIndex as leader, or\n\
+         finishes joint consensus by appending the new configuration. This command stops a node before\n\
+         such a duty, until you say `nothing'.",
+        ["defer n2 applying after 3", "defer leader committing", "defer all nothing"],
+        ["applying", "after", "committing", "finishing", "nothing", "leader", "all"];
     Hand: "paper", "hand", ["hand NODE AppendEntries [from NODE] [term N] [prevLogIndex N] [prevLogTerm N] [entries TERMS] [leaderCommit N]",
-        "hand NODE RequestVote [from NODE] [term N] [lastLogIndex N] [lastLogTerm N]"], "give a node a message, and print its answer",
+        "hand NODE RequestVote [from NODE] [term N] [lastLogIndex N] [lastLogTerm N]",
+        "hand NODE InstallSnapshot [from NODE] [term N] [lastIncludedIndex N] [lastIncludedTerm N]"], "give a node a message, and print its answer",
         "TERMS are the terms of the entries, such as 224 or [9,10]. Fields that you leave out come from\n\
          the sender's state, and the sender defaults to the leader or a candidate. The message arrives at\n\
          once, and the answer travels to the sender as usual. A message that no correct node would send\n\
          can violate Raft's properties.",
-        ["hand n2 AppendEntries prevLogIndex 2 prevLogTerm 1 entries 22", "hand n2 RequestVote from n3 term 5 lastLogIndex 4 lastLogTerm 2"],
-        ["AppendEntries", "RequestVote", "from", "term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit", "lastLogIndex", "lastLogTerm"];
+        ["hand n2 AppendEntries prevLogIndex 2 prevLogTerm 1 entries 22", "hand n2 RequestVote from n3 term 5 lastLogIndex 4 lastLogTerm 2",
+        "hand n2 InstallSnapshot lastIncludedIndex 3 lastIncludedTerm 2"],
+        ["AppendEntries", "RequestVote", "from", "term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit", "lastLogIndex", "lastLogTerm",
+        "InstallSnapshot", "lastIncludedIndex", "lastIncludedTerm"];
 
     Run: "time", "run", ["run TIME"], "advance simulated time", "", ["run 3s", "run 500ms"], [];
     Step: "time", "step", ["step [COUNT] [event|message|role|commit|request|change] [within TIME]"], "advance to the next event, or by COUNT events",
@@ -234,20 +271,23 @@ topics! {
         "until value /k = v on all and quiet", "until term > 3", "until request 7 answered", "until role n3 candidate",
         "until a property is violated within 5s", "until event >= 900", "until time >= 30s",
         "until leaders >= 2", "until no leader for 5s", "until failed writes > 0 while no majority", "until no leader then leader",
-        "until next-index n3 = 5", "until rejections of n3 >= 1", "until log n2 = 1124"],
+        "until next-index n3 = 5", "until rejections of n3 >= 1", "until log n2 = 1124", "until members = n3 n4 n5"],
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
         "request", "quiet", "a", "property", "violated", "changes", "with", "majority", "on", "and", "within", "all", "is",
         "logged", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections", "writes", "reads",
-        "ok", "completed", "failed", "lost", "stale", "for", "while", "next-index", "match-index", "rejections", "log", "logs"];
+        "ok", "completed", "failed", "lost", "stale", "for", "while", "next-index", "match-index", "rejections", "log", "logs",
+        "first", "members", "joint"];
     Expect: "time", "expect", ["expect CONDITION", "expect output [%JOB] TEXT", "expect exit STATUS"], "check a condition, or a client's output or exit status", CONDITIONS,
         ["expect leader n2", "expect not value /k = v on n2", "expect n3 is down", "expect revision >= 5 on all",
         "expect no property is violated", "expect time < 1m", "expect output OK", "expect output %1 OK",
         "expect exit 0", "expect crashes <= 2", "expect stale reads = 0", "expect logged /k = v on 3 nodes",
-        "expect match-index n3 >= 4 on n1", "expect rejections = 0", "expect logs = 124 12 - ? 13"],
+        "expect match-index n3 >= 4 on n1", "expect rejections = 0", "expect logs = 124 12 - ? 13",
+        "expect members = n1 n2 n3 + n3 n4 n5 on n4", "expect not joint"],
         ["leader", "no", "not", "event", "time", "term", "commit", "applied", "last", "synced", "snapshot", "revision", "role", "value",
         "request", "quiet", "property", "violated", "on", "and", "all", "is", "output", "exit",
         "logged", "majority", "reaches", "running", "leaders", "candidates", "voters", "learners", "crashes", "elections",
-        "writes", "reads", "ok", "completed", "failed", "lost", "stale", "next-index", "match-index", "rejections", "log", "logs"];
+        "writes", "reads", "ok", "completed", "failed", "lost", "stale", "next-index", "match-index", "rejections", "log", "logs",
+        "first", "members", "joint"];
 
     Show: "looking", "show", ["show [KEY]", "show --progress", "show --logs"], "print each node's state, or its value for a key",
         "Without KEY, it also reports any violated properties, in the line labelled `promises'.\n\
@@ -396,8 +436,8 @@ pub(crate) fn about(system: SystemKind, name: &str) -> Option<String> {
         let _ = writeln!(text, "{}.", lines.collect::<Vec<_>>().join(",\n"));
     }
     if topic.command == CommandName::SetRaft {
-        for change in RuleChange::ALL {
-            let _ = writeln!(text, "  {:28} {}", change.name(), change.label());
+        for change in PaperRule::ALL.iter().flat_map(|rule| rule.changes()) {
+            let _ = writeln!(text, "  {:30} {}", change.name(), change.label());
         }
     }
     if !topic.examples.is_empty() {

@@ -7,6 +7,7 @@ use glassraft_base::kubernetes::{self, ObjectWrite};
 use glassraft_base::stdio::displayed;
 use glassraft_base::text::seconds;
 use glassraft_base::{Contents, NodeId};
+use glassraft_raft::RaftContents;
 use glassraft_run::check::RunObserver;
 use glassraft_run::{ChainEnd, Frame, NodeFrame, Run, text};
 use glassraft_world::promises::Verdict;
@@ -14,9 +15,11 @@ use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
 use crate::logs::current_table;
+use crate::notation;
 
 use super::arguments::{Arguments, LabError};
 use super::command::{LabCommand, LabResult};
+use super::paper::configuration_line;
 
 const DEFAULT_LINES: usize = 20;
 const MAX_LINES: usize = 1_000;
@@ -50,7 +53,7 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
         frame.in_flight.by_age().len(),
         frame.requests.len(),
         match run.setup().system_kind() {
-            SystemKind::Etcd => members(frame) + &configurations(frame),
+            SystemKind::Etcd => table(&node_rows(frame)) + &configurations(frame),
             SystemKind::Raft => paper_nodes(frame),
             _ => contents(frame),
         },
@@ -142,8 +145,8 @@ fn contents(frame: &Frame) -> String {
     text
 }
 
-/// The members of etcd as a table.
-fn members(frame: &Frame) -> String {
+/// A header, and a row for each node.
+fn node_rows(frame: &Frame) -> Vec<[String; 11]> {
     let mut rows = vec![
         [
             "node", "state", "term", "vote", "leader", "commit", "applied", "last", "synced",
@@ -152,23 +155,27 @@ fn members(frame: &Frame) -> String {
         .map(str::to_owned),
     ];
     rows.extend(frame.nodes.iter().map(|node| node_row(node)));
-    table(&rows)
+    rows
 }
 
-/// The nodes of the paper's Raft, which has neither snapshots nor revisions.
+/// The nodes of the paper's Raft, which has no revisions. Snapshots and configurations appear only if they are in use.
 fn paper_nodes(frame: &Frame) -> String {
-    let header = [
-        "node", "state", "term", "vote", "leader", "commit", "applied", "last", "synced",
-    ];
-    let nodes = frame.nodes.iter().map(|node| {
-        let [shared @ .., _snapshot, _revision] = node_row(node);
-        shared
-    });
-    let rows: Vec<_> = [header.map(str::to_owned)]
-        .into_iter()
-        .chain(nodes)
-        .collect();
-    table(&rows)
+    let has_snapshots = frame.nodes.iter().any(|node| node.snapshot_index > 0);
+    let mut rows = node_rows(frame);
+    for [.., snapshot, revision] in &mut rows {
+        revision.clear();
+        if !has_snapshots {
+            snapshot.clear();
+        }
+    }
+    let mut text = table(&rows);
+    let mut used = frame.nodes.iter().map(|node| &node.configuration);
+    if used
+        .any(|own| !own.outgoing.is_empty() || (1..frame.nodes.len()).contains(&own.voters.len()))
+    {
+        text.extend(frame.nodes.iter().map(|node| configuration_line(node)));
+    }
+    text
 }
 
 fn node_row(node: &NodeFrame) -> [String; 11] {
@@ -288,7 +295,17 @@ pub(crate) fn log(args: &mut Arguments<'_>) -> LabResult {
         ]);
     }
     let mut text = String::new();
-    if node.first_index > 1 {
+    if let Some(snapshot) = node.raft_contents().and_then(RaftContents::snapshot) {
+        let (index, term, members) = (
+            snapshot.index,
+            snapshot.term,
+            notation::members(&snapshot.configuration),
+        );
+        let _ = writeln!(
+            text,
+            "1 to {index}: in the snapshot, with the last term {term} and the members {members}"
+        );
+    } else if node.first_index > 1 {
         let _ = writeln!(text, "1 to {}: in the snapshot", node.first_index - 1);
     }
     if skipped > 0 {

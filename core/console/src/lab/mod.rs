@@ -67,6 +67,10 @@ pub(crate) fn completions(system: SystemKind, name: &str, typed: &[String]) -> V
         Some(CommandName::SetRaft) if names_rules => {
             words.extend(RuleChange::ALL.iter().map(|it| it.name()));
         }
+        Some(CommandName::Kill) if system == SystemKind::Raft && !typed.is_empty() => {
+            words.push(paper::BETWEEN_WRITES);
+        }
+        Some(CommandName::ElectionTimeout) if system == SystemKind::Raft => words.push("random"),
         _ => {}
     }
     words
@@ -90,7 +94,7 @@ pub(crate) fn start(
 #[must_use]
 pub fn parse_actions(run: &Run, line: &str) -> Option<Vec<Action>> {
     match parse_line(run, line)? {
-        LabCommand::Act { actions, .. } => Some(actions),
+        LabCommand::Act { actions, .. } | LabCommand::Snapshots(actions) => Some(actions),
         LabCommand::Orders { node, orders } => {
             Some(orders.iter().map(|order| order.at(node)).collect())
         }
@@ -167,7 +171,24 @@ fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Opt
         CommandName::Message if system != SystemKind::Raft && args.peek() == Some("next") => {
             Err(only_for_raft("message next"))
         }
+        CommandName::Kill if words.iter().any(|word| word == paper::BETWEEN_WRITES) => match system
+        {
+            SystemKind::Raft => paper::kill_between_writes(args),
+            _ => Err(only_for_raft(paper::BETWEEN_WRITES)),
+        },
+        CommandName::ElectionTimeout
+            if words.iter().any(|word| paper::timeouts(word).is_some()) =>
+        {
+            match system {
+                SystemKind::Raft => paper::election_timeouts(args),
+                _ => Err(only_for_raft("election-timeout NODES TIME")),
+            }
+        }
+        CommandName::ReconfigureRaft => paper::reconfigure(args),
+        CommandName::MemberRaft => paper::member(args),
+        CommandName::Snapshot => paper::snapshot(args),
         CommandName::SetRaft => paper::set(args),
+        CommandName::Defer => paper::defer(args),
         CommandName::Hand => paper::hand(args),
         CommandName::Stand => paper::stand(args),
         CommandName::Propose => paper::propose(args),

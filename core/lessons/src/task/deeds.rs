@@ -205,6 +205,14 @@ fn fault(action: &Action, group: &[RecordedAction]) -> Option<String> {
             Some(Order::Hand { .. }) => format!("hand {node} a message"),
             Some(Order::Stand { term, .. }) => format!("let {node} stand in term {term}"),
             Some(Order::Propose { .. }) => format!("append at {node}"),
+            Some(Order::Reconfigure(voters) | Order::Members(voters)) => {
+                format!("change the members to {}", notation::nodes(&voters))
+            }
+            Some(Order::AddMember(member)) => format!("add {member}"),
+            Some(Order::RemoveMember(member)) => format!("remove {member}"),
+            Some(Order::Snapshot(_)) => format!("take a snapshot at {node}"),
+            Some(Order::CrashInSnapshot) => format!("crash {node} in its next snapshot"),
+            Some(Order::Timeouts(_)) => format!("set the election timeout of {node}"),
             Some(Order::Replicate { to, .. }) => format!("replicate from {node} to {to}"),
             _ => command(words),
         },

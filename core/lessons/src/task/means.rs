@@ -95,9 +95,21 @@ impl Allowed {
             Some(Order::Set(Setting::Break(_) | Setting::Keep(_))) => Some(Means::Break),
             Some(Order::Set(_)) => Some(Means::Set),
             Some(Order::Hand { .. }) => Some(Means::Hand),
-            Some(Order::Stand { .. } | Order::Propose { .. } | Order::Replicate { .. }) => {
-                Some(Means::Story)
-            }
+            Some(
+                Order::Stand { .. }
+                | Order::Propose { .. }
+                | Order::Replicate { .. }
+                | Order::Snapshot(_),
+            ) => Some(Means::Story),
+            Some(
+                Order::Members(_)
+                | Order::Reconfigure(_)
+                | Order::AddMember(_)
+                | Order::RemoveMember(_),
+            ) => Some(Means::Member),
+            Some(Order::CrashInSnapshot) => Some(Means::Kill),
+            Some(Order::Timeouts(_)) => Some(Means::Campaign),
+            Some(Order::Hold { .. }) => Some(Means::Message),
             // A table could put the nodes into any state.
             Some(_) => return false,
         };

@@ -27,7 +27,16 @@ pub(super) fn is_quiet(frame: &Frame) -> bool {
         let applied = node.contents.as_ref().map_or(node.applied, |_| last);
         [node.last_index(), node.commit, applied, node.synced] == [last; 4] && has_same_entry(node)
     };
-    let mut running = frame.nodes.iter().filter(|node| node.role().is_some());
+    // In the paper's Raft, a node outside the configuration keeps running, but receives nothing.
+    let is_outside = |node: &NodeFrame| {
+        node.has_paper_raft()
+            && node.node != leader.node
+            && !leader.configuration.is_voter(node.node)
+    };
+    let mut running = frame
+        .nodes
+        .iter()
+        .filter(|node| node.role().is_some() && !is_outside(node));
     let is_ready = |node: &NodeFrame| node.contents.as_ref().is_none_or(Contents::is_ready);
     frame.requests.is_empty() && running.all(|node| is_current(node) && is_ready(node))
 }
@@ -71,15 +80,18 @@ pub(super) fn are_in_touch(frame: &Frame, one: NodeId, other: NodeId) -> bool {
 /// The voters that a node is in touch with, itself among them, and whether they are a majority.
 pub(super) fn reach(frame: &Frame, node: &NodeFrame) -> (Vec<NodeId>, bool) {
     let configuration = &node.configuration;
-    // In other systems than etcd, all nodes vote.
+    // Only etcd and the paper's Raft can change their members.
     let mut voters = match node.contents {
-        Some(_) => frame.nodes.iter().map(|each| each.node).collect(),
-        None => configuration.voters.clone(),
+        Some(_) if !node.has_paper_raft() => frame.nodes.iter().map(|each| each.node).collect(),
+        _ => configuration.voters.clone(),
     };
     let is_reached = |other: &NodeId| are_in_touch(frame, node.node, *other);
     let has_most = |all: &[NodeId]| all.iter().copied().filter(is_reached).count() > all.len() / 2;
     let is_majority = has_most(&voters)
         && (configuration.outgoing.is_empty() || has_most(&configuration.outgoing));
+    voters.extend(&configuration.outgoing);
+    voters.sort_unstable();
+    voters.dedup();
     voters.retain(is_reached);
     (voters, is_majority)
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::notation::run_time;
+use crate::notation::{self, run_time};
 use glassraft_base::text::{seconds, shorten};
 use glassraft_base::wording;
 use glassraft_run::{Frame, NodeFrame};
@@ -39,6 +39,13 @@ impl Condition {
                     None => "down".to_owned(),
                 });
                 format!("{} is {values}", metric.name())
+            }
+            Self::Members(_, NodeSelector::Leader) => {
+                self.seen(context, wording!("yet")).to_string()
+            }
+            Self::Members(..) => {
+                let values = on_each_node(frame, |node| notation::members(&node.configuration));
+                format!("the configuration is {values}")
             }
             Self::Event(..) => match frame.events.checked_sub(1) {
                 Some(last) => format!("the latest event is {last}"),
@@ -132,6 +139,10 @@ impl fmt::Display for Condition {
                 write_selector(f, index.leader.map(NodeSelector::Node))
             }
             Self::Logs(logs) => logs.fmt(f),
+            Self::Members(members, on) => {
+                members.fmt(f)?;
+                write_selector(f, Some(*on).filter(|nodes| *nodes != NodeSelector::Leader))
+            }
             Self::Event(comparison, number) => write!(f, "event {} {number}", comparison.symbol()),
             Self::Time(comparison, time) => {
                 write!(f, "time {} {}", comparison.symbol(), run_time(*time))

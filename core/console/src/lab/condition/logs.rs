@@ -40,11 +40,7 @@ impl ExpectedLogs {
         } else {
             Whose::Node(args.node()?)
         };
-        let is_equal = args.parse("`=' or `!='", |sign| match sign {
-            "=" | "==" => Some(true),
-            "!=" => Some(false),
-            _ => None,
-        })?;
+        let is_equal = args.equality()?;
         let mut logs = vec![args.parse(LOG, pattern)?];
         let is_log = |word: &str| !word.starts_with(char::is_alphabetic);
         while is_about_all && args.peek().is_some_and(is_log) {

@@ -10,6 +10,8 @@ pub(crate) enum NodeMetric {
     Commit,
     /// The index of the last applied entry.
     Applied,
+    /// The first index that is not compacted.
+    First,
     /// The index of the last entry in the log.
     Last,
     /// The index up to which the log is synced to disk.
@@ -21,10 +23,11 @@ pub(crate) enum NodeMetric {
 }
 
 /// The metrics as they are typed.
-pub(crate) const METRICS: [(&str, NodeMetric); 7] = [
+pub(crate) const METRICS: [(&str, NodeMetric); 8] = [
     ("term", NodeMetric::Term),
     ("commit", NodeMetric::Commit),
     ("applied", NodeMetric::Applied),
+    ("first", NodeMetric::First),
     ("last", NodeMetric::Last),
     ("synced", NodeMetric::Synced),
     ("snapshot", NodeMetric::Snapshot),
@@ -48,6 +51,7 @@ impl NodeMetric {
             Self::Term => Some(node.term),
             Self::Commit => Some(node.commit),
             Self::Applied => in_memory(node.applied),
+            Self::First => Some(node.first_index),
             Self::Last => Some(node.last_index()),
             Self::Synced => Some(node.synced),
             Self::Snapshot => Some(node.snapshot_index),

@@ -11,6 +11,7 @@ mod display;
 mod figure;
 mod limits;
 mod logs;
+mod members;
 mod metric;
 mod parse;
 mod progress;
@@ -31,6 +32,7 @@ use glassraft_world::promises::Promise;
 use cluster::{has_caught_up, has_logged, is_quiet, reach};
 use count::Counted;
 use logs::ExpectedLogs;
+use members::ExpectedMembers;
 use metric::{Comparison, NodeMetric};
 use progress::PeerIndex;
 
@@ -115,6 +117,8 @@ pub(crate) enum Condition {
     Index(PeerIndex, Comparison, u64),
     /// The terms of the entries in one log, or in all.
     Logs(ExpectedLogs),
+    /// The configuration of the selected nodes.
+    Members(ExpectedMembers, NodeSelector),
     /// The number of the last event.
     Event(Comparison, u64),
     /// The time since the start of the run.
@@ -219,6 +223,7 @@ impl Condition {
                 found.is_some_and(|found| comparison.holds(found, *value))
             }
             Self::Logs(logs) => logs.holds(frame),
+            Self::Members(members, on) => on.all(frame, |node| members.holds(&node.configuration)),
             Self::Event(comparison, number) => {
                 let last = frame.events.checked_sub(1);
                 last.is_some_and(|last| comparison.holds(last, *number))

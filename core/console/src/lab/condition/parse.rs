@@ -8,6 +8,7 @@ use glassraft_maelstrom::figures::Figure;
 use super::count::Counted;
 use super::figure::parse_limit;
 use super::logs::ExpectedLogs;
+use super::members::ExpectedMembers;
 use super::metric::{Comparison, METRICS, NodeMetric};
 use super::progress::{IndexKind, PeerIndex};
 use super::{Condition, NodeSelector, STATES};
@@ -53,11 +54,8 @@ impl Condition {
         }
         if let Some(counted) = Counted::parse(args)? {
             let comparison = args.parse(COMPARISON, Comparison::parse)?;
-            return Ok(Self::Count(
-                counted,
-                comparison,
-                args.number("a whole number")?,
-            ));
+            let number = args.number("a whole number")?;
+            return Ok(Self::Count(counted, comparison, number));
         }
         args.next();
         if let Some((_, metric)) = METRICS.iter().find(|(name, _)| *name == word) {
@@ -132,6 +130,8 @@ impl Condition {
             "role" => Ok(Self::Role(args.node()?, args.parse(ROLE, parse_role)?)),
             "value" => Self::parse_value(args),
             "log" | "logs" => ExpectedLogs::parse(args, word == "logs").map(Self::Logs),
+            "members" => Self::parse_members(ExpectedMembers::parse(args)?, args),
+            "joint" => Self::parse_members(ExpectedMembers::Joint, args),
             "logged" => Self::parse_logged(args),
             "request" => {
                 let id = args.number("a request number")?;
@@ -157,6 +157,11 @@ impl Condition {
             value: args.number("a whole number")?,
             on: parse_selector(args)?,
         })
+    }
+
+    fn parse_members(members: ExpectedMembers, args: &mut Arguments<'_>) -> Result<Self, LabError> {
+        let on = parse_selector(args)?.unwrap_or(NodeSelector::Leader);
+        Ok(Self::Members(members, on))
     }
 
     /// The rest of `next-index n3 = 5 [on n1]`.

@@ -1,6 +1,6 @@
 //! Says in a few plain words what a condition looks at. The words are true whether it holds or not.
 
-use crate::notation::short_seconds;
+use crate::notation::{self, short_seconds};
 use glassraft_base::text::shorten;
 use glassraft_base::{NodeId, Role, Wording, wording};
 use glassraft_run::check::Access;
@@ -8,6 +8,7 @@ use glassraft_run::{Frame, NodeFrame, NodeState};
 
 use super::cluster::{are_in_touch, has_logged, has_poor_link, is_quiet, reach};
 use super::count::{Absence, AccessFilter, Counted, Fate, Group, absence};
+use super::members::ExpectedMembers;
 use super::metric::NodeMetric;
 use super::{Condition, ConditionContext, NodeSelector};
 
@@ -30,6 +31,7 @@ impl Condition {
             Self::Metric { metric, on, .. } => numbers(frame, *metric, *on),
             Self::Index(index, ..) => index.seen(frame),
             Self::Logs(logs) => logs.seen(frame),
+            Self::Members(expected, on) => configuration(frame, expected, *on),
             Self::Event(_, number) if frame.events > *number => {
                 wording!("event {number} has happened", number = *number)
             }
@@ -174,6 +176,24 @@ fn numbers(frame: &Frame, metric: NodeMetric, on: Option<NodeSelector>) -> Wordi
             most = most
         ),
     }
+}
+
+/// Of several nodes, this names one whose configuration is not the expected one, if there is any.
+fn configuration(frame: &Frame, expected: &ExpectedMembers, on: NodeSelector) -> Wording {
+    let running = frame.nodes.iter().filter(|node| node.role().is_some());
+    let shown = match on {
+        NodeSelector::Node(id) => frame.node(id),
+        NodeSelector::Leader => frame.leader(),
+        _ => running.min_by_key(|node| expected.holds(&node.configuration)),
+    };
+    let Some(own) = shown else {
+        return leader(frame);
+    };
+    wording!(
+        "{node} uses the configuration {members}",
+        node = own.node,
+        members = notation::members(&own.configuration)
+    )
 }
 
 /// A value, together with its key if it may also have been written to another one.

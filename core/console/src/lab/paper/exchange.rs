@@ -1,18 +1,19 @@
 //! `stand`, `propose` and `replicate` while they wait for replies and disks.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use glassraft_base::stdio::{CommandOutput, OutputLine};
-use glassraft_base::{HaltReason, Micros, NodeId, Role, Wording};
-use glassraft_raft::{Order, RuleChange};
+use glassraft_base::{Configuration, HaltReason, Micros, NodeId, Role, Wording};
+use glassraft_raft::{Order, RuleChange, answers_snapshot};
 use glassraft_run::{Frame, NodeFrame, NodeState, Run};
-use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Note, Packet, Ruling};
 
+use super::state::holdings;
 use crate::context::{CommandContext, Process};
-use crate::logs::described_log;
 
 /// How long the command waits for the next reply, in µs. A held message or a stuck disk would never end the wait.
-const MAX_SILENCE_US: Micros = 5_000_000;
+pub(super) const MAX_SILENCE_US: Micros = 5_000_000;
 
 /// Why a node cannot go on, whichever rules are changed.
 pub(super) const HALTS: &str =
@@ -26,6 +27,10 @@ pub(super) struct Exchange {
     peers: BTreeMap<NodeId, Peer>,
     /// The node's commitIndex before the order.
     commit: u64,
+    /// The configuration that it used then.
+    configuration: Option<Rc<Configuration>>,
+    /// Whether it has stepped down because it is outside its configuration.
+    has_resigned: bool,
     /// The nodes that could not go on.
     halted: BTreeSet<NodeId>,
     /// The message that the previous event has sent, if it has sent one.
@@ -57,6 +62,8 @@ struct Peer {
     highest: Option<u32>,
     /// Whether no further reply is expected.
     is_done: bool,
+    /// Why it has given no reply to a request that has arrived.
+    silence: Option<Ruling>,
 }
 
 impl Peer {
@@ -65,7 +72,7 @@ impl Peer {
         let before = (self.lowest, self.highest);
         if reply.reject {
             self.lowest = Some(self.lowest.map_or(reply.index, |it| it.min(reply.index)));
-        } else if reply.entries > 0 {
+        } else if reply.entries > 0 || answers_snapshot(reply) {
             self.highest = self.highest.max(Some(reply.index));
         }
         before != (self.lowest, self.highest)
@@ -94,13 +101,13 @@ impl Exchange {
                     goal = Goal::Votes {
                         term: term_of_election(frame, node, term),
                     };
-                    peers.extend(
+                    let is_voter = |id| {
                         frame
-                            .nodes
-                            .iter()
-                            .map(|each| each.node)
-                            .filter(|id| *id != node),
-                    );
+                            .node(node)
+                            .is_some_and(|own| own.configuration.is_voter(id))
+                    };
+                    let all = frame.nodes.iter().map(|each| each.node);
+                    peers.extend(all.filter(|id| *id != node && is_voter(*id)));
                 }
                 Order::Replicate { to, through, once } => {
                     let through = through.unwrap_or(last);
@@ -115,6 +122,8 @@ impl Exchange {
             goal,
             peers: peers.into_iter().map(|id| (id, Peer::default())).collect(),
             commit,
+            configuration: frame.node(node).map(|own| Rc::clone(&own.configuration)),
+            has_resigned: false,
             halted: BTreeSet::new(),
             just_sent: None,
             next_event: EventId(run.trace().len()),
@@ -128,9 +137,10 @@ impl Exchange {
             (Goal::Votes { term }, MessageKind::VoteRequest | MessageKind::VoteResponse) => {
                 u64::from(packet.term) >= term
             }
-            (Goal::Acknowledgements { .. }, MessageKind::Append | MessageKind::AppendResponse) => {
-                true
-            }
+            (
+                Goal::Acknowledgements { .. },
+                MessageKind::Append | MessageKind::Snapshot | MessageKind::AppendResponse,
+            ) => true,
             _ => false,
         };
         let (own, other) = if packet.kind.is_response() {
@@ -192,6 +202,18 @@ impl Exchange {
         }
     }
 
+    fn observe_note(&mut self, note: &Note) {
+        self.has_resigned |=
+            matches!(note, Note::Ruled(node, Ruling::Resigned) if *node == self.node);
+        if let Note::Ruled(node, ruling) = note
+            && let (Goal::Votes { .. }, Ruling::VoteDisregarded)
+            | (Goal::Acknowledgements { .. }, Ruling::SnapshotInterrupted) = (self.goal, ruling)
+            && let Some(peer) = self.peers.get_mut(node).filter(|peer| !peer.is_done)
+        {
+            (peer.is_done, peer.silence) = (true, Some(*ruling));
+        }
+    }
+
     fn has_ended(&self, frame: &Frame, own: &NodeFrame) -> bool {
         let NodeState::Up(role) = own.state else {
             return true;
@@ -225,14 +247,23 @@ impl Exchange {
                 .filter(|(_, peer)| peer.has_agreed == Some(answer));
             found.map(|(id, _)| *id).collect()
         };
+        let silent = self.peers.iter().filter(|(_, peer)| peer.silence.is_some());
         let mut text = if own.role() == Some(Role::Leader) && own.term == term {
             format!("{node} is the leader of term {term}")
+        } else if self.has_resigned {
+            format!(
+                "{node} has won term {term}, but has stepped down because it is outside its configuration"
+            )
         } else {
             format!("{node} has not won term {term}")
         };
         for (voters, deed) in [
             (with_answer(true), "voted for it"),
             (with_answer(false), "refused"),
+            (
+                silent.map(|(id, _)| *id).collect(),
+                "disregarded the request",
+            ),
         ] {
             if !voters.is_empty() {
                 text += &format!("; {} {deed}", Wording::Nodes(voters));
@@ -243,9 +274,10 @@ impl Exchange {
 
     fn replication(&self, frame: &Frame, own: &NodeFrame) -> Vec<String> {
         let peers = self.peers.iter().filter_map(|(id, peer)| {
-            let log = described_log(frame.node(*id)?);
+            let log = holdings(frame.node(*id)?);
             Some(match (peer.has_agreed, peer.rejections) {
                 _ if self.halted.contains(id) => format!("{id} has {log}, and {HALTS}"),
+                _ if peer.silence.is_some() => format!("{id} has crashed with {log}"),
                 (None, _) => format!("{id} has not answered"),
                 (_, 0) => format!("{id} has {log}"),
                 (_, 1) => format!("{id} has {log}, after one rejection"),
@@ -268,6 +300,9 @@ impl Process for Exchange {
         for (id, event) in run.trace().since(self.next_event) {
             self.next_event = EventId(id.0 + 1);
             self.observe(&event.kind, event.at);
+            for note in event.notes() {
+                self.observe_note(note);
+            }
         }
         let own = frame.node(self.node)?;
         if !self.has_ended(frame, own) && run.now() < self.deadline {
@@ -275,7 +310,7 @@ impl Process for Exchange {
         }
         let mut lines = match self.goal {
             Goal::Votes { term } => vec![self.election(own, term)],
-            Goal::Disk => vec![format!("{} has {}", self.node, described_log(own))],
+            Goal::Disk => vec![format!("{} has {}", self.node, holdings(own))],
             Goal::Acknowledgements { .. } => self.replication(frame, own),
         };
         if own.commit > self.commit {
@@ -283,6 +318,14 @@ impl Process for Exchange {
                 "{} has committed up to index {}",
                 self.node, own.commit
             ));
+        }
+        if !matches!(self.goal, Goal::Disk)
+            && self.configuration.as_ref() != Some(&own.configuration)
+        {
+            lines.push(format!("{} now has {}", self.node, holdings(own)));
+        }
+        if matches!(self.goal, Goal::Disk) && self.has_resigned {
+            lines.push(format!("{} is no longer the leader", self.node));
         }
         Some(CommandOutput::success(&lines.join("\n")))
     }

@@ -1,18 +1,17 @@
-//! `hand`, which gives a node an AppendEntries or a RequestVote with fields of the user's choice.
+//! `hand`, which gives a node a request of Figure 2 or Figure 13 with fields of the user's choice.
 
 use std::collections::BTreeMap;
 
 use glassraft_base::stdio::CommandOutput;
 use glassraft_base::{NodeId, Role};
-use glassraft_raft::{Order, Request};
+use glassraft_raft::{Order, Request, answers_snapshot};
 use glassraft_run::{Frame, NodeFrame, Run};
-use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{MessageKind, RaftMessage};
+use glassraft_world::{MessageKind, RaftMessage, Ruling};
 
 use super::exchange::HALTS;
+use super::state::holdings;
 use crate::lab::arguments::{Arguments, LabError};
 use crate::lab::command::{LabCommand, LabResult};
-use crate::logs::described_log;
 use crate::notation;
 
 /// The fields of each request under the paper's names. The first one names the sender.
@@ -25,6 +24,39 @@ const APPEND_FIELDS: [&str; 6] = [
     "leaderCommit",
 ];
 const VOTE_FIELDS: [&str; 4] = ["candidateId", "term", "lastLogIndex", "lastLogTerm"];
+const SNAPSHOT_FIELDS: [&str; 6] = [
+    "leaderId",
+    "term",
+    "lastIncludedIndex",
+    "lastIncludedTerm",
+    "offset",
+    "done",
+];
+
+/// Makes a request of the given fields, its sender and its receiver.
+type Complete = fn(Fields, &NodeFrame, &NodeFrame) -> Request;
+
+/// Each request with its fields and the role of its sender.
+const KINDS: [(&str, &[&str], Role, Complete); 3] = [
+    (
+        "AppendEntries",
+        &APPEND_FIELDS,
+        Role::Leader,
+        Fields::append_entries,
+    ),
+    (
+        "RequestVote",
+        &VOTE_FIELDS,
+        Role::Candidate,
+        Fields::request_vote,
+    ),
+    (
+        "InstallSnapshot",
+        &SNAPSHOT_FIELDS,
+        Role::Leader,
+        Fields::install_snapshot,
+    ),
+];
 
 /// The fields that the user has given.
 #[derive(Debug, Default)]
@@ -34,18 +66,13 @@ struct Fields {
     numbers: BTreeMap<&'static str, u64>,
 }
 
-/// `hand NODE AppendEntries|RequestVote [FIELD VALUE …]`.
+/// `hand NODE AppendEntries|RequestVote|InstallSnapshot [FIELD VALUE …]`.
 pub(crate) fn hand(args: &mut Arguments<'_>) -> LabResult {
     let (frame, node) = (args.frame(), args.node()?);
-    let is_append = args.parse("AppendEntries or RequestVote", |word| {
-        let is_append = is_named(word, "AppendEntries");
-        (is_append || is_named(word, "RequestVote")).then_some(is_append)
-    })?;
-    let (names, role) = if is_append {
-        (&APPEND_FIELDS[..], Role::Leader)
-    } else {
-        (&VOTE_FIELDS[..], Role::Candidate)
-    };
+    let (_, names, role, complete) = args
+        .parse("AppendEntries, RequestVote or InstallSnapshot", |word| {
+            KINDS.into_iter().find(|(name, ..)| is_named(word, name))
+        })?;
     let fields = Fields::read(args, names)?;
     let chosen = fields.from.or_else(|| usual_sender(frame, node, role));
     let Some((sender, receiver)) = chosen.and_then(|id| frame.node(id)).zip(frame.node(node))
@@ -54,11 +81,7 @@ pub(crate) fn hand(args: &mut Arguments<'_>) -> LabResult {
             "the cluster has no other node that could send the message",
         ));
     };
-    let request = if is_append {
-        fields.append_entries(sender, receiver)
-    } else {
-        fields.request_vote(sender, receiver)
-    };
+    let request = complete(fields, sender, receiver);
     let from = sender.node;
     let orders = vec![Order::Hand { from, request }];
     Ok(LabCommand::Orders { node, orders })
@@ -77,10 +100,6 @@ fn usual_sender(frame: &Frame, receiver: NodeId, role: Role) -> Option<NodeId> {
         .max_by_key(|node| node.term)
         .or_else(|| others.next());
     sender.map(|node| node.node)
-}
-
-fn term_at(node: &NodeFrame, index: u64) -> Option<u64> {
-    node.entry(index).map(LogEntry::term)
 }
 
 impl Fields {
@@ -105,6 +124,12 @@ impl Fields {
             } else if name == "entries" {
                 let terms = "the terms of entries, such as 224, [9,10] or - for none";
                 fields.entries = rest.parse(terms, notation::parse_log)?;
+            } else if let "offset" | "done" = name {
+                if !rest.take(if name == "done" { "true" } else { "0" }) {
+                    return Err(LabError::usage(
+                        "a snapshot travels in one chunk, so offset is always 0 and done is always true",
+                    ));
+                }
             } else {
                 let number: u32 = rest.number(&format!("a whole number for {name}"))?;
                 fields.numbers.insert(name, number.into());
@@ -125,25 +150,40 @@ impl Fields {
         receiver: &NodeFrame,
     ) -> (u64, u64) {
         let at = self.get(index).unwrap_or_else(|| sender.last_index());
-        let known = term_at(sender, at).or_else(|| term_at(receiver, at));
-        let beyond = term_at(sender, sender.last_index()).unwrap_or(1);
+        let known = sender.term_at(at).or_else(|| receiver.term_at(at));
+        let beyond = sender.term_at(sender.last_index()).unwrap_or(1);
         let usual = known.unwrap_or(if at == 0 { 0 } else { beyond });
         (at, self.get(term).unwrap_or(usual))
+    }
+
+    /// The term of a leader's request whose newest entry is from this term.
+    fn leader_term(&self, newest: u64, sender: &NodeFrame, receiver: &NodeFrame) -> u64 {
+        // A term has only one leader.
+        let lowest = match receiver.role() {
+            Some(Role::Leader) if sender.role() != Some(Role::Leader) => receiver.term + 1,
+            _ => 1,
+        };
+        self.get("term")
+            .unwrap_or(sender.term.max(newest).max(lowest))
+    }
+
+    fn install_snapshot(mut self, sender: &NodeFrame, receiver: &NodeFrame) -> Request {
+        if let Some(usual) = [sender.snapshot_index, sender.commit]
+            .into_iter()
+            .find(|index| *index > 0)
+        {
+            self.numbers.entry("lastIncludedIndex").or_insert(usual);
+        }
+        let (index, term) = self.entry(("lastIncludedIndex", "lastIncludedTerm"), sender, receiver);
+        Request::install_snapshot(self.leader_term(term, sender, receiver), index, term)
     }
 
     fn append_entries(self, sender: &NodeFrame, receiver: &NodeFrame) -> Request {
         let (prev_log_index, prev_log_term) =
             self.entry(("prevLogIndex", "prevLogTerm"), sender, receiver);
         let newest = self.entries.iter().copied().fold(prev_log_term, u64::max);
-        // A term has only one leader.
-        let lowest = match receiver.role() {
-            Some(Role::Leader) if sender.role() != Some(Role::Leader) => receiver.term + 1,
-            _ => 1,
-        };
         Request::AppendEntries {
-            term: self
-                .get("term")
-                .unwrap_or(sender.term.max(newest).max(lowest)),
+            term: self.leader_term(newest, sender, receiver),
             prev_log_index,
             prev_log_term,
             leader_commit: self.get("leaderCommit").unwrap_or(sender.commit),
@@ -175,20 +215,30 @@ pub(super) fn outcome(run: &Run, node: NodeId, from: NodeId, request: &Request) 
         .filter(|it| it.node == node)
         .and_then(|it| it.reply());
     lines.extend(reply.map(|message| format!("{node} answers: {}", answer(message))));
-    lines.extend(run.frame().node(node).map(|own| match own.role() {
-        None if !run.frame().raft_settings().broken().is_empty() => {
-            format!("{node} has {}, and {HALTS}", described_log(own))
+    lines.extend(run.frame().node(node).map(|own| {
+        match own.role() {
+            None if step
+                .iter()
+                .any(|last| last.rulings.contains(&Ruling::SnapshotInterrupted)) =>
+            {
+                format!("{node} has crashed with {}", holdings(own))
+            }
+            None if !run.frame().raft_settings().broken().is_empty() => {
+                format!("{node} has {}, and {HALTS}", holdings(own))
+            }
+            None => {
+                format!(
+                    "{node} halts, because the message would remove entries that it has committed"
+                )
+            }
+            Some(role) => format!(
+                "{node} is a {} in term {}, has {}, and its commitIndex is {}",
+                role.name(),
+                own.term,
+                holdings(own),
+                own.commit
+            ),
         }
-        None => {
-            format!("{node} halts, because the message would remove entries that it has committed")
-        }
-        Some(role) => format!(
-            "{node} is a {} in term {}, has {}, and its commitIndex is {}",
-            role.name(),
-            own.term,
-            described_log(own),
-            own.commit
-        ),
     }));
     CommandOutput::success(&lines.join("\n"))
 }
@@ -213,12 +263,24 @@ fn described(from: NodeId, request: &Request) -> String {
         } => format!(
             "RequestVote from {from}: term {term}, lastLogIndex {last_log_index}, lastLogTerm {last_log_term}"
         ),
+        Request::InstallSnapshot {
+            term,
+            last_included_index,
+            last_included_term,
+            ..
+        } => format!(
+            "InstallSnapshot from {from}: term {term}, lastIncludedIndex {last_included_index}, \
+             lastIncludedTerm {last_included_term}"
+        ),
         _ => format!("a request from {from}"),
     }
 }
 
 fn answer(message: &RaftMessage) -> String {
     let packet = message.packet;
+    if answers_snapshot(&packet) {
+        return format!("term {}", packet.term);
+    }
     let field = match packet.kind {
         MessageKind::VoteResponse => "voteGranted",
         _ => "success",

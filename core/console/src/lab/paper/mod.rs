@@ -4,38 +4,58 @@
 
 mod exchange;
 mod hand;
+mod members;
 mod settings;
+mod snapshots;
+mod state;
 mod story;
+mod timeouts;
 
 pub(crate) use hand::hand;
+pub(crate) use members::{configuration_line, member, reconfigure};
 pub(crate) use settings::{is_setting, read_rules_of_both, read_setting, set};
-pub(crate) use story::{propose, replicate, stand};
+pub(crate) use snapshots::{BETWEEN_WRITES, kill_between_writes, snapshot};
+pub(crate) use story::{defer, propose, replicate, stand};
+pub(crate) use timeouts::{election_timeouts, timeouts};
 
 use glassraft_base::NodeId;
 use glassraft_raft::Order;
 use glassraft_run::Run;
-use glassraft_world::ActionError;
+use glassraft_world::{Action, ActionError};
 
 use crate::context::Started;
 
 use super::arguments::LabError;
 use exchange::Exchange;
+use snapshots::Saving;
 
 /// Gives a node orders of one kind, unless one of them is impossible.
 pub(crate) fn execute(run: &mut Run, node: NodeId, orders: &[Order]) -> Result<Started, LabError> {
-    let refusal = |error: ActionError| match error {
-        ActionError::OutOfBounds { .. } => LabError::usage(error.to_string()),
-        _ => LabError::failed(error.to_string()),
-    };
-    for order in orders {
-        run.check(&order.at(node)).map_err(refusal)?;
-    }
     let exchange = Exchange::new(run, node, orders);
-    for order in orders {
-        run.act(order.at(node)).map_err(refusal)?;
-    }
+    give(run, orders.iter().map(|order| order.at(node)).collect())?;
     Ok(match orders {
         [Order::Hand { from, request }] => Started::Ended(hand::outcome(run, node, *from, request)),
         _ => Started::waiting(exchange),
     })
+}
+
+/// Lets nodes take snapshots, unless one of them cannot.
+pub(crate) fn take_snapshots(run: &mut Run, orders: Vec<Action>) -> Result<Started, LabError> {
+    let saving = Saving::new(run, &orders);
+    give(run, orders)?;
+    Ok(Started::waiting(saving))
+}
+
+fn give(run: &mut Run, orders: Vec<Action>) -> Result<(), LabError> {
+    let refusal = |error: ActionError| match error {
+        ActionError::OutOfBounds { .. } => LabError::usage(error.to_string()),
+        _ => LabError::failed(error.to_string()),
+    };
+    for order in &orders {
+        run.check(order).map_err(refusal)?;
+    }
+    for order in orders {
+        run.act(order).map_err(refusal)?;
+    }
+    Ok(())
 }

@@ -1,25 +1,34 @@
 //! `set` for the paper's Raft.
 
+use std::num::NonZeroU32;
+use std::ops::RangeInclusive;
+
 use glassraft_base::{BrokenRule, NodeOptions};
 use glassraft_raft::{Order, RuleChange, RuleChanges, Setting, Settings};
 
 use crate::lab::arguments::{Arguments, LabError};
 use crate::lab::command::{LabCommand, LabResult};
-use crate::lab::nodes::{A_RULE, on_off, rule_names};
+use crate::lab::nodes::{A_RULE, is_member, on_off, rule_names};
+use crate::notation;
 
-const NAMES: [&str; 6] = [
+const NAMES: [&str; 8] = [
     "no-op",
     "fast-back-up",
     "max-entries",
     "timers",
     "sending",
     "manual",
+    "members",
+    "heartbeat",
 ];
 
 /// The highest limit for the entries of one message.
 const MAX_ENTRIES: u32 = 1_000;
 
-/// Whether a word names a setting of the paper's Raft.
+/// The possible intervals between heartbeats.
+const HEARTBEAT_US: RangeInclusive<u32> = 1_000..=3_600_000_000;
+
+/// Whether a word names a setting that only the paper's Raft has.
 pub(crate) fn is_setting(word: &str) -> bool {
     NAMES.contains(&word)
 }
@@ -37,6 +46,12 @@ pub(crate) fn set(args: &mut Arguments<'_>) -> LabResult {
     }
     let (mut settings, mut actions) = (args.frame().raft_settings(), Vec::new());
     while !args.is_empty() {
+        if args.take("members") {
+            let mut members = args.nodes(is_member)?;
+            members.sort_unstable();
+            actions.push(Order::Members(members).action());
+            continue;
+        }
         for setting in read_setting(args)? {
             // `keep all` would otherwise record an order for every rule.
             if !matches!(setting, Setting::Keep(change) if !settings.breaks(change)) {
@@ -50,7 +65,8 @@ pub(crate) fn set(args: &mut Arguments<'_>) -> LabResult {
 
 /// `SETTING VALUE`.
 pub(crate) fn read_setting(args: &mut Arguments<'_>) -> Result<Vec<Setting>, LabError> {
-    let expected = "a setting of Raft (no-op, fast-back-up, max-entries, timers, sending, manual, break or keep)";
+    let expected = "a setting of Raft (no-op, fast-back-up, max-entries, timers, sending, manual, members, \
+        snapshot-entries, read-mode, heartbeat, break or keep)";
     Ok(match args.word(expected)? {
         "no-op" => vec![Setting::NoOp(on_off(args)?)],
         "fast-back-up" => vec![Setting::FastBackUp(on_off(args)?)],
@@ -70,6 +86,28 @@ pub(crate) fn read_setting(args: &mut Arguments<'_>) -> Result<Vec<Setting>, Lab
                 Setting::Timers(is_automatic),
                 Setting::Sending(is_automatic),
             ]
+        }
+        "members" => {
+            return Err(LabError::usage(
+                "name the members in the table, or with `set members' in the console",
+            ));
+        }
+        "snapshot-entries" if args.take("off") => vec![Setting::SnapshotEntries(None)],
+        "snapshot-entries" => {
+            let count: NonZeroU32 = args.number("a number from 1 on, or off")?;
+            vec![Setting::SnapshotEntries(Some(count.get()))]
+        }
+        "read-index" => vec![Setting::ReadIndex(on_off(args)?)],
+        "read-mode" if args.take("log") => vec![Setting::ReadIndex(false)],
+        "read-mode" if args.take("read-index") => vec![Setting::ReadIndex(true)],
+        "read-mode" => return Err(args.expected("log or read-index")),
+        "heartbeat" if args.take("default") => vec![Setting::Heartbeat(None)],
+        "heartbeat" => {
+            let interval_us = args.parse("a duration from 1ms to 1h, or default", |word| {
+                let us = u32::try_from(notation::parse_time_us(word)?).ok();
+                us.filter(|us| HEARTBEAT_US.contains(us))
+            })?;
+            vec![Setting::Heartbeat(Some(interval_us))]
         }
         "break" => read_changes(args)?.iter().map(Setting::Break).collect(),
         "keep" if args.take("all") => RuleChange::ALL.iter().copied().map(Setting::Keep).collect(),
@@ -107,11 +145,19 @@ pub(crate) fn read_rules_of_both(
 fn listed(settings: Settings) -> String {
     let switch = |is_on: bool| if is_on { "on" } else { "off" };
     let (most, broken) = (settings.max_entries(), settings.broken());
-    let changed = if broken.is_empty() {
-        String::new()
-    } else {
-        format!("break {broken}\n")
-    };
+    let unusual = [
+        settings
+            .snapshot_entries()
+            .map(|count| format!("snapshot-entries {count}\n")),
+        settings
+            .read_index()
+            .then(|| "read-mode read-index\n".to_owned()),
+        settings
+            .heartbeat_us()
+            .map(|us| format!("heartbeat {}\n", notation::time(us.into()))),
+        (!broken.is_empty()).then(|| format!("break {broken}\n")),
+    ];
+    let changed: String = unusual.into_iter().flatten().collect();
     format!(
         "no-op {}\nfast-back-up {}\nmax-entries {}\ntimers {}\nsending {}\n{changed}",
         switch(settings.no_op()),

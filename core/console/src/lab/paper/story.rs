@@ -1,7 +1,7 @@
-//! `stand`, `propose` and `replicate`, which play a story step by step.
+//! `stand`, `propose`, `replicate` and `defer`, which play a story step by step.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_raft::Order;
+use glassraft_raft::{Deferral, Order};
 
 use crate::lab::arguments::{Arguments, LabError};
 use crate::lab::command::{LabCommand, LabResult};
@@ -57,7 +57,24 @@ pub(crate) fn propose(args: &mut Arguments<'_>) -> LabResult {
 
 /// `replicate [NODE >] NODES [through INDEX] [once]`.
 pub(crate) fn replicate(args: &mut Arguments<'_>) -> LabResult {
+    let mut typed = args.clone();
+    let words: Vec<&str> = std::iter::from_fn(|| typed.next())
+        .flat_map(|word| word.split(','))
+        .collect();
     let (node, mut peers) = leader_and_peers(args)?;
+    // A node outside the leader's configuration is none of its followers.
+    if let Some(own) = args
+        .frame()
+        .node(node)
+        .filter(|_| words.contains(&"followers"))
+    {
+        peers.retain(|peer| {
+            own.configuration.is_voter(*peer) || words.contains(&&*peer.to_string())
+        });
+        if peers.is_empty() {
+            return Err(LabError::failed(format!("{node} has no running follower")));
+        }
+    }
     peers.retain(|peer| *peer != node);
     if peers.is_empty() {
         return Err(LabError::usage(format!(
@@ -95,4 +112,24 @@ fn leader_and_peers(args: &mut Arguments<'_>) -> Result<(NodeId, Vec<NodeId>), L
         [leader] => Ok((leader, args.nodes(is_member)?)),
         _ => Err(LabError::usage("name only the leader before `>'")),
     }
+}
+
+/// `defer NODES applying after INDEX | committing | finishing | nothing`.
+pub(crate) fn defer(args: &mut Arguments<'_>) -> LabResult {
+    let nodes = args.nodes(is_member)?;
+    let expected = "a duty (applying after INDEX, committing, finishing or nothing)";
+    let order = Order::Defer(match args.word(expected)? {
+        "applying" => {
+            args.take("after");
+            Deferral::Applying(args.number("an index")?)
+        }
+        "committing" => Deferral::Committing,
+        "finishing" => Deferral::Finishing,
+        "nothing" => Deferral::Nothing,
+        other => return Err(LabError::invalid(other, expected)),
+    });
+    args.end()?;
+    Ok(LabCommand::act(
+        nodes.into_iter().map(|node| order.at(node)),
+    ))
 }

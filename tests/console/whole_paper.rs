@@ -149,3 +149,15 @@ fn a_winner_that_steps_down_at_once_has_still_won() {
         "{told}"
     );
 }
+
+/// The nodes report a table row by row, so n1's commit is known before the leader's log.
+#[test]
+fn a_table_with_a_later_leader_violates_nothing() {
+    for known in ["n1 commit 1", "n1 snapshot 1"] {
+        let table = format!("1 12 12; n2 leads term 2; n1 term 1; {known}");
+        play(
+            &mut manual(&table),
+            "replicate followers\n expect no property is violated",
+        );
+    }
+}

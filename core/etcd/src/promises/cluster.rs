@@ -45,6 +45,8 @@ pub(super) struct ClusterChecker {
     applied: AppliedEntries,
     /// Only the paper's Raft has it.
     snapshots: Option<SnapshotChecker>,
+    /// Whether the nodes are reporting a table, in which a leader tells its role before its log.
+    pub(super) is_loading: bool,
     pub(super) revisions: RevisionLog,
     pub(super) leases: LeaseChecker,
     /// When a node last began or ceased to lead.
@@ -122,7 +124,12 @@ impl ClusterChecker {
         }
     }
 
-    /// Leader Completeness for the leaders of another cluster.
+    pub(super) fn end_loading(&mut self, report: &mut Reporter<'_>) {
+        self.is_loading = false;
+        self.check_leaders_of(self, report);
+    }
+
+    /// Leader Completeness for the leaders of this or another cluster.
     fn check_leaders_of(&self, other: &Self, report: &mut Reporter<'_>) {
         for (id, node) in other.nodes() {
             if node.is_leader {
@@ -280,7 +287,9 @@ impl ClusterChecker {
             self.check_election(node, term, report);
             self.node_mut(node).owed = self.revisions.newest_told();
             let index = self.committed.last_before(term);
-            self.check_completeness(node, &self.nodes[node.index()], index, report);
+            if !self.is_loading {
+                self.check_completeness(node, &self.nodes[node.index()], index, report);
+            }
         }
     }
 

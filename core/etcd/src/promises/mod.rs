@@ -95,6 +95,8 @@ pub struct EtcdChecker {
     watches: WatchChecker,
     /// The event after the last action that can make a message: a duplication, or an order to the paper's Raft.
     made_by_user: Option<EventId>,
+    /// The order that loads a table into the paper's Raft, for as long as the nodes report that table.
+    loading: Option<EventId>,
 }
 
 impl Default for EtcdChecker {
@@ -107,6 +109,7 @@ impl Default for EtcdChecker {
             clocks: [LeaderClock::default(); MAX_NODES as usize],
             watches: WatchChecker::default(),
             made_by_user: None,
+            loading: None,
         }
     }
 }
@@ -114,6 +117,13 @@ impl Default for EtcdChecker {
 impl Checker for EtcdChecker {
     fn observe(&mut self, event: &Event, report: &mut Reporter<'_>) {
         let now = event.at;
+        if self
+            .loading
+            .take_if(|order| event.cause() != Some(*order))
+            .is_some()
+        {
+            self.clusters[0].end_loading(report);
+        }
         match &event.kind {
             EventKind::Node { node, event } => {
                 let cluster = &mut self.clusters[self.cluster_of[node.index()]];
@@ -194,6 +204,12 @@ impl EtcdChecker {
                 for clock in &mut self.clocks {
                     clock.is_changed = true;
                 }
+            }
+            Action::StartProgram { words, .. }
+                if action.is_order() && words.get(1).is_some_and(|word| word == "load") =>
+            {
+                self.loading = Some(id);
+                self.clusters[0].is_loading = true;
             }
             order if order.is_order() => self.made_by_user = Some(EventId(id.0 + 1)),
             Action::Message {

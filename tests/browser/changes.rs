@@ -46,12 +46,12 @@ fn a_change_shows_its_harm_and_opens_a_lesson_a_vote_and_a_task() -> Result<()> 
 #[test]
 fn the_list_offers_every_change() -> Result<()> {
     with_page("all-changes", "", |page| {
-        for (system, groups) in [("etcd", 8), ("consul", 8), ("redis", 8), ("raft", 6)] {
+        for system in ["etcd", "consul", "redis", "raft"] {
             page.open(&format!("#system={system}&seed=7"))?;
             page.go_to("exam")?;
             page.click("all-changes")?;
             page.attribute("changes", "class")?;
-            ensure!(page.count("rule-group")? == groups, "{system}");
+            ensure!(page.count("rule-group")? == 9, "{system}");
             for change in RuleChange::ALL {
                 let name = format!("change-{}", change.name());
                 ensure!(page.count(&name)? == 1, "{name} with {system}");
@@ -131,5 +131,27 @@ fn a_safe_change_says_when_it_does_harm_and_how_far_it_was_searched() -> Result<
         page.wait_for_text("verdict", "What is the worst")?;
         ensure!(page.count("conditions")? + page.count("searched")? == 0);
         Ok(())
+    })
+}
+
+#[test]
+fn the_list_begins_with_ten_changes_and_is_filtered_to_those_of_real_projects() -> Result<()> {
+    with_page("reported-changes", "#seed=7", |page| {
+        page.go_to("exam")?;
+        page.click("all-changes")?;
+        page.click("only-reported")?;
+        page.wait_for_text("change-commit-by-counting", "LogCabin")?;
+        ensure!(page.count("instructive")? == 10);
+        for change in RuleChange::ALL {
+            let listed = page.count(&format!("change-{change}"))?;
+            ensure!((listed == 0) == change.reports().is_empty(), "{change}");
+        }
+        page.click("change-commit-by-counting")?;
+        page.wait_for(
+            "the link",
+            "!!document.querySelector('[data-testid=reports] a[href$=\"logcabin/issues/44\"]')",
+        )?;
+        page.wait_for_text("change-commit-by-counting", "LogCabin")?;
+        page.check_accessibility()
     })
 }

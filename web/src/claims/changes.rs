@@ -2,6 +2,7 @@
 
 use glassraft_core::check::RunObserver;
 use glassraft_core::harm::Harm;
+use glassraft_core::promises::Promise;
 use glassraft_core::scene::{Scene, ScenePlayer};
 use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::task::Task;
@@ -25,10 +26,17 @@ fn play(scene: Scene, name: &str) -> ScenePlayer {
     player
 }
 
+/// Checks every change, even after one has failed.
+fn check_each(check: fn(RuleChange)) {
+    let fails = |change: &&RuleChange| std::panic::catch_unwind(|| check(**change)).is_err();
+    let failed = Vec::from_iter(RuleChange::ALL.iter().filter(fails));
+    assert!(failed.is_empty(), "{failed:?}");
+}
+
 /// The lessons check their logs against the storyboard, so this also shows that both are the same run.
 #[test]
 fn each_change_plays_as_a_lesson_and_as_a_vote() {
-    for &change in RuleChange::ALL {
+    check_each(|change| {
         let (harm, vote) = (Harm::of(change), vote_lesson(change));
         let parse =
             |text: &str| Scene::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -68,15 +76,15 @@ fn each_change_plays_as_a_lesson_and_as_a_vote() {
             );
             parse(&text);
         }
-    }
+    });
 }
 
 #[test]
 fn each_task_is_solved_by_its_script_and_only_with_its_change() {
-    let tasks = RuleChange::ALL
-        .iter()
-        .filter_map(|it| Some((it, harm_task(*it)?)));
-    for (change, text) in tasks {
+    check_each(|change| {
+        let Some(text) = harm_task(change) else {
+            return;
+        };
         let check = |source: &str| Task::parse(source).and_then(|task| task.check()).map(drop);
         assert_eq!(check(&text), Ok(()), "{text}");
         let correct = text.replace(&format!("break {change}"), "no-op off");
@@ -84,15 +92,15 @@ fn each_task_is_solved_by_its_script_and_only_with_its_change() {
             Task::parse(&correct).is_ok() && check(&correct).is_err(),
             "{correct}"
         );
-    }
+    });
 }
 
 #[test]
 fn each_story_tells_every_step_and_a_difference() {
-    for (change, story) in RuleChange::ALL
-        .iter()
-        .filter_map(|it| Some((it, HarmStory::of(*it)?)))
-    {
+    check_each(|change| {
+        let Some(story) = HarmStory::of(change) else {
+            return;
+        };
         let captions: Vec<String> = story.panels.iter().map(|it| it.caption.text()).collect();
         let [changed, correct] = story
             .outcomes
@@ -103,14 +111,14 @@ fn each_story_tells_every_step_and_a_difference() {
         );
         assert!(captions.iter().all(|it| it.ends_with('.')), "{change}");
         assert_ne!(changed.2, correct.2, "{change}");
-        if let Harm::Safety(promise) = Harm::of(*change) {
+        if let Harm::Safety(promise) = Harm::of(change) {
             assert!(
                 changed.2.contains(&format!("end, {} is", promise.name())),
                 "{change}"
             );
             assert_ne!((changed.0, changed.1), (correct.0, correct.1), "{change}");
         }
-    }
+    });
 }
 
 #[test]
@@ -135,7 +143,7 @@ fn a_story_tells_what_its_tables_cannot_show() {
     for mistake in Mistake::all() {
         assert_eq!(
             conditions(mistake).is_none(),
-            matches!(mistake.harm(), Harm::Safety(_))
+            matches!(mistake.harm(), Harm::Safety(promise) if promise != Promise::PersistentVote)
         );
     }
 }

@@ -5,6 +5,7 @@ use glassraft_core::harm::Harm;
 use glassraft_core::promises::Promise;
 use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::world::SystemKind;
+use glassraft_raft::Report;
 
 use super::path::Item;
 
@@ -48,6 +49,14 @@ impl Mistake {
 
     pub(crate) fn in_etcd(self) -> Option<BrokenRule> {
         BrokenRule::from_name(self.name())
+    }
+
+    /// The public reports of projects that have made it.
+    pub(crate) fn reports(self) -> &'static [Report] {
+        match self {
+            Self::Paper(change) => change.reports(),
+            Self::EtcdOnly(_) => &[],
+        }
     }
 
     /// Whether the nodes of a system can make it.

@@ -233,3 +233,36 @@ demands = Diese Eigenschaft besagt: „{ $statement }“
 
 # repaired = The leader thus repairs the log: { $overwrite }
 repaired = So repariert der Leader das Log: { $overwrite }
+
+# instructive = The ten most instructive mistakes
+instructive = Die zehn lehrreichsten Fehler
+
+# only-reported = Show only mistakes that real projects have made
+only-reported = Nur Fehler aus echten Projekten zeigen
+
+# reported = Reports of this mistake:
+reported = Berichte über diesen Fehler:
+
+# sends-snapshot = { $node } sends its snapshot to { $to }.
+sends-snapshot = { $node } sendet seinen Snapshot an { $to }.
+
+# saves = { $node } saves a snapshot through index { $index }.
+saves = { $node } speichert einen Snapshot bis Index { $index }.
+
+# interrupted = { $node } crashes between the two writes of a snapshot.
+interrupted = { $node } stürzt zwischen den beiden Schreibvorgängen eines Snapshots ab.
+
+# task-commands = You will also need { $commands }.
+task-commands = Du brauchst außerdem { $commands }.
+
+# answers-query = { $node } answers a read-only query.
+answers-query = { $node } beantwortet einen Read.
+
+# steps-down = { $node } steps down.
+steps-down = { $node } tritt zurück.
+
+# vote-changed = A node has voted for two candidates in one term.
+vote-changed = Ein Knoten hat in einem Term für zwei Kandidaten gestimmt.
+
+# refused = The node refuses { $command }.
+refused = Der Knoten lehnt { $command } ab.

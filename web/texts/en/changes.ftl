@@ -109,3 +109,20 @@ voted-twice = { $node } has now voted twice in term { $term }, first for { $firs
 cause = The cause is the changed rule: “{ $rule }”
 demands = That property says: “{ $statement }”
 repaired = The leader thus repairs the log: { $overwrite }
+
+## Finding a change.
+
+instructive = The ten most instructive mistakes
+only-reported = Show only mistakes that real projects have made
+reported = Reports of this mistake:
+
+## Snapshots and members.
+
+sends-snapshot = { $node } sends its snapshot to { $to }.
+saves = { $node } saves a snapshot through index { $index }.
+interrupted = { $node } crashes between the two writes of a snapshot.
+task-commands = You will also need { $commands }.
+answers-query = { $node } answers a read-only query.
+steps-down = { $node } steps down.
+vote-changed = A node has voted for two candidates in one term.
+refused = The node refuses { $command }.

@@ -233,3 +233,36 @@ demands = Esa propiedad dice: «{ $statement }»
 
 # repaired = The leader thus repairs the log: { $overwrite }
 repaired = Así, el líder repara el log: { $overwrite }
+
+# instructive = The ten most instructive mistakes
+instructive = Los diez errores más instructivos
+
+# only-reported = Show only mistakes that real projects have made
+only-reported = Mostrar solo errores de proyectos reales
+
+# reported = Reports of this mistake:
+reported = Informes de este error:
+
+# sends-snapshot = { $node } sends its snapshot to { $to }.
+sends-snapshot = { $node } envía su snapshot a { $to }.
+
+# saves = { $node } saves a snapshot through index { $index }.
+saves = { $node } guarda un snapshot hasta el índice { $index }.
+
+# interrupted = { $node } crashes between the two writes of a snapshot.
+interrupted = { $node } cae entre las dos escrituras de un snapshot.
+
+# task-commands = You will also need { $commands }.
+task-commands = También necesitarás { $commands }.
+
+# answers-query = { $node } answers a read-only query.
+answers-query = { $node } responde a una lectura.
+
+# steps-down = { $node } steps down.
+steps-down = { $node } renuncia.
+
+# vote-changed = A node has voted for two candidates in one term.
+vote-changed = Un nodo ha votado a dos candidatos en un mismo mandato.
+
+# refused = The node refuses { $command }.
+refused = El nodo rechaza { $command }.

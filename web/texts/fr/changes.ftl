@@ -233,3 +233,36 @@ demands = Cette propriété dit : « { $statement } »
 
 # repaired = The leader thus repairs the log: { $overwrite }
 repaired = Le leader répare ainsi le journal : { $overwrite }
+
+# instructive = The ten most instructive mistakes
+instructive = Les dix erreurs les plus instructives
+
+# only-reported = Show only mistakes that real projects have made
+only-reported = N’afficher que les erreurs de projets réels
+
+# reported = Reports of this mistake:
+reported = Signalements de cette erreur :
+
+# sends-snapshot = { $node } sends its snapshot to { $to }.
+sends-snapshot = { $node } envoie son snapshot à { $to }.
+
+# saves = { $node } saves a snapshot through index { $index }.
+saves = { $node } enregistre un snapshot jusqu’à l’index { $index }.
+
+# interrupted = { $node } crashes between the two writes of a snapshot.
+interrupted = { $node } tombe en panne entre les deux écritures d’un snapshot.
+
+# task-commands = You will also need { $commands }.
+task-commands = Il faudra aussi { $commands }.
+
+# answers-query = { $node } answers a read-only query.
+answers-query = { $node } répond à une lecture.
+
+# steps-down = { $node } steps down.
+steps-down = { $node } se démet.
+
+# vote-changed = A node has voted for two candidates in one term.
+vote-changed = Un nœud a voté pour deux candidats dans un même mandat.
+
+# refused = The node refuses { $command }.
+refused = Le nœud refuse { $command }.

@@ -227,3 +227,36 @@ demands = その内容は次のとおりです。「{ $statement }」
 
 # repaired = The leader thus repairs the log: { $overwrite }
 repaired = こうしてリーダーがログを修復します。{ $overwrite }
+
+# instructive = The ten most instructive mistakes
+instructive = 特に学びの多い十の間違い
+
+# only-reported = Show only mistakes that real projects have made
+only-reported = 実際のプロジェクトで起きた間違いだけを表示
+
+# reported = Reports of this mistake:
+reported = この間違いの報告：
+
+# sends-snapshot = { $node } sends its snapshot to { $to }.
+sends-snapshot = { $node }が{ $to }にスナップショットを送ります。
+
+# saves = { $node } saves a snapshot through index { $index }.
+saves = { $node }がインデックス{ $index }までのスナップショットを保存します。
+
+# interrupted = { $node } crashes between the two writes of a snapshot.
+interrupted = { $node }がスナップショットの二つの書き込みの間にクラッシュします。
+
+# task-commands = You will also need { $commands }.
+task-commands = { $commands }も必要です。
+
+# answers-query = { $node } answers a read-only query.
+answers-query = { $node }が読み取りに応答します。
+
+# steps-down = { $node } steps down.
+steps-down = { $node }が退任します。
+
+# vote-changed = A node has voted for two candidates in one term.
+vote-changed = あるノードが同じ任期に二つの候補者へ投票しました。
+
+# refused = The node refuses { $command }.
+refused = ノードは{ $command }を拒否します。

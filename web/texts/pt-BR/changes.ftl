@@ -233,3 +233,36 @@ demands = Essa propriedade diz: “{ $statement }”
 
 # repaired = The leader thus repairs the log: { $overwrite }
 repaired = Assim, o líder repara o log: { $overwrite }
+
+# instructive = The ten most instructive mistakes
+instructive = Os dez erros mais instrutivos
+
+# only-reported = Show only mistakes that real projects have made
+only-reported = Mostrar só erros de projetos reais
+
+# reported = Reports of this mistake:
+reported = Relatos deste erro:
+
+# sends-snapshot = { $node } sends its snapshot to { $to }.
+sends-snapshot = { $node } envia seu snapshot a { $to }.
+
+# saves = { $node } saves a snapshot through index { $index }.
+saves = { $node } salva um snapshot até o índice { $index }.
+
+# interrupted = { $node } crashes between the two writes of a snapshot.
+interrupted = { $node } cai entre as duas gravações de um snapshot.
+
+# task-commands = You will also need { $commands }.
+task-commands = Você também vai precisar de { $commands }.
+
+# answers-query = { $node } answers a read-only query.
+answers-query = { $node } responde a uma leitura.
+
+# steps-down = { $node } steps down.
+steps-down = { $node } renuncia.
+
+# vote-changed = A node has voted for two candidates in one term.
+vote-changed = Um nó votou em dois candidatos no mesmo mandato.
+
+# refused = The node refuses { $command }.
+refused = O nó recusa { $command }.

@@ -227,3 +227,36 @@ demands = 该性质要求：“{ $statement }”
 
 # repaired = The leader thus repairs the log: { $overwrite }
 repaired = 领导者由此修复日志：{ $overwrite }
+
+# instructive = The ten most instructive mistakes
+instructive = 最有启发的十个错误
+
+# only-reported = Show only mistakes that real projects have made
+only-reported = 只显示真实项目犯过的错误
+
+# reported = Reports of this mistake:
+reported = 此错误的相关报告：
+
+# sends-snapshot = { $node } sends its snapshot to { $to }.
+sends-snapshot = { $node } 把快照发给 { $to }。
+
+# saves = { $node } saves a snapshot through index { $index }.
+saves = { $node } 保存了截至索引 { $index } 的快照。
+
+# interrupted = { $node } crashes between the two writes of a snapshot.
+interrupted = { $node } 在快照的两次写盘之间崩溃。
+
+# task-commands = You will also need { $commands }.
+task-commands = 还需要用到 { $commands }。
+
+# answers-query = { $node } answers a read-only query.
+answers-query = { $node } 响应了只读查询。
+
+# steps-down = { $node } steps down.
+steps-down = { $node } 卸任。
+
+# vote-changed = A node has voted for two candidates in one term.
+vote-changed = 有节点在同一任期内投票给了两个候选者。
+
+# refused = The node refuses { $command }.
+refused = 节点拒绝执行 { $command }。

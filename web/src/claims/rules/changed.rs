@@ -7,6 +7,7 @@ use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::world::MessageKind as Kind;
 
 use crate::claims::claim::{Args, Pattern};
+use crate::words::paper::configuration;
 use crate::words::raft::{Note, Reasoning, Rule};
 
 use super::facts::Facts;
@@ -63,6 +64,18 @@ const CLAIMS: &[Claim] = &[
             (first..=last).any(|from| names(args.text(0), (from, last), f.is))
         })
     }),
+    ("X saves a snapshot through index {number}.", |f, args| {
+        f.is.snapshot_index == args.number(0) && f.was.snapshot_index != f.is.snapshot_index
+    }),
+    ("X crashes between the two writes of a snapshot.", |f, _| {
+        f.is.role().is_none() && f.is.snapshot_index > f.was.snapshot_index
+    }),
+    ("X steps down.", |f, _| {
+        f.was.role() != Some(Role::Follower) && f.has_role(Role::Follower)
+    }),
+    ("X answers a read-only query.", |f, _| {
+        f.was.role() == Some(Role::Leader)
+    }),
     ("X forgets its vote.", |f, _| {
         f.was.vote.is_some() && f.is.vote.is_none()
     }),
@@ -114,7 +127,7 @@ pub(super) fn judge(reasoning: &Reasoning, facts: &Facts<'_>) -> Vec<String> {
         if !reasoning
             .changed
             .iter()
-            .any(|it| Rule::of_paper(it.rule()) == Some(check.rule))
+            .any(|it| Rule::of_change(it) == Some(check.rule))
         {
             errors.push(format!("{:?} is not changed", check.rule));
         }
@@ -126,7 +139,8 @@ pub(super) fn judge(reasoning: &Reasoning, facts: &Facts<'_>) -> Vec<String> {
     }
     let whole = reasoning.sentence.text();
     if whole != format!("{}.", reasoning.title.text()) {
-        let text = with_parts(&whole, facts);
+        let uses = configuration(facts.is.node, &facts.is.configuration).text();
+        let text = with_parts(whole.replace(&uses, "").replace("  ", " ").trim(), facts);
         let untrue = text.split_inclusive(". ").filter(|sentence| {
             !PATTERNS.iter().zip(CLAIMS).any(|(pattern, (_, holds))| {
                 pattern

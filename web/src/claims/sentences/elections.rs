@@ -73,6 +73,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &["{node} has the only vote it needs."],
+        holds: |moment, args| has_votes(moment, args.node(0), 1) && needs(moment, args.node(0), 1),
+    },
+    Claim {
         says: &[
             "The {text} is on its way.",
             "Two more are on their way.",

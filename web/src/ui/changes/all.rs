@@ -1,21 +1,34 @@
 //! All rules with their changes, and the lessons in which etcd breaks a rule.
 
+use glassraft_core::systems::raft::RuleChange;
 use yew::prelude::*;
 
 use crate::model::Topic;
-use crate::session::{use_store, use_view};
-use crate::texts::exam;
+use crate::session::{ChangeCommand, use_store, use_view};
+use crate::texts::{changes, exam};
 use crate::ui::learn::topic_tile;
 use crate::ui::rules::Catalogue;
 use crate::ui::widgets::Hub;
+use crate::words::changes::{description, label};
 
 #[component]
 pub(crate) fn AllChanges() -> Html {
     let (store, progress) = (use_store(), use_view(|view| view.progress.clone()));
+    let offer = |change: RuleChange| {
+        let mistake = change.into();
+        html! {
+            <button type="button" data-testid="instructive" title={description(mistake)}
+                onclick={store.on_click(ChangeCommand::Show(mistake))}>{ label(mistake) }</button>
+        }
+    };
     html! {
         <Hub name="changes" headline={exam::all_rules()}>
-            { topic_tile(&store, &progress, Topic::Rules) }
+            <section class="tile">
+                <h3>{ changes::instructive() }</h3>
+                <div class="instructive">{ for RuleChange::INSTRUCTIVE.iter().copied().map(offer) }</div>
+            </section>
             <div class="rules" data-testid="rules"><Catalogue is_unfolded=true /></div>
+            { topic_tile(&store, &progress, Topic::Rules) }
         </Hub>
     }
 }

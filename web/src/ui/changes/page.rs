@@ -12,7 +12,7 @@ use crate::texts::{changes, explore, what_if};
 use crate::ui::what_if::Storyboard;
 use crate::ui::widgets::{Alone, Button, phrase_html};
 use crate::words::changes::{
-    HarmStory, Outcome, conditions, description, label, safety, size, verdict,
+    HarmStory, Outcome, conditions, description, has_task, label, safety, size, verdict,
 };
 
 #[derive(PartialEq, Properties)]
@@ -60,6 +60,12 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
                 if story.is_none() { <p>{ description(mistake) }</p> }
                 if let Some(text) = conditions(mistake).filter(|_| !is_covered) { <p data-testid="conditions">{ text.text() }</p> }
                 if let Some(told) = story { <p>{ size(&told.runs.script).text() }</p> }
+                if !mistake.reports().is_empty() {
+                    <p class="reports" data-testid="reports">
+                        { changes::reported() }
+                        for report in mistake.reports() { <a href={report.url} target="_blank" rel="noopener noreferrer">{ report.project }</a> }
+                    </p>
+                }
             </header>
             if let Some(HarmStory { runs, panels, outcomes: [changed, correct] }) = story {
                 <Storyboard key={mistake.name()} panels={Rc::clone(panels)} first={0} marked={runs.decisive + 1} />
@@ -105,7 +111,7 @@ fn buttons(store: &Store, mistake: Mistake) -> Html {
                     if harm != Harm::NotFound {
                         <Button primary=true test_id="play-change" label={what_if::play()} onclick={store.on_click(ChangeCommand::Play(change))} />
                     }
-                    if matches!(harm, Harm::Safety(_) | Harm::Progress) {
+                    if has_task(change) {
                         <Button test_id="find-harm" label={changes::find()} onclick={store.on_click(ChangeCommand::Find(change))} />
                     }
                     <Button test_id="ask-class" label={changes::ask()} onclick={store.on_click(ChangeCommand::AskClass(change))} />

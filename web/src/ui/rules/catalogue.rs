@@ -1,13 +1,20 @@
 //! The lists of all rules, each with the ways to get it wrong.
 
+use std::cell::Cell;
+
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::Mistake;
 use crate::session::{ChangeCommand, Store, View, use_store, use_view};
 use crate::texts::{changes, raft_rules};
-use crate::words::changes::{client_rule, label, rule_of};
+use crate::words::changes::{client_rule, label, projects, rule_of};
 use crate::words::raft::{Group, Rule};
+
+thread_local! {
+    /// The state of the filter, which stays while the user goes from the list to a change and back.
+    static ONLY_REPORTED: Cell<bool> = const { Cell::new(false) };
+}
 
 /// What the lists show of the view.
 #[derive(Clone, PartialEq)]
@@ -46,14 +53,31 @@ pub(crate) struct CatalogueProps {
 pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
     let store = use_store();
     let choice = use_view(Choice::of);
+    let redraw = use_force_update();
+    let onchange = move |_| {
+        ONLY_REPORTED.set(!ONLY_REPORTED.get());
+        redraw.force_update();
+    };
+    let is_complete = props.is_unfolded || choice.shown.is_some();
     let lists = Lists {
         store,
         choice,
         is_unfolded: props.is_unfolded,
+        is_complete,
+        is_filtered: is_complete && ONLY_REPORTED.get(),
     };
     // Every group keeps its place, so that one that the user has opened stays open from step to step.
     let groups = Group::ALL.iter().filter_map(|group| lists.group(*group));
-    html! { <div class="rules-groups"><>{ for groups }</>{ lists.clients() }</div> }
+    html! {
+        <>
+            if is_complete {
+                <label class="rules-filter">
+                    <input type="checkbox" data-testid="only-reported" checked={lists.is_filtered} {onchange} />{ changes::only_reported() }
+                </label>
+            }
+            <div class="rules-groups"><>{ for groups }</>{ lists.clients() }</div>
+        </>
+    }
 }
 
 /// The changes that are in force, each with a button that ends it.
@@ -79,16 +103,28 @@ struct Lists {
     store: Store,
     choice: Choice,
     is_unfolded: bool,
+    /// Whether every change is listed, even if the system lacks its rule.
+    is_complete: bool,
+    /// Whether only the mistakes of real projects are.
+    is_filtered: bool,
 }
 
 impl Lists {
+    fn mistakes_of(&self, rule: Option<Rule>) -> Vec<Mistake> {
+        let own = Mistake::all().filter(|one| rule_of(*one) == rule);
+        own.filter(|one| !self.is_filtered || !one.reports().is_empty())
+            .collect()
+    }
+
     fn group(&self, group: Group) -> Option<Html> {
-        let mut own = group.rules_of(self.choice.system).peekable();
-        own.peek()?;
-        let rules = own.map(|rule| {
-            let mistakes = Mistake::all().filter(|one| rule_of(*one) == Some(rule));
-            self.rule(Some(rule), rule.text(), &mistakes.collect::<Vec<_>>())
+        let listed = group.rules().iter().filter_map(|&rule| {
+            let mistakes = self.mistakes_of(Some(rule));
+            let is_listed = self.is_complete && !mistakes.is_empty()
+                || !self.is_filtered && rule.is_of(self.choice.system);
+            is_listed.then(|| self.rule(Some(rule), rule.text(), &mistakes))
         });
+        let mut rules = listed.peekable();
+        rules.peek()?;
         let is_open = self.choice.shown.and_then(rule_of).map(Rule::group) == Some(group);
         Some(html! {
             <details key={format!("{group:?}")} data-testid="rule-group" open={is_open || self.is_unfolded}>
@@ -100,13 +136,15 @@ impl Lists {
     }
 
     fn clients(&self) -> Option<Html> {
-        let all: Vec<Mistake> = Mistake::all()
-            .filter(|one| rule_of(*one).is_none())
-            .collect();
+        let mut all = self.mistakes_of(None);
+        all.sort_by_key(|one| {
+            one.in_paper()
+                .map_or(usize::MAX, |change| change.rule() as usize)
+        });
         let by_rule = all.chunk_by(|one, next| client_rule(*one) == client_rule(*next));
         let rules = by_rule.map(|mistakes| self.rule(None, client_rule(mistakes[0]), mistakes));
         let is_open = self.choice.shown.is_some_and(|one| all.contains(&one));
-        self.choice.offers.then(|| {
+        (self.choice.offers && !all.is_empty()).then(|| {
             html! {
                 <details data-testid="client-rules" open={is_open || self.is_unfolded}>
                     <summary>{ changes::clients() }</summary>
@@ -123,7 +161,10 @@ impl Lists {
             let show = ChangeCommand::Show(*mistake);
             html! {
                 <button key={mistake.name()} type="button" data-testid={format!("change-{}", mistake.name())}
-                    aria-current={is_marked(mistake).then_some("true")} onclick={self.store.on_click(show)}>{ label(*mistake) }</button>
+                    aria-current={is_marked(mistake).then_some("true")} onclick={self.store.on_click(show)}>
+                    { label(*mistake) }
+                    if self.is_filtered { <small>{ projects(*mistake) }</small> }
+                </button>
             }
         };
         html! {

@@ -1,5 +1,6 @@
 //! A change as Markdown in the user's language: its run as a lesson, a question for a class, and a task.
 
+use glassraft_core::console::notation;
 use glassraft_core::harm::{Harm, Script};
 use glassraft_core::logs::Table;
 use glassraft_core::raft_log::LogEntry;
@@ -7,7 +8,7 @@ use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::trace::{Frame, NodeFrame};
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer};
 
-use crate::texts::{Argument, Phrase, Piece, changes, plan, series};
+use crate::texts::{Argument, Phrase, Piece, changes, list, plan, series};
 use crate::words::promises;
 
 use super::story::{HarmStory, correct_rule, opening, repair_after};
@@ -19,6 +20,18 @@ const KINDS: [&str; 4] = ["safety", "progress", "time", "none"];
 /// The faults with which even correct Raft can be stopped. A task about progress allows only those that it needs.
 const HINDRANCES: [&str; 7] = [
     "pause", "cut", "link", "message", "disk", "clock", "campaign",
+];
+
+/// The commands that a task allows only if its solution uses them, each with the name by which it does so.
+const MEANS: [(&str, &str); 8] = [
+    ("stand", "story"),
+    ("propose", "story"),
+    ("replicate", "story"),
+    ("snapshot", "story"),
+    ("member", "member"),
+    ("reconfigure", "member"),
+    ("hand", "hand"),
+    ("set", "set"),
 ];
 
 /// The lesson in which real nodes play the script, and then its decisive step with the correct rule.
@@ -68,15 +81,37 @@ pub(crate) fn vote_lesson(change: RuleChange) -> String {
     lesson.finish()
 }
 
-/// `None` unless the change can violate a property or stop progress, which is all that a judge can see in one run.
+/// Whether the change can violate a property or stop progress, which is all that a judge can see in one run. A task about
+/// progress allows neither manual sending nor other settings, because they can stop correct nodes too.
+pub(crate) fn has_task(change: RuleChange) -> bool {
+    let is_fair = |script: Script| {
+        let mut lines = script.steps().iter().flat_map(|step| Script::lines(step));
+        !lines.any(|line| {
+            line.starts_with("replicate")
+                || line.starts_with("set") && !line.starts_with("set manual")
+        })
+    };
+    match Harm::of(change) {
+        Harm::Safety(_) => true,
+        Harm::Progress => Script::of(change).is_some_and(is_fair),
+        _ => false,
+    }
+}
+
 pub(crate) fn harm_task(change: RuleChange) -> Option<String> {
-    let script = Script::of(change)?;
+    let script = Script::of(change).filter(|_| has_task(change))?;
     let all = script.steps().iter().flat_map(|step| Script::lines(step));
     let lines: Vec<&str> = all.filter(|line| !line.starts_with("set manual")).collect();
     let uses = |command: &str| lines.iter().any(|line| line.starts_with(command));
+    let needed = MEANS.iter().filter(|(command, _)| uses(command));
+    let allowed = Vec::from_iter(needed.map(|(_, means)| *means)).join(" ");
     let (mut task, text, goal, condition) = match Harm::of(change) {
         Harm::Safety(_) => (
-            begin(change, "manual on", &[("allow", "story")]),
+            begin(
+                change,
+                "manual on",
+                &[("allow", &format!("story {allowed}"))],
+            ),
             changes::task_safety(),
             changes::goal_safety(),
             "a property is violated",
@@ -84,9 +119,8 @@ pub(crate) fn harm_task(change: RuleChange) -> Option<String> {
         Harm::Progress => {
             let unused = HINDRANCES.into_iter().filter(|fault| !uses(fault));
             let forbidden = Vec::from_iter(unused).join(" ");
-            let story = if uses("stand") { "story" } else { "" };
             (
-                begin(change, "", &[("allow", story), ("forbid", &forbidden)]),
+                begin(change, "", &[("allow", &allowed), ("forbid", &forbidden)]),
                 changes::task_progress(),
                 changes::goal_progress(),
                 "failed writes > 0 while majority",
@@ -105,6 +139,13 @@ pub(crate) fn harm_task(change: RuleChange) -> Option<String> {
     hints.dedup();
     let (does, why) = (description(change.into()), qualified_verdict(change).text());
     task.text(&format!("{does} {}", markdown(&text)));
+    let further = ["reconfigure", "member", "snapshot"]
+        .into_iter()
+        .filter(|command| uses(command));
+    let commands = Vec::from_iter(further.map(|command| Piece::Code(command.to_owned())));
+    if !commands.is_empty() {
+        task.text(&markdown(&changes::task_commands(list(commands))));
+    }
     task.heading(&format!("Decisive goal: {goal}"));
     task.console(condition);
     task.heading("Hints");
@@ -152,10 +193,15 @@ fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
     } else {
         script
     };
+    // A step that correct nodes refuse has no events.
+    let accepted = shared
+        .iter()
+        .zip(runs.correct.steps())
+        .filter(|(_, played)| !played.events.is_empty());
     let again = format!("again keep {change}");
     let lines = [&*again]
         .into_iter()
-        .chain(shared.iter().flat_map(|step| Script::lines(step)));
+        .chain(accepted.flat_map(|(step, _)| Script::lines(step)));
     let decided = Phrase::from(correct_rule(change)).then(correct.decision.clone());
     let repair = repair_after(runs).filter(|_| is_unsafe && correct.rule.is_none());
     let text = repair
@@ -169,8 +215,19 @@ fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
 pub(crate) fn expect_logs(frame: &Frame) -> String {
     let terms = |node: &NodeFrame| {
         let entries = (1..=node.last_index()).filter_map(|index| node.entry(index));
-        entries.map(LogEntry::term).collect()
+        entries.map(LogEntry::term).collect::<Vec<_>>()
     };
+    if frame.nodes.iter().any(|node| node.first_index > 1) {
+        let each = frame.nodes.iter().map(|own| {
+            format!(
+                "log {} = {} from {}",
+                own.node,
+                notation::log(&terms(own)),
+                own.first_index
+            )
+        });
+        return format!("expect {}", Vec::from_iter(each).join(" and "));
+    }
     let logs = Table::of_logs(frame.nodes.iter().map(|node| terms(node)).collect());
     // A stuck cluster can go through more terms than a table has room for.
     logs.map_or("expect majority".to_owned(), |table| {

@@ -98,10 +98,7 @@ fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {
             (Some(both[side].sentence.clone()), values)
         }
         None if runs.script.steps()[runs.decisive] == Script::WRITE => Default::default(),
-        None => (
-            Some(caption(&runs.script, played, runs.decisive)),
-            Vec::new(),
-        ),
+        None => (until_difference(runs, played), Vec::new()),
     };
     // Only the sentence about a correct step gives its own reason.
     let rule = match (side, &telling) {
@@ -123,6 +120,17 @@ fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {
         values,
         ending,
     }
+}
+
+/// The captions from the decisive step to the first in which the two runs visibly differ.
+fn until_difference(runs: &Comparison, played: &PlayedScript) -> Option<Phrase> {
+    let told = |run, index| caption(&runs.script, run, index);
+    let last = (runs.decisive..runs.script.steps().len())
+        .take_while(|index| runs.script.steps()[*index] != Script::WRITE)
+        .find(|index| told(&runs.changed, *index) != told(&runs.correct, *index));
+    (runs.decisive..=last.unwrap_or(runs.decisive))
+        .map(|index| told(played, index))
+        .reduce(Phrase::then)
 }
 
 pub(super) fn correct_rule(change: RuleChange) -> &'static str {
@@ -176,6 +184,9 @@ fn caption(script: &Script, played: &PlayedScript, index: usize) -> Phrase {
     if script.steps()[index] == Script::WRITE {
         return Phrase::from(changes::let_run()).then(write_result(step));
     }
+    if step.events.is_empty() && !step.is_successful {
+        return changes::refused(Piece::Code(script.steps()[index].clone()));
+    }
     let earlier = index.checked_sub(1).map(|last| &played.steps()[last].frame);
     let told = Told {
         run: played.run(),
@@ -226,11 +237,17 @@ impl Told<'_> {
                 node,
                 event: NodeEvent::Halted { .. },
             } => return Some(changes::halts(*node)),
+            EventKind::Node {
+                node,
+                event: NodeEvent::Crashed(_),
+            } if self.is_interrupted(*node) => return Some(changes::interrupted(*node)),
             _ => return None,
         };
         Some(match (&**action, Order::of(action)) {
-            (Action::Crash { .. }, _) => return None,
-            (Action::Restart { .. }, _) => changes::restarts(node),
+            (Action::Crash { .. }, _) | (_, Some(Order::CrashInSnapshot)) => return None,
+            (Action::Restart { .. }, _) if self.has_acted(&Action::Crash { node }) => {
+                changes::restarts(node)
+            }
             (
                 Action::Message {
                     sent,
@@ -249,6 +266,9 @@ impl Told<'_> {
             }
             (_, Some(Order::Stand { term, .. })) => self.election(node, term)?,
             (_, Some(Order::Propose { count })) => phrase!(what_if::Appends, leader = node, count),
+            (_, Some(Order::Replicate { to, .. })) if self.has_sent_snapshot(to) => {
+                phrase!(changes::SendsSnapshot, node, to)
+            }
             (_, Some(Order::Replicate { to, through, .. })) => {
                 phrase!(changes::Sends, node, to, is_empty = through == Some(0))
             }
@@ -261,6 +281,26 @@ impl Told<'_> {
                 )
             }
         })
+    }
+
+    /// Whether a node's crash came in the middle of a snapshot.
+    fn is_interrupted(&self, node: NodeId) -> bool {
+        let [was, is] =
+            [self.before, self.after].map(|frame| frame.nodes[node.index()].snapshot_index);
+        is > was && self.has_acted(&Order::CrashInSnapshot.at(node))
+    }
+
+    fn has_acted(&self, action: &Action) -> bool {
+        let mut actions = self.run.recording().actions.iter();
+        actions.any(|recorded| recorded.action == *action)
+    }
+
+    fn has_sent_snapshot(&self, to: NodeId) -> bool {
+        self.events.iter().any(|event| matches!(event, EventKind::Sent { packet, .. } if packet.kind == MessageKind::Snapshot && packet.to == to))
+    }
+
+    fn has_snapshot_arrived(&self, to: NodeId) -> bool {
+        self.events.iter().any(|event| matches!(event, EventKind::Delivered { packet, .. } if packet.kind == MessageKind::Snapshot && packet.to == to))
     }
 
     /// `None` if the node has won, which is told among the results.
@@ -292,10 +332,14 @@ impl Told<'_> {
             } else if leads && term > was.term {
                 Some(phrase!(changes::Leads, node, term))
             } else if is.last_index() < was.last_index()
-                && is.entry(is.last_index()) == was.entry(is.last_index())
+                && (is.log.is_empty() || is.entry(is.last_index()) == was.entry(is.last_index()))
             {
                 let entries = entries(&(is.last_index() + 1..=was.last_index()));
                 Some(phrase!(changes::Deletes, node, entries))
+            } else if is.snapshot_index > was.snapshot_index.max(was.applied)
+                && self.has_snapshot_arrived(node)
+            {
+                Some(phrase!(changes::Saves, node, index = is.snapshot_index))
             } else if is.commit > was.commit {
                 let entries = entries(&(was.commit + 1..=is.commit));
                 Some(phrase!(changes::Commits, node, entries))

@@ -22,6 +22,16 @@ pub(crate) fn label(mistake: Mistake) -> String {
     }
 }
 
+/// The projects that have made a mistake.
+pub(crate) fn projects(mistake: Mistake) -> String {
+    let names: Vec<&str> = mistake
+        .reports()
+        .iter()
+        .map(|report| report.project)
+        .collect();
+    names.join(" · ")
+}
+
 /// What the changed node does, or what etcd's rule protects.
 pub(crate) fn description(mistake: Mistake) -> String {
     match mistake {
@@ -46,7 +56,7 @@ pub(crate) fn about(names: &[&str], system: SystemKind) -> String {
 /// `None` if it is about clients, for which Figure 2 has no rules.
 pub(crate) fn rule_of(mistake: Mistake) -> Option<Rule> {
     match mistake {
-        Mistake::Paper(change) => Rule::of_paper(change.rule()),
+        Mistake::Paper(change) => Rule::of_change(change),
         Mistake::EtcdOnly(rule) => (rule == BrokenRule::ChangeAtOnce).then_some(Rule::EnterJoint),
     }
 }
@@ -89,12 +99,13 @@ pub(crate) fn damage(promise: Promise) -> Option<&'static str> {
         Promise::LeaderCompleteness => changes::lacks_entry(),
         Promise::LogMatching => changes::logs_differ(),
         Promise::StateMachineSafety => changes::states_differ(),
+        Promise::PersistentVote => changes::vote_changed(),
         Promise::Linearizability => changes::wrong_response(),
         _ => return None,
     })
 }
 
-/// Under which conditions the verdict holds; `None` if a property can be violated.
+/// Under which conditions the verdict holds; `None` if it needs no qualification.
 pub(crate) fn conditions(mistake: Mistake) -> Option<Phrase> {
     paragraph(&harm::conditions(mistake.in_paper()?))
 }

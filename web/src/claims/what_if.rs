@@ -225,11 +225,19 @@ fn each_headline_holds_and_its_storyboard_ends_as_it_says() {
                 Asked::Loss(cell) | Asked::Survival(cell) => {
                     let term = table.term_at(cell).expect("the cell has an entry");
                     assert_eq!(numbers(&said), [cell.index, term], "{context}");
+                    // A snapshot holds the entries that are certain to survive, and no others.
+                    let is_certain = answered.fate(cell) == Some(Fate::Certain);
                     let holders = |figure: &Figure| {
                         figure
                             .entries()
                             .filter(|it| (it.index, it.term) == (cell.index, term))
                             .count()
+                            + figure
+                                .rows
+                                .iter()
+                                .filter_map(|row| row.snapshot)
+                                .filter(|(last, _)| is_certain && *last >= cell.index)
+                                .count()
                     };
                     if let Some(found) = on_majority.captures(&said) {
                         let count = holders(&Figure::of(answered, |_| false, None));

@@ -434,3 +434,6 @@ example-match = Was der Leader weiß
 
 # more = More
 more = Mehr
+
+# own-configuration = Each node counts by the latest configuration in its own log. A joint one needs a majority of the old members and of the new ones, and a node that has never been a member does not stand.
+own-configuration = Jeder Knoten zählt nach der letzten Konfiguration in seinem eigenen Log. Eine gemeinsame braucht eine Mehrheit der alten und der neuen Mitglieder, und wer nie Mitglied war, kandidiert nicht.

@@ -196,3 +196,4 @@ example-joint = Two majorities
 example-snapshot = The needed entries are compacted
 example-match = What the leader knows
 more = More
+own-configuration = Each node counts by the latest configuration in its own log. A joint one needs a majority of the old members and of the new ones, and a node that has never been a member does not stand.

@@ -434,3 +434,6 @@ example-match = Lo que sabe el líder
 
 # more = More
 more = Más
+
+# own-configuration = Each node counts by the latest configuration in its own log. A joint one needs a majority of the old members and of the new ones, and a node that has never been a member does not stand.
+own-configuration = Cada nodo cuenta según la última configuración de su propio log. Una conjunta exige mayoría de los miembros antiguos y de los nuevos, y quien nunca fue miembro no se presenta.

@@ -434,3 +434,6 @@ example-match = Ce que sait le leader
 
 # more = More
 more = Plus
+
+# own-configuration = Each node counts by the latest configuration in its own log. A joint one needs a majority of the old members and of the new ones, and a node that has never been a member does not stand.
+own-configuration = Chaque nœud compte selon la dernière configuration de son journal. Une configuration conjointe exige la majorité des anciens membres et des nouveaux, et un nœud qui n’a jamais été membre ne se présente pas.

@@ -426,3 +426,6 @@ example-match = リーダーが知っていること
 
 # more = More
 more = その他
+
+# own-configuration = Each node counts by the latest configuration in its own log. A joint one needs a majority of the old members and of the new ones, and a node that has never been a member does not stand.
+own-configuration = 各ノードは自分のログの最新の構成で数えます。ジョイント構成には新旧両方の過半数が必要で、メンバーになったことのないノードは立候補しません。

@@ -436,3 +436,6 @@ example-match = O que o líder sabe
 
 # more = More
 more = Mais
+
+# own-configuration = Each node counts by the latest configuration in its own log. A joint one needs a majority of the old members and of the new ones, and a node that has never been a member does not stand.
+own-configuration = Cada nó conta pela última configuração do próprio log. Uma conjunta exige maioria dos membros antigos e dos novos, e quem nunca foi membro não se candidata.

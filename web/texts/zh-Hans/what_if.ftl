@@ -426,3 +426,6 @@ example-match = 领导者所知道的
 
 # more = More
 more = 更多
+
+# own-configuration = Each node counts by the latest configuration in its own log. A joint one needs a majority of the old members and of the new ones, and a node that has never been a member does not stand.
+own-configuration = 每个节点按自己日志中最新的配置计票。联合配置需要新旧成员各自的多数，从未成为成员的节点不参选。

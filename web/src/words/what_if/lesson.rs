@@ -75,7 +75,7 @@ fn ask(lesson: &mut LessonWriter, answered: &Answered, topic: TableTopic) {
     };
     lesson.step(heading, situation, "expect no leader");
     // The figure shows the logs, but not what else the table states.
-    if answered.table != answered.table.logs_only() {
+    if answered.table != answered.table.logs_only() || answered.table.has_membership() {
         lesson.text(&format!("`{}`", answered.table));
     }
     lesson.text(&card.question.text());
@@ -93,6 +93,9 @@ fn ask(lesson: &mut LessonWriter, answered: &Answered, topic: TableTopic) {
             let rounds = history.iter().flat_map(|example| example.rounds().iter());
             let elections = rounds.flat_map(|round| sentences(round, Phase::Election));
             elections.chain(card.notes).fold(card.answer, Phrase::then)
+        }
+        TableTopic::Leaders if answered.table.has_membership() => {
+            Phrase::from(what_if::own_configuration()).then(plan::winners_marked())
         }
         TableTopic::Leaders => Phrase::from(what_if::not_length())
             .then(what_if::not_best())

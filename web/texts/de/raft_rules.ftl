@@ -398,8 +398,8 @@ single-change-short = Für einen Voter genügt ein Schritt
 # removed = Once the new configuration is committed, nodes outside it can shut down, and a leader outside it steps down.
 removed = Sobald die neue Konfiguration committet ist, dürfen Knoten, die nicht dazugehören, herunterfahren, und ein Leader, der nicht dazugehört, tritt zurück.
 
-# removed-short = A removed node shuts down
-removed-short = Ein entfernter Knoten fährt herunter
+# removed-short = A removed node withdraws
+removed-short = Ein entfernter Knoten zieht sich zurück
 
 # members-only = Ignore a reply from a node outside the configuration, and a snapshot whose configuration lacks this node.
 members-only = Ignoriere eine Antwort von einem Knoten außerhalb der Konfiguration und einen Snapshot, in dessen Konfiguration dieser Knoten fehlt.

@@ -160,7 +160,7 @@ leave-joint-short = Then switch to the new configuration
 single-change = A change of at most one voter needs no joint configuration, because the old and new majorities always overlap.
 single-change-short = One voter can change in a single step
 removed = Once the new configuration is committed, nodes outside it can shut down, and a leader outside it steps down.
-removed-short = A removed node shuts down
+removed-short = A removed node withdraws
 members-only = Ignore a reply from a node outside the configuration, and a snapshot whose configuration lacks this node.
 members-only-short = Only members take part
 

@@ -398,8 +398,8 @@ single-change-short = Un solo votante puede cambiar en un paso
 # removed = Once the new configuration is committed, nodes outside it can shut down, and a leader outside it steps down.
 removed = Una vez confirmada la configuración nueva, los nodos que quedan fuera pueden apagarse, y un líder que quede fuera renuncia.
 
-# removed-short = A removed node shuts down
-removed-short = Un nodo retirado se apaga
+# removed-short = A removed node withdraws
+removed-short = Un nodo eliminado se retira
 
 # members-only = Ignore a reply from a node outside the configuration, and a snapshot whose configuration lacks this node.
 members-only = Ignora la respuesta de un nodo ajeno a la configuración, y un snapshot cuya configuración no incluya a este nodo.

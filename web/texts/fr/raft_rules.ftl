@@ -398,8 +398,8 @@ single-change-short = Pour un seul votant, une étape suffit
 # removed = Once the new configuration is committed, nodes outside it can shut down, and a leader outside it steps down.
 removed = Une fois la nouvelle configuration validée, les nœuds qui n’en font pas partie peuvent s’arrêter, et un leader qui n’en fait pas partie se démet.
 
-# removed-short = A removed node shuts down
-removed-short = Un nœud retiré s’arrête
+# removed-short = A removed node withdraws
+removed-short = Un nœud retiré se met à l’écart
 
 # members-only = Ignore a reply from a node outside the configuration, and a snapshot whose configuration lacks this node.
 members-only = Ignorer la réponse d’un nœud hors de la configuration, ainsi qu’un snapshot dont la configuration n’inclut pas ce nœud-ci.

@@ -398,8 +398,8 @@ single-change-short = 投票ノード1台なら1段階で変更できる
 # removed = Once the new configuration is committed, nodes outside it can shut down, and a leader outside it steps down.
 removed = 新しい構成がコミットされたら、そこに含まれないノードは停止でき、含まれないリーダーは退任します。
 
-# removed-short = A removed node shuts down
-removed-short = 外されたノードは停止する
+# removed-short = A removed node withdraws
+removed-short = 削除されたノードは退く
 
 # members-only = Ignore a reply from a node outside the configuration, and a snapshot whose configuration lacks this node.
 members-only = 構成に含まれないノードからの応答と、このノードを構成に含まないスナップショットは無視します。

@@ -398,8 +398,8 @@ single-change-short = Um só votante pode mudar em um passo
 # removed = Once the new configuration is committed, nodes outside it can shut down, and a leader outside it steps down.
 removed = Efetivada a nova configuração, os nós que ficam fora dela podem se desligar, e um líder que fique fora renuncia.
 
-# removed-short = A removed node shuts down
-removed-short = Um nó removido se desliga
+# removed-short = A removed node withdraws
+removed-short = Um nó removido se retira
 
 # members-only = Ignore a reply from a node outside the configuration, and a snapshot whose configuration lacks this node.
 members-only = Ignore a resposta de um nó fora da configuração, assim como um snapshot cuja configuração não inclua este nó.

@@ -398,8 +398,8 @@ single-change-short = 单个投票成员可以一步变更
 # removed = Once the new configuration is committed, nodes outside it can shut down, and a leader outside it steps down.
 removed = 新配置提交之后，不在其中的节点可以关闭，不在其中的领导者则卸任。
 
-# removed-short = A removed node shuts down
-removed-short = 被移除的节点会关闭
+# removed-short = A removed node withdraws
+removed-short = 被移除的节点退出
 
 # members-only = Ignore a reply from a node outside the configuration, and a snapshot whose configuration lacks this node.
 members-only = 忽略配置之外的节点发来的回复，也忽略配置中不含本节点的快照。

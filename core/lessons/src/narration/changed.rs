@@ -25,6 +25,26 @@ pub(super) fn without_reasons(
         Sentence::TruncatedLog { .. } => return None,
         // The node may only have carried its vote into a new term.
         Sentence::Voted { .. } if changes.contains(RuleChange::KeepVoteInNewTerm) => return None,
+        // The node may have heard a leader without resetting its timer.
+        Sentence::StartedElection { timed_out, .. }
+            if changes.contains(RuleChange::KeepTimerOnRejection) =>
+        {
+            *timed_out = false;
+        }
+        // The index no longer tells whose snapshot it is.
+        Sentence::RestoredSnapshot { .. }
+            if [
+                RuleChange::SnapshotUncommitted,
+                RuleChange::InstallOldSnapshot,
+                RuleChange::DiscardLogOnSnapshot,
+                RuleChange::KeepTailOnSnapshot,
+                RuleChange::ConflictInSnapshot,
+            ]
+            .into_iter()
+            .any(|change| changes.contains(change)) =>
+        {
+            return None;
+        }
         Sentence::RejectedVote { reason, .. } => *reason = None,
         Sentence::SteppedDown { was_followed, .. } => *was_followed = false,
         _ => {}

@@ -144,9 +144,11 @@ pub(super) fn names(text: &str, entry: &LogEntry) -> bool {
     match Subject::of_entry(entry) {
         Subject::Empty(_) => text == "no-op",
         Subject::Object(object) => is_part_of(text, object.head.name.as_bytes()),
-        Subject::Command(command) => command
-            .split(' ')
-            .any(|word| is_part_of(text, word.as_bytes())),
+        Subject::Command(command) => text.split('←').all(|part| {
+            command
+                .split(' ')
+                .any(|word| is_part_of(part, word.as_bytes()))
+        }),
         subject => subject.value().is_none_or(|value| is_part_of(text, value)),
     }
 }

@@ -427,10 +427,13 @@ fn check_majorities(rendered: &Rendered<'_>) -> Result<(), String> {
             format!("“{}” has not committed", text(line))
         });
     }
+    let has_own_entry = |own: &NodeFrame| own.term_at(own.last_index()) == Some(own.term);
     let is_named = |own: &NodeFrame| {
         heading
             == match own.role() {
-                Some(Role::Leader) => format!("{}, entry {}:", own.node, own.last_index()),
+                Some(Role::Leader) if has_own_entry(own) => {
+                    format!("{}, entry {}:", own.node, own.last_index())
+                }
                 _ => format!("Votes for {}:", own.node),
             }
     };
@@ -440,7 +443,7 @@ fn check_majorities(rendered: &Rendered<'_>) -> Result<(), String> {
         .find(|own| is_named(own))
         .ok_or("nobody counts")?;
     let is_counted = |voter: &&NodeId| match node.role() {
-        Some(Role::Leader) => frame
+        Some(Role::Leader) if has_own_entry(node) => frame
             .progress(node.node, **voter)
             .is_some_and(|peer| peer.match_index() >= node.last_index()),
         _ => node.votes.contains(voter),

@@ -5,6 +5,7 @@ use glassraft_core::trace::{Frame, NodeFrame, NodeState};
 use glassraft_core::world::SystemKind;
 
 use crate::model::{DisplayState, Voice};
+use crate::session::View;
 use crate::words::{self, NodeFacts};
 
 /// A node without its timer, its log and its catalog.
@@ -99,4 +100,10 @@ pub(super) fn state_class(state: NodeState) -> &'static str {
         NodeState::Up(Role::Follower) | NodeState::Paused(_) => "follower",
         NodeState::Down | NodeState::Removed => "down",
     }
+}
+
+/// Whether a picture names the changed rules. In a built-in lesson on the paper's Raft, a name could give an answer away.
+pub(super) fn names_changes(view: &View) -> bool {
+    let scene = view.throttled.scene.as_ref();
+    view.setup.system_kind() != SystemKind::Raft || scene.is_none_or(|open| open.lesson.is_none())
 }

@@ -31,9 +31,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| {
             let mut later = moment.at_once();
             let node = args.node(0);
-            // A candidate that stands again in its term has its own vote already.
+            // A candidate that stands again in its term has its own vote already, and another may not record it.
             let repeats = settings(moment).breaks(RuleChange::StandInSameTerm)
-                && moment.node(node).vote == Some(node);
+                && moment.node(node).vote == Some(node)
+                || settings(moment).breaks(RuleChange::SkipOwnVotedFor);
             moment.action().is_some()
                 && (repeats || later.any(|event| {
                     matches!(event.kind, EventKind::Node { node: voter, event: NodeEvent::Voted { candidate, .. } }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts;
+use crate::ui::views::appearance::names_changes;
 use crate::ui::views::text_width::{bold_em, fitting_font};
 use crate::ui::widgets::px;
 use crate::words;
@@ -23,6 +24,7 @@ pub(super) struct ModifiedLabelProps {
 #[component]
 pub(super) fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
     let (names, system) = use_view(|view| (view.modifications(), view.setup.system_kind()));
+    let is_named = use_view(names_changes);
     if names.is_empty() {
         return html! {};
     }
@@ -34,7 +36,8 @@ pub(super) fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
         bold_em(&opening) + names_em,
         size.width - 2.0 * x,
         (measures.least, measures.small),
-    );
+    )
+    .filter(|_| is_named);
     let rules = names
         .iter()
         .map(|name| html! { <tspan dx={format!("{GAP_EM}em")}>{ *name }</tspan> });

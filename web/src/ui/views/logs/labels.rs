@@ -8,6 +8,7 @@ use glassraft_lessons::in_sight::NamedEntries;
 use crate::model::is_made_up;
 use crate::texts;
 use crate::ui::entries::value;
+use crate::words::ending;
 
 use super::super::text_width::text_em;
 use super::columns::GAP_EM;
@@ -33,9 +34,24 @@ pub(super) fn label(frame: &Frame, entry: &LogEntry, named: &NamedEntries) -> Op
         Subject::Empty(_) => Some(texts::logs_view::no_op().to_owned()),
         subject if frame.is_background(&subject) => None,
         _ if is_made_up(entry) && !named.values.contains(&value(entry, MAX_NAMED_CHARS)) => None,
+        // Beside the term, a bare number would read as further digits of it.
+        subject
+            if is_number(&subject)
+                && frame.nodes.iter().any(|node| node.has_paper_raft())
+                && !named.values.contains(&value(entry, MAX_NAMED_CHARS)) =>
+        {
+            let key = ending(subject.written_key()?, MAX_VALUE_CHARS);
+            Some(format!("{key}←{}", value(entry, MAX_VALUE_CHARS)))
+        }
         _ if named.indexes.contains(&entry.index()) => Some(value(entry, MAX_NAMED_CHARS)),
         _ => Some(value(entry, MAX_VALUE_CHARS)),
     }
+}
+
+fn is_number(subject: &Subject) -> bool {
+    subject
+        .value()
+        .is_some_and(|written| !written.is_empty() && written.iter().all(u8::is_ascii_digit))
 }
 
 /// Bold letters pick out a few values. If a text stresses more, their rings have to do.

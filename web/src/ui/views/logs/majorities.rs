@@ -37,8 +37,13 @@ fn count(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
             candidate.votes.clone(),
         ));
     }
-    let own = leader.filter(|node| node.last_index() > 0)?;
+    let own = leader?;
     let (node, index) = (own.node, own.last_index());
+    // Replicas commit no entry of an earlier term, so a new leader shows its votes. One from a table has none.
+    if own.term_at(index) != Some(own.term) {
+        return (own.votes.len() > 1)
+            .then(|| (&**own, whole_paper::votes_for(node), own.votes.clone()));
+    }
     let holders = frame
         .progress_of(node)
         .iter()

@@ -15,6 +15,7 @@ use crate::model::{PageView, Voice};
 use crate::session::View;
 use crate::words::changes::about;
 
+use super::super::appearance::names_changes;
 use super::super::data::{Fingerprint, KeyValues};
 use super::super::display::{DisplayKind, NARROW_PX};
 use super::super::geometry::Point;
@@ -48,6 +49,7 @@ pub(super) struct Sheet {
     pub(super) system: SystemKind,
     pub(super) voice: Voice,
     pub(super) broken_rules: Vec<&'static str>,
+    pub(super) names_changes: bool,
     /// What these rules protect, or what the changed nodes do.
     pub(super) about_broken_rules: String,
     pub(super) step: Option<Rc<RaftStep>>,
@@ -157,6 +159,7 @@ impl Sheet {
             frame: frame.clone(),
             system: view.setup.system_kind(),
             voice: view.voice,
+            names_changes: names_changes(view),
             about_broken_rules: about(&broken_rules, view.setup.system_kind()),
             broken_rules,
             step,

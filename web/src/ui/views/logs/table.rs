@@ -154,7 +154,7 @@ fn modified(sheet: &Sheet) -> Option<Html> {
         sheet.broken_rules.join(", ")
     );
     let room = sheet.log_right - sheet.log_left;
-    let fits = text_em(&whole) * BOLD * heights.small <= room;
+    let fits = sheet.names_changes && text_em(&whole) * BOLD * heights.small <= room;
     Some(html! {
         <text class="modified" x={px(sheet.log_left)} y={px(heights.header_line(true))} dy="0.36em"
             font-size={px(heights.small)} data-testid="modified">

@@ -162,7 +162,11 @@ fn broken(part: &Part, room_em: f64) -> Vec<Part> {
     let mut lines: Vec<String> = Vec::new();
     for word in texts::unbreakable(text) {
         match lines.last_mut() {
-            Some(line) if width_em(format!("{line}{word}").trim_end(), class) <= room_em => {
+            // A range in a configuration, such as {1–3}, stays in one piece.
+            Some(line)
+                if line.ends_with('–')
+                    || width_em(format!("{line}{word}").trim_end(), class) <= room_em =>
+            {
                 line.push_str(word);
             }
             _ => lines.push(word.to_owned()),

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use glassraft_core::etcd_api::Error;
-use glassraft_core::practice::{Message, Part, Question, Sheet};
+use glassraft_core::practice::{Kind, Message, Part, Question, Sheet};
 use glassraft_core::task::{Task, built_in_tasks};
 use glassraft_core::trace::{Run, TraceHash};
 use glassraft_core::world::{Action, EventId, EventKind, Setup, StreamEvent, SystemKind};
@@ -220,12 +220,17 @@ fn sheets_of_questions_have_the_released_hashes() {
         (u64::MAX, 7, 0x64fe_bf0c_da04_59b7),
     ];
     let fnv = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
-    let found = SHEETS.map(|(seed, number, _)| {
-        let variant = Sheet::new(seed, &[], 60).expect("a sheet").variant(number);
+    let hash = |seed, kinds: &[Kind], number| {
+        let variant = Sheet::new(seed, kinds, 60)
+            .expect("a sheet")
+            .variant(number);
         let text: String = variant.questions().iter().map(essence).collect();
-        (seed, number, text.bytes().fold(0xcbf2_9ce4_8422_2325, fnv))
-    });
+        text.bytes().fold(0xcbf2_9ce4_8422_2325, fnv)
+    };
+    let found = SHEETS.map(|(seed, number, _)| (seed, number, hash(seed, &[], number)));
     assert_eq!(found, SHEETS, "seed, variant and hash");
+    let further = [Kind::Membership, Kind::Snapshot, Kind::Timing];
+    assert_eq!(hash(1, &further, 1), 0x1617_bb17_6d25_c6c4, "{further:?}");
 }
 
 /// Links that students have handed in depend on these lines, so they are never recorded anew. A new task adds its own.

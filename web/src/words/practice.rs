@@ -1,16 +1,19 @@
 //! A practice question in words, also for those who cannot see its picture.
 
 use glassraft_core::base::NodeId;
-use glassraft_core::practice::{Field, Question, Record, ShownNode};
+use glassraft_core::practice::{Field, Question, Record};
 
 use crate::texts::{self, Phrase, Piece, phrase, told};
+
+/// The most nodes in a question, which may name some that it does not show.
+const MAX_NODES: u8 = 5;
 
 /// What the question asks, with the names of nodes marked.
 pub(crate) fn prompt(question: &Question) -> Phrase {
     let text = told(question.prompt());
     let (mut pieces, mut rest) = (Vec::new(), text.as_str());
     let first_name = |part: &str| {
-        let nodes = question.rows().iter().map(ShownNode::node);
+        let nodes = NodeId::first(MAX_NODES);
         let found = nodes.filter_map(|node| Some((part.find(&node.to_string())?, node)));
         found.min()
     };

@@ -49,8 +49,7 @@ impl Case for Arrival {
         let next_term = log.last()? + 1;
         let mut senders = log.clone();
         match self {
-            Self::Overtaken => senders.truncate(compacted),
-            Self::EarlierTerm | Self::Matching => senders.truncate(inner),
+            Self::EarlierTerm | Self::Overtaken | Self::Matching => {}
             Self::Conflicting => {
                 senders.truncate(inner - 1);
                 senders.push(next_term);
@@ -63,7 +62,11 @@ impl Case for Arrival {
             Self::Overtaken => term,
             _ => term - dice.below(2),
         };
-        let index = senders.len() - usize::from(self == Self::Overtaken);
+        let index = match self {
+            Self::Overtaken => compacted - 1,
+            Self::Beyond => senders.len(),
+            _ => inner,
+        };
         senders.push(term);
         Some(Rc::new(Install {
             arrival: self,
@@ -240,7 +243,7 @@ impl Subject for Install {
                 count = count
             ),
             lines: format!(
-                "hand {to} InstallSnapshot from {from} {}\nexpect first = {} on {to} and last = {} on {to}",
+                "hand {to} InstallSnapshot from {from} {}\nexpect first = {} on {to} and last = {} on {to} and no property is violated",
                 joined(self.fields(), " "),
                 index + 1,
                 index + count

@@ -232,7 +232,7 @@ impl Subject for Race {
         };
         let links = self
             .links()
-            .map(|(one, other, delay)| format!("{one}–{other} {delay} ms"));
+            .map(|(one, other, delay)| format!("{one}–{other}\u{a0}{delay}\u{a0}ms"));
         let times = (0..CHOICES).map(|step| time + GRID_MS * step - GRID_MS * self.earlier_choices);
         let other_time = dice
             .pick(times.clone().filter(|other| *other != time))

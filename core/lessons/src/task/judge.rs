@@ -271,10 +271,13 @@ impl Judge {
 
     fn read_event(&mut self, id: EventId, event: &Event) {
         self.frame.apply(event);
-        if let Some(observer) = &mut self.observer {
+        // A second vote violates a property in the event that sends it, which is otherwise routine.
+        let violates = self.observer.as_mut().is_some_and(|observer| {
+            let earlier = observer.violations();
             observer.observe(id, event);
-        }
-        if is_routine(event) {
+            observer.violations() > earlier
+        });
+        if is_routine(event) && !violates {
             return;
         }
         let system = self.task.preparation.setup.system_kind();

@@ -73,7 +73,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has the only vote it needs."],
+        says: &[
+            "{node} has the only vote it needs.",
+            "{node} counts the only raised hand it needs.",
+        ],
         holds: |moment, args| has_votes(moment, args.node(0), 1) && needs(moment, args.node(0), 1),
     },
     Claim {

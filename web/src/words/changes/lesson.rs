@@ -93,6 +93,15 @@ pub(crate) fn has_task(change: RuleChange) -> bool {
     };
     match Harm::of(change) {
         Harm::Safety(_) => true,
+        // On the slow links that these two need, a single write can time out at correct nodes as well.
+        Harm::Progress
+            if matches!(
+                change,
+                RuleChange::BackUpAgain | RuleChange::KeepTimerOnVote
+            ) =>
+        {
+            false
+        }
         Harm::Progress => Script::of(change).is_some_and(is_fair),
         _ => false,
     }

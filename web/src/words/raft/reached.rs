@@ -55,6 +55,9 @@ impl<'a> Input<'a> {
             C::AcceptOldLeader => is_old && self.has(Append, |_| true),
             C::SkipPrevLogTerm | C::SkipLogCheck | C::AppendAtEnd => checks_log,
             C::SkipHeartbeatCheck => checks_log && self.has(Append, |it| it.entries == 0),
+            C::AcknowledgeWholeLog if led => {
+                self.has(AppendResponse, |reply| !reply.reject) || accepts(&|_| true)
+            }
             C::TruncateAlways | C::AcknowledgeWholeLog => accepts(&|_| true),
             C::TruncateNever | C::KeepTail | C::AppendAgain | C::AcknowledgeUnsynced => {
                 accepts(&|it| it.entries > 0)
@@ -223,6 +226,7 @@ impl<'a> Input<'a> {
                     || is_ruled(Ruling::SnapshotInterrupted) && !is_offered
             }
             C::ShortenBeforeSaving => after.snapshot_index > before.snapshot_index,
+            C::KeepLogOnSnapshot if before.snapshot_index >= before.first_index => is_offered,
             // A snapshot that is handled in the correct way leaves a ruling.
             C::DiscardLogOnSnapshot
             | C::KeepLogOnSnapshot

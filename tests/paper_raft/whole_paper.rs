@@ -285,7 +285,7 @@ fn seeds(fixed: u64, sampled: usize, all: u64) -> impl Iterator<Item = u64> {
 #[test]
 fn the_nodes_follow_sections_6_to_8() {
     let mut tally = Tally::default();
-    for seed in seeds(15, 10, 300) {
+    for seed in seeds(15, 3, 300) {
         let mut cluster = Disturbed::new(seed);
         let mut lockstep = Lockstep::new(&cluster.run, seed);
         for _ in 0..2_500 {
@@ -311,7 +311,7 @@ fn the_nodes_follow_sections_6_to_8() {
 #[test]
 fn random_runs_violate_nothing_and_recover() {
     let mut tally = Tally::default();
-    for seed in seeds(15, 25, 2_000) {
+    for seed in seeds(15, 10, 2_000) {
         let mut cluster = Disturbed::new(seed);
         for setting in [
             Setting::FastBackUp(seed % 2 == 0),

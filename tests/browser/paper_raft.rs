@@ -73,10 +73,10 @@ fn choose_at(page: &Page, node: u64, item: &str) -> Result<()> {
 
 #[test]
 fn snapshots_and_membership_changes_need_no_console() -> Result<()> {
-    with_page("whole-paper", "#nodes=3&seed=7", |page| {
+    with_page("whole-paper", "#nodes=5&seed=7", |page| {
         page.click_in_menu("run-menu", "system-raft")?;
         let leader = page.leader_after(0)?.id;
-        let follower = leader % 3 + 1;
+        let follower = leader % 5 + 1;
         page.click("picture-logs")?;
         choose_at(page, follower, "menu-crash-in-snapshot")?;
         choose_at(page, follower, "menu-hand-message")?;
@@ -90,7 +90,7 @@ fn snapshots_and_membership_changes_need_no_console() -> Result<()> {
         page.wait_for("the focus", &format!("{FOCUSED} === 'voters-voters'"))?;
         retype(page, "n1 n2")?;
         press(page, "Enter")?;
-        page.wait_for_text("picture", "{1–3}+{1,2}")?;
+        page.wait_for_text("picture", "{1–5}+{1,2}")?;
         page.wait_for_text("majorities", "of 2 new")?;
         page.check_accessibility()
     })

@@ -88,7 +88,9 @@ impl Walk {
             (15, Some(at)) => Order::AddMember(node).at(at),
             (16, Some(at)) => Order::RemoveMember(node).at(at),
             (17, _) => Order::Snapshot(Some(
-                real[node.index()].applied.saturating_sub(dice.roll(2)),
+                real[node.index()]
+                    .last_applied()
+                    .saturating_sub(dice.roll(2)),
             ))
             .at(node),
             (_, Some(at)) => Order::Replicate {
@@ -137,7 +139,7 @@ impl Walk {
             if !is_stated() {
                 own.log[..usize::try_from(own.snapshot.saturating_sub(1)).unwrap()].fill(0);
             }
-            let bare = Row::new(Some(own.log)).with_snapshot(own.snapshot);
+            let bare = Row::new(Some(own.log.clone())).with_snapshot(own.snapshot);
             if share == 0 {
                 return bare;
             }
@@ -148,7 +150,7 @@ impl Walk {
                 .with_vote(is_stated().then_some(own.vote))
                 .with_candidacy(own.votes.is_some() && is_stated())
                 .with_commit((!own.is_down && is_stated()).then_some(own.commit))
-                .with_applied((!own.is_down && is_stated()).then_some(own.applied));
+                .with_applied((!own.is_down && is_stated()).then_some(own.last_applied()));
             for (peer, index) in self.start.nodes().zip(own.match_index.unwrap_or_default()) {
                 row = row.with_match_index(
                     peer,

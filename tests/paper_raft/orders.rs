@@ -339,3 +339,16 @@ fn an_idle_cluster_sends_only_heartbeats_and_takes_no_raft_step() {
     }
     assert_eq!(heartbeats, 400);
 }
+
+#[test]
+fn last_applied_follows_a_commit_index_that_a_program_changes() {
+    for commit in [1, 3] {
+        let Order::Load(mut rows) = load("111 111 111; n1 commit 2") else {
+            panic!("a table is loaded");
+        };
+        rows[0].commit = commit;
+        assert_eq!(rows[0].last_applied(), commit);
+        let words = Order::Load(rows).to_string();
+        assert!(!words.contains("applied"), "{words}");
+    }
+}

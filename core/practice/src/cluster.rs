@@ -44,7 +44,7 @@ impl Cluster {
         // A question shows none of these, and may have changed commitIndex or the role on which they depend.
         let mut nodes = state.clone();
         for node in &mut nodes {
-            (node.applied, node.match_index, node.votes) = (node.commit, None, None);
+            (node.applied, node.match_index, node.votes) = (None, None, None);
         }
         cluster.tell_all(&Order::Load(nodes));
         if let Some(change) = change {

@@ -128,13 +128,15 @@ pub fn inspect(node: &dyn Any) -> Option<LoadedNode> {
     let candidate = server.filter(|server| server.raft.role() == Role::Candidate);
     let machine = node.machine()?;
     let members = &machine.members.voters;
+    let commit = server.map_or(log.hard_state().commit, |server| server.raft.commit_index());
+    let applied = server.map_or(0, |server| server.last_applied);
     Some(LoadedNode {
         log: (1..=log.last())
             .map(|index| log.term_at(index).unwrap_or(0))
             .collect(),
         term: log.hard_state().term,
         vote: NodeId::from_raft(log.hard_state().vote),
-        commit: server.map_or(log.hard_state().commit, |server| server.raft.commit_index()),
+        commit,
         next_index: leader.map(|leader| leader.progress().map(|of| of.next_index()).collect()),
         is_down: server.is_none(),
         members: (members.len() < machine.nodes.into()).then(|| members.clone()),
@@ -144,7 +146,7 @@ pub fn inspect(node: &dyn Any) -> Option<LoadedNode> {
             .filter_map(|entry| Some((entry.index(), configuration_of(entry)?)))
             .collect(),
         snapshot: log.snapshot_index(),
-        applied: server.map_or(0, |server| server.last_applied),
+        applied: (applied != commit).then_some(applied),
         match_index: leader.map(|leader| leader.progress().map(|of| of.match_index()).collect()),
         votes: candidate.map(|candidate| {
             machine

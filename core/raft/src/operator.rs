@@ -208,7 +208,7 @@ fn check_load(world: &World<PaperRaft>, rows: &[LoadedNode]) -> Checked {
         )?;
         check_configurations(world, row)?;
         ensure_valid(
-            (row.snapshot..=row.commit).contains(&row.applied),
+            (row.snapshot..=row.commit).contains(&row.last_applied()),
             "lastApplied",
             "from the end of the node's snapshot to its commitIndex",
         )?;

@@ -29,8 +29,8 @@ pub struct LoadedNode {
     pub configurations: Vec<(u64, Configuration)>,
     /// The index up to which a snapshot has replaced the entries, or 0.
     pub snapshot: u64,
-    /// Its lastApplied.
-    pub applied: u64,
+    /// Its lastApplied; `None` if that equals its commitIndex.
+    pub applied: Option<u64>,
     /// If it leads, its matchIndex for each node; `None` if all are 0.
     pub match_index: Option<Vec<u64>>,
     /// If it is a candidate, the other nodes whose votes it has counted.
@@ -38,6 +38,13 @@ pub struct LoadedNode {
 }
 
 impl LoadedNode {
+    /// Its lastApplied, whether the row names it or not.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn last_applied(&self) -> u64 {
+        self.applied.unwrap_or(self.commit)
+    }
+
     pub(crate) fn rows_of(table: &Table) -> Result<Vec<Self>, TableError> {
         let starts = table.to_start()?;
         let rows = starts.iter().map(|start| Self {
@@ -52,7 +59,7 @@ impl LoadedNode {
             members: start.members().map(<[NodeId]>::to_vec),
             configurations: start.configurations().to_vec(),
             snapshot: start.snapshot(),
-            applied: start.applied(),
+            applied: Some(start.applied()).filter(|index| *index != start.commit()),
             match_index: table
                 .nodes()
                 .any(|peer| start.match_index(peer) > 0)
@@ -97,7 +104,7 @@ impl LoadedNode {
             ),
             (
                 "applied",
-                (self.applied < *commit).then(|| self.applied.to_string()),
+                (self.last_applied() < *commit).then(|| self.last_applied().to_string()),
             ),
             ("match", match_index.as_deref().map(list)),
             ("votes", self.votes.as_deref().filter(|_| stands).map(list)),
@@ -136,7 +143,7 @@ impl LoadedNode {
             members: None,
             configurations: Vec::new(),
             snapshot: 0,
-            applied: number(commit)?,
+            applied: None,
             match_index: None,
             votes: None,
         };
@@ -145,7 +152,7 @@ impl LoadedNode {
             match field.split_once('=')? {
                 ("members", names) => row.members = Some(nodes(names)?),
                 ("snapshot", index) => row.snapshot = number(index)?,
-                ("applied", index) => row.applied = number(index)?,
+                ("applied", index) => row.applied = Some(number(index)?),
                 ("match", indexes) => row.match_index = Some(read_list(indexes, number)?),
                 ("votes", names) => row.votes = Some(nodes(names)?),
                 (index, names) => {

@@ -168,7 +168,7 @@ impl Server {
             host.emit(NodeEvent::Synced { through });
         }
         self.report_configuration(host);
-        self.apply_through(row.applied, host);
+        self.apply_through(row.last_applied(), host);
         if row.snapshot > 0
             && let Some(snapshot) = self.snapshot_through(row.snapshot)
         {

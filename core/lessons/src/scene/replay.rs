@@ -73,7 +73,7 @@ fn held(run: &Run, node: NodeId) -> Option<Held> {
         log: real.log,
         configurations: real.configurations,
         snapshot: usize::try_from(real.snapshot).ok()?,
-        applied: usize::try_from(real.applied).ok()?,
+        applied: usize::try_from(real.applied.unwrap_or(real.commit)).ok()?,
         is_candidate: real.votes.is_some(),
         matched: real
             .match_index

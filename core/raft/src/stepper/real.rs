@@ -95,7 +95,7 @@ impl Stepper {
         let reaction = Reaction {
             before_crash: row.is_down.then(|| NodeState {
                 commit: row.commit,
-                applied: row.applied,
+                applied: row.last_applied(),
                 ..state.clone()
             }),
             state,

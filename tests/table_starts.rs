@@ -402,3 +402,21 @@ fn the_logs_of_a_correct_run_are_never_impossible() {
     }
     assert!(unsynced > 0);
 }
+
+#[test]
+fn an_address_keeps_the_pluses_and_brackets_of_configurations_and_snapshots() {
+    for text in [
+        "11 1 1 11 -; members n1 n2 n3; entry 2 is n1 n2 n3 + n3 n4 n5",
+        "12 1 1 12 -; entry 2 is {1,2,3}+{3,4,5}",
+        "11(+n4) 1 1 -; members n1 n2 n3",
+        "11 snapshot(5,3)34 snapshot(5,3)",
+    ] {
+        let written = TableStart::new(text.parse().unwrap(), 1).to_fragment();
+        let escaped = text.replace('+', "%2B").replace(' ', "%20");
+        let typed = format!("(see #logs={}).", text.replace(' ', "+"));
+        for address in [written, format!("logs={escaped}"), typed] {
+            let read = TableStart::from_address(&address).unwrap().unwrap();
+            assert_eq!(*read.table(), text.parse().unwrap(), "{address}");
+        }
+    }
+}

@@ -46,6 +46,14 @@ pub(super) fn parameters(address: &str) -> Vec<String> {
         "-_="
     };
     let is_added = |sign: char| !sign.is_alphanumeric() && !signs.contains(sign);
-    let all = fragment.trim_end_matches(is_added).split('&');
+    let mut kept = fragment.trim_end_matches(is_added);
+    // A bracket that the table has opened is its own, too.
+    while last.starts_with(LOGS)
+        && fragment[kept.len()..].starts_with([')', '}'])
+        && kept.matches(['(', '{']).count() > kept.matches([')', '}']).count()
+    {
+        kept = &fragment[..=kept.len()];
+    }
+    let all = kept.split('&');
     all.map(str::to_owned).collect()
 }

@@ -161,7 +161,34 @@ impl TableStart {
         let text = all
             .iter()
             .find_map(|parameter| parameter.strip_prefix(LOGS))?;
-        Some(text.replace('+', " "))
+        Some(Self::decoded(text))
+    }
+
+    /// The text for the value of `logs=`. A plus stands for a space, unless it belongs to a configuration: then it lies
+    /// between two spaces, or opens a bracket.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn decoded(value: &str) -> String {
+        let marked = value.replace("+++", " + ");
+        let parts: Vec<String> = marked
+            .split(" + ")
+            .map(|part| {
+                let pieces: Vec<String> = part
+                    .split("(+")
+                    .map(|piece| piece.replace('+', " "))
+                    .collect();
+                pieces.join("(+")
+            })
+            .collect();
+        // Whoever has kept the spaces means every plus.
+        let literal = value.contains(' ').then(|| value.to_owned());
+        let mut readings = literal.into_iter().chain([parts.join(" + ")]);
+        readings
+            .find(|text| {
+                text.parse()
+                    .is_ok_and(|table: Table| table.has_membership())
+            })
+            .unwrap_or_else(|| value.replace('+', " "))
     }
 
     /// Reads an address or its fragment; `None` if it has no `logs=`. The table may be impossible.

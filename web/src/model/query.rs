@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use glassraft_core::base::Wording;
 use glassraft_core::logs::Table;
+use glassraft_core::share::TableStart;
 use glassraft_core::systems::raft::{RuleChange, RuleChanges};
 use glassraft_explore::{Goal, Outcome, Question};
 use glassraft_lessons::search::{BOUNDS, question_about};
@@ -129,7 +130,7 @@ impl Query {
                 self.changes = self.changes.union(named);
             }
             ("goal", text) => self.goal = text.replace('+', " "),
-            ("logs", text) => self.table = text.replace('+', " "),
+            ("logs", text) => self.table = TableStart::decoded(text),
             (name, number) => {
                 let bound = BOUNDS.iter().find(|bound| bound.name == name)?;
                 self.bounds.insert(bound.name, number.parse().ok()?);

@@ -9,6 +9,9 @@ use glassraft_lessons::paper::{configuration_entries, snapshot_of};
 use super::members::members_label;
 use super::node::DisplayState;
 
+/// Only a snapshot makes a figure wider than this. Its equal columns are then folded.
+const MAX_UNFOLDED_COLUMNS: usize = 40;
+
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Figure {
     pub(crate) first_index: u64,
@@ -82,6 +85,23 @@ impl FigureRow {
         }
     }
 
+    pub(crate) fn entry(&self, index: u64) -> Option<&FigureEntry> {
+        self.entries
+            .as_ref()?
+            .iter()
+            .find(|entry| entry.index == index)
+    }
+
+    /// Whether an index looks like the one before it.
+    fn repeats_at(&self, index: u64) -> bool {
+        let look = |at| {
+            let entry = self.entry(at).map(|entry| FigureEntry { index, ..*entry });
+            let is_covered = self.snapshot.is_some_and(|(last, _)| at <= last);
+            (entry, is_covered, self.configuration_at(at))
+        };
+        look(index) == look(index - 1)
+    }
+
     pub(crate) fn configuration_at(&self, index: u64) -> Option<&Configuration> {
         let found = self.configurations.iter().find(|(at, _)| *at == index);
         found.map(|(_, configuration)| configuration)
@@ -153,6 +173,22 @@ impl Figure {
         lengths.max().unwrap_or(0)
     }
 
+    /// The indexes to draw, for at least so many columns. `None` stands for those that look like both of their neighbours.
+    pub(crate) fn shown_indexes(&self, least: usize) -> Vec<Option<u64>> {
+        let count = self.columns().max(least);
+        let inner = self.first_index + 1..self.first_index + count as u64 - 1;
+        let is_folded = |index: &u64| {
+            let is_plain = |row: &FigureRow| row.repeats_at(*index) && row.repeats_at(index + 1);
+            count > MAX_UNFOLDED_COLUMNS && inner.contains(index) && self.rows.iter().all(is_plain)
+        };
+        let all = (self.first_index..).take(count);
+        let mut shown: Vec<_> = all
+            .map(|index| (!is_folded(&index)).then_some(index))
+            .collect();
+        shown.dedup();
+        shown
+    }
+
     /// The logs in words for a screen reader, node by node.
     pub(crate) fn to_text(&self) -> String {
         let row = |row: &FigureRow| {
@@ -182,5 +218,27 @@ pub(crate) fn state_of(leads: bool, is_down: bool) -> DisplayState {
         (true, _) => DisplayState::Crashed,
         (_, true) => DisplayState::Up(Role::Leader),
         _ => DisplayState::Up(Role::Follower),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_snapshot_is_folded_beside_a_short_log() {
+        let shown = |last| {
+            let row = |node| FigureRow::new(node, state_of(false, false), Some(Vec::new()));
+            let mut rows: Vec<_> = NodeId::first(2).map(row).collect();
+            rows[0].snapshot = Some((last, 2));
+            rows[1].entries = Some(vec![FigureEntry::plain(1, 1, None)]);
+            Figure {
+                first_index: 1,
+                rows,
+            }
+            .shown_indexes(0)
+        };
+        assert_eq!(shown(110), [Some(1), Some(2), None, Some(110)]);
+        assert_eq!(shown(5), [1, 2, 3, 4, 5].map(Some));
     }
 }

@@ -87,7 +87,8 @@ fn draw_ballot((term, vote): (u64, Option<NodeId>)) -> Html {
 
 /// The columns of a figure. One with a configuration is wider than the others.
 pub(super) struct Grid {
-    first_index: u64,
+    /// The index of each column; `None` for one that stands for a stretch of equal ones.
+    shown: Vec<Option<u64>>,
     /// The left edge of each column, and the right edge of the last.
     edges: Vec<f64>,
 }
@@ -96,19 +97,17 @@ impl Grid {
     /// It has at least so many columns.
     pub(super) fn of(figure: &Figure, columns: usize) -> Self {
         let (mut right, mut edges) = (LEFT, vec![LEFT]);
-        for index in (figure.first_index..).take(figure.columns().max(columns)) {
+        let shown = figure.shown_indexes(columns);
+        for &index in &shown {
             let labels = figure
                 .rows
                 .iter()
-                .filter_map(|row| row.configuration_at(index))
+                .filter_map(|row| row.configuration_at(index?))
                 .map(members_label);
             right += PITCH + LABEL_FONT * labels.map(|label| text_em(&label)).fold(0.0, f64::max);
             edges.push(right);
         }
-        Self {
-            first_index: figure.first_index,
-            edges,
-        }
+        Self { shown, edges }
     }
 
     pub(super) fn right(&self) -> f64 {
@@ -117,7 +116,7 @@ impl Grid {
 
     /// The place of an index in a row; `None` if it has no column.
     fn place(&self, index: u64) -> Option<Area> {
-        let column = usize::try_from(index.checked_sub(self.first_index)?).ok()?;
+        let column = self.shown.iter().position(|shown| *shown == Some(index))?;
         Some(between(
             *self.edges.get(column)?,
             *self.edges.get(column + 1)?,
@@ -125,8 +124,9 @@ impl Grid {
     }
 
     pub(super) fn indexes(&self) -> Html {
-        let indexes = (self.first_index..).map_while(|index| {
-            Some(html! { <text x={px(self.place(index)?.middle().x)} y={px(TOP - 7.0)}>{ index }</text> })
+        let indexes = self.shown.iter().zip(self.edges.windows(2)).map(|(index, edges)| {
+            let label = index.map_or("⋯".to_owned(), |index| index.to_string());
+            html! { <text x={px(between(edges[0], edges[1]).middle().x)} y={px(TOP - 7.0)}>{ label }</text> }
         });
         html! { <g class="header" font-size="20">{ for indexes }</g> }
     }
@@ -143,11 +143,17 @@ impl Grid {
             Some(entries) => entries.iter().filter_map(cell).collect(),
             None => html! { <text x={px(LEFT + PITCH / 2.0)} dy="0.36em">{ "?" }</text> },
         };
+        let folds = self.shown.windows(2).filter_map(|pair| {
+            let before = pair[0].filter(|_| pair[1].is_none())?;
+            row.entry(before)?;
+            Some(html! { <text x={px(self.place(before)?.middle().x + PITCH)} dy="0.36em">{ "⋯" }</text> })
+        });
         html! {
             <>
                 <g transform="translate(28 0) scale(0.86)">{ badge(row.node, row.state) }</g>
                 { self.snapshot(row) }
                 { log }
+                { for folds }
                 if let Some((class, sign)) = row.can_win.map(verdict_sign) {
                     <text class={classes!("verdict", class)} x={px(self.right() + PITCH / 2.0)} dy="0.36em">{ sign }</text>
                 }

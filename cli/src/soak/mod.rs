@@ -285,3 +285,31 @@ fn print(summary: &Summary) -> anyhow::Result<()> {
     output.flush()?;
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    use glassraft_core::world::SystemKind;
+
+    use super::*;
+
+    /// No seed is known to end in a standstill, so the program cannot be asked for one.
+    #[test]
+    fn a_standstill_is_saved_and_opens_where_the_faults_stopped() {
+        let options = SoakOptions::of_system(SystemKind::Raft, 500);
+        let recording = soak_with_changes(7, options, RuleChanges::default()).recording;
+        let standstill = Standstill {
+            recording: recording.clone(),
+            events: 40,
+            time: 900_000,
+            evidence: "no leader was elected".to_owned(),
+        };
+        let finding = Finding::of_standstill(7, standstill);
+        assert_eq!(finding.text, "no leader was elected");
+        let saved = scenario::read(&finding.file).unwrap();
+        assert_eq!(saved.recording.actions, recording.actions);
+        let title = saved.title.unwrap();
+        assert_eq!(title, "A majority makes no progress (seed 7)");
+        let moment = link::split_moment(&finding.link.unwrap()).1.unwrap();
+        assert_eq!((moment.events, moment.at), (40, 900_000));
+    }
+}

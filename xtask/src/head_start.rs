@@ -12,10 +12,10 @@ use std::process::{Child, Stdio};
 pub(crate) struct HeadStart(Child);
 
 impl HeadStart {
-    /// Starts `cargo build`. Its errors are dropped, because a later step reports them.
+    /// Starts cargo. Its errors are dropped, because a later step reports them.
     pub(crate) fn start(arguments: &[&str]) -> Result<Self> {
         let mut build = patient_command(cargo_program());
-        build.args(["build", "--locked"]).args(arguments);
+        build.args(arguments);
         build.stdin(Stdio::null());
         build.stdout(Stdio::null()).stderr(Stdio::null());
         let process = build.spawn().context("cannot start cargo")?;

@@ -13,6 +13,15 @@ use std::thread;
 const APP: &str = "--package=glassraft-web";
 const DOCUMENTS: &str = "--package=glassraft-documents-module";
 
+/// Keeps the link-time optimiser from inlining large functions. That would hide the likeness between the copies of a generic
+/// function, on which compression relies. Inlining within each crate happens earlier, and is not affected.
+const LESS_INLINING: [&str; 4] = [
+    "--bin=glassraft-web",
+    "--",
+    "-Cllvm-args=-inline-instr-cost=500",
+    "-Cllvm-args=-inline-call-penalty=2500",
+];
+
 /// What the page is built for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Purpose {
@@ -31,15 +40,19 @@ impl Purpose {
         }
     }
 
-    /// The arguments for each run of `cargo build` that compiles the page's modules.
+    /// The arguments for each run of cargo that compiles the page's modules.
     pub(crate) fn builds(self) -> Vec<Vec<&'static str>> {
-        let of = |packages: &[&'static str]| {
-            [&["--target", WASM, "--profile", self.profile()], packages].concat()
+        let of = |subcommand, packages: &[&'static str]| {
+            let options = ["--locked", "--target", WASM, "--profile", self.profile()];
+            [&[subcommand][..], &options, packages].concat()
         };
         match self {
-            Self::Serve => vec![of(&[APP, DOCUMENTS])],
+            Self::Serve => vec![of("build", &[APP, DOCUMENTS])],
             // In one run, they would share the features of `zip`, which would add a decompressor to the first download.
-            Self::Publish => vec![of(&[APP]), of(&[DOCUMENTS])],
+            Self::Publish => vec![
+                of("rustc", &[&[APP][..], &LESS_INLINING].concat()),
+                of("build", &[DOCUMENTS]),
+            ],
         }
     }
 
@@ -78,7 +91,7 @@ pub(crate) fn build(purpose: Purpose) -> Result<()> {
         let bundler =
             scope.spawn(|| progress::run(locked("build").args(purpose.bundler()), "the bundler"));
         for arguments in purpose.builds() {
-            progress::run(locked("build").args(arguments), "the app")?;
+            progress::run(cargo().args(arguments), "the app")?;
         }
         bundler.join().expect("a build does not panic")
     })?;

@@ -68,7 +68,7 @@ fn start_builds(choice: &Choice) -> Result<Vec<HeadStart>> {
         builds.extend(Purpose::Publish.builds());
     }
     if choice.has("wasm") {
-        builds.push([&["--target", WASM][..], &WASM_TESTS].concat());
+        builds.push([&["build", "--locked", "--target", WASM][..], &WASM_TESTS].concat());
     }
     if !builds.is_empty() {
         set_up(&[Tool::WasmTarget])?;

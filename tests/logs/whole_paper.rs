@@ -452,7 +452,7 @@ fn no_damaged_table_causes_a_panic() {
             ) {
                 (0, _) | (_, None) => text += &other[other.rfind(';').unwrap_or(0)..],
                 (_, Some(ahead)) => {
-                    text.replace_range(at + ahead..=at + ahead, pieces[below(pieces.len())])
+                    text.replace_range(at + ahead..=at + ahead, pieces[below(pieces.len())]);
                 }
             }
         }

@@ -216,7 +216,7 @@ fn what_real_nodes_reach_with_changes_and_snapshots_is_never_impossible() {
                         found += 1;
                     }
                     open @ Possibility::Undecided { .. } => {
-                        println!("seed {seed}: {table}: {open:?}")
+                        println!("seed {seed}: {table}: {open:?}");
                     }
                 }
             }

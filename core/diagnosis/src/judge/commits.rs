@@ -1,0 +1,298 @@
+//! Checks what leaders commit and what nodes apply.
+
+use std::collections::BTreeSet;
+
+use super::state::{Acknowledged, Answer, Claim, Judge, nodes_text};
+use crate::entries::{CommandId, EntryId, Index, Term};
+use crate::rule::Rule;
+use crate::trace::Request;
+use crate::verdict::Property;
+
+impl Judge<'_> {
+    /// A reply has reached a leader, which may now be entitled to commit more.
+    pub(super) fn count_acknowledgement(&mut self, call: usize, term: Term) {
+        let of = &self.test.calls[call];
+        let news = match self.answers.get(&call) {
+            Some(Answer::Entries(acknowledged)) => *acknowledged,
+            // The reply was not recorded, so it may have been a success.
+            _ => {
+                let index = of
+                    .request
+                    .as_replication()
+                    .and_then(|(_, last)| last)
+                    .map_or(0, |last| last.index);
+                Acknowledged {
+                    any: index,
+                    own_term: index,
+                }
+            }
+        };
+        let (nodes, majority) = (self.test.nodes, self.majority());
+        let arrived = &mut self.reign(term).arrived;
+        let known = arrived.entry(of.to).or_default();
+        (known.any, known.own_term) = (known.any.max(news.any), known.own_term.max(news.own_term));
+        let followers = || {
+            arrived
+                .iter()
+                .filter(|(node, _)| **node != of.from)
+                .map(|(_, acknowledged)| acknowledged)
+        };
+        let reached = |mut indexes: Vec<Index>, holders: usize| {
+            indexes.sort_unstable_by(|a, b| b.cmp(a));
+            holders
+                .checked_sub(2)
+                .and_then(|at| indexes.get(at).copied())
+                .unwrap_or(0)
+        };
+        // An entry that every node has is safe whatever its term, as §5.4.2 remarks.
+        let by_all = reached(followers().map(|of_one| of_one.any).collect(), nodes);
+        let index = reached(
+            followers().map(|of_one| of_one.own_term).collect(),
+            majority,
+        )
+        .max(by_all);
+        if index > self.committable {
+            self.commit(term, index);
+        }
+    }
+
+    fn commit(&mut self, term: Term, index: Index) {
+        let entries = &self.test.entries;
+        let first = std::mem::replace(&mut self.committable, index) + 1;
+        let stretches = entries
+            .log_of_leader(term)
+            .into_iter()
+            .flat_map(|log| entries.stretches(log));
+        for (_, last) in stretches
+            .take_while(|(_, last)| last.index >= first)
+            .filter(|(start, _)| *start <= index)
+        {
+            for (entry, known) in entries.between(
+                first,
+                EntryId {
+                    index: last.index.min(index),
+                    ..last
+                },
+            ) {
+                self.committed
+                    .insert(entry.index, (entry.term, known.command));
+                let highest = self.committed_commands.entry(known.command).or_default();
+                *highest = entry.index.max(*highest);
+            }
+        }
+    }
+
+    fn checks_commits(&self) -> bool {
+        self.scope.logs && self.test.nodes > 1
+    }
+
+    pub(super) fn announce_commit(&mut self, call: usize) {
+        let of = &self.test.calls[call];
+        let (term, index, deed) = match of.request {
+            Request::Append {
+                term,
+                leader_commit: Some(index),
+                ..
+            } => (term, index, "sent leaderCommit"),
+            Request::Snapshot {
+                term,
+                last: Some(last),
+            } => (term, last.index, "sent a snapshot through index"),
+            _ => return,
+        };
+        if self.checks_commits() {
+            self.claim_commit(of.from, term, index, deed);
+        }
+    }
+
+    /// The leader of a term treats an index as committed.
+    fn claim_commit(&mut self, node: usize, term: Term, index: Index, deed: &str) {
+        let is_new = self.claim.is_none_or(|claim| claim.entry.index < index);
+        if index <= self.committable && !is_new {
+            return;
+        }
+        let entries = &self.test.entries;
+        let sent = entries
+            .log_of_leader(term)
+            .and_then(|log| entries.term_at(log, index));
+        let log = &self.nodes[node].log;
+        let of_entry = sent.or_else(|| {
+            log.term_at(index, &self.test.items)
+                .filter(|_| log.is_known)
+        });
+        if index > self.committable {
+            let arrived = self
+                .reigns
+                .get(&term)
+                .into_iter()
+                .flat_map(|reign| &reign.arrived);
+            let holders: BTreeSet<_> = arrived
+                .filter(|(other, of)| **other != node && of.any >= index)
+                .map(|(other, _)| *other)
+                .collect();
+            let (change, reason) = match of_entry {
+                Some(older) if older < term && holders.len() + 1 >= self.majority() => (
+                    "commit-by-counting",
+                    format!(
+                        "that entry is from term {older}, and no entry of term {term} had reached a majority"
+                    ),
+                ),
+                _ => (
+                    "commit-with-fewer-replicas",
+                    format!(
+                        "it needs {} replicas, and apart from its own had an acknowledgement of that entry from {}",
+                        self.majority(),
+                        nodes_text(&holders)
+                    ),
+                ),
+            };
+            self.blame(
+                node,
+                Rule::CommitRule,
+                Some(change),
+                format!("As leader of term {term}, node {node} {deed} {index}, although {reason}."),
+            );
+        }
+        if let Some(own_term) = of_entry.filter(|_| is_new) {
+            self.claim = Some(Claim {
+                entry: EntryId {
+                    term: own_term,
+                    index,
+                },
+                term,
+                line: self.line,
+            });
+            if let Some((latest, _)) = self
+                .reigns
+                .iter()
+                .rev()
+                .find(|(_, reign)| reign.leader.is_some())
+            {
+                self.check_completeness(*latest);
+            }
+        }
+    }
+
+    /// Compares the log with which the leader of a term was elected with what earlier leaders have committed.
+    pub(super) fn check_completeness(&mut self, term: Term) {
+        let Some((claim, leader)) = self
+            .claim
+            .filter(|claim| claim.term < term)
+            .zip(self.leader_of(term))
+        else {
+            return;
+        };
+        let stated = self.reign(term).logs.get(&leader).copied();
+        let elected_with = stated.filter(|log| log.index == 0 || self.can_have(leader, *log));
+        if elected_with.is_some_and(|log| self.test.entries.lacks(log, claim.entry)) {
+            let text = format!(
+                "Node {leader} leads term {term} without {}, which was committed by line {}.",
+                claim.entry, claim.line
+            );
+            self.violate(self.line, Property::LeaderCompleteness, text);
+        }
+    }
+
+    pub(super) fn apply(&mut self, node: usize, index: Index, command: CommandId) {
+        self.check_order(node, index);
+        if self.checks_commits() {
+            self.check_committed(node, index, command);
+        }
+        let (first, other, line) = *self
+            .applied
+            .entry(index)
+            .or_insert((command, node, self.line));
+        if first != command {
+            let text = format!(
+                "At index {index}, node {node} applied {}, but node {other} had applied {} (line {line}).",
+                self.test.command(command),
+                self.test.command(first)
+            );
+            self.violate(self.line, Property::StateMachineSafety, text);
+        }
+        let own = &mut self.nodes[node];
+        (own.applied, own.most_applied) = (Some(index), own.most_applied.max(index));
+    }
+
+    fn is_first_of_term(&self, index: Index, term: Term) -> bool {
+        self.committed
+            .get(&(index - 1))
+            .is_none_or(|(before, _)| *before != term)
+    }
+
+    fn check_order(&mut self, node: usize, index: Index) {
+        let own = &self.nodes[node];
+        // A snapshot moves lastApplied without a line in the trace.
+        let has_snapshots = !own.snapshots.is_empty() || own.is_obscure || !self.scope.majorities;
+        let is_allowed = match own.applied {
+            // A restart begins at the node's own snapshot, and a dummy entry may be applied at index 0.
+            None => index <= own.most_applied + 1 || own.life > 0 || has_snapshots,
+            Some(last) => {
+                index == last + 1
+                    || has_snapshots
+                        && (index <= own.snapshot_end() + 1 || own.snapshots.is_empty())
+            }
+        };
+        let next = own.applied.unwrap_or(0) + 1;
+        // A lab may keep its no-op entries from the state machine, and leave their indexes out.
+        let skips_no_ops = || {
+            let mut skipped = self.committed.range(next..index);
+            self.applied.range(next..index).next().is_none()
+                && skipped.all(|(at, entry)| self.is_first_of_term(*at, entry.0))
+        };
+        if !(is_allowed || index > next && skips_no_ops()) {
+            let before = own.applied.map_or("as its first entry".to_owned(), |last| {
+                format!("directly after index {last}")
+            });
+            let change = (index < next).then_some("apply-twice");
+            self.blame(
+                node,
+                Rule::ApplyInOrder,
+                change,
+                format!("Node {node} applied index {index} {before}."),
+            );
+        }
+    }
+
+    fn check_committed(&mut self, node: usize, index: Index, command: CommandId) {
+        let own = &self.nodes[node];
+        // A leader may apply what it committed before it was deposed.
+        let leads = own
+            .active_in
+            .filter(|term| self.leader_of(*term) == Some(node));
+        if let Some(term) = leads.filter(|_| !self.scope.skips_entries && index > own.told_commit) {
+            self.claim_commit(node, term, index, "applied index");
+        } else if index > self.committable.max(own.told_commit) {
+            let text = format!(
+                "Node {node} applied index {index}, although no leader had been entitled to commit beyond index {}.",
+                self.committable
+            );
+            self.blame(node, Rule::ApplyCommitted, Some("apply-uncommitted"), text);
+        }
+        let is_complete = self.committed.len() as Index == self.committable;
+        let is_wrong = match self.committed.get(&index) {
+            Some(_) if self.scope.skips_entries => {
+                is_complete && self.committed_commands.get(&command) < Some(&index)
+            }
+            Some((_, committed)) => *committed != command,
+            None => false,
+        };
+        let is_entry = self.sent_commands.contains_key(&command)
+            || self.nodes[node]
+                .log
+                .item(index, &self.test.items)
+                .is_some_and(|item| item.command == command);
+        if is_wrong && is_entry {
+            let text = format!(
+                "Node {node} applied {} at index {index}, but that is not the entry that a majority has acknowledged.",
+                self.test.command(command)
+            );
+            self.blame(
+                node,
+                Rule::ApplyCommitted,
+                Some("commit-to-end-of-log"),
+                text,
+            );
+        }
+    }
+}

@@ -1,0 +1,295 @@
+//! Checks how a node's saved log changes.
+//!
+//! A handler may save several times, for example after deleting and again after appending. Damage therefore counts only
+//! if it is still there when the handlers that were open at the time have ended.
+
+use std::collections::BTreeMap;
+
+use super::node::LogDoubt;
+use super::state::Judge;
+use crate::entries::{EntryId, Index, Term};
+use crate::rule::Rule;
+use crate::trace::Request;
+use crate::verdict::Property;
+
+/// A node with more unsettled doubts is stuck in a handler, and further ones are dropped.
+const MAX_DOUBTS: usize = 16;
+
+impl Judge<'_> {
+    pub(super) fn save_log(&mut self, node: usize, number: usize) {
+        let (layout, items) = (&self.test.layout, &self.test.items);
+        let log = &mut self.nodes[node].log;
+        let (old_first, old_covered, was_known) = (log.first, log.covered, log.is_known);
+        let change = layout
+            .log
+            .and_then(|place| self.test.saves[number].change(place, &mut log.items));
+        let first = layout.first_indexes[number].filter(|_| self.scope.logs);
+        log.is_known = first.is_some();
+        let Some((start, (keep, dropped))) = first.zip(change) else {
+            return;
+        };
+        (log.first, log.covered) = (start, start - Index::from(!layout.has_dummy));
+        // If the log begins elsewhere, the kept items have new indexes too.
+        let same = if start == old_first && was_known {
+            keep
+        } else {
+            0
+        };
+        let former = log.items[same.saturating_sub(1)..keep]
+            .iter()
+            .chain(&dropped);
+        let numbered = (old_first + same.saturating_sub(1) as Index..).zip(former);
+        let old: BTreeMap<Index, Term> = numbered
+            .filter(|(index, _)| was_known && *index > old_covered)
+            .filter_map(|(index, id)| Some((index, items[*id as usize].term?)))
+            .collect();
+        let added = start + same as Index..=log.last_index();
+        let own = &self.nodes[node];
+        let doubt = LogDoubt {
+            line: self.line,
+            first_lost: self.first_lost(node, &old).map(|entry| entry.index),
+            misplaced: added
+                .into_iter()
+                .find_map(|index| self.misplaced(node, index)),
+            old,
+            calls: Vec::new(),
+            covered_before: old_covered,
+            is_first_save: own.life > 0 && !own.has_saved_in_this_life,
+        };
+        let has_gone_back = was_known && own.log.covered < old_covered;
+        if (doubt.first_lost.is_some() || doubt.misplaced.is_some() || has_gone_back)
+            && own.log_doubts.len() < MAX_DOUBTS
+        {
+            let calls = own.handlers.iter().map(|handler| handler.call).collect();
+            self.nodes[node]
+                .log_doubts
+                .push(LogDoubt { calls, ..doubt });
+            self.settle_log_doubts(node);
+        }
+    }
+
+    fn first_lost(&self, node: usize, old: &BTreeMap<Index, Term>) -> Option<EntryId> {
+        let mut entries = old.iter().map(|(&index, &term)| EntryId { term, index });
+        entries.find(|entry| !self.nodes[node].log.may_hold(*entry, &self.test.items))
+    }
+
+    /// The saved entry at an index, if no leader has it there or after that entry.
+    fn misplaced(&self, node: usize, index: Index) -> Option<EntryId> {
+        let (own, items) = (&self.nodes[node], &self.test.items);
+        let item = own.log.item(index, items).filter(|_| !own.is_obscure)?;
+        let entry = EntryId {
+            term: item.term?,
+            index,
+        };
+        let is_wrong = match self.test.entries.get(entry) {
+            Some(known) => {
+                let before = known.before.zip(own.log.term_at(index - 1, items));
+                // A leader may have lost an entry that it never sent.
+                let is_foreign =
+                    known.command != item.command && !own.stood_in.contains(&entry.term);
+                is_foreign || before.is_some_and(|(theirs, saved)| theirs != saved)
+            }
+            None => {
+                self.test.nodes > 1
+                    && !own.stood_in.contains(&entry.term)
+                    && index > own.snapshot_end()
+            }
+        };
+        is_wrong.then_some(entry)
+    }
+
+    pub(super) fn settle_log_doubts(&mut self, node: usize) {
+        while let Some(oldest) = self.nodes[node].log_doubts.first()
+            && !self.nodes[node].is_busy_since(oldest.line)
+        {
+            let doubt = self.nodes[node].log_doubts.remove(0);
+            if self.nodes[node].log.is_known && !doubt.calls.contains(&None) {
+                self.settle_misplaced(node, &doubt);
+                self.settle_lost(node, &doubt);
+            }
+        }
+    }
+
+    fn requests(&self, doubt: &LogDoubt) -> Vec<(usize, Request)> {
+        let calls = doubt
+            .calls
+            .iter()
+            .flatten()
+            .map(|call| &self.test.calls[*call]);
+        calls.map(|of| (of.from, of.request.clone())).collect()
+    }
+
+    fn settle_misplaced(&mut self, node: usize, doubt: &LogDoubt) {
+        let Some(entry) = doubt
+            .misplaced
+            .filter(|entry| self.misplaced(node, entry.index) == Some(*entry))
+        else {
+            return;
+        };
+        let (log, items) = (&self.nodes[node].log, &self.test.items);
+        let known = self.test.entries.get(entry).filter(|of| {
+            log.item(entry.index, items)
+                .is_some_and(|item| item.command == of.command)
+        });
+        let Some((theirs, saved)) =
+            known.and_then(|of| of.before.zip(log.term_at(entry.index - 1, items)))
+        else {
+            let text = format!(
+                "Node {node} saved an entry of term {} at index {}, but no leader has sent it that entry for that index.",
+                entry.term, entry.index
+            );
+            self.blame_at(
+                doubt.line,
+                node,
+                (Rule::AppendNewEntries, Some("append-again")),
+                text,
+            );
+            return;
+        };
+        let text = format!(
+            "Node {node} saved {entry} after an entry of term {saved}, but in its leader's log it follows one of term {theirs}."
+        );
+        let is_previous = |(_, request): &(_, Request)| matches!(request, Request::Append { previous: Some(previous), .. } if previous.index == entry.index - 1 && previous.term == theirs);
+        let kind = match doubt.old.get(&entry.index) {
+            Some(term) if *term == entry.term => (Rule::DeleteConflicts, Some("keep-tail")),
+            _ if self.requests(doubt).iter().any(is_previous) => {
+                (Rule::ConsistencyCheck, Some("skip-prev-log-term"))
+            }
+            _ => (Rule::DeleteConflicts, Some("truncate-never")),
+        };
+        self.blame_at(doubt.line, node, kind, text.clone());
+        self.violate(doubt.line, Property::LogMatching, text);
+    }
+
+    /// Whether a request allows a follower to delete an entry.
+    fn conflicts(&self, node: usize, request: &Request, lost: EntryId, doubt: &LogDoubt) -> bool {
+        let (entries, log) = (&self.test.entries, &self.nodes[node].log);
+        let Request::Append {
+            term,
+            previous,
+            last,
+            ..
+        } = *request
+        else {
+            return false;
+        };
+        let Some((start, end)) = previous.zip(last) else {
+            return true;
+        };
+        let old = |index| {
+            doubt
+                .old
+                .get(&index)
+                .copied()
+                .or_else(|| log.term_at(index, &self.test.items))
+        };
+        if lost.index < start.index {
+            // Some labs delete the whole term of a previous entry that does not match.
+            let is_leaders = entries
+                .log_of_leader(term)
+                .and_then(|of| entries.term_at(of, lost.index))
+                == Some(lost.term);
+            return old(start.index).is_some_and(|own| own != start.term) && !is_leaders;
+        }
+        let index = lost.index.min(end.index);
+        index > 0 && old(index).is_some_and(|own| entries.term_at(end, index) != Some(own))
+    }
+
+    fn settle_lost(&mut self, node: usize, doubt: &LogDoubt) {
+        let own = &self.nodes[node];
+        let (requests, covered) = (self.requests(doubt), own.log.covered);
+        // Some labs install a snapshot only after the handler has ended.
+        let installed = own
+            .snapshots
+            .get(&covered)
+            .filter(|_| covered != doubt.covered_before)
+            .map(|call| &self.test.calls[*call]);
+        if let Some(of) = installed.filter(|_| covered < doubt.covered_before) {
+            let text = format!(
+                "Node {node} installed node {}'s snapshot through index {covered}, although its own already reached index {}.",
+                of.from, doubt.covered_before
+            );
+            self.blame_at(
+                doubt.line,
+                node,
+                (Rule::KeepLogAfterSnapshot, Some("install-old-snapshot")),
+                text,
+            );
+            return;
+        }
+        let Some(lost) = self.first_lost(node, &doubt.old) else {
+            return;
+        };
+        if requests
+            .iter()
+            .any(|(_, request)| self.conflicts(node, request, lost, doubt))
+        {
+            return;
+        }
+        let last = doubt
+            .old
+            .last_key_value()
+            .map_or(lost.index, |(index, _)| *index);
+        let what = if last == lost.index {
+            lost.to_string()
+        } else {
+            format!("entries {} to {last}", lost.index)
+        };
+        let snapshot = requests
+            .iter()
+            .map(|(_, request)| request)
+            .find(|request| matches!(request, Request::Snapshot { .. }));
+        if let Some(request) = installed.map(|of| &of.request).or(snapshot) {
+            // Dropping the rest of the log is common, and only harmful if this leader has counted those entries.
+            let acknowledged = request
+                .term()
+                .and_then(|term| self.reigns.get(&term)?.sent_back.get(&node));
+            let is_leaders = request
+                .term()
+                .and_then(|term| self.test.entries.log_of_leader(term))
+                .and_then(|of| self.test.entries.term_at(of, lost.index))
+                == Some(lost.term);
+            if is_leaders && acknowledged.is_some_and(|of| of.any >= lost.index) {
+                let text = format!(
+                    "On installing a snapshot through index {covered}, node {node} deleted {what}, which it had acknowledged to the same leader."
+                );
+                self.blame_at(
+                    doubt.line,
+                    node,
+                    (Rule::KeepLogAfterSnapshot, Some("discard-log-on-snapshot")),
+                    text,
+                );
+            }
+            return;
+        }
+        let append = requests
+            .iter()
+            .find_map(|(from, request)| Some((from, request.as_replication()?.1?)));
+        let (kind, text) = match append {
+            _ if doubt.is_first_save
+                && append.is_none_or(|(_, end)| end.index + 1 != lost.index) =>
+            {
+                (
+                    (Rule::PersistLog, Some("forget-log")),
+                    format!(
+                        "After a restart, node {node} saved a log without {what}, which it had saved before its crash."
+                    ),
+                )
+            }
+            Some((from, end)) => (
+                (Rule::DeleteOnlyConflicts, Some("truncate-always")),
+                format!(
+                    "Node {node} deleted {what} on an AppendEntries from node {from} that ends at index {} and conflicts with none of its entries.",
+                    end.index
+                ),
+            ),
+            None => (
+                (Rule::DeleteOnlyConflicts, None),
+                format!(
+                    "Node {node} deleted {what}, although it was not handling any AppendEntries."
+                ),
+            ),
+        };
+        self.blame_at(doubt.line, node, kind, text);
+    }
+}

@@ -1,0 +1,206 @@
+//! What is known of the whole cluster, and the findings so far.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::node::Node;
+use crate::entries::{CommandId, EntryId, Index, Term};
+use crate::rule::Rule;
+use crate::trace::{Test, What};
+use crate::verdict::{Departure, Property, Verdict, Violation};
+
+/// Which checks the lab's habits allow.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Scope {
+    /// Every RequestVote is a real one.
+    pub(super) votes: bool,
+    /// Every vote and every entry travels in an RPC that is understood.
+    pub(super) majorities: bool,
+    /// In addition, the entries and their indexes are understood.
+    pub(super) logs: bool,
+    /// The trace says when replies arrive.
+    pub(super) returns: bool,
+    /// The applied indexes are not those of the log, because no-op entries are left out.
+    pub(super) skips_entries: bool,
+}
+
+/// How far a follower has acknowledged a leader's log.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Acknowledged {
+    pub(super) any: Index,
+    /// The highest acknowledged index, if the leader's own term has reached it, or else 0.
+    pub(super) own_term: Index,
+}
+
+/// What has happened in one term.
+#[derive(Debug, Default)]
+pub(crate) struct Reign {
+    /// The first node to act as its leader, and the line.
+    pub(crate) leader: Option<(usize, u32)>,
+    /// The log with which each candidate stood.
+    pub(super) logs: BTreeMap<usize, EntryId>,
+    /// The candidates and the voters whose votes have reached them.
+    pub(super) votes: BTreeSet<(usize, usize)>,
+    /// What each follower has acknowledged, and what of that the leader can know.
+    pub(super) sent_back: BTreeMap<usize, Acknowledged>,
+    pub(super) arrived: BTreeMap<usize, Acknowledged>,
+}
+
+/// An entry that a leader has declared committed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Claim {
+    pub(super) entry: EntryId,
+    pub(super) term: Term,
+    pub(super) line: u32,
+}
+
+/// What a reply tells the caller, once it arrives.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Answer {
+    Vote(bool),
+    Entries(Acknowledged),
+}
+
+#[derive(Debug)]
+pub(crate) struct Judge<'a> {
+    pub(super) test: &'a Test,
+    pub(super) scope: Scope,
+    /// The line and the time of the present event.
+    pub(super) line: u32,
+    pub(super) at_us: u64,
+    pub(crate) nodes: Vec<Node>,
+    pub(crate) reigns: BTreeMap<Term, Reign>,
+    pub(super) answers: BTreeMap<usize, Answer>,
+    /// The highest index that any leader has been entitled to commit.
+    pub(super) committable: Index,
+    /// The known entries up to there, and the highest index of each command among them.
+    pub(super) committed: BTreeMap<Index, (Term, CommandId)>,
+    pub(super) committed_commands: BTreeMap<CommandId, Index>,
+    /// The highest index at which any request has carried each command.
+    pub(super) sent_commands: BTreeMap<CommandId, Index>,
+    /// The claim with the highest index.
+    pub(super) claim: Option<Claim>,
+    /// The first command applied at each index, with the node and the line.
+    pub(super) applied: BTreeMap<Index, (CommandId, usize, u32)>,
+    pub(super) verdict: Verdict,
+}
+
+impl<'a> Judge<'a> {
+    pub(super) fn new(test: &'a Test) -> Self {
+        let (habits, mut sent_commands, mut places) =
+            (&test.habits, BTreeMap::new(), BTreeSet::new());
+        for (id, known) in test.entries.all() {
+            let highest: &mut Index = sent_commands.entry(known.command).or_default();
+            *highest = id.index.max(*highest);
+            places.insert((id.index, known.command));
+        }
+        let happens =
+            |wanted: &dyn Fn(What) -> bool| test.events.iter().any(|event| wanted(event.what));
+        let votes = habits.unclear_votes.is_none();
+        let majorities = habits.other_rpcs.is_empty();
+        let lacks_logs = habits
+            .missing_fields
+            .iter()
+            .any(|name| ["PrevLogIndex", "PrevLogTerm", "Entries", "EntryTerm"].contains(name));
+        let scope = Scope {
+            votes,
+            majorities,
+            logs: majorities && !habits.counts_from_zero && !lacks_logs,
+            returns: happens(&|what| matches!(what, What::Return { .. })),
+            skips_entries: happens(&|what| {
+                matches!(what, What::Apply { index, command }
+                if !places.contains(&(index, command)) && sent_commands.get(&command) > Some(&index))
+            }),
+        };
+        Self {
+            test,
+            scope,
+            line: test.line,
+            at_us: 0,
+            nodes: vec![Node::default(); test.nodes],
+            reigns: BTreeMap::new(),
+            answers: BTreeMap::new(),
+            committable: 0,
+            committed: BTreeMap::new(),
+            committed_commands: BTreeMap::new(),
+            sent_commands,
+            claim: None,
+            applied: BTreeMap::new(),
+            verdict: Verdict::default(),
+        }
+    }
+
+    pub(super) fn majority(&self) -> usize {
+        self.test.nodes / 2 + 1
+    }
+
+    pub(super) fn reign(&mut self, term: Term) -> &mut Reign {
+        self.reigns.entry(term).or_default()
+    }
+
+    pub(crate) fn leader_of(&self, term: Term) -> Option<usize> {
+        Some(self.reigns.get(&term)?.leader?.0)
+    }
+
+    /// Records a departure at the present line.
+    pub(super) fn blame(
+        &mut self,
+        node: usize,
+        rule: Rule,
+        change: Option<&'static str>,
+        text: String,
+    ) {
+        self.blame_at(self.line, node, (rule, change), text);
+    }
+
+    pub(super) fn blame_at(
+        &mut self,
+        line: u32,
+        node: usize,
+        (rule, change): (Rule, Option<&'static str>),
+        text: String,
+    ) {
+        let departures = &mut self.verdict.departures;
+        departures.retain(|old| (old.node, old.rule) != (node, rule) || old.line <= line);
+        if !departures
+            .iter()
+            .any(|old| (old.node, old.rule) == (node, rule))
+        {
+            let place = departures.partition_point(|old| old.line <= line);
+            departures.insert(
+                place,
+                Departure {
+                    line,
+                    node,
+                    rule,
+                    text,
+                    change,
+                },
+            );
+        }
+    }
+
+    pub(super) fn violate(&mut self, line: u32, property: Property, text: String) {
+        if self
+            .verdict
+            .violation
+            .as_ref()
+            .is_none_or(|first| line < first.line)
+        {
+            self.verdict.violation = Some(Violation {
+                line,
+                property,
+                text,
+            });
+        }
+    }
+}
+
+/// Names some nodes: "node 0", or "nodes 0, 2 and 3".
+pub(super) fn nodes_text(nodes: &BTreeSet<usize>) -> String {
+    let names: Vec<_> = nodes.iter().map(ToString::to_string).collect();
+    match names.as_slice() {
+        [] => "no node".to_owned(),
+        [only] => format!("node {only}"),
+        [others @ .., last] => format!("nodes {} and {last}", others.join(", ")),
+    }
+}

@@ -1,0 +1,102 @@
+//! The state of the nodes after a line, as far as the trace reveals it.
+
+use crate::entries::{Index, Term};
+use crate::judge::{Judge, Node};
+use crate::trace::Test;
+
+/// Of a longer log, only the end is shown.
+const MAX_SHOWN_ENTRIES: Index = 10_000;
+
+/// The role in which a node has last acted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// It has not stood in its term, or has followed a leader since.
+    Follower,
+    /// It has asked for votes in its term.
+    Candidate,
+    /// It has sent requests as the leader of its term.
+    Leader,
+}
+
+/// One node. A trace shows a change only when the node saves or sends, so these values can lag behind.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeState {
+    pub is_down: bool,
+    pub role: Role,
+    pub term: Option<Term>,
+    /// The node for which it has voted in its term; `None` if it has not, or the trace does not say.
+    pub vote: Option<usize>,
+    /// The index of the first element of `log`. Earlier entries are in a snapshot, or too many to show.
+    pub first_index: Index,
+    /// The terms of its entries, where they are known.
+    pub log: Vec<Option<Term>>,
+    /// Whether the log is that of a save. Otherwise it is what messages prove, and more entries may follow.
+    pub is_log_saved: bool,
+    /// The last index that it has applied since it started.
+    pub applied: Option<Index>,
+}
+
+impl Test {
+    /// The nodes after a line.
+    #[must_use]
+    pub fn moment(&self, line: u32) -> Vec<NodeState> {
+        let judge = Judge::through(self, line);
+        let state = |(number, node): (usize, &Node)| {
+            let term = node
+                .saved_term
+                .or(node.stated.map(|stated| stated.term))
+                .max(node.active_in);
+            let role = match node.active_in.filter(|active| Some(*active) == term) {
+                Some(active) if judge.leader_of(active) == Some(number) => Role::Leader,
+                Some(_) => Role::Candidate,
+                None => Role::Follower,
+            };
+            let saved_vote = node.saved_vote.filter(|_| node.saved_term == term);
+            let vote = match saved_vote {
+                Some(saved) => usize::try_from(saved)
+                    .ok()
+                    .filter(|other| *other < self.nodes),
+                None => term
+                    .and_then(|of| node.votes.get(&of))
+                    .map(|of| of.candidate),
+            };
+            let (first_index, log) = self.log_of(node);
+            NodeState {
+                is_down: !node.is_up,
+                role,
+                term,
+                vote,
+                first_index,
+                log,
+                is_log_saved: node.log.is_known,
+                applied: node.applied,
+            }
+        };
+        judge.nodes.iter().enumerate().map(state).collect()
+    }
+
+    fn log_of(&self, node: &Node) -> (Index, Vec<Option<Term>>) {
+        let start = |first: Index, last: Index| first.max(last - MAX_SHOWN_ENTRIES + 1);
+        if node.log.is_known {
+            let last = node.log.last_index();
+            let first = start(node.log.covered + 1, last);
+            return (
+                first,
+                (first..=last)
+                    .map(|index| node.log.term_at(index, &self.items))
+                    .collect(),
+            );
+        }
+        let Some((end, _)) = node.has else {
+            return (1, Vec::new());
+        };
+        let first = start(1, end.index);
+        let mut terms = Vec::new();
+        for (from, last) in self.entries.stretches(end) {
+            terms.extend((from.max(first)..=last.index).map(|_| Some(last.term)));
+        }
+        terms.resize((first..=end.index).count(), None);
+        terms.reverse();
+        (first, terms)
+    }
+}

@@ -1,0 +1,85 @@
+//! Reads the values of a save, also from within structs.
+
+use std::collections::BTreeMap;
+
+use serde_json::value::RawValue;
+
+use super::fields::Vocabulary;
+use super::items::Items;
+use super::json::{self, Object};
+use crate::saved::{ListChange, Save};
+
+/// Further numbers and lists of a save are ignored.
+const MAX_PLACES: usize = 16;
+
+/// Values in deeper structs are ignored.
+const MAX_DEPTH: usize = 4;
+
+/// Values that are not numbers get one from here on, because it matters whether they change.
+const OTHER_VALUES: i64 = 1 << 60;
+
+/// The places of the values that a trace has saved so far, by their paths.
+#[derive(Debug, Default)]
+pub(super) struct Places {
+    numbers: BTreeMap<String, usize>,
+    lists: BTreeMap<String, usize>,
+}
+
+fn put<T: Clone>(
+    places: &mut BTreeMap<String, usize>,
+    path: &str,
+    values: &mut Vec<Option<T>>,
+    value: T,
+) {
+    if places.len() < MAX_PLACES && !places.contains_key(path) {
+        places.insert(path.to_owned(), places.len());
+    }
+    if let Some(&place) = places.get(path) {
+        values.resize(values.len().max(place + 1), None);
+        values[place] = Some(value);
+    }
+}
+
+impl Places {
+    pub(super) fn read(
+        &mut self,
+        state: &RawValue,
+        items: &mut Items,
+        names: &mut Vocabulary,
+    ) -> Save {
+        let values = json::list(state).unwrap_or_else(|| vec![state]);
+        let mut save = Save::default();
+        let numbered = values.into_iter().enumerate().rev();
+        let mut pending: Vec<_> = numbered
+            .map(|(at, value)| (at.to_string(), value, 0))
+            .collect();
+        while let Some((path, value, depth)) = pending.pop() {
+            let object = Object::of(value);
+            let difference = object.as_ref().and_then(|of| {
+                let keep = usize::try_from(json::number(of.get("keep")?)?).ok()?;
+                Some((keep, json::list(of.get("add")?)?))
+            });
+            if let Some((keep, added)) = difference.or_else(|| Some((0, json::list(value)?))) {
+                let add = added
+                    .iter()
+                    .map(|item| items.item(item, names, None))
+                    .collect();
+                put(
+                    &mut self.lists,
+                    &path,
+                    &mut save.lists,
+                    ListChange { keep, add },
+                );
+            } else if let Some(Object(fields)) = object {
+                let inner = fields.into_iter().rev().filter(|_| depth < MAX_DEPTH);
+                pending
+                    .extend(inner.map(|(name, of)| (format!("{path}.{}", name.0), of, depth + 1)));
+            } else if value.get() != "null" {
+                let number = json::number(value)
+                    .unwrap_or_else(|| OTHER_VALUES + i64::from(items.command(value)));
+                put(&mut self.numbers, &path, &mut save.numbers, number);
+            }
+        }
+        save
+    }
+}

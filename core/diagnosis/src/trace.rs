@@ -1,0 +1,174 @@
+//! What a trace contains, in the terms of Figure 2 instead of those of one lab.
+
+use std::collections::BTreeSet;
+
+use crate::entries::{CommandId, Entries};
+pub use crate::entries::{EntryId, Index, Term};
+use crate::saved::{Item, Layout, Save};
+
+/// A whole file.
+#[derive(Debug)]
+pub struct Trace {
+    pub tests: Vec<Test>,
+    /// The last line, if it was cut off and therefore left out.
+    pub cut_line: Option<u32>,
+}
+
+/// One run of a cluster.
+#[derive(Debug, Default)]
+pub struct Test {
+    pub name: Option<String>,
+    /// The line of its `begin`, counted from 1.
+    pub line: u32,
+    pub nodes: usize,
+    pub events: Vec<Event>,
+    pub calls: Vec<Call>,
+    pub(crate) saves: Vec<Save>,
+    pub(crate) items: Vec<Item>,
+    /// The JSON of each command, shortened for display.
+    pub(crate) commands: Vec<String>,
+    pub(crate) entries: Entries,
+    pub(crate) layout: Layout,
+    pub(crate) habits: Habits,
+}
+
+/// How a lab differs from Figure 2 without being wrong.
+#[derive(Debug, Default)]
+pub(crate) struct Habits {
+    /// The term of its first election.
+    pub(crate) first_term: Term,
+    /// What it adds to lastLogIndex, because it sends the length of a list.
+    pub(crate) last_index_offset: Index,
+    pub(crate) counts_from_zero: bool,
+    pub(crate) has_pre_vote: bool,
+    /// A field of RequestVote that tells two kinds of request apart, without saying which is the real one.
+    pub(crate) unclear_votes: Option<String>,
+    /// The RPCs that are not in the paper.
+    pub(crate) other_rpcs: BTreeSet<String>,
+    /// The fields of Figure 2 that it does not have.
+    pub(crate) missing_fields: Vec<&'static str>,
+}
+
+/// One line of a trace.
+#[derive(Clone, Copy, Debug)]
+pub struct Event {
+    pub line: u32,
+    /// The time since the test began.
+    pub at_us: u64,
+    pub node: usize,
+    pub what: What,
+}
+
+/// What happened at a node. A call is a position in [`Test::calls`], and `None` if its request was not recorded.
+#[derive(Clone, Copy, Debug)]
+pub enum What {
+    /// The node starts or restarts.
+    Start,
+    /// The node crashes.
+    Crash,
+    /// It sends a request.
+    Send { call: usize },
+    /// A handler begins.
+    Receive { call: Option<usize> },
+    /// The handler ends.
+    Reply { call: Option<usize>, reply: Reply },
+    /// The caller gets the reply, or gives up.
+    Return {
+        call: Option<usize>,
+        has_reply: bool,
+    },
+    /// It hands a command to the state machine. [`Test::command`] gives its text.
+    Apply { index: Index, command: CommandId },
+    /// It saves its persistent state, for the given time in this test, counted from 0.
+    Save { number: usize },
+}
+
+/// One RPC.
+#[derive(Clone, Debug)]
+pub struct Call {
+    /// The line of its `send`.
+    pub line: u32,
+    pub from: usize,
+    pub to: usize,
+    pub request: Request,
+    /// An entry that an earlier request described differently.
+    pub(crate) contradicts: Option<EntryId>,
+}
+
+/// The arguments of an RPC. Those that a lab does not send are `None`.
+#[derive(Clone, Debug)]
+pub enum Request {
+    /// RequestVote.
+    Vote { term: Term, last: Option<EntryId> },
+    /// AppendEntries.
+    Append {
+        term: Term,
+        previous: Option<EntryId>,
+        /// The last of its entries, or `previous` if it has none.
+        last: Option<EntryId>,
+        leader_commit: Option<Index>,
+    },
+    /// InstallSnapshot.
+    Snapshot { term: Term, last: Option<EntryId> },
+    /// The question whether a node would vote for the sender.
+    PreVote,
+    /// An RPC that is not in the paper.
+    Other { name: Box<str> },
+}
+
+impl Request {
+    /// The sender's term.
+    #[must_use]
+    pub fn term(&self) -> Option<Term> {
+        match self {
+            Self::Vote { term, .. } | Self::Append { term, .. } | Self::Snapshot { term, .. } => {
+                Some(*term)
+            }
+            Self::PreVote | Self::Other { .. } => None,
+        }
+    }
+
+    /// The paper's name for the RPC.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        match self {
+            Self::Vote { .. } => "RequestVote",
+            Self::Append { .. } => "AppendEntries",
+            Self::Snapshot { .. } => "InstallSnapshot",
+            Self::PreVote => "PreVote",
+            Self::Other { name } => name,
+        }
+    }
+
+    /// The term and the last entry of a request from a leader.
+    pub(crate) fn as_replication(&self) -> Option<(Term, Option<EntryId>)> {
+        match *self {
+            Self::Append { term, last, .. } | Self::Snapshot { term, last } => Some((term, last)),
+            _ => None,
+        }
+    }
+}
+
+/// The results of an RPC.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Reply {
+    pub term: Option<Term>,
+    /// Success or voteGranted; `None` if the reply does not say.
+    pub is_accepted: Option<bool>,
+}
+
+impl Test {
+    /// The JSON of an applied command, shortened if it is long.
+    #[must_use]
+    pub fn command(&self, command: CommandId) -> &str {
+        self.commands
+            .get(command as usize)
+            .map_or("?", String::as_str)
+    }
+
+    /// The number of its last line.
+    #[must_use]
+    pub fn last_line(&self) -> u32 {
+        self.events.last().map_or(self.line, |event| event.line)
+    }
+}

@@ -7,6 +7,7 @@ mod arguments;
 mod backup;
 mod check;
 mod class;
+mod diagnose;
 mod embedded;
 mod exec;
 mod explore;
@@ -27,6 +28,7 @@ mod page;
 mod practice;
 mod programs;
 mod promises;
+mod record;
 mod roster;
 mod run;
 mod scene;
@@ -55,7 +57,7 @@ const MAX_HELP_COLUMNS: usize = 110;
 /// A subcommand: the function that declares its arguments, and the one that runs it.
 type Subcommand = (fn() -> Command, fn(&ArgMatches) -> anyhow::Result<ExitCode>);
 
-const COMMANDS: [Subcommand; 18] = [
+const COMMANDS: [Subcommand; 20] = [
     (exec::command, exec::exec),
     (run::command, run::run),
     (scene::command, scene::scene),
@@ -65,6 +67,8 @@ const COMMANDS: [Subcommand; 18] = [
     (explore::command, explore::explore),
     (practice::command, practice::practice),
     (check::command, check::check),
+    (record::command, record::record),
+    (diagnose::command, diagnose::diagnose),
     (soak::command, soak::soak),
     (grade::command, grade::grade),
     (lecture::command, lecture::class),

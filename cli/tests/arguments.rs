@@ -9,7 +9,7 @@ use crate::process::{glassraft, output, text};
 
 const HISTORY: &str = "0 :invoke :write 1\n0 :ok :write 1\n";
 
-const SUBCOMMANDS: [&str; 17] = [
+const SUBCOMMANDS: [&str; 19] = [
     "exec",
     "run",
     "lesson",
@@ -18,6 +18,8 @@ const SUBCOMMANDS: [&str; 17] = [
     "explore",
     "practice",
     "check",
+    "record",
+    "diagnose",
     "soak",
     "grade",
     "class",

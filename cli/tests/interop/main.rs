@@ -1,4 +1,4 @@
-//! The tests that run `glassraft` together with a real etcd, `etcdctl`, or nodes in Python and JavaScript.
+//! The tests that run `glassraft` together with a real etcd, `etcdctl`, nodes in Python and JavaScript, or a lab in Go.
 //!
 //! `cargo xtask test interop` installs those. The public modules are shared with the tests in the folder above.
 
@@ -8,6 +8,8 @@ pub mod archive;
 pub mod live;
 #[path = "../process.rs"]
 pub mod process;
+#[path = "../stand_in.rs"]
+pub mod stand_in;
 
 mod attached;
 mod attached_members;
@@ -18,4 +20,5 @@ mod grade;
 mod metrics;
 mod own_program;
 mod program;
+mod record;
 mod tls;

@@ -23,7 +23,7 @@ Builds, tests and measures Glassraft. The commands are:
                          Run the given steps, or else those that need nothing but Rust:
                          fmt clippy native api
                          --all   Run the remaining steps as well:
-                                 eslint interop conformance clients clippy-wasm doc
+                                 eslint go interop conformance clients clippy-wasm doc
                                  library build book wasm browser soak
                          --rest  Run only those remaining steps.
                          --full  Check every case where a test usually takes a sample.

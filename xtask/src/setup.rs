@@ -12,6 +12,7 @@ pub(crate) mod eslint;
 mod etcd;
 mod firefox;
 mod fonts;
+mod go;
 pub(crate) mod inter;
 pub(crate) mod kubernetes;
 pub(crate) mod mdbook;
@@ -51,10 +52,11 @@ pub(crate) enum Tool {
     Axe,
     Node,
     Python,
+    Go,
     Etcd,
 }
 
-const ALL_TOOLS: [Tool; 10] = [
+const ALL_TOOLS: [Tool; 11] = [
     Tool::WasmTarget,
     Tool::WasmRunner,
     Tool::Chromium,
@@ -64,6 +66,7 @@ const ALL_TOOLS: [Tool; 10] = [
     Tool::Axe,
     Tool::Node,
     Tool::Python,
+    Tool::Go,
     Tool::Etcd,
 ];
 
@@ -74,6 +77,8 @@ pub(crate) struct Tools {
     wasm_bindgen: Option<PathBuf>,
     /// The folder of the real etcd.
     etcd: Option<PathBuf>,
+    /// The folder of `go` and `gofmt`.
+    go: Option<PathBuf>,
     programs: Option<Programs>,
     /// The script of axe-core.
     axe: Option<PathBuf>,
@@ -95,8 +100,8 @@ impl Tools {
 
     fn path(&self) -> OsString {
         let rest = std::env::var_os("PATH").unwrap_or_default();
-        let own = self.wasm_bindgen.iter().chain(&self.etcd).cloned();
-        let all = own.chain(std::env::split_paths(&rest));
+        let own = self.wasm_bindgen.iter().chain(&self.etcd).chain(&self.go);
+        let all = own.cloned().chain(std::env::split_paths(&rest));
         std::env::join_paths(all).unwrap_or(rest)
     }
 }
@@ -166,6 +171,7 @@ fn find_or_install(tool: Tool, tools: &mut Tools, missing: &mut Missing) -> Resu
         Tool::Axe => tools.axe = axe::find_or_install(cache, missing)?,
         Tool::Node => npm::find_or_install(cache, missing)?,
         Tool::Python => python::find_or_install(cache, missing)?,
+        Tool::Go => tools.go = go::find_or_install(cache, missing)?,
         Tool::Etcd => tools.etcd = etcd::find_or_install(cache, missing)?,
     }
     Ok(())

@@ -1,13 +1,13 @@
 //! The steps of a test run, each with the tools that it needs.
 
-use crate::run::{cargo, check, command, patiently};
+use crate::run::{cargo, check, command, output, patiently};
 use crate::setup::Tool::{
-    self, Axe, Chromium, Etcd, Firefox, Fonts, Node, Python, Readers, WasmRunner, WasmTarget,
+    self, Axe, Chromium, Etcd, Firefox, Fonts, Go, Node, Python, Readers, WasmRunner, WasmTarget,
 };
 use crate::setup::{self, Tools};
 use crate::soak::Soak;
 use crate::{api, book, build, clients, conformance, page, programs, wasm};
-use anyhow::Result;
+use anyhow::{Context, Result, ensure};
 use glassraft_webdriver::{Driver, SHARED_DRIVER};
 use std::cell::Cell;
 use std::process::Command;
@@ -72,7 +72,7 @@ pub(super) static BASIC: [Step; 4] = [
 ];
 
 /// The steps that `--all` adds. Those that mostly wait come early, so that the app is compiled meanwhile.
-pub(super) static FURTHER: [Step; 12] = [
+pub(super) static FURTHER: [Step; 13] = [
     Step {
         name: "eslint",
         what: "the linter for JavaScript",
@@ -80,9 +80,15 @@ pub(super) static FURTHER: [Step; 12] = [
         run: eslint,
     },
     Step {
+        name: "go",
+        what: "gofmt, go vet and the tests of the recorder and its stand-in lab",
+        tools: &[Go],
+        run: go,
+    },
+    Step {
         name: "interop",
-        what: "the program with a real etcd, and with nodes in Python and JavaScript",
-        tools: &[Python, Node, Etcd],
+        what: "the program with a real etcd, with nodes in Python and JavaScript, and with a lab in Go",
+        tools: &[Python, Node, Go, Etcd],
         run: interop,
     },
     Step {
@@ -177,6 +183,9 @@ pub(super) const WASM_TESTS: [&str; 4] = [
     "--test=golden",
 ];
 
+/// The modules that the step `go` checks.
+const GO_MODULES: [&str; 2] = ["cli/recorder", "cli/tests/lab/src"];
+
 /// The variable that tells the harness how many tests to run at once.
 const THREADS: &str = "RUST_TEST_THREADS";
 
@@ -190,6 +199,25 @@ fn eslint(_: &Input<'_>) -> Result<()> {
     eslint.arg(modules.join("eslint/bin/eslint.js"));
     eslint.args(["--config", "tests/eslint/eslint.config.cjs"]);
     check(eslint.arg("--max-warnings=0").env("NODE_PATH", modules))
+}
+
+fn go(input: &Input<'_>) -> Result<()> {
+    let mut gofmt = command("gofmt");
+    input.tools.on_path(&mut gofmt).arg("-l").args(GO_MODULES);
+    // gofmt succeeds even if it lists files.
+    let unformatted = output(&mut gofmt).context("gofmt is missing, or cannot parse a file")?;
+    ensure!(
+        unformatted.is_empty(),
+        "these files need `gofmt -w':\n{unformatted}"
+    );
+    for module in GO_MODULES {
+        for action in ["vet", "test"] {
+            let mut go = command("go");
+            input.tools.on_path(&mut go);
+            check(go.args(["-C", module, action, "./..."]))?;
+        }
+    }
+    Ok(())
 }
 
 fn clippy(targets: &str) -> Result<Command> {

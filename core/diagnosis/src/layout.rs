@@ -7,7 +7,7 @@ use crate::entries::{CommandId, EntryId, Index, NULL_COMMAND, Term};
 use crate::saved::{Item, ItemId, Layout, MAX_ITEM_NUMBERS, Save, VotePlace};
 use crate::trace::{Request, Test, What};
 
-/// The share of saves, in percent, that an explanation of the log's indexes must fit.
+/// The share of saves, in percent, that an explanation must fit.
 const MIN_FIT_PERCENT: usize = 90;
 
 /// A term that a node has acted in, with its vote if that was the act, and the node's latest save.
@@ -51,7 +51,7 @@ fn saves(test: &Test) -> impl Iterator<Item = (usize, &Save)> {
     })
 }
 
-/// The first vote and the first accepted AppendEntries of each node in each term, and its last request of each term.
+/// The first vote of each node in each term, and its first AppendEntries, whether sent or accepted.
 fn acts(tests: &[Test]) -> Vec<Act<'_>> {
     let mut acts = Vec::new();
     for (number, test) in tests.iter().enumerate() {
@@ -125,7 +125,47 @@ fn term_place(tests: &[Test], acts: &[Act<'_>], places: usize) -> Option<usize> 
         .filter(is_plausible)
         .max_by_key(|place| (fits(*place), Reverse(falls(*place)), Reverse(*place)))?;
     let with_save = acts.iter().filter(|act| act.save.is_some()).count();
-    (fits(best) * 2 > with_save).then_some(best)
+    let is_usual = fits(best) * 2 > with_save;
+    (is_usual || fits(best) > 0 && follows_terms(tests, best)).then_some(best)
+}
+
+/// Whether a place nearly always holds the highest term that the node has seen, or the next. This recognises the term of a
+/// lab that saves too rarely.
+fn follows_terms(tests: &[Test], place: usize) -> bool {
+    let (mut fits, mut all) = (0, 0);
+    for test in tests {
+        let (mut seen, mut replied) = (vec![None; test.nodes], vec![None; test.calls.len()]);
+        for event in &test.events {
+            let term = match event.what {
+                What::Send { call } | What::Receive { call: Some(call) } => {
+                    test.calls[call].request.term()
+                }
+                What::Reply {
+                    call: Some(call),
+                    reply,
+                } => {
+                    replied[call] = reply.term;
+                    reply.term
+                }
+                What::Return {
+                    call: Some(call),
+                    has_reply: true,
+                } => replied[call],
+                What::Save { number } => {
+                    let lead = test.saves[number]
+                        .number(place)
+                        .zip(seen[event.node])
+                        .map(|(saved, highest)| saved - highest);
+                    fits += usize::from(matches!(lead, None | Some(0 | 1)));
+                    all += 1;
+                    None
+                }
+                _ => None,
+            };
+            seen[event.node] = term.max(seen[event.node]);
+        }
+    }
+    fits * 100 >= all * MIN_FIT_PERCENT
 }
 
 /// The place that most often holds an announced vote at some time in its term.

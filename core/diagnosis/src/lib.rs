@@ -19,7 +19,7 @@ mod saved;
 mod trace;
 mod verdict;
 
-pub use moment::{NodeState, Role};
+pub use moment::{NodeState, Role, Standing};
 pub use read::{FieldNames, MAX_TRACE_BYTES, ReadError, Reader, is_trace};
 pub use rule::Rule;
 pub use trace::{Call, EntryId, Event, Index, Reply, Request, Term, Test, Trace, What};

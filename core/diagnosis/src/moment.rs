@@ -26,6 +26,10 @@ pub struct NodeState {
     pub term: Option<Term>,
     /// The node for which it has voted in its term; `None` if it has not, or the trace does not say.
     pub vote: Option<usize>,
+    /// Whether a save reveals the vote, so that `None` means that there is none.
+    pub is_vote_saved: bool,
+    /// The last index that its snapshot covers; 0 if it has none, or the trace does not say.
+    pub snapshot_index: Index,
     /// The index of the first element of `log`. Earlier entries are in a snapshot, or too many to show.
     pub first_index: Index,
     /// The terms of its entries, where they are known.
@@ -36,21 +40,56 @@ pub struct NodeState {
     pub applied: Option<Index>,
 }
 
+/// The part of a [`NodeState`] that a sequence diagram shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Standing {
+    pub is_down: bool,
+    pub role: Role,
+    pub term: Option<Term>,
+}
+
+fn standing(judge: &Judge<'_>, number: usize) -> Standing {
+    let node = &judge.nodes[number];
+    let term = node
+        .saved_term
+        .or(node.stated.map(|stated| stated.term))
+        .max(node.active_in);
+    let role = match node.active_in.filter(|active| Some(*active) == term) {
+        Some(active) if judge.leader_of(active) == Some(number) => Role::Leader,
+        Some(_) => Role::Candidate,
+        None => Role::Follower,
+    };
+    Standing {
+        is_down: !node.is_up,
+        role,
+        term,
+    }
+}
+
 impl Test {
+    /// How the nodes stand after each of these ascending lines. This takes as long as one [`Self::moment`].
+    #[must_use]
+    pub fn standings(&self, lines: &[u32]) -> Vec<Vec<Standing>> {
+        let (mut judge, mut events) = (Judge::through(self, 0), self.events.iter().peekable());
+        let after = |line: &u32| {
+            while let Some(event) = events.next_if(|next| next.line <= *line) {
+                judge.take(event);
+            }
+            (0..self.nodes).map(|node| standing(&judge, node)).collect()
+        };
+        lines.iter().map(after).collect()
+    }
+
     /// The nodes after a line.
     #[must_use]
     pub fn moment(&self, line: u32) -> Vec<NodeState> {
         let judge = Judge::through(self, line);
         let state = |(number, node): (usize, &Node)| {
-            let term = node
-                .saved_term
-                .or(node.stated.map(|stated| stated.term))
-                .max(node.active_in);
-            let role = match node.active_in.filter(|active| Some(*active) == term) {
-                Some(active) if judge.leader_of(active) == Some(number) => Role::Leader,
-                Some(_) => Role::Candidate,
-                None => Role::Follower,
-            };
+            let Standing {
+                is_down,
+                role,
+                term,
+            } = standing(&judge, number);
             let saved_vote = node.saved_vote.filter(|_| node.saved_term == term);
             let vote = match saved_vote {
                 Some(saved) => usize::try_from(saved)
@@ -62,10 +101,16 @@ impl Test {
             };
             let (first_index, log) = self.log_of(node);
             NodeState {
-                is_down: !node.is_up,
+                is_down,
                 role,
                 term,
                 vote,
+                is_vote_saved: saved_vote.is_some(),
+                snapshot_index: if node.log.is_known {
+                    node.log.covered
+                } else {
+                    0
+                },
                 first_index,
                 log,
                 is_log_saved: node.log.is_known,

@@ -41,13 +41,11 @@ pub struct Departure {
     pub change: Option<&'static str>,
 }
 
-/// The properties of Figure 3.
+/// The properties of Figure 3 that a trace can show. It does not show when a leader steps down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Property {
     /// A term has at most one leader.
     ElectionSafety,
-    /// A leader never deletes its own entries.
-    LeaderAppendOnly,
     /// An index and a term determine all entries up to there.
     LogMatching,
     /// Later leaders have every committed entry.
@@ -62,7 +60,6 @@ impl Property {
     pub fn name(self) -> &'static str {
         match self {
             Self::ElectionSafety => "Election Safety",
-            Self::LeaderAppendOnly => "Leader Append-Only",
             Self::LogMatching => "Log Matching",
             Self::LeaderCompleteness => "Leader Completeness",
             Self::StateMachineSafety => "State Machine Safety",

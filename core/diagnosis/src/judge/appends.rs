@@ -114,7 +114,7 @@ impl Judge<'_> {
         own.latest_request = own.latest_request.max(Some((term, known)));
         match *request {
             Request::Append { leader_commit, .. } => {
-                own.told_commit = own.told_commit.max(leader_commit.unwrap_or(0))
+                own.told_commit = own.told_commit.max(leader_commit.unwrap_or(0));
             }
             _ => {
                 let end = last.map_or(i64::from(i32::MAX), |entry| entry.index);
@@ -183,7 +183,7 @@ impl Judge<'_> {
             match reply.is_accepted {
                 Some(true) => self.check_success(call, handler, previous, last),
                 Some(false) if reply.term == Some(term) => {
-                    self.check_rejection(call, handler, previous)
+                    self.check_rejection(call, handler, previous);
                 }
                 _ => {}
             }

@@ -2,6 +2,7 @@
 
 use super::state::Judge;
 use crate::saved::VotePlace;
+use crate::trace::What;
 
 impl Judge<'_> {
     pub(super) fn caveats(&self) -> Vec<String> {
@@ -34,6 +35,23 @@ impl Judge<'_> {
         }
         if self.scope.skips_entries {
             caveats.push("The lab applies commands at other indexes than those of its log, as with no-op entries, so we only checked that they were committed.".to_owned());
+        }
+        for name in ["RequestVote", "AppendEntries"] {
+            let mut results = self
+                .test
+                .events
+                .iter()
+                .filter_map(|event| match event.what {
+                    What::Reply {
+                        call: Some(call),
+                        reply,
+                    } if self.test.calls[call].request.name() == name => Some(reply.is_accepted),
+                    _ => None,
+                })
+                .peekable();
+            if results.peek().is_some() && results.all(|result| result.is_none()) {
+                caveats.push(format!("We cannot tell which replies to {name} accept the request, so none of them was judged."));
+            }
         }
         if self.test.saves.is_empty() {
             caveats.push("No node saved its state, so we cannot tell whether persistence is right, and know the logs only from messages.".to_owned());

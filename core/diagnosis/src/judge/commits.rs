@@ -140,7 +140,7 @@ impl Judge<'_> {
                 _ => (
                     "commit-with-fewer-replicas",
                     format!(
-                        "it needs {} replicas, and apart from its own had an acknowledgement of that entry from {}",
+                        "that entry needs {} replicas, and {} had acknowledged it",
                         self.majority(),
                         nodes_text(&holders)
                     ),

@@ -83,10 +83,10 @@ impl Judge<'_> {
                     text + " It has restarted since.",
                 ),
                 _ if candidate == node => {
-                    self.blame(node, Rule::OneVote, Some("stand-in-same-term"), text)
+                    self.blame(node, Rule::OneVote, Some("stand-in-same-term"), text);
                 }
                 _ if first.candidate == node => {
-                    self.blame(node, Rule::OneVote, Some("skip-own-voted-for"), text)
+                    self.blame(node, Rule::OneVote, Some("skip-own-voted-for"), text);
                 }
                 _ => self.blame(node, Rule::OneVote, Some("vote-twice"), text),
             }
@@ -194,7 +194,7 @@ impl Judge<'_> {
                 (
                     "win-with-fewer-votes",
                     format!(
-                        "it needs {} votes and had received one from {} besides its own",
+                        "it needs {} votes, and {} had sent it one",
                         self.majority(),
                         nodes_text(&others)
                     ),

@@ -41,7 +41,7 @@ impl<'a> Judge<'a> {
         judge
     }
 
-    fn take(&mut self, event: &Event) {
+    pub(crate) fn take(&mut self, event: &Event) {
         let node = event.node;
         (self.line, self.at_us) = (event.line, event.at_us);
         match event.what {
@@ -143,7 +143,7 @@ impl<'a> Judge<'a> {
         match self.test.calls[call].request {
             Request::Vote { term, .. } => self.count_vote(call, term),
             Request::Append { term, .. } | Request::Snapshot { term, .. } => {
-                self.count_acknowledgement(call, term)
+                self.count_acknowledgement(call, term);
             }
             Request::PreVote | Request::Other { .. } => {}
         }

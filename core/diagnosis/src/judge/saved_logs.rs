@@ -9,6 +9,7 @@ use super::node::LogDoubt;
 use super::state::Judge;
 use crate::entries::{EntryId, Index, Term};
 use crate::rule::Rule;
+use crate::saved::Item;
 use crate::trace::Request;
 use crate::verdict::Property;
 
@@ -28,7 +29,16 @@ impl Judge<'_> {
         let Some((start, (keep, dropped))) = first.zip(change) else {
             return;
         };
-        (log.first, log.covered) = (start, start - Index::from(!layout.has_dummy));
+        // Some labs begin with a dummy only after a snapshot.
+        let is_sent = |item: &Item| {
+            let known = item
+                .term
+                .and_then(|term| self.test.entries.get(EntryId { term, index: start }));
+            known.is_some_and(|of| of.command == item.command)
+        };
+        let head = log.items.first().map(|id| &items[*id as usize]);
+        let has_dummy = layout.has_dummy || start > 1 && head.is_some_and(|item| !is_sent(item));
+        (log.first, log.covered) = (start, start - Index::from(!has_dummy));
         // If the log begins elsewhere, the kept items have new indexes too.
         let same = if start == old_first && was_known {
             keep

@@ -195,12 +195,12 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// Names some nodes: "node 0", or "nodes 0, 2 and 3".
+/// Names the nodes that are too few: "only node 0", or "only nodes 0, 2 and 3".
 pub(super) fn nodes_text(nodes: &BTreeSet<usize>) -> String {
     let names: Vec<_> = nodes.iter().map(ToString::to_string).collect();
     match names.as_slice() {
-        [] => "no node".to_owned(),
-        [only] => format!("node {only}"),
-        [others @ .., last] => format!("nodes {} and {last}", others.join(", ")),
+        [] => "no other node".to_owned(),
+        [only] => format!("only node {only}"),
+        [others @ .., last] => format!("only nodes {} and {last}", others.join(", ")),
     }
 }

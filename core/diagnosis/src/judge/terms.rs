@@ -78,7 +78,7 @@ impl Judge<'_> {
                     );
                 }
                 Request::Vote { .. } => {
-                    self.blame(node, Rule::RejectStaleTerm, Some("vote-in-old-term"), text)
+                    self.blame(node, Rule::RejectStaleTerm, Some("vote-in-old-term"), text);
                 }
                 _ => self.blame(node, Rule::RejectStaleTerm, Some("accept-old-leader"), text),
             }

@@ -26,7 +26,7 @@ const SPELLINGS: [(Field, &str, &str); 14] = [
     (
         Field::Term,
         "Term",
-        "candidateterm leaderterm followerterm currentterm curterm currterm replyterm senderterm",
+        "candidateterm leaderterm followerterm currentterm curterm currterm replyterm responseterm senderterm",
     ),
     (
         Field::LastLogIndex,
@@ -73,7 +73,7 @@ const SPELLINGS: [(Field, &str, &str); 14] = [
     (
         Field::LastIncludedTerm,
         "LastIncludedTerm",
-        "lastincludeterm lastsnapshotterm snapshotterm lastterm",
+        "lastincludeterm lastincludedindexterm lastsnapshotterm snapshotterm lastterm",
     ),
     (
         Field::EntryTerm,
@@ -83,8 +83,12 @@ const SPELLINGS: [(Field, &str, &str); 14] = [
     (Field::Command, "Command", "data cmd"),
 ];
 
-/// Parts of the names of fields that the checks ignore: node numbers and the hints in a rejection.
-const IGNORED: [&str; 9] = [
+/// Parts of the names of fields that the checks ignore: node numbers, the chunks of a snapshot, and hints.
+const IGNORED: [&str; 13] = [
+    "responseid",
+    "data",
+    "offset",
+    "done",
     "candidateid",
     "leaderid",
     "correlationid",
@@ -198,7 +202,7 @@ impl FieldNames {
         let ranked = fields
             .iter()
             .filter_map(|field| Some((*field, rank(*field)?)));
-        ranked.min_by_key(|(_, rank)| *rank)
+        ranked.min_by_key(|(_, place)| *place)
     }
 }
 

@@ -10,12 +10,15 @@ use axum::routing::get;
 use bytes::Bytes;
 use clap::{ArgMatches, Command};
 use glassraft_core::assignment::{Assignment, Work, is_assignment};
+use glassraft_core::base::BrokenRule;
 use glassraft_core::lecture::{LectureSource, is_lecture};
 use glassraft_core::scene::SceneSource;
 use glassraft_core::share::{self, link};
 use glassraft_core::stdio::decode_text;
+use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::task::TaskSource;
 use glassraft_core::trace::Recording;
+use glassraft_diagnosis::is_trace;
 
 use crate::arguments::{path_operand, subcommand, switch, value};
 use crate::backup::Content;
@@ -77,16 +80,26 @@ pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             return server::run(async || live::show(&recording, port, opens).await);
         }
         Delivery::Fragment(fragment) => (fragment, Router::new()),
-        Delivery::File(text) => {
-            // Other websites cannot guess the address. The command line of the browser contains it.
-            let (token, content) = (random_token()?, Bytes::from(text));
-            let file = get(async move || ([("cache-control", "no-store")], content));
-            (
-                format!("file={token}"),
-                Router::new().route(&format!("/file/{token}"), file),
-            )
-        }
+        Delivery::File(text) => file_route(text.into())?,
     };
+    serve((&fragment, routes), port, opens)
+}
+
+/// The fragment that makes the page load a file, and the route that serves it.
+pub(crate) fn file_route(content: Bytes) -> anyhow::Result<(String, Router)> {
+    // Other websites cannot guess the address. The command line of the browser contains it.
+    let token = random_token()?;
+    let file = get(async move || ([("cache-control", "no-store")], content));
+    let routes = Router::new().route(&format!("/file/{token}"), file);
+    Ok((format!("file={token}"), routes))
+}
+
+/// Serves the page with further routes, until the process is interrupted.
+pub(crate) fn serve(
+    (fragment, routes): (&str, Router),
+    port: Option<u16>,
+    opens: bool,
+) -> anyhow::Result<ExitCode> {
     let class = Class::new(Listen::default());
     server::run(async || page::serve(&class, port, (&format!("#{fragment}"), routes), opens).await)
 }
@@ -123,6 +136,9 @@ fn delivery_of(source: &OsStr, name: String, text: String) -> anyhow::Result<Del
         .extension()
         .is_some_and(|extension| extension == "md");
     let is_address = text.trim().lines().count() == 1 && !text.contains('{');
+    if is_trace(text.as_bytes()) {
+        return Ok(Delivery::File(text));
+    }
     if is_assignment(&text) {
         Assignment::parse(&text).context(name)?;
         return Ok(Delivery::File(text));
@@ -167,7 +183,7 @@ fn delivery_of(source: &OsStr, name: String, text: String) -> anyhow::Result<Del
     })
 }
 
-/// Whether the scene, task, lecture or assignment of a fragment exists; `None` if it names none.
+/// Whether the scene, task, lecture, rule change or assignment of a fragment exists; `None` if it names none.
 fn check_lesson(fragment: &str) -> Option<Result<(), String>> {
     let scene = SceneSource::from_fragment(link::split_moment(fragment).0);
     let task = || Some(TaskSource::from_fragment(fragment)?.map(drop));
@@ -176,6 +192,14 @@ fn check_lesson(fragment: &str) -> Option<Result<(), String>> {
         .map(|found| found.map(drop))
         .or_else(task)
         .or_else(lecture)
+        .or_else(|| fragment.strip_prefix("change=").map(check_change))
         .or_else(|| Some(Assignment::from_fragment(fragment)?.map(drop)))
         .or_else(|| Some(Work::from_fragment(fragment)?.map(drop)))
+}
+
+fn check_change(name: &str) -> Result<(), String> {
+    let exists = RuleChange::from_name(name).is_some() || BrokenRule::from_name(name).is_some();
+    exists
+        .then_some(())
+        .ok_or_else(|| format!("there is no rule change `{name}'"))
 }

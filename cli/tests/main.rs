@@ -9,6 +9,7 @@ mod brought;
 mod check;
 mod check_generated;
 mod class;
+mod diagnose;
 mod exec;
 mod explore;
 mod hand_ins;

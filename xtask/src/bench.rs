@@ -16,8 +16,8 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 12] = [
-    "world", "catalog", "memory", "tasks", "harm", "explore", "growth", "live", "class", "wasm",
+const PARTS: [&str; 13] = [
+    "world", "catalog", "memory", "tasks", "harm", "explore", "diagnosis", "growth", "live", "class", "wasm",
     "loading", "frames",
 ];
 
@@ -55,6 +55,12 @@ const NATIVE: &[(&str, &str, &str, &str)] = &[
         TESTS,
         "explore",
         "the exhaustive search, beside a plain breadth-first search",
+    ),
+    (
+        "diagnosis",
+        TESTS,
+        "diagnosis",
+        "the diagnosis of a lab's trace, beside parsing its JSON",
     ),
     (
         "growth",

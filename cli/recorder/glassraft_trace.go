@@ -15,9 +15,9 @@ import (
 	"time"
 )
 
-// MAX_TRACE_BYTES is the size at which recording stops, so that a test that never ends cannot fill the disk. It also
-// limits what is kept in memory, because each request and entry there has been written.
-const MAX_TRACE_BYTES = 1 << 30
+// MAX_TRACE_BYTES is the size at which recording stops: 512 MiB, the most that `glassraft diagnose` reads. A test that
+// never ends therefore cannot fill the disk, nor the tables of requests and entries.
+const MAX_TRACE_BYTES = 512 << 20
 
 // MAX_TRACE_FRAMES is the number of calls on the stack among which the name of the test is sought.
 const MAX_TRACE_FRAMES = 100

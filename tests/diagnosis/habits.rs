@@ -19,6 +19,27 @@ fn a_deletion_counts_only_if_it_outlasts_the_handler() {
     assert_eq!(lab.departures(), []);
 }
 
+/// A follower may delete a conflicting entry when it rejects a request, and save that only later.
+#[test]
+fn a_deletion_may_be_saved_late() {
+    let mut lab = Lab::new();
+    lab.elect(0, 1, 1, &[]);
+    lab.save(0, 1, 0, &[1]);
+    lab.append((0, 1), 1, &[], &[1], 0);
+    lab.event("crash", 1, json!({}));
+    lab.event("start", 1, json!({}));
+    lab.elect(2, 1, 2, &[]);
+    lab.save(0, 2, -1, &[1]);
+    lab.save(2, 2, 2, &[2]);
+    let mut unasked = lab.clone();
+    let line = unasked.save(0, 3, 0, &[]);
+    assert_eq!(unasked.departures(), [(line, "delete-only-conflicts")]);
+    let call = lab.append((2, 0), 2, &[2], &[], 0);
+    lab.answer(call, 2, false);
+    lab.save(0, 3, 0, &[]);
+    assert_eq!(lab.departures(), []);
+}
+
 /// A vote may vanish for a moment on the way to a new term, or pass to the leader, but must not stay cleared.
 #[test]
 fn a_vote_may_only_give_way_to_a_later_term_or_the_leader() {

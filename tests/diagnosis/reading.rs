@@ -78,6 +78,7 @@ fn the_same_trace_may_be_written_differently() {
         text.replace("LastLog", "candidate_last_log_")
             .replace("VoteGranted", "Voted"),
         text.replace("\"Term\":1,\"Command\"", "\"CommandTerm\":1,\"Data\""),
+        unsaved.replace("\"VoteGranted\":true", "\"VoteGranted\":\"yes\""),
         unsaved.replace("\"Success\":true", "\"Err\":3"),
     ] {
         assert_eq!(

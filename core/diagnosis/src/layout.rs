@@ -318,9 +318,17 @@ fn first_indexes(test: &Test, places: usize) -> Vec<Option<Index>> {
         .chain((0..places).filter(is_free).map(Origin::Saved))
         .chain((0..MAX_ITEM_NUMBERS).map(Origin::InItem));
     let all = fronts(test, place);
+    let first_head = all.iter().flatten().find_map(|front| front.first?.term);
     let index = |(origin, offset): (Origin, Index), front: &Front<'_>| {
+        // In a log that is never compacted, a dummy has index 0 and never changes.
+        let head = front.first.and_then(|item| item.term);
+        let is_refuted = match (origin, offset) {
+            (Origin::Fixed, 0) => head.is_some() && head != first_head,
+            (Origin::Fixed, _) => head.is_some_and(|term| term < test.habits.first_term),
+            _ => false,
+        };
         Some(origin.read(front.save, front.first)? + offset)
-            .filter(|first| (0..1 << 53).contains(first))
+            .filter(|first| !is_refuted && (0..1 << 53).contains(first))
     };
     let fits = |first: Index, front: &Front<'_>| {
         front.witness.map(|(at, term, command)| {

@@ -187,12 +187,16 @@ impl Judge<'_> {
                 }
                 _ => {}
             }
-            let own = &self.nodes[node];
+            let own = &mut self.nodes[node];
+            let is_held = |entry| own.log.may_hold(entry, &self.test.items);
+            if own.log.is_known && !last.is_some_and(is_held) {
+                own.mismatches.insert(call);
+            }
+            let is_stored = reply.is_accepted == Some(true) && handler.had_last;
             let may_be_compacted = previous.index
                 < own.told_commit.max(own.most_applied).max(own.log.covered)
                 && !(own.log.is_known && previous.index >= own.log.covered);
-            if let Some(log) = last.filter(|_| reply.is_accepted == Some(true) && !may_be_compacted)
-            {
+            if let Some(log) = last.filter(|_| is_stored && !may_be_compacted) {
                 self.hold(node, log, term);
             }
         }
@@ -270,7 +274,12 @@ impl Judge<'_> {
                     Some("truncate-never"),
                     text + " It has either kept the conflicting entry or not saved the new one.",
                 ),
-                None => self.blame(node, Rule::PersistLog, Some("acknowledge-unsynced"), text),
+                None => self.blame(
+                    node,
+                    Rule::PersistLog,
+                    Some("acknowledge-unsynced"),
+                    text + " It has either not appended the new entries or not saved them.",
+                ),
             }
         }
     }

@@ -51,14 +51,23 @@ impl Judge<'_> {
             majority,
         )
         .max(by_all);
-        if index > self.committable {
+        if index > 0 && (term, index) > self.entitled {
             self.commit(term, index);
         }
+        self.committable = self.committable.max(index);
     }
 
     fn commit(&mut self, term: Term, index: Index) {
         let entries = &self.test.entries;
-        let first = std::mem::replace(&mut self.committable, index) + 1;
+        let (earlier_term, reached) = std::mem::replace(&mut self.entitled, (term, index));
+        // A leader that sends entries before saving them may lose its own replica. What it was entitled to commit but
+        // has not declared committed can then be replaced.
+        let declared = self.claim.map_or(0, |claim| claim.entry.index);
+        let first = 1 + if earlier_term == term {
+            reached
+        } else {
+            reached.min(declared)
+        };
         let stretches = entries
             .log_of_leader(term)
             .into_iter()
@@ -257,9 +266,11 @@ impl Judge<'_> {
     fn check_committed(&mut self, node: usize, index: Index, command: CommandId) {
         let own = &self.nodes[node];
         // A leader may apply what it committed before it was deposed.
-        let leads = own
-            .active_in
-            .filter(|term| self.leader_of(*term) == Some(node));
+        let leads = own.active_in.filter(|term| match self.leader_of(*term) {
+            Some(leader) => leader == node,
+            // It may have won without having sent anything yet.
+            None => index > self.committable && self.voters(node, *term).len() >= self.majority(),
+        });
         if let Some(term) = leads.filter(|_| !self.scope.skips_entries && index > own.told_commit) {
             self.claim_commit(node, term, index, "applied index");
         } else if index > self.committable.max(own.told_commit) {

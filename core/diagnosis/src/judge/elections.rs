@@ -169,20 +169,24 @@ impl Judge<'_> {
         }
     }
 
+    /// The candidate, and the nodes whose votes have reached it.
+    pub(super) fn voters(&self, node: usize, term: Term) -> BTreeSet<usize> {
+        let votes = self
+            .reigns
+            .get(&term)
+            .into_iter()
+            .flat_map(|reign| &reign.votes);
+        let own = votes.filter(|(to, _)| *to == node);
+        own.map(|(_, voter)| *voter).chain([node]).collect()
+    }
+
     /// A node sends a request as the leader of a term.
     pub(super) fn lead(&mut self, node: usize, term: Term) {
         let (line, leader) = (self.line, self.reign(term).leader);
         if leader.is_some_and(|(first, _)| first == node) {
             return;
         }
-        let reign = self.reign(term);
-        let voters: BTreeSet<_> = reign
-            .votes
-            .iter()
-            .filter(|(to, _)| *to == node)
-            .map(|(_, voter)| *voter)
-            .chain([node])
-            .collect();
+        let voters = self.voters(node, term);
         let has_stood = self.nodes[node].stood_in.contains(&term);
         if voters.len() < self.majority() && self.scope.majorities {
             let others = voters
@@ -202,7 +206,7 @@ impl Judge<'_> {
             } else {
                 (
                     "lead-in-new-term",
-                    "it had not stood for election in that term".to_owned(),
+                    "it had not yet asked for any vote in that term".to_owned(),
                 )
             };
             self.blame(

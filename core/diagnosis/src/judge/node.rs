@@ -46,6 +46,8 @@ pub(super) struct VoteDoubt {
     pub(super) term: Term,
     /// Whether a save has dropped the vote. Otherwise, the vote has not yet been saved.
     pub(super) was_dropped: bool,
+    /// Whether that was the first save after a restart.
+    pub(super) is_first_save: bool,
 }
 
 /// A save that has damaged the log, unless one of the handlers that were open at that time repairs it.
@@ -59,6 +61,8 @@ pub(super) struct LogDoubt {
     pub(super) misplaced: Option<EntryId>,
     /// The requests that may justify it.
     pub(super) calls: Vec<Option<usize>>,
+    /// Requests that were handled earlier, but whose effect may not have been saved until now.
+    pub(super) earlier_calls: BTreeSet<usize>,
     pub(super) covered_before: Index,
     pub(super) is_first_save: bool,
 }
@@ -99,6 +103,8 @@ pub(crate) struct Node {
     pub(crate) log: SavedLog,
     pub(super) vote_doubt: Option<VoteDoubt>,
     pub(super) log_doubts: Vec<LogDoubt>,
+    /// The requests since its last save that do not match the saved log. It may have deleted entries for them.
+    pub(super) mismatches: BTreeSet<usize>,
 
     /// The last index that it has applied in this life.
     pub(crate) applied: Option<Index>,

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::node::LogDoubt;
+use super::node::{LogDoubt, Node};
 use super::state::Judge;
 use crate::entries::{EntryId, Index, Term};
 use crate::rule::Rule;
@@ -19,7 +19,8 @@ const MAX_DOUBTS: usize = 16;
 impl Judge<'_> {
     pub(super) fn save_log(&mut self, node: usize, number: usize) {
         let (layout, items) = (&self.test.layout, &self.test.items);
-        let log = &mut self.nodes[node].log;
+        let earlier_calls = std::mem::take(&mut self.nodes[node].mismatches);
+        let Node { log, stood_in, .. } = &mut self.nodes[node];
         let (old_first, old_covered, was_known) = (log.first, log.covered, log.is_known);
         let change = layout
             .log
@@ -29,15 +30,15 @@ impl Judge<'_> {
         let Some((start, (keep, dropped))) = first.zip(change) else {
             return;
         };
-        // Some labs begin with a dummy only after a snapshot.
-        let is_sent = |item: &Item| {
-            let known = item
-                .term
-                .and_then(|term| self.test.entries.get(EntryId { term, index: start }));
-            known.is_some_and(|of| of.command == item.command)
+        // Some labs begin with a dummy only after a snapshot. A leader's own entry may never have been sent.
+        let is_entry = |item: &Item| {
+            item.term.is_some_and(|term| {
+                let sent = self.test.entries.get(EntryId { term, index: start });
+                sent.map_or(stood_in.contains(&term), |of| of.command == item.command)
+            })
         };
         let head = log.items.first().map(|id| &items[*id as usize]);
-        let has_dummy = layout.has_dummy || start > 1 && head.is_some_and(|item| !is_sent(item));
+        let has_dummy = layout.has_dummy || start > 1 && head.is_some_and(|item| !is_entry(item));
         (log.first, log.covered) = (start, start - Index::from(!has_dummy));
         // If the log begins elsewhere, the kept items have new indexes too.
         let same = if start == old_first && was_known {
@@ -63,6 +64,7 @@ impl Judge<'_> {
                 .find_map(|index| self.misplaced(node, index)),
             old,
             calls: Vec::new(),
+            earlier_calls,
             covered_before: old_covered,
             is_first_save: own.life > 0 && !own.has_saved_in_this_life,
         };
@@ -83,6 +85,16 @@ impl Judge<'_> {
         entries.find(|entry| !self.nodes[node].log.may_hold(*entry, &self.test.items))
     }
 
+    /// The term of the saved entry before an index, or of the leader's snapshot that ends there.
+    fn saved_term_before(&self, node: usize, index: Index) -> Option<Term> {
+        let own = &self.nodes[node];
+        own.log.term_at(index - 1, &self.test.items).or_else(|| {
+            let call = own.snapshots.get(&(index - 1))?;
+            let (_, last) = self.test.calls[*call].request.as_replication()?;
+            Some(last?.term)
+        })
+    }
+
     /// The saved entry at an index, if no leader has it there or after that entry.
     fn misplaced(&self, node: usize, index: Index) -> Option<EntryId> {
         let (own, items) = (&self.nodes[node], &self.test.items);
@@ -93,7 +105,7 @@ impl Judge<'_> {
         };
         let is_wrong = match self.test.entries.get(entry) {
             Some(known) => {
-                let before = known.before.zip(own.log.term_at(index - 1, items));
+                let before = known.before.zip(self.saved_term_before(node, index));
                 // A leader may have lost an entry that it never sent.
                 let is_foreign =
                     known.command != item.command && !own.stood_in.contains(&entry.term);
@@ -142,7 +154,7 @@ impl Judge<'_> {
                 .is_some_and(|item| item.command == of.command)
         });
         let Some((theirs, saved)) =
-            known.and_then(|of| of.before.zip(log.term_at(entry.index - 1, items)))
+            known.and_then(|of| of.before.zip(self.saved_term_before(node, entry.index)))
         else {
             let text = format!(
                 "Node {node} saved an entry of term {} at index {}, but no leader has sent it that entry for that index.",
@@ -161,6 +173,9 @@ impl Judge<'_> {
         );
         let is_previous = |(_, request): &(_, Request)| matches!(request, Request::Append { previous: Some(previous), .. } if previous.index == entry.index - 1 && previous.term == theirs);
         let kind = match doubt.old.get(&entry.index) {
+            _ if entry.index - 1 == log.covered => {
+                (Rule::DeleteConflicts, Some("keep-tail-on-snapshot"))
+            }
             Some(term) if *term == entry.term => (Rule::DeleteConflicts, Some("keep-tail")),
             _ if self.requests(doubt).iter().any(is_previous) => {
                 (Rule::ConsistencyCheck, Some("skip-prev-log-term"))
@@ -230,10 +245,12 @@ impl Judge<'_> {
         let Some(lost) = self.first_lost(node, &doubt.old) else {
             return;
         };
-        if requests
+        let earlier = doubt
+            .earlier_calls
             .iter()
-            .any(|(_, request)| self.conflicts(node, request, lost, doubt))
-        {
+            .map(|call| &self.test.calls[*call].request);
+        let mut all = requests.iter().map(|(_, request)| request).chain(earlier);
+        if all.any(|request| self.conflicts(node, request, lost, doubt)) {
             return;
         }
         let last = doubt
@@ -296,7 +313,7 @@ impl Judge<'_> {
             None => (
                 (Rule::DeleteOnlyConflicts, None),
                 format!(
-                    "Node {node} deleted {what}, although it was not handling any AppendEntries."
+                    "Node {node} deleted {what}, although no AppendEntries since its previous save conflicted with its log."
                 ),
             ),
         };

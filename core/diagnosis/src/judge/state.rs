@@ -72,6 +72,8 @@ pub(crate) struct Judge<'a> {
     pub(super) answers: BTreeMap<usize, Answer>,
     /// The highest index that any leader has been entitled to commit.
     pub(super) committable: Index,
+    /// The latest term whose leader has been entitled to commit, and how far.
+    pub(super) entitled: (Term, Index),
     /// The known entries up to there, and the highest index of each command among them.
     pub(super) committed: BTreeMap<Index, (Term, CommandId)>,
     pub(super) committed_commands: BTreeMap<CommandId, Index>,
@@ -120,6 +122,7 @@ impl<'a> Judge<'a> {
             reigns: BTreeMap::new(),
             answers: BTreeMap::new(),
             committable: 0,
+            entitled: (Term::MIN, 0),
             committed: BTreeMap::new(),
             committed_commands: BTreeMap::new(),
             sent_commands,

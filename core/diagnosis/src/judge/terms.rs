@@ -215,6 +215,7 @@ impl Judge<'_> {
             at_us: self.at_us,
             term,
             was_dropped: is_save,
+            is_first_save: own.life > 0 && !own.has_saved_in_this_life,
         };
         own.vote_doubt = pending.or(is_missing.then_some(new));
     }
@@ -259,7 +260,8 @@ impl Judge<'_> {
             },
         );
         if !doubt.was_dropped {
-            let change = if own.saved_term == Some(term) {
+            let has_place = self.test.layout.vote != VotePlace::Nowhere;
+            let change = if has_place && own.saved_term == Some(term) {
                 "skip-own-voted-for"
             } else {
                 "forget-vote"
@@ -271,22 +273,23 @@ impl Judge<'_> {
             self.blame_at(doubt.line, node, (Rule::PersistVote, Some(change)), text);
             return;
         }
-        let is_restart = vote.life < own.life;
+        let is_restart = doubt.is_first_save && vote.life < own.life;
+        let other = own
+            .saved_vote
+            .filter(|saved| (0..self.test.nodes as i64).contains(saved));
         let text = format!(
-            "Node {node} voted for {whom} in term {term} (line {}), but then {}saved the same term without that vote.",
+            "Node {node} voted for {whom} in term {term} (line {}), but then {}saved the same term {}.",
             vote.line,
-            if is_restart { "restarted and " } else { "" }
+            if is_restart { "restarted and " } else { "" },
+            other.map_or("without that vote".to_owned(), |saved| format!(
+                "with a vote for node {saved}"
+            ))
         );
         let kind = match vote.candidate {
             _ if is_restart || self.test.layout.vote == VotePlace::Nowhere => {
                 (Rule::PersistVote, Some("forget-vote"))
             }
-            _ if own
-                .saved_vote
-                .is_some_and(|other| (0..self.test.nodes as i64).contains(&other)) =>
-            {
-                (Rule::OneVote, Some("vote-twice"))
-            }
+            _ if other.is_some() => (Rule::OneVote, Some("vote-twice")),
             _ if self.leader_of(term) == Some(node) => {
                 (Rule::OneVote, Some("clear-vote-as-leader"))
             }

@@ -275,36 +275,47 @@ impl Messages {
         }
     }
 
-    /// Finds out which value of an enumeration means success: the usual reply to a current leader whose request starts at
-    /// the beginning of the log. Other values stay unknown, because they may be successes too.
+    /// Finds out which value of an enumeration means yes: the usual reply to a request that must be accepted. Other values
+    /// stay unknown, because they may mean yes too.
     pub(super) fn decode_results(&self, test: &mut Test) {
-        let (mut counts, mut latest) = (BTreeMap::<CommandId, usize>::new(), Term::MIN);
-        let mut appends = Vec::new();
-        for &(position, code) in &self.codes {
-            if let What::Reply {
-                call: Some(call),
-                reply,
-            } = test.events[position].what
-                && let Request::Append { term, previous, .. } = test.calls[call].request
-            {
-                latest = latest.max(term).max(reply.term.unwrap_or(term));
-                if term == latest && previous.is_some_and(|id| id.index == 0) {
-                    *counts.entry(code).or_default() += 1;
-                }
-                appends.push((position, code));
+        for name in ["RequestVote", "AppendEntries"] {
+            let (mut counts, mut latest) = (BTreeMap::<CommandId, usize>::new(), Term::MIN);
+            let (mut replies, mut voters) = (Vec::new(), BTreeSet::new());
+            for &(position, code) in &self.codes {
+                let event = test.events[position];
+                let What::Reply {
+                    call: Some(call),
+                    reply,
+                } = event.what
+                else {
+                    continue;
+                };
+                let (request, line) = (&test.calls[call].request, event.line);
+                latest = latest.max(request.term().max(reply.term).unwrap_or(latest));
+                let must_accept = match *request {
+                    _ if request.name() != name => continue,
+                    Request::Append { term, previous, .. } => {
+                        term == latest && previous.is_some_and(|id| id.index == 0)
+                    }
+                    // A node that has done nothing yet has no reason to refuse its vote.
+                    _ => {
+                        voters.insert(event.node)
+                            && !test
+                                .calls
+                                .iter()
+                                .any(|of| of.from == event.node && of.line < line)
+                    }
+                };
+                *counts.entry(code).or_default() += usize::from(must_accept);
+                replies.push((position, code));
             }
-        }
-        let total: usize = counts.values().sum();
-        let success = counts
-            .iter()
-            .find(|(_, count)| **count * 2 > total)
-            .map(|(code, _)| *code);
-        for (position, _) in appends
-            .into_iter()
-            .filter(|(_, code)| Some(*code) == success)
-        {
-            if let What::Reply { reply, .. } = &mut test.events[position].what {
-                reply.is_accepted = Some(true);
+            let total: usize = counts.values().sum();
+            for (position, code) in replies {
+                if let What::Reply { reply, .. } = &mut test.events[position].what
+                    && counts[&code] * 2 > total
+                {
+                    reply.is_accepted = Some(true);
+                }
             }
         }
     }

@@ -39,6 +39,11 @@ fn a_question_is_read_as_people_type_it() {
             uneven,
         ),
         ("election-timeouts 160 190 240 with 15 ms per link", plain),
+        ("timeouts 160 190 240, rtt 30 per link", plain),
+        (
+            "timeouts 160 190 240 with 15 ms delay and 40 ms heartbeat",
+            "timeouts 160 190 240; delay 15; heartbeat 40",
+        ),
         ("160 190 240; 1-3 40, others 15", uneven),
         ("A 160 B 190 C 240; AB 15 BC 15 AC 40", uneven),
         (
@@ -75,6 +80,14 @@ fn an_unclear_question_is_refused_with_the_reason() {
         ("timeouts 1 2 3 4 5 6 7 8 9 10", "at most 9 nodes"),
         ("logs 1 1 1; timeouts 150 200", "a cluster of size 3"),
         ("timeouts 150 200 250; n1-n2 5", "from n1 to n3 is missing"),
+        (
+            "n1 150, n2 200, n3 250; n1 crashes at 500",
+            "cannot be read",
+        ),
+        ("n1 150, n2 200; n1-n2 cut after 500", "cannot be read"),
+        ("timeouts 1,200 1,500 1,800", "cannot be read"),
+        ("timeouts 150,5 160,5", "cannot be read"),
+        ("timeouts 150 200; heartbeat messages 50", "cannot be read"),
         ("n1 down", "must be up"),
         ("n1 leads, timeouts 150 200 250", "cannot be read"),
     ] {

@@ -86,6 +86,11 @@ impl Statement {
                 {
                     break;
                 }
+                // A topic must get its number before another one begins.
+                [Token::Heartbeat, ..] if matches!(own.topic, Some(Delay | RoundTrip)) => {
+                    return None;
+                }
+                _ if own.topic == Some(Token::Heartbeat) => return None,
                 [topic, ..] => {
                     if matches!(topic, Delay | RoundTrip) {
                         said.has_round_trips = topic == RoundTrip;
@@ -110,19 +115,25 @@ impl Statement {
     }
 }
 
+/// Turns the end of a clause such as `with 10 ms delay and 50 ms heartbeat` round.
+fn put_topics_first(all: &mut Vec<Token>) {
+    use Token::{Delay, Heartbeat, RoundTrip, Time};
+    // In `delay 10 ms per link`, the last word says nothing new.
+    if let [.., Delay | RoundTrip, Time(_), Delay] = all[..] {
+        all.pop();
+    }
+    for pair in all.rchunks_exact_mut(2) {
+        match pair {
+            [Time(_), Delay | RoundTrip | Heartbeat] => pair.swap(0, 1),
+            _ => break,
+        }
+    }
+}
+
 impl Said {
     /// `None` if the tokens make no sense, or give something twice.
     fn clause(&mut self, mut all: Vec<Token>) -> Option<()> {
-        // As in `with 10 ms delay`.
-        if let [
-            ..,
-            Token::Time(_),
-            Token::Delay | Token::RoundTrip | Token::Heartbeat,
-        ] = all[..]
-        {
-            let last = all.len() - 1;
-            all.swap(last - 1, last);
-        }
+        put_topics_first(&mut all);
         for token in &all {
             if let Token::Node(node) = token {
                 self.highest = self.highest.max(node.number().into());

@@ -107,8 +107,33 @@ fn node(word: &str, has_letters: bool) -> Option<NodeId> {
     }
 }
 
+fn is_fault(token: Option<&Token>) -> bool {
+    matches!(token, Some(Token::Down | Token::Cut | Token::CrashedLeader))
+}
+
+/// Whether a comma may belong to a number, as in `1,200` or `150,5 160,5`, instead of separating two.
+fn has_grouped_digits(clause: &str) -> bool {
+    let is_number =
+        |digits: &str| !digits.is_empty() && digits.bytes().all(|sign| sign.is_ascii_digit());
+    let pairs: Vec<_> = clause
+        .split_whitespace()
+        .filter_map(|word| {
+            word.trim_matches(|sign: char| !sign.is_ascii_digit())
+                .split_once(',')
+        })
+        .filter(|(left, right)| is_number(left) && is_number(right))
+        .collect();
+    pairs.len() > 1
+        || pairs
+            .iter()
+            .any(|(left, right)| left.len() == 1 && right.len() == 3)
+}
+
 /// The tokens of a clause. `has_letters` says that a small `a` is a node, and not an article.
 pub(super) fn tokens(clause: &str, has_letters: bool) -> Result<Vec<Token>, Wording> {
+    if has_grouped_digits(clause) {
+        return Err(not_understood(clause));
+    }
     let plain = clause.replace("<->", "-").replace("->", ">");
     let all = words(&plain);
     let is_seconds = |word: &str| is_one_of(word, "s sec second seconds");
@@ -181,6 +206,9 @@ pub(super) fn tokens(clause: &str, has_letters: bool) -> Result<Vec<Token>, Word
             if token != Token::Delay || found.last() != Some(&Token::RoundTrip) {
                 found.push(token);
             }
+        } else if is_one_of(word, "at after") && is_fault(found.last()) {
+            // Faults last from the start, so a time for one must not pass for a timeout.
+            return Err(not_understood(clause));
         } else if !is_one_of(word, FILLERS) && !is_plural(word) {
             return Err(not_understood(word));
         }

@@ -7,6 +7,7 @@ mod chosen_views;
 mod clients;
 mod console;
 mod consul;
+mod diagnosis;
 mod etcd;
 mod external;
 mod faults;

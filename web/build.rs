@@ -146,10 +146,12 @@ fn add_from_inline(inline: &InlineExpression<&str>, arguments: &mut BTreeSet<Str
     }
 }
 
-/// The item for a file, with its English text.
+/// The item for a file, with its English text. The comments are for translators, so they stay out of the download.
 fn file_item(item: &str, name: &str) -> String {
-    let path = format!("concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/texts/en/{name}.ftl\")");
-    format!("static {item}: File = File {{ name: \"{name}\", english: include_str!({path}) }};\n")
+    let source = fs::read_to_string(format!("texts/en/{name}.ftl")).expect("the file can be read");
+    let kept = source.lines().filter(|line| !line.starts_with('#'));
+    let english: String = kept.flat_map(|line| [line, "\n"]).collect();
+    format!("static {item}: File = File {{ name: \"{name}\", english: {english:?} }};\n")
 }
 
 fn write_module(code: &mut String, name: &str, messages: &Messages, story: Option<&Messages>) {

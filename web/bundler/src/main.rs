@@ -8,6 +8,7 @@ mod documents;
 mod files;
 mod languages;
 mod one_file;
+mod styles;
 
 use std::env;
 use std::fs;
@@ -86,15 +87,15 @@ fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
     // A host that compresses the module tells only the compressed size, which the progress bar cannot use.
     let bytes = fs::metadata(partial.join(&program.wasm))?.len();
     let size = format!(r#"<meta name="glassraft-bytes" content="{bytes}" />"#);
-    let mut styles = String::new();
+    let mut sheets = String::new();
     let filled = description::fill(&read("index.html")?, &(size + &script), |asset| {
         if asset.kind == Kind::Style {
-            styles += &read(asset.file)?;
+            sheets += &read(asset.file)?;
             return Ok(String::new());
         }
         place(&root, &partial, base, asset)
     })?;
-    let english = add_styles(&filled, &styles, base, &partial)?;
+    let english = styles::add(&filled, &sheets, base, &partial)?;
     let translated = languages::add(&english, base, &partial)?;
     let second_module = module.with_file_name(format!("{}.wasm", documents::CRATE));
     let html = documents::add(&translated, base, &partial, &second_module)?;
@@ -154,13 +155,4 @@ fn place(root: &Path, folder: &Path, base: &str, asset: &Asset<'_>) -> Result<St
     }
     let hashed = rename_by_content(folder, name)?;
     Ok(format!(r#"<link rel="icon" href="{base}{hashed}" />"#))
-}
-
-/// Writes all style sheets as one file, because the browser draws nothing until it has the last of them. Returns the page
-/// with the element for that file.
-fn add_styles(html: &str, styles: &str, base: &str, folder: &Path) -> Result<String> {
-    fs::write(folder.join("style.css"), styles)?;
-    let hashed = rename_by_content(folder, "style.css")?;
-    let element = format!(r#"<link rel="stylesheet" href="{base}{hashed}" /></head>"#);
-    Ok(html.replacen("</head>", &element, 1))
 }

@@ -20,6 +20,7 @@ pub(crate) fn press(page: &Page, key: &str) -> Result<()> {
     };
     let (code, text) = match key {
         "Tab" => (9, None),
+        "ArrowLeft" => (37, None),
         "ArrowRight" => (39, None),
         "Home" => (36, None),
         "Enter" => (13, Some("\r")),

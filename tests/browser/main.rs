@@ -22,6 +22,7 @@ mod handout;
 mod keyboard;
 mod kubernetes;
 mod lab;
+mod lab_trace;
 mod languages;
 mod learn;
 mod lecture;

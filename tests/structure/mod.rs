@@ -62,6 +62,7 @@ fn the_page_has_no_circle() {
         "web/documents",
         "web/languages",
         "web/sources",
+        "web/traces",
     ] {
         expect_none(&layers::circles(&Sources::of(folder)));
     }

@@ -20,7 +20,8 @@ const keep = async (page) => {
   const files = new Set(named(/(?:href|src|data-js|data-wasm)="([^"]+)"/g));
   const optional = named(/data-(?:texts|script|module)="([^"]+)"/g);
   const kept = (await cache.keys()).map((request) => request.url);
-  // start.js keeps a language, or the module that opens hand-ins, once it is used. Its next version takes its place.
+  // start.js keeps a language, or the module that opens hand-ins and traces, once it is used.
+  // Its next version takes its place.
   const unhashed = (file) => file.replace(/-[0-9a-f]{8,}(?=\.\w+$)/, "");
   optional.filter((file) => kept.map(unhashed).includes(unhashed(file))).forEach((file) => files.add(file));
   const isKept = (file) => hasHash(file) && kept.includes(file);

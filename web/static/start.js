@@ -125,7 +125,7 @@ globalThis.glassraftLanguages = {
   },
 };
 
-// For web/src/browser/documents.rs.
+// For web/src/browser/documents.rs and trace.rs.
 let documents = null;
 globalThis.glassraftLoadDocuments = async () => {
   if (documents !== null) return documents;

@@ -16,7 +16,7 @@ const MAX_LANGUAGE_GZIP_BYTES: usize = 150_000;
 /// How the names of these files begin.
 const LANGUAGE: &str = "texts-";
 
-/// How the names of the files begin that are loaded only when a teacher opens hand-ins.
+/// How the names of the files begin that are loaded only to open hand-ins or the trace of a lab.
 const DOCUMENTS: &str = "documents";
 
 /// The page in one file, which a visitor does not load.

@@ -1,4 +1,4 @@
-//! The module of `web/documents/`, which the app loads only when a teacher opens hand-ins.
+//! The module of `web/documents/`, which the app loads only to open hand-ins or the trace of a lab.
 
 use std::env;
 use std::path::{Path, PathBuf};

@@ -2,6 +2,8 @@
 
 #![cfg(target_family = "wasm")]
 
+pub mod trace;
+
 use glassraft_documents::Opener;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -17,7 +17,7 @@ extern "C" {
     type Files;
 
     #[wasm_bindgen(catch, js_name = glassraftLoadDocuments)]
-    async fn load() -> Result<JsValue, JsValue>;
+    pub(super) async fn load() -> Result<JsValue, JsValue>;
 
     #[wasm_bindgen(catch, method)]
     fn begin(this: &Module, encoding: Option<&str>) -> Result<Files, JsValue>;

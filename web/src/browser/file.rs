@@ -7,7 +7,9 @@ use gloo::file::callbacks::{FileReader, read_as_bytes};
 use gloo::file::{Blob, File};
 use gloo::timers::callback::Timeout;
 use gloo::utils::document;
+use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlAnchorElement, HtmlInputElement, Url};
 use yew::prelude::*;
 
@@ -26,7 +28,7 @@ pub(crate) fn read_chosen_bytes(
     done: Callback<ReadFile<Vec<u8>>>,
 ) {
     if let Some(file) = take_chosen(event) {
-        *reader.borrow_mut() = read(&file, done);
+        *reader.borrow_mut() = read(&File::from(file), done);
     }
 }
 
@@ -44,16 +46,25 @@ pub(crate) fn read_chosen_text(
     );
 }
 
-/// Reads a file that the user dropped on the page.
-pub(crate) fn read_dropped_bytes(
-    event: &DragEvent,
-    reader: &RefCell<Option<FileReader>>,
-    done: Callback<ReadFile<Vec<u8>>>,
-) {
-    let files = event.data_transfer().and_then(|data| data.files());
-    if let Some(file) = files.and_then(|files| files.get(0)) {
-        *reader.borrow_mut() = read(&File::from(file), done);
+/// The file that the user dropped on the page.
+pub(crate) fn dropped_file(event: &DragEvent) -> Option<web_sys::File> {
+    event.data_transfer()?.files()?.get(0)
+}
+
+/// Reads a file unless it is too large.
+pub(crate) async fn read_whole(file: &web_sys::Blob) -> Result<Vec<u8>, FileError> {
+    if file.size() > (MAX_FILE_MIB << 20) as f64 {
+        return Err(FileError::TooLarge);
     }
+    let bytes = read_part(file, 0.0, file.size()).await;
+    Ok(bytes.ok_or(FileError::Unreadable)?.to_vec())
+}
+
+/// The bytes between two places of a file, which may end earlier.
+pub(super) async fn read_part(file: &web_sys::Blob, from: f64, to: f64) -> Option<Uint8Array> {
+    let part = file.slice_with_f64_and_f64(from, to).ok()?;
+    let buffer = JsFuture::from(part.array_buffer()).await.ok()?;
+    Some(Uint8Array::new(&buffer))
 }
 
 fn read(file: &File, done: Callback<ReadFile<Vec<u8>>>) -> Option<FileReader> {
@@ -68,11 +79,11 @@ fn read(file: &File, done: Callback<ReadFile<Vec<u8>>>) -> Option<FileReader> {
 }
 
 /// The chosen file. The input is cleared, so that the user can choose the same file again.
-fn take_chosen(event: &Event) -> Option<File> {
+pub(crate) fn take_chosen(event: &Event) -> Option<web_sys::File> {
     let input = event.target_dyn_into::<HtmlInputElement>()?;
     let file = input.files()?.get(0)?;
     input.set_value("");
-    Some(File::from(file))
+    Some(file)
 }
 
 /// Saves a file to the user's downloads.

@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{MessageEvent, RequestInit, Response, Url, WebSocket};
+use web_sys::{Blob, MessageEvent, RequestInit, Response, Url, WebSocket};
 
 use super::environment::{fragment, store_in_tab, stored_in_tab, with_own_language};
 
@@ -134,10 +134,20 @@ pub(crate) async fn post_live(
 
 /// Reads a text from the process; `None` if it does not answer.
 pub(crate) async fn get_live(path: &str) -> Option<String> {
+    text_of(&get_live_file(path).await?).await
+}
+
+/// The same as a file, which takes up none of the program's memory.
+pub(crate) async fn get_live_file(path: &str) -> Option<Blob> {
     let fetched = JsFuture::from(window().fetch_with_str(path)).await;
     let response: Response = fetched.ok()?.dyn_into().ok()?;
-    let text = JsFuture::from(response.text().ok()?).await.ok()?;
-    text.as_string().filter(|_| response.ok())
+    let file = JsFuture::from(response.blob().ok()?).await.ok()?;
+    file.dyn_into().ok().filter(|_| response.ok())
+}
+
+/// The text of a file that the process has served.
+pub(crate) async fn text_of(file: &Blob) -> Option<String> {
+    JsFuture::from(file.text()).await.ok()?.as_string()
 }
 
 /// Reads a value from JSON.

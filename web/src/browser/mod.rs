@@ -20,6 +20,7 @@ mod panics;
 mod picture;
 mod second_window;
 mod size;
+mod trace;
 
 pub(crate) use canvas::{Canvas, svg_address};
 pub(crate) use detached::{draw_at_once, xml};
@@ -38,7 +39,7 @@ pub(crate) use environment::{
     stored_in_tab, today, whole_fragment, with_own_language,
 };
 pub(crate) use file::{
-    ReadFile, download, read_chosen_bytes, read_chosen_text, read_dropped_bytes,
+    ReadFile, download, dropped_file, read_chosen_bytes, read_chosen_text, read_whole, take_chosen,
 };
 pub(crate) use focus::{follow_focus, take_lost_focus};
 pub(crate) use folders::{ChosenFile, dropped_files, take_chosen_files};
@@ -46,8 +47,8 @@ pub(crate) use language::{
     choose_language, language_file, languages, set_language, wanted_language,
 };
 pub(crate) use live::{
-    Connection, connect, from_json, get_live, is_saved_run, is_served_for_class, is_served_live,
-    live_program, live_token, post_live,
+    Connection, connect, from_json, get_live, get_live_file, is_saved_run, is_served_for_class,
+    is_served_live, live_program, live_token, post_live, text_of,
 };
 pub(crate) use mirror::Mirror;
 pub(crate) use modal::{is_closed_by_user, use_modal};
@@ -55,3 +56,4 @@ pub(crate) use panics::show_panics;
 pub(crate) use picture::{download_png, svg_file};
 pub(crate) use second_window::{SecondWindow, has_one_screen};
 pub(crate) use size::{Size, shrink_to_fit, use_size};
+pub(crate) use trace::{TraceError, TraceViewer, holds_trace};

@@ -47,6 +47,8 @@ pub(crate) enum Screen {
     /// A generated question, or the lesson about it.
     Practice(Rc<Exercise>),
     Assignment(OpenAssignment),
+    /// The trace of a student's lab, or the offer to open one.
+    Trace,
 }
 
 impl Screen {
@@ -72,6 +74,7 @@ impl Screen {
             Self::Changes => Some("changes"),
             Self::Timing(_) => Some("timing"),
             Self::Explore(_) => Some(Query::NAME),
+            Self::Trace => Some("trace"),
             _ => None,
         }
     }
@@ -86,11 +89,17 @@ impl Screen {
         if let Some(line) = fragment.split('&').next()?.strip_prefix("timing=") {
             return Some(Self::Timing(line.replace('+', " ").into()));
         }
-        [Self::Learn, Self::Exam, Self::Teach, Self::Changes]
-            .into_iter()
-            .find(|screen| screen.name() == Some(fragment))
-            .or_else(|| Mistake::from_fragment(fragment).map(Self::Change))
-            .or_else(|| Some(Self::Explore(Query::from_fragment(fragment)?.into())))
+        [
+            Self::Learn,
+            Self::Exam,
+            Self::Teach,
+            Self::Changes,
+            Self::Trace,
+        ]
+        .into_iter()
+        .find(|screen| screen.name() == Some(fragment))
+        .or_else(|| Mistake::from_fragment(fragment).map(Self::Change))
+        .or_else(|| Some(Self::Explore(Query::from_fragment(fragment)?.into())))
     }
 
     /// Whether a fragment names a screen behind which the run waits.

@@ -21,6 +21,8 @@ use crate::model::{
     QuizKind, Searched, SessionToOpen, Speed, Tab, TableTopic, TaskToOpen, Theme, Voice,
 };
 
+use super::open_trace::TraceSource;
+
 /// A command of the user.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum SessionCommand {
@@ -99,6 +101,9 @@ pub(crate) enum SessionCommand {
 
     /// A command about the exhaustive search.
     Explore(ExploreCommand),
+
+    /// A command about the trace of a lab.
+    Trace(TraceCommand),
 
     /// A command about the plan of a lecture.
     Plan(PlanCommand),
@@ -310,7 +315,26 @@ pub(crate) enum LectureCommand {
     ShowSpeaker(bool),
 }
 
+/// A command about the trace of a lab.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum TraceCommand {
+    /// Read it, and show its first finding.
+    Open(Rc<TraceSource>),
+    /// Show this line.
+    GoTo(u32),
+    /// Take so many steps, or go back if the number is negative.
+    Step(i32),
+}
+
 impl SessionCommand {
+    /// Whether it opens what the address already names, and so adds no entry to the browser's history.
+    pub(super) fn follows_address(&self) -> bool {
+        match self {
+            Self::Trace(TraceCommand::Open(source)) => source.served_as.is_some(),
+            other => *other == Self::OpenAddress,
+        }
+    }
+
     /// Whether it is about the run that the user sees, and not about the page or another run.
     pub(super) fn needs_run(&self) -> bool {
         matches!(

@@ -32,6 +32,11 @@ impl View {
         }
     }
 
+    /// The fragment under which `glassraft` serves the open trace, if it does.
+    pub(super) fn served_trace(&self) -> Option<&str> {
+        self.trace.as_ref()?.source.served_as.as_deref()
+    }
+
     pub(crate) fn side_by_side(&self) -> Option<&Rc<SceneSource>> {
         match &self.screen {
             Screen::SideBySide(source) => Some(source),
@@ -56,9 +61,11 @@ impl View {
         let run = &self.throttled;
         match self.screen {
             Screen::Run if run.scene.is_none() && run.task.is_none() => Destination::Cluster,
-            Screen::Run | Screen::Learn | Screen::SideBySide(_) | Screen::Assignment(_) => {
-                Destination::Learn
-            }
+            Screen::Run
+            | Screen::Learn
+            | Screen::SideBySide(_)
+            | Screen::Assignment(_)
+            | Screen::Trace => Destination::Learn,
             Screen::Teach => Destination::Teach,
             _ => Destination::Exam,
         }

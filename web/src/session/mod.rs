@@ -47,6 +47,7 @@ mod insight;
 mod lesson;
 mod mistakes;
 mod narration;
+mod open_trace;
 mod origin;
 mod pace;
 mod picture;
@@ -79,11 +80,12 @@ mod workloads;
 pub(crate) use captions::READING_MS;
 pub(crate) use command::{
     AssignmentCommand, ChangeCommand, ExploreCommand, LearnCommand, LectureCommand, PlanCommand,
-    PracticeCommand, SessionCommand, TableCommand,
+    PracticeCommand, SessionCommand, TableCommand, TraceCommand,
 };
 pub(crate) use comparison::{BranchComparison, BranchFindings, BranchTimelines, DifferentLane};
 pub(crate) use conflict::Conflict;
 pub(crate) use insight::Insight;
+pub(crate) use open_trace::{OpenTrace, TraceSource, TraceState};
 pub(crate) use picture::ReadReply;
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};

@@ -29,6 +29,7 @@ use crate::model::{
 use super::captions::Caption;
 use super::comparison::BranchFindings;
 use super::insight::Insight;
+use super::open_trace::OpenTrace;
 use super::picture::ClientReply;
 use super::task_progress::TaskView;
 use super::timeline::TimelineWindow;
@@ -52,6 +53,8 @@ pub(crate) struct View {
     pub(crate) table: Option<Rc<TableDraft>>,
     /// The exhaustive search that ended last.
     pub(crate) searched: Option<Rc<Searched>>,
+    /// The trace of a lab that was opened last.
+    pub(crate) trace: Option<OpenTrace>,
     /// The chosen tool, while the drawer is open.
     pub(crate) drawer: Option<Tab>,
     /// Whether routine messages are drawn, too.

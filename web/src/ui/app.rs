@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions};
-use gloo::file::callbacks::FileReader;
 use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -33,6 +32,7 @@ use crate::ui::speaker::Speaker;
 use crate::ui::systems::SideBySide;
 use crate::ui::teach::TeachPage;
 use crate::ui::timing::TimingPage;
+use crate::ui::trace::TracePage;
 use crate::ui::views::is_mesh;
 use crate::ui::what_if::{AnswersPanel, TableEditor, TableWithAnswers};
 use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
@@ -94,10 +94,18 @@ fn Page() -> Html {
             move || drop(listeners)
         });
     }
-    let reader = use_mut_ref(|| None::<FileReader>);
+    // A trace that is chosen under *Share* would otherwise open behind that dialog.
+    let close = on_close.clone();
+    use_effect_with(screen == Screen::Trace, move |is_trace| {
+        if *is_trace {
+            close.emit(());
+        }
+    });
     let ondrop = Callback::from(move |event: DragEvent| {
         event.prevent_default();
-        browser::read_dropped_bytes(&event, &reader, store.open_file());
+        if let Some(file) = browser::dropped_file(&event) {
+            store.open_file().emit(file);
+        }
     });
     // Without this, the browser shows a dropped file in place of the page.
     let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
@@ -129,6 +137,7 @@ fn Page() -> Html {
         (Screen::Exam, _) => html! { <ExamPage /> },
         (Screen::Explore(_), _) => html! { <ExplorePage /> },
         (Screen::Timing(text), _) => html! { <TimingPage {text} /> },
+        (Screen::Trace, _) => html! { <TracePage /> },
         (Screen::Teach, _) => html! { <TeachPage /> },
         (Screen::Changes, _) => html! { <AllChanges /> },
         (Screen::SideBySide(source), _) => {

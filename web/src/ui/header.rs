@@ -133,6 +133,7 @@ impl Subject {
                 (texts::changes::title().to_owned(), "leave-table")
             }
             Screen::Timing(_) => (texts::exam::timing().to_owned(), "leave-timing"),
+            Screen::Trace => (texts::trace::title().to_owned(), "leave-trace"),
             Screen::Explore(_) => (texts::explore::title().to_owned(), "leave-explore"),
             Screen::Practice(_) => (texts::practice::title().to_owned(), "leave-practice"),
             Screen::Assignment(open) => (open.assignment.title.clone(), "leave-assignment"),

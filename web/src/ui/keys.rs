@@ -15,7 +15,8 @@ use crate::model::{
     Inspection, Notice, PageDialog, PageView, Prompt, Screen, WhatIf, next_picture,
 };
 use crate::session::{
-    LearnCommand, LectureCommand, PlanCommand, SceneView, SessionCommand, Store, View, WaitStatus,
+    LearnCommand, LectureCommand, PlanCommand, SceneView, SessionCommand, Store, TraceCommand,
+    View, WaitStatus,
 };
 
 use super::actions::{
@@ -84,7 +85,10 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     let may_repeat = matches!(
         meaning,
         KeyAction::Send(
-            SessionCommand::Step | SessionCommand::StepBack | SessionCommand::SetSpeed(_)
+            SessionCommand::Step
+                | SessionCommand::StepBack
+                | SessionCommand::SetSpeed(_)
+                | SessionCommand::Trace(_)
         )
     );
     if event.repeat() && !may_repeat {
@@ -238,6 +242,8 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
 fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
     match (key, view.page) {
         _ if matches!(view.screen, Screen::Learn | Screen::Exam | Screen::Teach) => None,
+        ("ArrowRight", _) if view.screen == Screen::Trace => Some(TraceCommand::Step(1).into()),
+        ("ArrowLeft", _) if view.screen == Screen::Trace => Some(TraceCommand::Step(-1).into()),
         ("Escape", PageView::Full) => Some(SessionCommand::Close),
         ("Escape", PageView::Presenting) => Some(SessionCommand::ShowPage(PageView::Full)),
         _ => None,

@@ -60,6 +60,7 @@ mod tasks;
 mod teach;
 mod time_dialogs;
 mod timing;
+mod trace;
 mod video;
 pub(crate) mod views;
 mod what_if;

@@ -22,7 +22,7 @@ impl Store {
     pub(crate) fn send(&self, command: SessionCommand) {
         let mut view = (*self.view()).clone();
         let (before, notice) = ((self.visit(&view), view.page), view.notice.clone());
-        let follows_address = command == SessionCommand::OpenAddress;
+        let follows_address = command.follows_address();
         let result = self.execute(command, &mut view);
         let has_moved = (self.visit(&view), view.page) != before;
         if has_moved {
@@ -130,6 +130,7 @@ impl Store {
             SessionCommand::Table(table) => self.table(table, view)?,
             SessionCommand::Change(change) => self.change(change, view)?,
             SessionCommand::Explore(explore) => self.explore(explore, view)?,
+            SessionCommand::Trace(trace) => self.trace(trace, view),
             SessionCommand::Plan(plan) => self.plan(plan, view)?,
             SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
             SessionCommand::Lecture(lecture) => self.lecture(lecture, view),

@@ -80,9 +80,14 @@ pub(super) fn initial_session(saved: Option<SessionToOpen>, notice: Option<Notic
     }
 }
 
-/// The name under which `glassraft open` serves a file, if the address has one: `#file=…`.
+/// The name under which `glassraft open` serves a file, if the address has one: `#file=…`. Other parameters may follow.
 pub(super) fn served_file() -> Option<String> {
-    let name = browser::fragment().strip_prefix("file=")?.to_owned();
+    let fragment = browser::fragment();
+    let name = fragment
+        .strip_prefix("file=")?
+        .split('&')
+        .next()?
+        .to_owned();
     let is_token = name.chars().all(|sign| sign.is_ascii_hexdigit());
     (is_token && browser::is_served_for_class()).then_some(name)
 }

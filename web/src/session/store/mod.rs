@@ -25,6 +25,7 @@ mod shelf;
 mod still;
 mod studio;
 mod tables;
+mod trace;
 
 pub(crate) use hooks::{use_branches, use_store, use_view};
 pub(crate) use language::{load_language, take_wanted_language};
@@ -306,6 +307,7 @@ fn first_view(session: &Session) -> View {
         shows_verdicts: false,
         table: None,
         searched: None,
+        trace: None,
         drawer: None,
         shows_all: false,
         steps_through: false,

@@ -54,7 +54,9 @@ impl Store {
     pub(super) fn show_screen(&self, screen: Screen, view: &mut View) {
         let is_destination =
             |shown: &Screen| matches!(shown, Screen::Learn | Screen::Exam | Screen::Teach);
-        if matches!(view.screen, Screen::Run | Screen::Changes) || is_destination(&view.screen) {
+        if matches!(view.screen, Screen::Run | Screen::Changes | Screen::Trace)
+            || is_destination(&view.screen)
+        {
             view.came_from = view.screen.clone();
         }
         let covered = self.shelf().covered;
@@ -84,6 +86,7 @@ impl Store {
                 Screen::Exam
             }
             Screen::Changes if view.came_from == Screen::Changes => Screen::Exam,
+            Screen::Trace if view.came_from == Screen::Trace => Screen::Run,
             _ => view.came_from.clone(),
         };
         self.show_screen(screen, view);

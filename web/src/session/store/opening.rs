@@ -18,7 +18,8 @@ use crate::model::{
     Advance, CommandError, FileError, Inspection, Notice, OpenAssignment, PageView, ProgressFile,
     Screen, SessionToOpen, Tab, TaskToOpen,
 };
-use crate::session::command::{PlanCommand, SessionCommand};
+use crate::session::command::{PlanCommand, SessionCommand, TraceCommand};
+use crate::session::open_trace::TraceSource;
 use crate::session::state::Session;
 use crate::session::view::View;
 use crate::session::work::SceneOpening;
@@ -131,7 +132,8 @@ impl Store {
 
     /// Opens the screen that covers the run, and returns whether the address names one.
     pub(super) fn open_cover(&self, fragment: &str, view: &mut View) -> bool {
-        let Some(screen) = Screen::from_fragment(fragment) else {
+        let served = (view.served_trace() == Some(fragment)).then_some(Screen::Trace);
+        let Some(screen) = served.or_else(|| Screen::from_fragment(fragment)) else {
             return self.open_linked_assignment(fragment, view)
                 || self.open_table_in_address(view)
                 || self.open_practice_in_address(view);
@@ -170,10 +172,20 @@ impl Store {
 
     /// Loads the file that `glassraft open` names in the address, if it does. Returns what opens it.
     pub(crate) async fn load_served_file() -> Option<SessionCommand> {
-        let Some(text) = browser::get_live(&format!("file/{}", served_file()?)).await else {
-            return Some(SessionCommand::ShowNotice(Notice::UnreadableFile(
-                FileError::Gone,
-            )));
+        let gone = SessionCommand::ShowNotice(Notice::UnreadableFile(FileError::Gone));
+        let Some(file) = browser::get_live_file(&format!("file/{}", served_file()?)).await else {
+            return Some(gone);
+        };
+        if browser::holds_trace(&file).await {
+            let source = TraceSource {
+                file,
+                name: String::new(),
+                served_as: Some(browser::fragment()),
+            };
+            return Some(SessionCommand::Trace(TraceCommand::Open(Rc::new(source))));
+        }
+        let Some(text) = browser::text_of(&file).await else {
+            return Some(gone);
         };
         Some(match Backup::from_json(&text) {
             Some(backup) => SessionCommand::OpenBackup(Rc::new(backup)),

@@ -40,6 +40,7 @@ pub(super) fn cover_fragment(view: &View) -> Option<String> {
         }
         Screen::Assignment(open) => open.to_fragment(),
         Screen::SideBySide(source) => source.to_fragment(),
+        Screen::Trace if view.served_trace().is_some() => view.served_trace().map(str::to_owned),
         other => other.name().map(str::to_owned),
     }
 }

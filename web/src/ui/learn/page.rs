@@ -48,7 +48,7 @@ fn own_progress(store: &Store, progress: &Rc<Progress>) -> Html {
         <Tile title={texts::learn::progress()} note={texts::learn::progress_note()}>
             <Button test_id="save-progress" label={texts::learn::save_progress()} onclick={save} />
             <FileButton test_id="load-progress" input_test_id="progress-file" label={texts::learn::load_progress()}
-                accept=".json,application/json" on_file={OnFile::Bytes(store.open_file())} />
+                accept=".json,application/json" on_file={OnFile::Unread(store.open_file())} />
             if !progress.works.is_empty() { <h3>{ texts::assignment::assignments() }</h3> }
             { for progress.works.iter().rev().map(resume) }
         </Tile>

@@ -21,7 +21,7 @@ pub(super) fn Files() -> Html {
             <div class="lab-buttons">
                 <Button test_id="save-file" label={texts::share::save()} onclick={save} />
                 <FileButton test_id="open-file" input_test_id="file" label={texts::share::open()}
-                    accept=".json,.txt,.md,.db,application/json" on_file={OnFile::Bytes(store.open_file())} />
+                    accept=".json,.txt,.md,.db,.jsonl,.gz,application/json" on_file={OnFile::Unread(store.open_file())} />
             </div>
         </Section>
     }

@@ -58,7 +58,7 @@ pub(super) fn tile(store: &Store) -> Html {
         <Tile title={teach::files()} note={teach::files_note()}>
             <div class="file-kinds">{ for KINDS.map(row) }</div>
             <FileButton test_id="open-scene" input_test_id="scene-file" label={teach::open_file()}
-                accept=".md,text/markdown" on_file={OnFile::Bytes(store.open_file())} />
+                accept=".md,text/markdown" on_file={OnFile::Unread(store.open_file())} />
         </Tile>
     }
 }

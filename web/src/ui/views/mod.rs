@@ -23,6 +23,7 @@ pub(crate) mod still;
 mod switch;
 mod text_width;
 mod timer;
+mod traced;
 mod undelivered;
 mod voted;
 
@@ -34,9 +35,10 @@ pub(crate) use display::DisplayKind;
 pub(crate) use figure::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
 pub(crate) use logs::marks_of_logs;
 pub(crate) use posed::question_svg;
-pub(crate) use sequence::marks_of_sequence;
+pub(crate) use sequence::{marks_of_sequence, trace_columns, trace_diagram};
 pub(crate) use shapes::{flag_shape, hatch, message_shape, node_shape};
 pub(crate) use text_width::text_em;
+pub(crate) use traced::{trace_indexes, trace_logs};
 
 use glassraft_core::etcd_api::Key;
 use glassraft_core::scene::Picture;

@@ -5,11 +5,13 @@ use std::rc::Rc;
 use glassraft_core::bbolt::is_database;
 use glassraft_core::share::backup::{Backup, Packing, unpack};
 use glassraft_core::stdio::decode_text;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
 use yew::prelude::*;
 
-use crate::browser::ReadFile;
+use crate::browser;
 use crate::model::{FileError, MAX_FILE_MIB, Notice};
-use crate::session::{self, SessionCommand, Store};
+use crate::session::{self, SessionCommand, Store, TraceCommand, TraceSource};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ButtonProps {
@@ -43,6 +45,27 @@ fn unpacked(file: Vec<u8>) -> Result<Vec<u8>, FileError> {
     unpack(&file, most).ok_or(FileError::Packed)
 }
 
+/// The command that opens a file.
+async fn opening(file: File) -> Result<SessionCommand, FileError> {
+    let name = file.name();
+    if browser::holds_trace(&file).await {
+        let source = TraceSource {
+            file: file.into(),
+            name,
+            served_as: None,
+        };
+        return Ok(TraceCommand::Open(Rc::new(source)).into());
+    }
+    let bytes = unpacked(browser::read_whole(&file).await?)?;
+    if is_database(&bytes) {
+        let backup = Backup::read(&name, bytes.into(), false).map_err(FileError::Backup)?;
+        Ok(SessionCommand::OpenBackup(Rc::new(backup)))
+    } else {
+        let text = decode_text(bytes).map_err(FileError::NotText)?;
+        Ok(SessionCommand::OpenFile(Rc::new(text)))
+    }
+}
+
 /// Lets handlers take the commands of these groups directly.
 macro_rules! groups {
     ($($variant:ident: $group:ident),+) => {$(
@@ -53,25 +76,19 @@ macro_rules! groups {
         }
     )+};
 }
-groups!(Learn: LearnCommand, Table: TableCommand, Change: ChangeCommand, Practice: PracticeCommand);
+groups!(Learn: LearnCommand, Table: TableCommand, Change: ChangeCommand, Practice: PracticeCommand, Trace: TraceCommand);
 groups!(Assignment: AssignmentCommand, Plan: PlanCommand, Lecture: LectureCommand, Explore: ExploreCommand);
 
 impl Store {
-    /// Opens a text or a backup.
-    pub(crate) fn open_file(&self) -> Callback<ReadFile<Vec<u8>>> {
-        self.on(|(name, content): ReadFile<Vec<u8>>| {
-            let command = content.and_then(unpacked).and_then(|bytes| {
-                if is_database(&bytes) {
-                    let backup =
-                        Backup::read(&name, bytes.into(), false).map_err(FileError::Backup)?;
-                    Ok(SessionCommand::OpenBackup(Rc::new(backup)))
-                } else {
-                    let text = decode_text(bytes).map_err(FileError::NotText)?;
-                    Ok(SessionCommand::OpenFile(Rc::new(text)))
-                }
+    /// Opens a text, a backup or the trace of a lab.
+    pub(crate) fn open_file(&self) -> Callback<File> {
+        let own = self.clone();
+        Callback::from(move |file| {
+            let store = own.clone();
+            spawn_local(async move {
+                let notice = |error| SessionCommand::ShowNotice(Notice::UnreadableFile(error));
+                store.send(opening(file).await.unwrap_or_else(notice));
             });
-            command
-                .unwrap_or_else(|error| SessionCommand::ShowNotice(Notice::UnreadableFile(error)))
         })
     }
 

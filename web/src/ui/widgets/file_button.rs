@@ -1,7 +1,7 @@
 //! Buttons that open a file.
 
 use gloo::file::callbacks::FileReader;
-use web_sys::HtmlInputElement;
+use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::browser::{self, ReadFile};
@@ -9,11 +9,12 @@ use crate::browser::{self, ReadFile};
 use super::Button;
 use super::callback::callback;
 
-/// Called with the name and the content of the chosen file.
+/// Called with the name and the content of the chosen file, or with the file itself.
 #[derive(Clone, PartialEq)]
 pub(crate) enum OnFile {
     Text(Callback<ReadFile<String>>),
     Bytes(Callback<ReadFile<Vec<u8>>>),
+    Unread(Callback<File>),
 }
 
 #[derive(PartialEq, Properties)]
@@ -44,6 +45,11 @@ pub(crate) fn FileButton(props: &FileButtonProps) -> Html {
     let onchange = Callback::from(move |event: Event| match &on_file {
         OnFile::Text(done) => browser::read_chosen_text(&event, &reader, done),
         OnFile::Bytes(done) => browser::read_chosen_bytes(&event, &reader, done.clone()),
+        OnFile::Unread(done) => {
+            if let Some(file) = browser::take_chosen(&event) {
+                done.emit(file);
+            }
+        }
     });
     html! {
         <>

@@ -18,7 +18,9 @@ mod naming;
 mod picture;
 mod placing;
 mod sheet;
+mod traced;
 mod wording;
 
 pub(crate) use legend::marks_of_sequence;
 pub(crate) use picture::SequencePicture;
+pub(crate) use traced::{trace_columns, trace_diagram};

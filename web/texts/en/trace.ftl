@@ -1,0 +1,37 @@
+# The page for the trace of a student's Raft lab. The checker's own sentences stay in English.
+
+title = Trace of a lab
+drop = Drop the trace of your Raft lab here, or choose the file. It is read in this browser and never leaves your computer.
+reading = Reading the trace…
+unreadable = This trace cannot be read.
+not-loaded = The part of the app that reads traces could not be loaded. Check your connection and open the file again.
+name-field = To name the field and return here, run `glassraft diagnose --field … --open FILE`.
+
+## The findings.
+
+test = Test
+numbered-test = Test { $number }
+faulty-test = { $test } (mistake found)
+first-departure = First departure from Figure 2
+first-violation = First violated property
+no-violation = The trace shows no violation of a safety property in this test.
+clean = No departure from Figure 2 was found in this test.
+later = Later departures
+limits = What was checked
+# The button that goes to a finding.
+at-line = Line { $line }
+see-change = See what this mistake can lead to
+
+## The steps.
+
+# Before the field with the number of the current line.
+line = Line
+# The legend of the logs.
+applied = applied entry, with its term
+not-applied = not known to be applied
+named = last entry in the request
+unknown = not revealed by the trace
+# The legend of the sequence diagram.
+accepted = accepted
+saves = saves its state
+applies = applies an entry

@@ -1,0 +1,184 @@
+//! What passes from the module to the app. The sentences come from the checker, so they are in English.
+
+use glassraft_diagnosis::{self as diagnosis, Request};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+/// A value as bytes. The app decodes this format with much less code than JSON would need.
+#[must_use]
+pub fn encode(value: &impl Serialize) -> Vec<u8> {
+    postcard::to_allocvec(value).unwrap_or_default()
+}
+
+/// The opposite of [`encode`].
+#[must_use]
+pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
+    postcard::from_bytes(bytes).ok()
+}
+
+/// Why a trace cannot be read.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Refusal {
+    /// What is wrong, and where.
+    pub reason: String,
+    /// Whether it helps to name a field with `--field`.
+    pub needs_field: bool,
+}
+
+/// Everything that is shown at one line of a trace.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Moment {
+    /// The name of each test, which may be empty, and the line at which it opens.
+    pub tests: Vec<(String, u32)>,
+    /// The places in `tests` of those with a finding.
+    pub faulty_tests: Vec<usize>,
+    /// The place in `tests` of the one that has the line.
+    pub test: usize,
+    /// Those of this test, in the order of the trace.
+    pub departures: Vec<Finding>,
+    pub violation: Option<Finding>,
+    /// What was checked, what could not be checked in this test, and what no trace can show.
+    pub limits: Vec<String>,
+    /// What happened at the line.
+    pub text: String,
+    /// The time since the test began.
+    pub at_us: u64,
+    /// The last line of the whole trace.
+    pub last_line: u32,
+    /// Whether the test has a step before the line, and one after it.
+    pub can_step: (bool, bool),
+    /// The index above each column of the logs; `None` for a column that stands for several.
+    pub indexes: Vec<Option<i64>>,
+    /// One for each node, from 0.
+    pub rows: Vec<Row>,
+    /// The steps around the line, for the sequence diagram.
+    pub columns: Vec<Column>,
+    pub arrows: Vec<Arrow>,
+}
+
+/// A departure from Figure 2, or a violation of a property.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Finding {
+    pub line: u32,
+    /// Where the paper states the rule, or the name of the property.
+    pub title: String,
+    /// What happened.
+    pub text: String,
+    /// What the rule demands; empty for a property.
+    pub demand: String,
+    /// The name of the rule change that makes the same mistake; empty if there is none.
+    pub change: String,
+}
+
+/// What a node's messages reveal of its role.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Role {
+    Follower,
+    Candidate,
+    Leader,
+    Down,
+}
+
+/// A node's state.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Row {
+    pub role: Role,
+    /// Its currentTerm, or `?`.
+    pub term: String,
+    /// Its votedFor, `null` or `?`.
+    pub vote: String,
+    /// One for each of [`Moment::indexes`], up to the end of the log.
+    pub cells: Vec<Cell>,
+}
+
+/// What a log has at an index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Cell {
+    Entry {
+        term: u64,
+        is_applied: bool,
+        /// Whether the request of the current step names it as its last entry.
+        is_named: bool,
+    },
+    /// The trace does not reveal it.
+    Unknown,
+    /// A snapshot has replaced it.
+    Snapshot,
+    /// The column stands for several entries.
+    Folded,
+}
+
+/// One step in the sequence diagram.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Column {
+    pub line: u32,
+    pub node: u8,
+    pub sign: Sign,
+    pub is_finding: bool,
+    /// The role of each node after the step.
+    pub roles: Vec<Role>,
+}
+
+/// What marks a step on its node's lane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Sign {
+    /// An arrow or the lane itself shows the step.
+    Plain,
+    /// The node reveals this term for the first time.
+    Term(u64),
+    Save,
+    Apply,
+    Crash,
+}
+
+/// A request or a reply.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Arrow {
+    pub from: u8,
+    pub to: u8,
+    /// The place in [`Moment::columns`] at which it is sent, which is negative if that was earlier.
+    pub start: i32,
+    /// The place at which it arrives, which may lie beyond the last; `None` if it never does.
+    pub end: Option<i32>,
+    pub tone: Tone,
+}
+
+/// The kind of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Tone {
+    Vote,
+    Entries,
+    Yes,
+    No,
+    /// An RPC that is not in the paper, or a reply that says neither yes nor no.
+    Other,
+}
+
+impl Role {
+    pub(crate) fn of(role: diagnosis::Role, is_down: bool) -> Self {
+        match role {
+            _ if is_down => Self::Down,
+            diagnosis::Role::Follower => Self::Follower,
+            diagnosis::Role::Candidate => Self::Candidate,
+            diagnosis::Role::Leader => Self::Leader,
+        }
+    }
+}
+
+impl Tone {
+    pub(crate) fn of_request(request: &Request) -> Self {
+        match request {
+            Request::Vote { .. } | Request::PreVote => Self::Vote,
+            Request::Append { .. } | Request::Snapshot { .. } => Self::Entries,
+            Request::Other { .. } => Self::Other,
+        }
+    }
+
+    pub(crate) fn of_reply(is_accepted: Option<bool>) -> Self {
+        match is_accepted {
+            Some(true) => Self::Yes,
+            Some(false) => Self::No,
+            None => Self::Other,
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! A trace that is still being read.
+
+use glassraft_diagnosis::{FieldNames, MAX_TRACE_BYTES, ReadError, Reader};
+use percent_encoding::percent_decode_str;
+
+use crate::moment::Refusal;
+use crate::viewer::Viewer;
+
+/// A [`Reader`] whose errors are ready for the app.
+#[derive(Debug)]
+pub struct Opening(Reader);
+
+impl Opening {
+    /// Begins a file of this size. The fragment of the address may name fields, as in `file=…&field=Entries%3DLogs`.
+    ///
+    /// # Errors
+    /// The file is too large, or Figure 2 has no such field.
+    pub fn new(bytes: f64, fragment: &str) -> Result<Self, Refusal> {
+        if bytes > MAX_TRACE_BYTES as f64 {
+            return Err(ReadError::too_large().into());
+        }
+        let mut names = FieldNames::default();
+        for given in fragment
+            .split('&')
+            .filter_map(|it| it.strip_prefix("field="))
+        {
+            let added = names.add(&percent_decode_str(given).decode_utf8_lossy());
+            added.map_err(|reason| ReadError { line: None, reason })?;
+        }
+        Ok(Self(Reader::new(names)))
+    }
+
+    /// Reads the next piece of the plain text.
+    ///
+    /// # Errors
+    /// See [`Reader::feed`].
+    pub fn feed(&mut self, piece: &[u8]) -> Result<(), Refusal> {
+        Ok(self.0.feed(piece)?)
+    }
+
+    /// Judges the trace.
+    ///
+    /// # Errors
+    /// See [`Reader::finish`].
+    pub fn finish(self) -> Result<Viewer, Refusal> {
+        Ok(Viewer::new(self.0.finish()?))
+    }
+}
+
+impl From<ReadError> for Refusal {
+    fn from(error: ReadError) -> Self {
+        Self {
+            needs_field: error.reason.contains("--field"),
+            reason: error.to_string(),
+        }
+    }
+}

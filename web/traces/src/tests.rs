@@ -1,0 +1,217 @@
+//! Small traces, as the app sees them.
+
+use miniz_oxide::deflate::compress_to_vec;
+use serde_json::{Value, json};
+
+use crate::{Cell, Moment, Opening, Refusal, Role, Sign, Tone, Viewer, decode, encode, is_trace};
+
+/// The four lines after which three nodes run.
+fn begin(name: &str) -> Vec<Value> {
+    let starts = (0..3).map(|node| json!({"ev": "start", "node": node}));
+    [json!({"ev": "begin", "nodes": 3, "test": name})]
+        .into_iter()
+        .chain(starts)
+        .collect()
+}
+
+/// The four lines of a call that succeeds.
+fn call(id: u64, (from, to): (u8, u8), rpc: &str, args: &Value, reply: &Value) -> Vec<Value> {
+    vec![
+        json!({"ev": "send", "node": from, "id": id, "to": to, "rpc": rpc, "args": args}),
+        json!({"ev": "recv", "node": to, "id": id}),
+        json!({"ev": "reply", "node": to, "id": id, "reply": reply}),
+        json!({"ev": "return", "node": from, "id": id, "ok": true}),
+    ]
+}
+
+fn vote(id: u64, candidate: u8, voter: u8) -> Vec<Value> {
+    let args = json!({"Term": 1, "LastLogIndex": 0, "LastLogTerm": 0});
+    call(
+        id,
+        (candidate, voter),
+        "RequestVote",
+        &args,
+        &json!({"Term": 1, "VoteGranted": true}),
+    )
+}
+
+/// Node 0 replicates so many entries to node 1.
+fn append(id: u64, count: u64) -> Vec<Value> {
+    let entries: Vec<Value> = (0..count)
+        .map(|command| json!({"Term": 1, "Command": command}))
+        .collect();
+    let args = json!({"Term": 1, "PrevLogIndex": 0, "PrevLogTerm": 0, "Entries": entries, "LeaderCommit": 0});
+    call(
+        id,
+        (0, 1),
+        "AppendEntries",
+        &args,
+        &json!({"Term": 1, "Success": true}),
+    )
+}
+
+fn text(parts: &[Vec<Value>]) -> String {
+    parts
+        .iter()
+        .flatten()
+        .map(|event| event.to_string() + "\n")
+        .collect()
+}
+
+fn open(parts: &[Vec<Value>]) -> Viewer {
+    read(&text(parts), "").unwrap()
+}
+
+fn read(whole: &str, fragment: &str) -> Result<Viewer, Refusal> {
+    let mut opening = Opening::new(whole.len() as f64, fragment)?;
+    opening.feed(whole.as_bytes())?;
+    opening.finish()
+}
+
+/// The first test is correct. In the second, node 1 votes again at line 19.
+fn two_tests() -> Viewer {
+    let parts = [
+        begin("Good"),
+        vote(1, 0, 1),
+        begin("Bad"),
+        vote(1, 0, 1),
+        vote(2, 2, 1),
+    ];
+    open(&parts)
+}
+
+#[test]
+fn a_trace_opens_at_its_first_finding() {
+    let viewer = two_tests();
+    assert_eq!(viewer.step(0, 0), 19);
+    let moment = viewer.moment(19, 20, 10);
+    assert_eq!((moment.test, &moment.faulty_tests[..]), (1, &[1][..]));
+    assert_eq!(
+        moment.tests,
+        [("Good".to_owned(), 8), ("Bad".to_owned(), 19)]
+    );
+    assert_eq!(moment.departures[0].line, 19);
+    assert!(moment.text.starts_with("Node 1 "), "{}", moment.text);
+    assert_eq!(decode::<Moment>(&encode(&moment)), Some(moment));
+}
+
+#[test]
+fn steps_stay_within_their_test() {
+    let viewer = two_tests();
+    assert_eq!(
+        [viewer.step(7, 1), viewer.step(8, 1), viewer.step(7, -1)],
+        [8, 8, 6]
+    );
+    assert_eq!(
+        [
+            viewer.step(9, 0),
+            viewer.step(10, -1),
+            viewer.step(u32::MAX, 0)
+        ],
+        [10, 10, 20]
+    );
+    assert_eq!(viewer.moment(8, 20, 10).can_step, (true, false));
+}
+
+#[test]
+fn a_request_that_never_arrives_is_skipped_but_can_be_shown() {
+    let lost = vote(2, 0, 2)[..1].to_vec();
+    let viewer = open(&[begin(""), lost, vote(1, 0, 1)]);
+    assert_eq!(
+        [viewer.step(4, 1), viewer.step(6, -1), viewer.step(5, 0)],
+        [6, 4, 5]
+    );
+    let crosses = |line| {
+        let arrows = viewer.moment(line, 20, 10).arrows;
+        arrows.iter().filter(|arrow| arrow.end.is_none()).count()
+    };
+    assert_eq!([crosses(5), crosses(6)], [1, 0]);
+}
+
+#[test]
+fn the_diagram_has_the_steps_around_the_line() {
+    let viewer = open(&[begin(""), vote(1, 0, 1), append(2, 1)]);
+    let Moment {
+        columns, arrows, ..
+    } = viewer.moment(9, 5, 10);
+    let lines: Vec<u32> = columns.iter().map(|column| column.line).collect();
+    assert_eq!(lines, [6, 7, 8, 9, 10]);
+    assert_eq!(columns[1].sign, Sign::Term(1));
+    assert_eq!(
+        [columns[2].roles[0], columns[3].roles[0]],
+        [Role::Candidate, Role::Leader]
+    );
+    let drawn: Vec<_> = arrows
+        .iter()
+        .map(|it| (it.from, it.start, it.end, it.tone))
+        .collect();
+    assert_eq!(
+        drawn,
+        [
+            (0, -1, Some(0), Tone::Vote),
+            (1, 1, Some(2), Tone::Yes),
+            (0, 3, Some(4), Tone::Entries)
+        ]
+    );
+}
+
+#[test]
+fn what_the_trace_does_not_reveal_is_unknown() {
+    let viewer = open(&[begin(""), vote(1, 0, 1), append(2, 1)]);
+    let rows = viewer.moment(12, 20, 10).rows;
+    assert_eq!((&*rows[1].term, &*rows[1].vote), ("1", "n0"));
+    assert!(matches!(
+        rows[1].cells[..],
+        [Cell::Entry { term: 1, .. }, Cell::Unknown]
+    ));
+    assert_eq!(
+        (&*rows[2].term, &*rows[2].vote, &rows[2].cells[..]),
+        ("?", "?", &[Cell::Unknown][..])
+    );
+}
+
+#[test]
+fn a_long_log_is_folded_around_its_end() {
+    let viewer = open(&[begin(""), vote(1, 0, 1), append(2, 500)]);
+    let Moment { indexes, rows, .. } = viewer.moment(12, 20, 6);
+    assert!(
+        indexes.len() == 6 && indexes.contains(&None) && indexes.contains(&Some(500)),
+        "{indexes:?}"
+    );
+    assert!(
+        rows[1].cells.len() == 6 && rows[1].cells.contains(&Cell::Folded),
+        "{rows:?}"
+    );
+}
+
+#[test]
+fn the_address_names_a_field_that_is_not_recognised() {
+    let parts = [begin(""), vote(1, 0, 1), append(2, 1)];
+    let whole = text(&parts).replace("LeaderCommit", "Horizon");
+    let refusal = read(&whole, "").unwrap_err();
+    assert!(
+        refusal.needs_field && refusal.reason.contains("Horizon"),
+        "{refusal:?}"
+    );
+    assert!(read(&whole, "file=0a&field=LeaderCommit%3DHorizon").is_ok());
+}
+
+#[test]
+fn a_file_that_is_too_large_is_refused_before_it_is_read() {
+    let refusal = Opening::new(1e12, "").unwrap_err();
+    assert!(refusal.reason.contains("MiB") && !refusal.needs_field);
+}
+
+#[test]
+fn a_trace_is_recognised_by_its_beginning() {
+    let plain = text(&[begin(""), vote(1, 0, 1), append(2, 5_000)]);
+    let packed = [
+        &b"\x1f\x8b\x08\x08\0\0\0\0\0\x03name\0"[..],
+        &compress_to_vec(plain.as_bytes(), 6),
+    ]
+    .concat();
+    assert!(is_trace(&plain.as_bytes()[..200]) && is_trace(&packed[..2_000]));
+    for other in ["", "{", "[1]", "{\"version\": 1}", "# A lesson", "\u{1f}"] {
+        assert!(!is_trace(other.as_bytes()), "{other}");
+    }
+}

@@ -6,6 +6,7 @@ use crate::entries::Term;
 use crate::rule::Rule;
 use crate::saved::VotePlace;
 use crate::trace::{Reply, Request, What};
+use crate::verdict::Departure;
 
 /// Outside a handler, a save that follows within this time may belong to the same step.
 const SAME_STEP_US: u64 = 100_000;
@@ -90,8 +91,11 @@ impl Judge<'_> {
                 && matches!(of.request, Request::Vote { .. })
                 && !handler.had_vote;
             if !is_explained {
-                self.check_saved_term(node, term, || {
-                    format!("answered node {from}'s {name} in term {term}")
+                self.check_saved_term(node, term, || match accepted {
+                    Some(own) if own == term => {
+                        format!("accepted node {from}'s {name} of term {term}")
+                    }
+                    _ => format!("answered node {from}'s {name} in term {term}"),
                 });
             }
             self.nodes[node].state(term, self.line, true);
@@ -271,6 +275,12 @@ impl Judge<'_> {
                 self.line
             );
             self.blame_at(doubt.line, node, (Rule::PersistVote, Some(change)), text);
+            return;
+        }
+        // Later saves only repeat the loss.
+        let is_known =
+            |of: &Departure| of.node == node && of.rule == Rule::PersistVote && of.line > vote.line;
+        if self.verdict.departures.iter().any(is_known) {
             return;
         }
         let is_restart = doubt.is_first_save && vote.life < own.life;

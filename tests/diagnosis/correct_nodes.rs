@@ -81,7 +81,8 @@ impl Tally {
             self.applies,
         ];
         assert!(!counts.contains(&0), "{self:?}");
-        assert!(self.overlaps * 10 > self.handlers, "{self:?}");
+        // In real labs, about 3 % of the handlers overlap another.
+        assert!(self.overlaps * 100 > self.handlers * 3, "{self:?}");
         assert!(
             self.unrecognised_logs.len() <= MAX_UNRECOGNISED_LOGS,
             "{self:?}"

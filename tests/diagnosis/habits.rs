@@ -98,6 +98,20 @@ fn an_old_entry_on_every_node_is_safe() {
     }
 }
 
+/// A lab may apply its commands in another form than it sends them, but not on one node only.
+#[test]
+fn a_translated_command_is_wrong_only_if_another_node_disagrees() {
+    for (by_leader, is_correct) in [(json!("put"), true), (json!(101), false)] {
+        let mut lab = Lab::working();
+        lab.event("apply", 0, json!({"index": 1, "command": by_leader}));
+        let call = lab.append((0, 1), 1, &[1, 1], &[], 2);
+        lab.answer(call, 1, true);
+        let line = lab.event("apply", 1, json!({"index": 1, "command": "put"}));
+        let expected = (!is_correct).then_some((line, "apply-committed"));
+        assert_eq!(lab.departures(), Vec::from_iter(expected));
+    }
+}
+
 /// Pre-votes for two candidates are no double vote, whichever way a lab marks them, and the verdict names the extension.
 #[test]
 fn pre_vote_is_named_instead_of_blamed() {

@@ -17,8 +17,19 @@ use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
 const PARTS: [&str; 13] = [
-    "world", "catalog", "memory", "tasks", "harm", "explore", "diagnosis", "growth", "live", "class", "wasm",
-    "loading", "frames",
+    "world",
+    "catalog",
+    "memory",
+    "tasks",
+    "harm",
+    "explore",
+    "diagnosis",
+    "growth",
+    "live",
+    "class",
+    "wasm",
+    "loading",
+    "frames",
 ];
 
 const TESTS: &str = "glassraft-tests";

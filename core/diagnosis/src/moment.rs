@@ -95,9 +95,10 @@ impl Test {
                 Some(saved) => usize::try_from(saved)
                     .ok()
                     .filter(|other| *other < self.nodes),
-                None => term
-                    .and_then(|of| node.votes.get(&of))
-                    .map(|of| of.candidate),
+                None => node
+                    .last_vote
+                    .filter(|(of, _)| Some(*of) == term)
+                    .map(|(_, candidate)| candidate),
             };
             let (first_index, log) = self.log_of(node);
             NodeState {

@@ -293,7 +293,11 @@ impl Judge<'_> {
                 .log
                 .item(index, &self.test.items)
                 .is_some_and(|item| item.command == command);
-        if is_wrong && is_entry {
+        // A lab may translate its commands, but not one that other nodes apply as it is.
+        let is_plain = |(_, committed): &(Term, CommandId)| {
+            !self.scope.skips_entries && self.applied_commands.contains(committed)
+        };
+        if is_wrong && (is_entry || self.committed.get(&index).is_some_and(is_plain)) {
             let text = format!(
                 "Node {node} applied {} at index {index}, but that is not the entry that a majority has acknowledged.",
                 self.test.command(command)

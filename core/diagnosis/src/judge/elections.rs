@@ -50,6 +50,9 @@ impl Judge<'_> {
     /// Records a vote, and returns whether it is the node's first in this term.
     fn vote(&mut self, node: usize, term: Term, candidate: usize) -> bool {
         let own = &mut self.nodes[node];
+        if own.last_vote.is_none_or(|(latest, _)| latest <= term) {
+            own.last_vote = Some((term, candidate));
+        }
         let Some(first) = own.votes.get(&term).copied() else {
             own.votes.insert(
                 term,

@@ -31,8 +31,8 @@ pub(crate) struct Stated {
 
 /// A vote that others know of.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Vote {
-    pub(crate) candidate: usize,
+pub(super) struct Vote {
+    pub(super) candidate: usize,
     pub(super) line: u32,
     /// How often the node had crashed by then.
     pub(super) life: u32,
@@ -78,7 +78,10 @@ pub(crate) struct Node {
     pub(super) durable: Option<Stated>,
     /// The value of `durable` at the last crash.
     pub(super) before_crash: Option<Stated>,
-    pub(crate) votes: BTreeMap<Term, Vote>,
+    /// Its first vote in each term.
+    pub(super) votes: BTreeMap<Term, Vote>,
+    /// The term and the candidate of its latest vote, which may be a second one.
+    pub(crate) last_vote: Option<(Term, usize)>,
     /// The term in which it last stood or led in this life, unless it has since followed another node.
     pub(crate) active_in: Option<Term>,
 

@@ -79,6 +79,8 @@ pub(crate) struct Judge<'a> {
     pub(super) committed_commands: BTreeMap<CommandId, Index>,
     /// The highest index at which any request has carried each command.
     pub(super) sent_commands: BTreeMap<CommandId, Index>,
+    /// The commands that any node applies at any time in the test.
+    pub(super) applied_commands: BTreeSet<CommandId>,
     /// The claim with the highest index.
     pub(super) claim: Option<Claim>,
     /// The first command applied at each index, with the node and the line.
@@ -126,6 +128,14 @@ impl<'a> Judge<'a> {
             committed: BTreeMap::new(),
             committed_commands: BTreeMap::new(),
             sent_commands,
+            applied_commands: test
+                .events
+                .iter()
+                .filter_map(|event| match event.what {
+                    What::Apply { command, .. } => Some(command),
+                    _ => None,
+                })
+                .collect(),
             claim: None,
             applied: BTreeMap::new(),
             verdict: Verdict::default(),

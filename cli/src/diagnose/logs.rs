@@ -18,9 +18,8 @@ fn cell(node: &NodeState, index: Index) -> String {
     match usize::try_from(index - node.first_index).map(|at| node.log.get(at)) {
         Err(_) => "#".to_owned(),
         Ok(Some(Some(term))) => term.to_string(),
-        Ok(Some(None)) => "?".to_owned(),
         Ok(None) if node.is_log_saved => String::new(),
-        Ok(None) => "?".to_owned(),
+        Ok(_) => "?".to_owned(),
     }
 }
 

@@ -17,6 +17,8 @@ use crate::settings::Setting;
 use crate::words::{list, number, read_list, read_optional};
 
 /// An order to a cluster of the paper's Raft. The cluster refuses one that makes no sense.
+///
+/// The fields of the orders for sections 6 to 8 may still change, so other programs give these through the console.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Order {
@@ -65,23 +67,22 @@ pub enum Order {
     /// The leader appends an entry with another command than [`Self::Propose`] gives its index and term.
     ProposeRival,
     /// These nodes are the initial configuration, before any node has stood.
-    Members(Vec<NodeId>),
+    Members(#[doc(hidden)] Vec<NodeId>),
     /// The leader goes over to these members by joint consensus.
-    Reconfigure(Vec<NodeId>),
+    Reconfigure(#[doc(hidden)] Vec<NodeId>),
     /// The leader adds one member, without a joint configuration.
-    AddMember(NodeId),
+    AddMember(#[doc(hidden)] NodeId),
     /// The leader removes one member, without a joint configuration.
-    RemoveMember(NodeId),
+    RemoveMember(#[doc(hidden)] NodeId),
     /// The node takes a snapshot up to an index; `None` for its lastApplied.
-    Snapshot(Option<u64>),
+    Snapshot(#[doc(hidden)] Option<u64>),
     /// The node will crash between saving its next snapshot, its own or a leader's, and shortening its log.
     CrashInSnapshot,
     /// The node restarts its election timer, and uses these timeouts in µs, each until it has expired once and the last
     /// for ever. Without any, they are random again.
-    Timeouts(Vec<Micros>),
+    Timeouts(#[doc(hidden)] Vec<Micros>),
     /// The node puts off one of its duties, also after a restart.
-    #[doc(hidden)]
-    Defer(Deferral),
+    Defer(#[doc(hidden)] Deferral),
 }
 
 /// A hand-made request, with the fields of Figure 2 or 13.

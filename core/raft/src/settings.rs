@@ -23,11 +23,11 @@ pub enum Setting {
     /// They no longer do.
     Keep(RuleChange),
     /// After how many applied entries a node takes a snapshot by itself (§7); `None` for never.
-    SnapshotEntries(Option<u32>),
+    SnapshotEntries(#[doc(hidden)] Option<u32>),
     /// Whether leaders answer reads without a log entry (§8).
-    ReadIndex(bool),
+    ReadIndex(#[doc(hidden)] bool),
     /// The exact time between two heartbeats, in µs; `None` for the ticks of the setup.
-    Heartbeat(Option<u32>),
+    Heartbeat(#[doc(hidden)] Option<u32>),
 }
 
 impl Setting {

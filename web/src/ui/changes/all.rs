@@ -27,8 +27,8 @@ pub(crate) fn AllChanges() -> Html {
                 <h3>{ changes::instructive() }</h3>
                 <div class="instructive">{ for RuleChange::INSTRUCTIVE.iter().copied().map(offer) }</div>
             </section>
-            <div class="rules" data-testid="rules"><Catalogue is_unfolded=true /></div>
             { topic_tile(&store, &progress, Topic::Rules) }
+            <div class="rules" data-testid="rules"><Catalogue is_unfolded=true /></div>
         </Hub>
     }
 }

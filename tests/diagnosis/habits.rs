@@ -1,6 +1,6 @@
 //! Correct labs do things that look wrong. Each is excused here, beside the mistake that it resembles.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::by_hand::Lab;
 use super::judge;
@@ -117,6 +117,7 @@ fn a_translated_command_is_wrong_only_if_another_node_disagrees() {
 fn pre_vote_is_named_instead_of_blamed() {
     for (rpc, marker) in [
         ("RequestPreVote", "Unused"),
+        ("PreRequestVote", "Unused"),
         ("RequestVote", "IsPreVote"),
         ("RequestVote", "Trial"),
     ] {
@@ -200,4 +201,82 @@ fn a_lab_without_saves_is_shown_from_its_messages() {
         (Some(1), 2, false)
     );
     assert_eq!((nodes[2].term, nodes[2].is_vote_saved), (None, false));
+}
+
+/// A leader may send an entry before saving it, but must not count its own replica until then.
+#[test]
+fn a_leader_must_save_before_it_counts_itself() {
+    for saves in [true, false] {
+        let mut lab = Lab::working();
+        let call = lab.append((0, 1), 1, &[1, 1], &[1], 0);
+        lab.save(1, 1, 0, &[1, 1, 1]);
+        lab.answer(call, 1, true);
+        if saves {
+            lab.save(0, 1, 0, &[1, 1, 1]);
+        }
+        let heartbeat = lab.append((0, 1), 1, &[1, 1, 1], &[], 3);
+        let line = lab.answer(heartbeat, 1, true) - 2;
+        assert_eq!(
+            lab.departures(),
+            Vec::from_iter((!saves).then_some((line, "persist-log")))
+        );
+    }
+}
+
+/// A candidate cannot have an entry of the term for which it stands, and no entry has index 0.
+#[test]
+fn the_wrong_term_or_index_is_found() {
+    let mut lab = Lab::working();
+    let apply = lab.event("apply", 0, json!({"index": 0, "command": 101}));
+    let request = lab.save(1, 2, 1, &[1, 1]) + 1;
+    lab.ask((1, 2), 2, &[1, 2]);
+    assert_eq!(
+        lab.departures(),
+        [(apply, "apply-in-order"), (request, "describe-own-log")]
+    );
+}
+
+/// A follower may skip a request that begins with a committed entry, and may compact its whole log.
+#[test]
+fn committed_entries_may_be_skipped_and_compacted() {
+    let mut lab = Lab::working();
+    lab.save(0, 1, 0, &[1, 1, 1]);
+    let outdated = lab.append((0, 1), 1, &[], &[1, 1, 1], 2);
+    lab.answer(outdated, 1, true);
+    for index in 1..=2 {
+        lab.event("apply", 1, json!({"index": index, "command": 100 + index}));
+    }
+    lab.save(1, 1, 0, &[]);
+    let heartbeat = lab.append((0, 1), 1, &[1, 1], &[], 2);
+    lab.answer(heartbeat, 1, true);
+    assert_eq!(lab.departures(), []);
+}
+
+/// A log may begin with a dummy that is gone after the first snapshot.
+#[test]
+fn a_dummy_may_vanish_with_the_first_snapshot() {
+    let mut lab = Lab::working();
+    let call = lab.append((0, 1), 1, &[1, 1], &[1], 2);
+    lab.event(
+        "save",
+        1,
+        json!({"state": [1, 0, [{"Term": 1, "Command": 103}], 2]}),
+    );
+    lab.answer(call, 1, true);
+    let with_dummy = |text: &str| {
+        let mut line: Value = serde_json::from_str(text).unwrap();
+        if let Some(Value::Array(state)) = line.get_mut("state").filter(|of| of[3].is_null()) {
+            state[2]
+                .as_array_mut()
+                .unwrap()
+                .insert(0, json!({"Term": 0, "Command": null}));
+            state.push(json!(-1));
+        }
+        format!("{line}\n")
+    };
+    let text: String = lab.text().lines().map(with_dummy).collect();
+    let trace = super::by_hand::read(text.as_bytes(), &[]).unwrap();
+    assert!(trace.tests[0].judge().is_clean());
+    let node = &trace.tests[0].moment(u32::MAX)[1];
+    assert_eq!((node.first_index, &node.log[..]), (3, &[Some(1)][..]));
 }

@@ -104,15 +104,15 @@ fn a_file_may_have_several_tests() {
 #[test]
 fn a_field_can_be_named() {
     let (text, line) = with_mistake();
-    let renamed = text.replace("LastLogTerm", "NewestTerm");
+    let renamed = text.replace("LastLogTerm", "PrefixTerm");
     let error = read(renamed.as_bytes(), &[]).unwrap_err();
     assert_eq!(error.line, Some(6));
     assert!(
-        error.reason.contains("--field LastLogTerm=NewestTerm"),
+        error.reason.contains("--field LastLogTerm=PrefixTerm"),
         "{error}"
     );
     assert_eq!(
-        first_departures(&renamed, &["lastLogTerm=NewestTerm"]),
+        first_departures(&renamed, &["lastLogTerm=PrefixTerm"]),
         [(line, Rule::UpToDate)]
     );
     let waived = read(renamed.as_bytes(), &["LastLogTerm="]).unwrap().tests[0].judge();

@@ -38,8 +38,7 @@ pub(crate) fn infer(tests: &mut [Test]) {
             log: log_place(test),
             ..Layout::default()
         };
-        test.layout.first_indexes = first_indexes(test, places);
-        test.layout.has_dummy = test.layout.first_indexes.contains(&Some(0));
+        (test.layout.first_indexes, test.layout.has_dummy) = first_indexes(test, places);
     }
 }
 
@@ -306,9 +305,10 @@ fn fronts(test: &Test, place: usize) -> Vec<Option<Front<'_>>> {
 }
 
 /// Tries every origin, and trusts the best ones where they agree with each other and with the requests.
-fn first_indexes(test: &Test, places: usize) -> Vec<Option<Index>> {
+/// Also returns whether every log begins with a dummy.
+fn first_indexes(test: &Test, places: usize) -> (Vec<Option<Index>>, bool) {
     let Some(place) = test.layout.log else {
-        return vec![None; test.saves.len()];
+        return (vec![None; test.saves.len()], false);
     };
     let is_free = |at: &usize| {
         Some(*at) != test.layout.term
@@ -361,7 +361,8 @@ fn first_indexes(test: &Test, places: usize) -> Vec<Option<Index>> {
         .filter(|(hits, _)| is_trusted && *hits == best)
         .map(|(_, guess)| *guess)
         .collect();
-    all.iter()
+    let indexes: Vec<_> = all
+        .iter()
         .map(|found| {
             let front = found.as_ref()?;
             let mut firsts = guesses.iter().filter_map(|guess| index(*guess, front));
@@ -369,5 +370,9 @@ fn first_indexes(test: &Test, places: usize) -> Vec<Option<Index>> {
             (firsts.all(|other| other == first) && fits(first, front) != Some(false))
                 .then_some(first)
         })
-        .collect()
+        .collect();
+    // A log that begins just after its snapshot has a dummy only until the first one.
+    let follows_snapshot = |guess: &(Origin, Index)| matches!(guess, (Origin::Saved(_), 1));
+    let has_dummy = indexes.contains(&Some(0)) && !guesses.iter().all(follows_snapshot);
+    (indexes, has_dummy)
 }

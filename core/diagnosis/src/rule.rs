@@ -81,7 +81,7 @@ impl Rule {
             Self::PersistLog => (
                 "persist-log",
                 STATE,
-                "An entry must be saved before it is acknowledged and must survive a restart, because the leader counts it towards a majority.",
+                "An entry must be saved before it counts towards a majority, and must survive a restart, because a commit relies on that replica.",
             ),
             Self::RejectStaleTerm => (
                 "reject-stale-term",

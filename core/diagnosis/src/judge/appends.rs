@@ -239,6 +239,12 @@ impl Judge<'_> {
         };
         let is_unsaved =
             |entry: EntryId| entry.index > log.last_index() && self.can_have(node, entry);
+        // Like etcd, a lab may answer a request that begins below its commitIndex without looking at the entries.
+        let next = previous.index + 1;
+        let is_outdated = next <= self.nodes[node].told_commit
+            && log.term_at(next, items).is_some_and(|own| {
+                last.and_then(|end| self.test.entries.term_at(end, next)) == Some(own)
+            });
         let is_foreign = previous.index > 0 && !self.can_have(node, previous);
         if is_foreign || (!handler.had_previous && !is_unsaved(previous)) {
             let has_other = log.is_known && log.term_at(previous.index, items).is_some();
@@ -256,7 +262,7 @@ impl Judge<'_> {
                 "Node {node} accepted an AppendEntries from node {from} whose previous entry is {previous}, although {reason}."
             );
             self.blame(node, Rule::ConsistencyCheck, Some(change), text);
-        } else if let Some(entry) = last.filter(|_| !handler.had_last) {
+        } else if let Some(entry) = last.filter(|_| !handler.had_last && !is_outdated) {
             let differs = |index: &i64| {
                 log.term_at(*index, items)
                     .zip(self.test.entries.term_at(entry, *index))

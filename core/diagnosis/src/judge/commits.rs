@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::state::{Acknowledged, Answer, Claim, Judge, nodes_text};
-use crate::entries::{CommandId, EntryId, Index, Term};
+use crate::entries::{CommandId, EntryId, Index, NULL_COMMAND, Term};
 use crate::rule::Rule;
 use crate::trace::Request;
 use crate::verdict::Property;
@@ -129,16 +129,18 @@ impl Judge<'_> {
             log.term_at(index, &self.test.items)
                 .filter(|_| log.is_known)
         });
+        let arrived = self
+            .reigns
+            .get(&term)
+            .into_iter()
+            .flat_map(|reign| &reign.arrived);
+        let holders: BTreeSet<_> = arrived
+            .filter(|(other, of)| **other != node && of.any >= index)
+            .map(|(other, _)| *other)
+            .collect();
+        let is_unsaved =
+            log.is_known && index > log.last_index() && self.nodes[node].saved_term == Some(term);
         if index > self.committable {
-            let arrived = self
-                .reigns
-                .get(&term)
-                .into_iter()
-                .flat_map(|reign| &reign.arrived);
-            let holders: BTreeSet<_> = arrived
-                .filter(|(other, of)| **other != node && of.any >= index)
-                .map(|(other, _)| *other)
-                .collect();
             let (change, reason) = match of_entry {
                 Some(older) if older < term && holders.len() + 1 >= self.majority() => (
                     "commit-by-counting",
@@ -161,6 +163,11 @@ impl Judge<'_> {
                 Some(change),
                 format!("As leader of term {term}, node {node} {deed} {index}, although {reason}."),
             );
+        } else if is_unsaved && of_entry == Some(term) && holders.len() < self.majority() {
+            let text = format!(
+                "As leader of term {term}, node {node} {deed} {index}. It counted its own replica towards the majority, although it had not saved that entry."
+            );
+            self.blame(node, Rule::PersistLog, Some("acknowledge-unsynced"), text);
         }
         if let Some(own_term) = of_entry.filter(|_| is_new) {
             self.claim = Some(Claim {
@@ -204,6 +211,17 @@ impl Judge<'_> {
 
     pub(super) fn apply(&mut self, node: usize, index: Index, command: CommandId) {
         self.check_order(node, index);
+        if index < 1
+            && command != NULL_COMMAND
+            && self.scope.logs
+            && self.sent_commands.contains_key(&command)
+        {
+            let text = format!(
+                "Node {node} applied {} at index {index}, although a log begins at index 1.",
+                self.test.command(command)
+            );
+            self.blame(node, Rule::ApplyInOrder, None, text);
+        }
         if self.checks_commits() {
             self.check_committed(node, index, command);
         }

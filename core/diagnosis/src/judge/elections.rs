@@ -28,7 +28,7 @@ impl Judge<'_> {
         if let Some(log) = self.described(last) {
             let known = self.reign(term).logs.entry(node).or_insert(log);
             *known = log.max(*known);
-            if log.index > 0 && !self.can_have(node, log) {
+            if log.index > 0 && (!self.can_have(node, log) || self.is_premature(node, term, log)) {
                 let text = format!(
                     "Node {node} told the voters of term {term} that its log ends with {log}, but it has never received or created that entry."
                 );
@@ -45,6 +45,16 @@ impl Judge<'_> {
         if self.vote(node, term, node) {
             self.doubt_vote(node, term, false);
         }
+    }
+
+    /// Whether a candidate names an entry of the term that it has not yet won, and has heard of no other leader in.
+    fn is_premature(&self, node: usize, term: Term, log: EntryId) -> bool {
+        let own = &self.nodes[node];
+        let may_have_won =
+            self.leader_of(term) == Some(node) || self.voters(node, term).len() >= self.majority();
+        let has_heard =
+            own.is_obscure || own.latest_request.is_some_and(|(latest, _)| latest >= term);
+        log.term == term && !may_have_won && !has_heard
     }
 
     /// Records a vote, and returns whether it is the node's first in this term.

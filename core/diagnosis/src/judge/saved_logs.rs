@@ -20,6 +20,8 @@ impl Judge<'_> {
     pub(super) fn save_log(&mut self, node: usize, number: usize) {
         let (layout, items) = (&self.test.layout, &self.test.items);
         let earlier_calls = std::mem::take(&mut self.nodes[node].mismatches);
+        let is_first_save = self.nodes[node].life > 0 && !self.nodes[node].has_saved_in_this_life;
+        let has_applied = self.nodes[node].most_applied > 0;
         let Node { log, stood_in, .. } = &mut self.nodes[node];
         let (old_first, old_covered, was_known) = (log.first, log.covered, log.is_known);
         let change = layout
@@ -38,8 +40,14 @@ impl Judge<'_> {
             })
         };
         let head = log.items.first().map(|id| &items[*id as usize]);
-        let has_dummy = layout.has_dummy || start > 1 && head.is_some_and(|item| !is_entry(item));
+        let has_dummy =
+            start == 0 || layout.has_dummy || start > 1 && head.is_some_and(|item| !is_entry(item));
         (log.first, log.covered) = (start, start - Index::from(!has_dummy));
+        // A lab may have compacted all of its log, and have saved the index only within the snapshot.
+        if has_applied && log.last_index() < 1 && !(is_first_save && was_known) {
+            log.is_known = false;
+            return;
+        }
         // If the log begins elsewhere, the kept items have new indexes too.
         let same = if start == old_first && was_known {
             keep
@@ -66,7 +74,7 @@ impl Judge<'_> {
             calls: Vec::new(),
             earlier_calls,
             covered_before: old_covered,
-            is_first_save: own.life > 0 && !own.has_saved_in_this_life,
+            is_first_save,
         };
         let has_gone_back = was_known && own.log.covered < old_covered;
         if (doubt.first_lost.is_some() || doubt.misplaced.is_some() || has_gone_back)

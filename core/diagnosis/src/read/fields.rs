@@ -83,22 +83,13 @@ const SPELLINGS: [(Field, &str, &str); 14] = [
     (Field::Command, "Command", "data cmd"),
 ];
 
-/// Parts of the names of fields that the checks ignore: node numbers, the chunks of a snapshot, and hints.
-const IGNORED: [&str; 13] = [
-    "responseid",
-    "data",
-    "offset",
-    "done",
-    "candidateid",
-    "leaderid",
-    "correlationid",
-    "conflict",
-    "xterm",
-    "xindex",
-    "xlen",
-    "nexttryindex",
-    "heartbeat",
-];
+/// Whether a field is one that the checks do not need: a node's number, the chunk of a snapshot, or a hint.
+fn is_ignored(simple: &str) -> bool {
+    let names = "candidateid leaderid responseid correlationid data offset done xterm xindex xlen nexttryindex";
+    names.split(' ').any(|name| name == simple)
+        || simple.contains("conflict")
+        || simple.contains("heartbeat")
+}
 
 impl Field {
     pub(super) fn name(self) -> &'static str {
@@ -248,7 +239,7 @@ impl Vocabulary {
         for (shape, seen) in &self.seen {
             let (fields, needed) = shape.fields();
             let is_unclear = |(name, meaning): &(&String, &Option<_>)| {
-                meaning.is_none() && !IGNORED.iter().any(|part| simplified(name).contains(part))
+                meaning.is_none() && !is_ignored(&simplified(name))
             };
             let unclear: Vec<&str> = seen
                 .names

@@ -130,7 +130,7 @@ impl Messages {
         let is_marked = fields
             .get(Field::PreVote)
             .is_some_and(|of| of.get() == "true");
-        if is_marked || simple.contains("prevote") {
+        if is_marked || simple.contains("pre") && simple.contains("vote") {
             test.habits.has_pre_vote = true;
             return Ok((Request::PreVote, None));
         }

@@ -12,6 +12,8 @@ use glassraft_core::etcd_api::{
 };
 use prost::Message;
 use tokio::sync::mpsc;
+use tokio_stream::StreamExt as _;
+use tokio_stream::adapters::Peekable;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::Status;
 use tonic::codec::Streaming;
@@ -178,13 +180,24 @@ struct Stream {
 
 impl StreamingService<Bytes> for Stream {
     type Response = Bytes;
-    type ResponseStream = ReceiverStream<Result<Bytes, Status>>;
+    type ResponseStream = Peekable<ReceiverStream<Result<Bytes, Status>>>;
     type Future = Answer<Self::ResponseStream>;
 
     fn call(&mut self, request: tonic::Request<Streaming<Bytes>>) -> Self::Future {
         let caller = caller(&self.node, request.metadata());
         let (node, kind) = (self.node.clone(), self.kind);
-        respond(async move |client| carry(&node, caller, kind, request.into_inner(), &client).await)
+        let answer = respond(async move |client| {
+            carry(&node, caller, kind, request.into_inner(), &client).await
+        });
+        Box::pin(async move {
+            let mut responses = answer.await?.into_inner().peekable();
+            // etcd sends the headers together with the first response. Clients test their leases with proxies that drop
+            // bytes for a while, and a response whose headers were dropped would break the whole connection.
+            if kind == KEEP_ALIVE {
+                responses.peek().await;
+            }
+            Ok(tonic::Response::new(responses))
+        })
     }
 }
 

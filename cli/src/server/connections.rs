@@ -77,7 +77,11 @@ async fn handle(stream: TcpStream, tls: Option<TlsAcceptor>, service: Router) {
 /// Serves HTTP/1 for JSON and pages, and HTTP/2 for gRPC.
 async fn serve_http(stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static, service: Router) {
     let mut server = auto::Builder::new(TokioExecutor::new());
-    server.http2().max_concurrent_streams(MAX_CALLS);
+    // Like etcd, it sends no date, which would change the state of the header compression every second.
+    server
+        .http2()
+        .max_concurrent_streams(MAX_CALLS)
+        .auto_date_header(false);
     let service = TowerToHyperService::new(service);
     let served =
         server.serve_connection_with_upgrades(TokioIo::new(Corrected::new(stream)), service);

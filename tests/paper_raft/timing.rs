@@ -85,6 +85,17 @@ fn an_unclear_question_is_refused_with_the_reason() {
             "cannot be read",
         ),
         ("n1 150, n2 200; n1-n2 cut after 500", "cannot be read"),
+        (
+            "n1 150, n2 200, n3 250; at 500 n1 crashes",
+            "cannot be read",
+        ),
+        (
+            "timeouts 150 200, after 500 ms n1-n2 is cut",
+            "cannot be read",
+        ),
+        ("n1 150, n2 200, n3 250; 500", "a cluster of size 3"),
+        ("timeouts 1 200 1 500", "cannot be read"),
+        ("timeouts 900, 1 200", "cannot be read"),
         ("timeouts 1,200 1,500 1,800", "cannot be read"),
         ("timeouts 150,5 160,5", "cannot be read"),
         ("timeouts 150 200; heartbeat messages 50", "cannot be read"),

@@ -243,6 +243,15 @@ impl Said {
     fn timeouts(&self, table: &Table) -> Result<Vec<Vec<Micros>>, Wording> {
         let rows = table.rows();
         let mut all = vec![Vec::new(); rows.len()];
+        let is_named =
+            |(node, row): (NodeId, &Row)| row.is_down() || self.first.contains_key(&node);
+        if !self.rounds.is_empty()
+            && !self.first.is_empty()
+            && table.nodes().zip(rows).all(is_named)
+        {
+            // No node would use the numbers without a name.
+            return Err(mismatch(rows.len()));
+        }
         for round in &self.rounds {
             let is_meant = |row: &Row| round.len() == rows.len() || !row.is_down();
             let meant: Vec<_> = all

@@ -107,8 +107,33 @@ fn node(word: &str, has_letters: bool) -> Option<NodeId> {
     }
 }
 
-fn is_fault(token: Option<&Token>) -> bool {
-    matches!(token, Some(Token::Down | Token::Cut | Token::CrashedLeader))
+/// Whether the `at` or `after` with which `rest` begins says when a fault happens, whichever of the two comes first.
+fn dates_fault(previous: Option<&Token>, rest: &[&str]) -> bool {
+    let is_fault = |token: Token| matches!(token, Token::Down | Token::Cut | Token::CrashedLeader);
+    let has_time = || {
+        rest.iter()
+            .skip(1)
+            .take(2)
+            .any(|word| word.starts_with(|sign: char| sign.is_ascii_digit()))
+    };
+    match previous {
+        Some(Token::Timeout | Token::Node(_)) => false,
+        Some(token) if is_fault(*token) => true,
+        _ => has_time() && rest.iter().filter_map(|word| keyword(word)).any(is_fault),
+    }
+}
+
+/// Whether a space may belong to a number, as in `1 200, 1 500`.
+fn has_spaced_digits(clause: &str) -> bool {
+    let has_digits = |word: &str, count| word.len() == count && word.parse::<u16>().is_ok();
+    let all = words(clause);
+    let groups = all.windows(3).filter(|three| {
+        !is_one_of(three[0], "node server process - > –")
+            && has_digits(three[1], 1)
+            && has_digits(three[2], 3)
+    });
+    // Among numbers that only spaces separate, a single pair is more likely two timeouts.
+    groups.count() > usize::from(!clause.contains([',', '\u{a0}', '\u{2009}', '\u{202f}']))
 }
 
 /// Whether a comma may belong to a number, as in `1,200` or `150,5 160,5`, instead of separating two.
@@ -131,7 +156,7 @@ fn has_grouped_digits(clause: &str) -> bool {
 
 /// The tokens of a clause. `has_letters` says that a small `a` is a node, and not an article.
 pub(super) fn tokens(clause: &str, has_letters: bool) -> Result<Vec<Token>, Wording> {
-    if has_grouped_digits(clause) {
+    if has_grouped_digits(clause) || has_spaced_digits(clause) {
         return Err(not_understood(clause));
     }
     let plain = clause.replace("<->", "-").replace("->", ">");
@@ -206,7 +231,7 @@ pub(super) fn tokens(clause: &str, has_letters: bool) -> Result<Vec<Token>, Word
             if token != Token::Delay || found.last() != Some(&Token::RoundTrip) {
                 found.push(token);
             }
-        } else if is_one_of(word, "at after") && is_fault(found.last()) {
+        } else if is_one_of(word, "at after") && dates_fault(found.last(), &all[at..]) {
             // Faults last from the start, so a time for one must not pass for a timeout.
             return Err(not_understood(clause));
         } else if !is_one_of(word, FILLERS) && !is_plural(word) {

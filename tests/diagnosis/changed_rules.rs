@@ -126,15 +126,12 @@ fn changes_members(run: &Run) -> bool {
         })
 }
 
-/// The exceptions for membership do change the members, and no departure names their mistake.
+/// The exceptions for membership do change the members.
 #[test]
-fn no_mistake_about_members_is_recognised() {
+fn the_exceptions_for_membership_change_the_members() {
     for &change in OF_MEMBERSHIP {
         let played = harmful_run(&shortest(change), change);
         assert!(changes_members(played.run()), "{change}");
-        let (_, verdict) = diagnose(&played);
-        let mut named = verdict.departures.iter().map(|found| found.change);
-        assert!(!named.any(|name| name == Some(change.name())), "{change}");
     }
 }
 

@@ -198,7 +198,7 @@ fn vote_place(tests: &[Test], acts: &[Act<'_>], places: usize, of_term: usize) -
                     held.contains(&(*test, *node, *term, vote + offset))
                 })
                 .count();
-            // One value that is no node may stand for "nobody". A constant must fit always, or it fits by chance.
+            // One value that names no node may mean "nobody". A constant field counts only if it matches every time.
             let strangers = values
                 .iter()
                 .filter(|value| !(0..nodes).contains(&(**value - offset)))

@@ -26,7 +26,7 @@ pub struct NodeState {
     pub term: Option<Term>,
     /// The node for which it has voted in its term; `None` if it has not, or the trace does not say.
     pub vote: Option<usize>,
-    /// Whether a save reveals the vote, so that `None` means that there is none.
+    /// Whether a save reveals the vote. Only then does `None` mean that the node has not voted.
     pub is_vote_saved: bool,
     /// The last index that its snapshot covers; 0 if it has none, or the trace does not say.
     pub snapshot_index: Index,

@@ -180,7 +180,7 @@ impl TableStart {
                 pieces.join("(+")
             })
             .collect();
-        // Whoever has kept the spaces means every plus.
+        // If the address has real spaces, a plus in it is a plus sign.
         let literal = value.contains(' ').then(|| value.to_owned());
         let mut readings = literal.into_iter().chain([parts.join(" + ")]);
         readings

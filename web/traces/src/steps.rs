@@ -45,7 +45,7 @@ impl Steps {
         }
     }
 
-    /// The line that is so many steps from another one, or the furthest that there is.
+    /// The line `by` steps from `line`, or the first or last one if there are fewer steps.
     pub(crate) fn walk(&self, line: u32, by: i32) -> u32 {
         let (before, after) = self.around(line);
         let count = by.unsigned_abs() as usize;

@@ -51,7 +51,7 @@ impl Viewer {
         }
     }
 
-    /// The line that is so many steps from another one, within its test. A line without an event counts as the next with
+    /// The line a given number of steps from another, within its test. A line without an event counts as the next with
     /// one, and line 0 as the first finding of the trace.
     #[must_use]
     pub fn step(&self, line: u32, by: i32) -> u32 {

@@ -183,8 +183,7 @@ impl Reader {
         if !text.is_empty() {
             let result = match self.cut_line {
                 Some(_) => Err(
-                    "the line ends in the middle of its JSON, although the trace goes on"
-                        .to_owned(),
+                    "the JSON on this line is incomplete, although more lines follow".to_owned(),
                 ),
                 None => self.read_line(text),
             };

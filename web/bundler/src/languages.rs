@@ -31,7 +31,7 @@ fn attributes(language: &Language, base: &str, folder: &Path) -> Result<String> 
     }
     if tag != ENGLISH {
         let file = format!("texts-{tag}.json");
-        let short = language.clone().with_places(lesson_on_disk);
+        let short = language.clone().with_places(lesson_on_disk).with_digests();
         fs::write(folder.join(&file), serde_json::to_string(&short)?)?;
         let hashed = rename_by_content(folder, &file)?;
         all += &format!(r#" data-texts="{base}{hashed}""#);

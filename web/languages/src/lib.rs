@@ -4,6 +4,7 @@
 //! the `msgid` in a PO file. If the English text has changed since, the translation is *stale*,
 //! and the page shows the English one.
 
+mod digests;
 mod fluent;
 mod places;
 mod po;
@@ -14,6 +15,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
 use serde::{Deserialize, Serialize};
+
+pub use digests::digest;
 
 /// The tag of the language in which texts are written first. The page has it inside.
 pub const ENGLISH: &str = "en";

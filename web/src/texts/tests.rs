@@ -214,6 +214,20 @@ fn the_page_restores_the_english_texts_that_a_download_leaves_out() {
     }
 }
 
+#[test]
+fn a_downloaded_language_translates_every_template_of_the_core() {
+    let whole = language("de");
+    let short = whole.clone().with_digests();
+    assert_eq!(short.po_files["core"].len(), whole.po_files["core"].len());
+    set_language(add_language(short));
+    let template = "there is no leader";
+    let told = super::told(&glassraft_core::base::Wording::Template(
+        template,
+        Vec::new(),
+    ));
+    assert_eq!(told, whole.po_files["core"][template]);
+}
+
 /// A message with a mistake, such as an argument that does not exist, would appear in English.
 #[test]
 fn no_message_has_a_mistake() {

@@ -1,6 +1,7 @@
 //! Words of the core in the language of the page.
 
 use glassraft_core::base::Wording;
+use glassraft_languages::digest;
 
 use super::common;
 use super::language::po_texts;
@@ -10,7 +11,8 @@ use super::list::list;
 pub(crate) fn told(wording: &Wording) -> String {
     match wording {
         Wording::Template(english, arguments) => {
-            let translated = po_texts("core").and_then(|all| all.get(*english));
+            let translated = po_texts("core")
+                .and_then(|all| all.get(*english).or_else(|| all.get(&digest(english))));
             Wording::fill(translated.map_or(english, String::as_str), arguments, told)
         }
         Wording::Literal(text) => text.clone(),

@@ -80,6 +80,8 @@ impl Bounds {
             RuleChange::ChangeBeforeOwnCommit => (4, 3, 1, 0),
             // These take two configurations and one other entry.
             RuleChange::OverlapChanges | RuleChange::UseCommittedConfiguration => (3, 2, 3, 0),
+            // The snapshot needs a later term than its entry, and the next election a third one.
+            RuleChange::SnapshotWithCurrentTerm => (3, 3, 2, 0),
             _ if needs_reconfiguration(change) => (3, 2, 2, 0),
             // If terms can fall, no state can forget its earlier leaders, which multiplies the states just as snapshots do.
             _ if needs_snapshot(change) || change == RuleChange::LowerTerm => (3, 2, 2, 1),

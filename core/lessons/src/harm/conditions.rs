@@ -107,6 +107,18 @@ fn explanation(change: RuleChange) -> Option<Wording> {
         RuleChange::KeepTimerOnRejection => wording!(
             "That can happen if backing up takes longer than an election timeout, because each new leader starts again."
         ),
+        RuleChange::IgnoreTermInReply => wording!(
+            "A stale leader stays in office until a request of the higher term reaches it, so it may have to wait for another member's election timeout."
+        ),
+        RuleChange::KeepNextIndex => wording!(
+            "That can happen if another leader has shortened the node's log in the meantime, and the others cannot form a majority without it."
+        ),
+        RuleChange::SnapshotFromOldLeader => wording!(
+            "A snapshot holds only committed entries, so nothing is lost. However, a stale leader that can send but not receive may keep resetting the timer of the only node that can win."
+        ),
+        RuleChange::IgnoreSnapshotReply => wording!(
+            "That happens if a majority needs this follower, because the leader sends it the same snapshot again and again."
+        ),
         _ => return None,
     })
 }

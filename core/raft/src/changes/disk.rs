@@ -6,7 +6,7 @@ use glassraft_world::raft_log::{CrashRollback, Entries};
 
 use super::RuleChange::{
     AcknowledgeUnsynced, DeleteBeforeWriting, ForgetLastEntry, ForgetLog, ForgetTerm, ForgetVote,
-    KeepCommitIndex, TermFromLog, VoteUnsynced,
+    KeepCommitIndex, SaveVoteBeforeTerm, TermFromLog, VoteUnsynced,
 };
 use crate::log::Log;
 use crate::machine::Machine;
@@ -21,7 +21,7 @@ pub(crate) fn skips_disk(rpc: &Rpc, settings: Settings) -> bool {
 
 /// [`Log::crash`], for a node with this commitIndex.
 pub(crate) fn lose_in_crash(log: &mut Log, commit_index: u64, machine: &Machine) -> CrashRollback {
-    let first = log.first();
+    let (first, unsynced) = (log.first(), log.hard_state().clone());
     let rollback = log.crash();
     let kept = if machine.settings.breaks(ForgetLog) {
         log.first() - 1
@@ -42,12 +42,16 @@ pub(crate) fn lose_in_crash(log: &mut Log, commit_index: u64, machine: &Machine)
     } else {
         0
     };
-    if (kept, commit) == (log.last(), log.hard_state().commit) {
+    let durable = log.hard_state();
+    let is_torn = machine.settings.breaks(SaveVoteBeforeTerm) && unsynced.term != durable.term;
+    let vote = if is_torn { unsynced.vote } else { durable.vote };
+    if (kept, commit, vote) == (log.last(), durable.commit, durable.vote) {
         return rollback;
     }
     let state = HardState {
         commit,
-        ..log.hard_state().clone()
+        vote,
+        ..durable.clone()
     };
     *log = log.rewritten(state, kept);
     let restored = (from..=kept).filter_map(|index| log.entry(index));

@@ -3,10 +3,11 @@
 use glassraft_base::{NodeId, Role};
 
 use super::RuleChange::{
-    ClearVoteAsLeader, CountDuplicateVotes, CountRefusals, FixedTimeout, ForgetTerm,
-    KeepCountedVotes, LowerTerm, NoHeartbeats, NoSelfVote, RefuseRepeatedRequest, ShortTimeout,
-    SkipOwnVotedFor, StandInSameTerm, StandOnce, TermFromLog, VoteByLastTerm, VoteByTermAndLength,
-    VoteForAnyLog, VoteForBetterLogOnly, VoteForLongestLog, VoteTwice, WinWithFewerVotes,
+    ClaimCurrentTerm, ClearVoteAsLeader, CountDuplicateVotes, CountRefusals, FixedTimeout,
+    ForgetTerm, KeepCountedVotes, LowerTerm, NoHeartbeats, NoSelfVote, RefuseRepeatedRequest,
+    ShortTimeout, SkipOwnVotedFor, StandInSameTerm, StandOnce, TermFromLog, VoteByLastTerm,
+    VoteByTermAndLength, VoteForAnyLog, VoteForBetterLogOnly, VoteForLongestLog, VoteTwice,
+    WinWithFewerVotes,
 };
 use super::leader;
 use crate::adjusted::{Adjusted, Decision};
@@ -69,11 +70,13 @@ pub(crate) fn start_election(raft: &mut Adjusted, settings: Settings) -> Option<
     let kept = keeps_votes.then(|| raft.counted_votes());
     raft.leftovers.repeated_votes = 0;
     let mut request = raft.start_election();
-    if raft.has_lost_last_term()
-        && let Some(Body::RequestVote { last_log_term, .. }) =
-            request.as_mut().map(|rpc| &mut rpc.body)
+    if let Some(Body::RequestVote { last_log_term, .. }) = request.as_mut().map(|rpc| &mut rpc.body)
     {
-        *last_log_term = 0;
+        if settings.breaks(ClaimCurrentTerm) {
+            *last_log_term = raft.term();
+        } else if raft.has_lost_last_term() {
+            *last_log_term = 0;
+        }
     }
     if settings.breaks(NoSelfVote) {
         raft.forget_votes();

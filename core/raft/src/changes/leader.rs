@@ -4,10 +4,10 @@ use glassraft_base::{NodeId, Role};
 
 use super::RuleChange::{
     AcknowledgeWholeLog, BackUpAgain, CommitByCounting, CommitMostFrequent,
-    CommitWithFewerReplicas, CountRemovedLeader, KeepMatchIndex, LowerMatchIndex,
-    MatchEndAfterSnapshot, MatchFromNextIndex, MatchFromRejection, MatchIndexFromEnd,
-    MatchOwnLastIndex, NeverBackUp, NextIndexFromStart, NoHeartbeats, SendWithHeartbeats,
-    StopAtOlderTerm, WaitForAllReplicas,
+    CommitWithFewerReplicas, CountRemovedLeader, IgnoreSnapshotReply, KeepMatchIndex,
+    KeepNextIndex, LowerMatchIndex, MatchEndAfterSnapshot, MatchFromNextIndex, MatchFromRejection,
+    MatchIndexFromEnd, MatchOwnLastIndex, NeverBackUp, NextIndexFromStart, NoHeartbeats,
+    SendWithHeartbeats, StopAtOlderTerm, WaitForAllReplicas,
 };
 use crate::adjusted::{Adjusted, Decision};
 use crate::configuration::voter_sets;
@@ -37,17 +37,38 @@ pub(super) fn take_office(raft: &mut Adjusted, machine: &Machine, last_index: u6
             raft.set_progress(follower, assumed + 1, kept);
         }
     }
+    for (follower, kept) in std::mem::take(&mut raft.leftovers.next) {
+        if let Some(progress) = raft.progress(follower).filter(|_| breaks(KeepNextIndex)) {
+            raft.set_progress(follower, kept, progress.match_index());
+        }
+    }
     commit(raft, machine, raft.commit_index());
 }
 
-/// Notes a leader's matchIndex, if that is to outlast its term.
-pub(super) fn keep_match_index(raft: &mut Adjusted, machine: &Machine) {
-    if machine.settings.breaks(KeepMatchIndex) && raft.role() == Role::Leader {
+/// Notes a leader's matchIndex and nextIndex, if they are to outlast its term.
+pub(super) fn keep_progress(raft: &mut Adjusted, machine: &Machine) {
+    if raft.role() != Role::Leader {
+        return;
+    }
+    if machine.settings.breaks(KeepMatchIndex) {
         let all = machine
             .peers()
             .filter_map(|peer| Some((peer, raft.progress(peer)?.match_index())));
         raft.leftovers.matched = all.filter(|(_, index)| *index > 0).collect();
     }
+    if machine.settings.breaks(KeepNextIndex) {
+        let all = machine
+            .peers()
+            .filter_map(|peer| Some((peer, raft.progress(peer)?.next_index())));
+        raft.leftovers.next = all.collect();
+    }
+}
+
+/// Whether a leader has kept a nextIndex for which its log has no previous entry any more.
+pub(super) fn would_send_beyond_log(raft: &Adjusted, machine: &Machine) -> bool {
+    let mut all = machine.peers().filter_map(|peer| raft.progress(peer));
+    machine.settings.breaks(KeepNextIndex)
+        && all.any(|progress| progress.next_index() > raft.last_index() + 1)
 }
 
 /// The occasion and the settings by which a leader decides whether to send.
@@ -87,6 +108,9 @@ pub(super) fn on_reply(
         }
         Body::Installed { last_index, .. } if settings.breaks(MatchEndAfterSnapshot) => {
             *last_index = raft.last_index();
+        }
+        Body::Installed { .. } if settings.breaks(IgnoreSnapshotReply) => {
+            return Decision::default();
         }
         Body::Rejected { .. } if settings.breaks(NeverBackUp) => return Decision::default(),
         Body::Accepted { last_index, .. } if settings.breaks(AcknowledgeWholeLog) => {

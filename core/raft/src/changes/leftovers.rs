@@ -9,16 +9,20 @@ pub struct Leftovers {
     pub(super) repeated_votes: usize,
     /// Each follower with its matchIndex from the last term that the node has led, unless that is 0.
     pub(super) matched: Vec<(NodeId, u64)>,
+    /// Each follower with its nextIndex from that term.
+    pub(super) next: Vec<(NodeId, u64)>,
 }
 
 impl Leftovers {
     /// The same state if each node has the name that stands at its index.
     pub(crate) fn renamed(&self, names: &[NodeId]) -> Self {
         let mut renamed = self.clone();
-        for (follower, _) in &mut renamed.matched {
-            *follower = names[follower.index()];
+        for indexes in [&mut renamed.matched, &mut renamed.next] {
+            for (follower, _) in &mut *indexes {
+                *follower = names[follower.index()];
+            }
+            indexes.sort_unstable();
         }
-        renamed.matched.sort_unstable();
         renamed
     }
 }

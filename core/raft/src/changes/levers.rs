@@ -55,7 +55,7 @@ impl Adjusted {
         self.raft.mut_prs().reset_votes();
     }
 
-    /// Sets a leader's nextIndex, from 1 to just beyond its log, and its matchIndex.
+    /// Sets a leader's nextIndex and matchIndex. The node must halt if nextIndex is more than one beyond its log.
     pub(super) fn set_progress(&mut self, follower: NodeId, next_index: u64, match_index: u64) {
         if let Some(progress) = self.raft.mut_prs().get_mut(follower.raft_id()) {
             (progress.next_idx, progress.matched) = (next_index, match_index);

@@ -393,6 +393,20 @@ changes! {
         wording!("Each leader numbers the requests from 0, and the duplicate filter uses these numbers instead of the clients' own.");
     ForgetSessions "forget-sessions" in Duplicates: wording!("Forget clients in a new term"),
         wording!("A node forgets the serial numbers of all clients when it applies the first entry of a term.");
+    ClaimCurrentTerm "claim-current-term" in Campaign: wording!("Send currentTerm as lastLogTerm"),
+        wording!("A candidate sends its currentTerm as lastLogTerm, instead of the term of its last entry.");
+    SaveVoteBeforeTerm "save-vote-before-term" in Persist: wording!("Save the vote before the term"),
+        wording!("A node saves votedFor before currentTerm, so a crash between the two leaves the new vote in the old term.");
+    IgnoreTermInReply "ignore-term-in-reply" in NewerTerm: wording!("Ignore the term of a reply"),
+        wording!("A node adopts a higher term only from a request, and ignores a reply that has one.");
+    KeepNextIndex "keep-next-index" in TakeOffice: wording!("Keep the old nextIndex"),
+        wording!("A leader that is elected again keeps nextIndex from the last term that it led, and halts if that lies beyond its log.");
+    SnapshotWithCurrentTerm "snapshot-with-current-term" in TakeSnapshot: wording!("Save currentTerm as lastIncludedTerm"),
+        wording!("A node records its currentTerm in a snapshot, instead of the term of the last included entry.");
+    SnapshotFromOldLeader "snapshot-from-old-leader" in InstallSnapshot: wording!("Accept an old leader's snapshot"),
+        wording!("A follower handles an InstallSnapshot from an earlier term as if it came from the current leader.");
+    IgnoreSnapshotReply "ignore-snapshot-reply" in SendSnapshot: wording!("Do not advance after a snapshot"),
+        wording!("A leader leaves nextIndex and matchIndex unchanged when a follower acknowledges a snapshot.");
 }
 
 impl PaperRule {

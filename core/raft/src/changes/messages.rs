@@ -4,9 +4,9 @@ use glassraft_base::{NodeId, Role};
 use glassraft_world::NodeEvent;
 
 use super::RuleChange::{
-    AcceptOldLeader, CountOldAcknowledgements, CountOldVotes, KeepLeading, KeepTimerOnVote,
-    KeepVoteInNewTerm, LeadInNewTerm, LowerTerm, ResetTimerOnAnyMessage, ResetTimerOnOldLeader,
-    ResetTimerOnRefusedVote, VoteInOldTerm,
+    AcceptOldLeader, CountOldAcknowledgements, CountOldVotes, IgnoreTermInReply, KeepLeading,
+    KeepTimerOnVote, KeepVoteInNewTerm, LeadInNewTerm, LowerTerm, ResetTimerOnAnyMessage,
+    ResetTimerOnOldLeader, ResetTimerOnRefusedVote, SnapshotFromOldLeader, VoteInOldTerm,
 };
 use super::{election, follower, leader};
 use crate::adjusted::{Adjusted, Decision};
@@ -32,13 +32,14 @@ impl Server {
         let is_from_old_leader =
             matches!(rpc.body, Body::AppendEntries { .. }) && rpc.term < self.raft.term();
         // A leader can step down for this message, or resign after it.
-        leader::keep_match_index(&mut self.raft, &self.machine);
+        leader::keep_progress(&mut self.raft, &self.machine);
         let decided = receive(&mut self.raft, &self.machine, from, rpc);
-        leader::keep_match_index(&mut self.raft, &self.machine);
+        leader::keep_progress(&mut self.raft, &self.machine);
         if self.raft.role() != Role::Candidate {
             self.raft.leftovers.repeated_votes = 0;
         }
-        let is_within_log = self.raft.commit_index() <= self.raft.last_index();
+        let is_within_log = self.raft.commit_index() <= self.raft.last_index()
+            && !leader::would_send_beyond_log(&self.raft, &self.machine);
         let Some(mut decision) = decided.filter(|_| is_within_log) else {
             self.get_stuck(commit_index, host);
             return Decision::default();
@@ -104,7 +105,11 @@ fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -
 /// Deals with the term of a message. Returns whether the node goes on to handle the message itself.
 fn on_higher_term(raft: &mut Adjusted, rpc: &Rpc, settings: Settings) -> bool {
     let leads = raft.role() == Role::Leader;
-    if leads && settings.breaks(KeepLeading) {
+    let is_request = matches!(
+        rpc.body,
+        Body::RequestVote { .. } | Body::AppendEntries { .. } | Body::InstallSnapshot(_)
+    );
+    if leads && settings.breaks(KeepLeading) || !is_request && settings.breaks(IgnoreTermInReply) {
         return false;
     }
     if leads && settings.breaks(LeadInNewTerm) {
@@ -127,6 +132,7 @@ pub(crate) fn passes_for_current<E, S>(body: &Body<E, S>, role: Role, settings: 
         Body::RequestVote { .. } => settings.breaks(VoteInOldTerm),
         Body::Vote { .. } => settings.breaks(CountOldVotes),
         Body::Accepted { .. } => settings.breaks(CountOldAcknowledgements),
-        Body::Rejected { .. } | Body::InstallSnapshot(_) | Body::Installed { .. } => false,
+        Body::InstallSnapshot(_) => settings.breaks(SnapshotFromOldLeader) && role != Role::Leader,
+        Body::Rejected { .. } | Body::Installed { .. } => false,
     }
 }

@@ -8,8 +8,8 @@ use glassraft_world::raft_log::{CrashRollback, LogEntry};
 use super::Memory;
 use super::RuleChange::{
     ConflictInSnapshot, DiscardLogOnSnapshot, ForgetLastIncludedTerm, InstallOldSnapshot,
-    KeepLogOnSnapshot, KeepTailOnSnapshot, ShortenBeforeSaving, SnapshotWithoutConfiguration,
-    SnapshotWithoutSessions,
+    KeepLogOnSnapshot, KeepTailOnSnapshot, ShortenBeforeSaving, SnapshotWithCurrentTerm,
+    SnapshotWithoutConfiguration, SnapshotWithoutSessions,
 };
 use crate::adjusted::{Adjusted, Decision};
 use crate::log::{Log, Shortening, Snapshot};
@@ -31,6 +31,9 @@ impl Server {
         }
         if self.breaks(SnapshotWithoutConfiguration) {
             snapshot.configuration = Rc::clone(&self.machine.members);
+        }
+        if self.breaks(SnapshotWithCurrentTerm) {
+            snapshot.term = self.raft.term();
         }
         snapshot
     }

@@ -117,6 +117,10 @@ impl Stepper {
         let offered = input.envelope().and_then(Envelope::snapshot);
         let mut restarts = matches!(input, Input::Restart | Input::ReceiveAndRestart(_));
         let (mut before_crash, mut has_installed) = (None, false);
+        let has_higher_term = input
+            .envelope()
+            .zip(node.log())
+            .is_some_and(|(message, log)| message.term > log.hard_state().term);
         node.step(&mut self.world.environment.host(id), |server, host| {
             let extent = |log: &Log| (log.snapshot_index(), log.first(), log.last());
             let earlier = extent(server.raft.log());
@@ -155,7 +159,8 @@ impl Stepper {
             && input
                 .envelope()
                 .and_then(Envelope::append_entries)
-                .is_some();
+                .is_some()
+            || self.settings.breaks(RuleChange::SaveVoteBeforeTerm) && has_higher_term;
         history.clear();
         history.extend(state.history());
         Reaction {

@@ -149,7 +149,13 @@ impl<S: LogSnapshot> LogState<S> {
         if let (Some(term), Some(end)) = (self.term(compacted), self.offset(saved.first_kept)) {
             self.entries.drain(..end.min(self.entries.len()));
             self.compacted_index = compacted;
-            self.compacted_term = term;
+            // Once its last entry is discarded, only the snapshot knows that entry's term.
+            let is_last_included = compacted == saved.state.index() && end > 0;
+            self.compacted_term = if is_last_included {
+                saved.state.term()
+            } else {
+                term
+            };
         }
         self.snapshot = Some(saved.state);
         debug_assert!(self.snapshot_index() >= self.compacted_index);

@@ -83,6 +83,7 @@ impl<'a> Input<'a> {
             | C::ForgetLastEntry
             | C::KeepCommitIndex
             | C::TermFromLog
+            | C::SaveVoteBeforeTerm
             | C::KeepLastApplied
             | C::ApplyTwice => before.role().is_none() || after.role().is_none(),
             C::ResetTimerOnAnyMessage => {
@@ -92,7 +93,7 @@ impl<'a> Input<'a> {
                 has_reset && is_refused && self.has(VoteRequest, |_| true)
             }
             C::ShortTimeout | C::FixedTimeout => has_timed_out,
-            C::StandInSameTerm | C::StandOnce | C::SkipOwnVotedFor => stands,
+            C::StandInSameTerm | C::StandOnce | C::SkipOwnVotedFor | C::ClaimCurrentTerm => stands,
             C::NoSelfVote => stands || was_candidate && self.has(VoteResponse, |_| true),
             C::WinWithFewerVotes
             | C::CountOldVotes
@@ -141,6 +142,14 @@ impl<'a> Input<'a> {
             C::NoHeartbeats | C::NextIndexFromStart | C::MatchIndexFromEnd | C::KeepMatchIndex => {
                 leads && !led
             }
+            C::KeepNextIndex => {
+                leads && !led
+                    || was_candidate && after.role().is_none() && self.has(VoteResponse, |_| true)
+            }
+            C::IgnoreTermInReply => {
+                term > before.term
+                    && (self.has(AppendResponse, |_| true) || self.has(VoteResponse, |_| true))
+            }
             C::AnswerEarly | C::AnswerByIndex | C::SendWithHeartbeats => {
                 led && leads && after.last_index() > before.last_index()
             }
@@ -167,7 +176,7 @@ impl<'a> Input<'a> {
             C::CountRemovedLeader => {
                 (has_counted || has_committed) && !after.configuration.is_voter(step.node)
             }
-            C::MatchEndAfterSnapshot => {
+            C::MatchEndAfterSnapshot | C::IgnoreSnapshotReply => {
                 is_acknowledged && self.has(AppendResponse, answers_snapshot)
             }
             _ => self.reaches_in_later_sections(change),
@@ -221,10 +230,12 @@ impl<'a> Input<'a> {
             }),
             C::SnapshotWithoutSessions
             | C::SnapshotWithoutConfiguration
+            | C::SnapshotWithCurrentTerm
             | C::SnapshotUncommitted => {
                 is_ruled(Ruling::SnapshotTaken)
                     || is_ruled(Ruling::SnapshotInterrupted) && !is_offered
             }
+            C::SnapshotFromOldLeader => !is_offered && self.has(MessageKind::Snapshot, |_| true),
             C::ShortenBeforeSaving => after.snapshot_index > before.snapshot_index,
             C::KeepLogOnSnapshot if before.snapshot_index >= before.first_index => is_offered,
             // A snapshot that is handled in the correct way leaves a ruling.

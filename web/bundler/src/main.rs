@@ -8,6 +8,7 @@ mod documents;
 mod files;
 mod languages;
 mod one_file;
+mod order;
 mod styles;
 
 use std::env;
@@ -82,7 +83,7 @@ fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
     };
     // A page whose addresses begin with a slash is not kept by browsers: see start.js.
     let base = if is_served { "/" } else { "./" };
-    let program = Program::make(module, &partial)?;
+    let program = Program::make(module, &partial, mode)?;
     let script = description::script(&read("Trunk.toml")?, base, &program.js, &program.wasm)?;
     // A host that compresses the module tells only the compressed size, which the progress bar cannot use.
     let bytes = fs::metadata(partial.join(&program.wasm))?.len();
@@ -123,7 +124,7 @@ struct Program {
 
 impl Program {
     /// Writes both files into the folder.
-    fn make(module: &Path, folder: &Path) -> Result<Self> {
+    fn make(module: &Path, folder: &Path, mode: Mode) -> Result<Self> {
         let mut bindgen = Bindgen::new();
         bindgen.input_path(module).out_name("glassraft");
         bindgen.web(true)?.typescript(false).generate(folder)?;
@@ -132,6 +133,10 @@ impl Program {
             !folder.join("snippets").exists(),
             "a dependency brings JavaScript files of its own: let offline.js keep them, too"
         );
+        if mode == Mode::Plain {
+            let file = folder.join("glassraft_bg.wasm");
+            fs::write(&file, order::sort_functions(&fs::read(&file)?)?)?;
+        }
         Ok(Self {
             js: rename_by_content(folder, "glassraft.js")?,
             wasm: rename_by_content(folder, "glassraft_bg.wasm")?,

@@ -33,6 +33,7 @@ pub(crate) const UNSEEN: &[(&str, &[RuleChange])] = &[
             SnapshotWithoutSessions,
             ShortenBeforeSaving,
             SkipSnapshotState,
+            SnapshotWithCurrentTerm,
         ],
     ),
     (

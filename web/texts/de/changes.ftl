@@ -146,8 +146,8 @@ forgets = { $node } vergisst seine Stimme.
 # resets = { $node } restarts its election timer.
 resets = { $node } startet seinen Election-Timer neu.
 
-# halts = { $node } halts because its log would have a gap, or would end before its commitIndex.
-halts = { $node } stoppt, weil sein Log eine Lücke hätte oder vor seinem commitIndex endet.
+# halts = { $node } halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.
+halts = { $node } stoppt, weil sein Log eine Lücke hätte oder für seinen commitIndex oder einen nextIndex zu kurz ist.
 
 # restarts = { $node } crashes and restarts.
 restarts = { $node } stürzt ab und startet neu.

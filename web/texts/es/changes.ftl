@@ -146,8 +146,8 @@ forgets = { $node } olvida su voto.
 # resets = { $node } restarts its election timer.
 resets = { $node } reinicia su temporizador de elección.
 
-# halts = { $node } halts because its log would have a gap, or would end before its commitIndex.
-halts = { $node } se detiene porque su log tendría un hueco o termina antes de su commitIndex.
+# halts = { $node } halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.
+halts = { $node } se detiene porque su log tendría un hueco o es demasiado corto para su commitIndex o un nextIndex.
 
 # restarts = { $node } crashes and restarts.
 restarts = { $node } cae y se reinicia.

@@ -146,8 +146,8 @@ forgets = { $node } oublie son vote.
 # resets = { $node } restarts its election timer.
 resets = { $node } relance son minuteur d’élection.
 
-# halts = { $node } halts because its log would have a gap, or would end before its commitIndex.
-halts = { $node } s’arrête, car son journal aurait un trou ou se termine avant son commitIndex.
+# halts = { $node } halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.
+halts = { $node } s’arrête, car son journal aurait un trou ou est trop court pour son commitIndex ou un nextIndex.
 
 # restarts = { $node } crashes and restarts.
 restarts = { $node } tombe en panne et redémarre.

@@ -140,8 +140,8 @@ forgets = { $node }は誰に投票したかを忘れます。
 # resets = { $node } restarts its election timer.
 resets = { $node }は選挙タイマーをリセットします。
 
-# halts = { $node } halts because its log would have a gap, or would end before its commitIndex.
-halts = ログに隙間ができてしまうか、ログがcommitIndexより手前で終わっているため、{ $node }は停止します。
+# halts = { $node } halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.
+halts = ログに隙間ができてしまうか、ログがcommitIndexやnextIndexに対して短すぎるため、{ $node }は停止します。
 
 # restarts = { $node } crashes and restarts.
 restarts = { $node }はクラッシュして再起動します。

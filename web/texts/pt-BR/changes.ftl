@@ -146,8 +146,8 @@ forgets = { $node } esquece o seu voto.
 # resets = { $node } restarts its election timer.
 resets = { $node } reinicia o seu timer de eleição.
 
-# halts = { $node } halts because its log would have a gap, or would end before its commitIndex.
-halts = { $node } para de funcionar porque o seu log teria uma lacuna ou termina antes do seu commitIndex.
+# halts = { $node } halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.
+halts = { $node } para de funcionar porque o seu log teria uma lacuna ou é curto demais para o commitIndex ou um nextIndex.
 
 # restarts = { $node } crashes and restarts.
 restarts = { $node } cai e reinicia.

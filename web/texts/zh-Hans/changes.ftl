@@ -140,8 +140,8 @@ forgets = { $node } 忘了自己投过的票。
 # resets = { $node } restarts its election timer.
 resets = { $node } 重置选举计时器。
 
-# halts = { $node } halts because its log would have a gap, or would end before its commitIndex.
-halts = { $node } 停止运行，因为它的日志会出现空洞，或者没到 commitIndex 就结束了。
+# halts = { $node } halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.
+halts = { $node } 停止运行，因为它的日志会出现空洞，或者相对于 commitIndex 或 nextIndex 太短。
 
 # restarts = { $node } crashes and restarts.
 restarts = { $node } 崩溃后重启。

@@ -32,8 +32,9 @@ impl Judge<'_> {
                 let text = format!(
                     "Node {node} told the voters of term {term} that its log ends with {log}, but it has never received or created that entry."
                 );
-                let change =
-                    (log.term < self.test.habits.first_term).then_some("forget-last-included-term");
+                let change = (log.term < self.test.habits.first_term)
+                    .then_some("forget-last-included-term")
+                    .or((log.term == term).then_some("claim-current-term"));
                 self.blame(node, Rule::DescribeOwnLog, change, text);
             }
         }

@@ -74,18 +74,6 @@ fn explanation(change: RuleChange) -> Option<Wording> {
         RuleChange::StopAtOlderTerm => wording!(
             "That can happen if a new leader has an entry from an earlier term beyond its commitIndex."
         ),
-        RuleChange::ResignBeforeCommit => wording!(
-            "That can happen if the removed node is the only one whose log can win, because it then steps down after every election."
-        ),
-        RuleChange::StandOnlyAsMember => wording!(
-            "That can happen if only the removed node has the new configuration, while the others still need its vote."
-        ),
-        RuleChange::HearRemovedNodes => wording!(
-            "That can happen if a removed node keeps running, and times out so often that no leader lasts long enough to commit."
-        ),
-        RuleChange::KeepLogOnSnapshot => wording!(
-            "That happens if a majority needs this follower, because it rejects every AppendEntries after the snapshot."
-        ),
         RuleChange::ClearVoteAsCandidate => wording!(
             "The node can vote twice in a term, but that cannot elect two leaders, because it no longer counts its vote for itself."
         ),
@@ -112,6 +100,24 @@ fn explanation(change: RuleChange) -> Option<Wording> {
         ),
         RuleChange::KeepNextIndex => wording!(
             "That can happen if another leader has shortened the node's log in the meantime, and the others cannot form a majority without it."
+        ),
+        _ => return of_members_or_snapshots(change),
+    })
+}
+
+fn of_members_or_snapshots(change: RuleChange) -> Option<Wording> {
+    Some(match change {
+        RuleChange::ResignBeforeCommit => wording!(
+            "That can happen if the removed node is the only one whose log can win, because it then steps down after every election."
+        ),
+        RuleChange::StandOnlyAsMember => wording!(
+            "That can happen if only the removed node has the new configuration, while the others still need its vote."
+        ),
+        RuleChange::HearRemovedNodes => wording!(
+            "That can happen if a removed node keeps running, and times out so often that no leader lasts long enough to commit."
+        ),
+        RuleChange::KeepLogOnSnapshot => wording!(
+            "That happens if a majority needs this follower, because it rejects every AppendEntries after the snapshot."
         ),
         RuleChange::SnapshotFromOldLeader => wording!(
             "A snapshot holds only committed entries, so nothing is lost. However, a stale leader that can send but not receive may keep resetting the timer of the only node that can win."

@@ -36,8 +36,12 @@ const CLAIMS: &[Claim] = &[
         f.is(Kind::Append) && f.refuses()
     }),
     (
-        "X halts because its log would have a gap, or would end before its commitIndex.",
-        |f, _| f.is(Kind::Append) && f.is.role().is_none(),
+        "X halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.",
+        |f, _| {
+            (f.is(Kind::Append)
+                || f.is(Kind::VoteResponse) && f.settings().breaks(RuleChange::KeepNextIndex))
+                && f.is.role().is_none()
+        },
     ),
     ("X leads term {number}.", |f, args| {
         f.has_role(Role::Leader) && f.is.term == args.number(0)

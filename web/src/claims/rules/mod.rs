@@ -119,7 +119,7 @@ impl Verdicts {
         errors.extend(notes::judge(reasoning.note.as_ref(), facts));
         errors.extend(fields::judge(facts));
         self.rules.extend(rules);
-        if let Some(Note::Departure(note)) = &reasoning.note {
+        if let Some(Note::Departure(note) | Note::OfCrate(note)) = &reasoning.note {
             self.notes.insert(note.text());
         }
         errors

@@ -42,9 +42,6 @@ const DEPARTURES: &[Claim] = &[
     ("restarts the election timer", |f, _| {
         f.refuses() && f.is.term > f.was.term && f.run.setup().system_kind() == SystemKind::Etcd
     }),
-    ("also carry a commit index", |f, _| {
-        f.is.commit == f.commit() && f.is.commit > f.was.commit
-    }),
     ("ignores refusals", |f, _| {
         f.says_no() && f.has_role(Role::Follower)
     }),
@@ -99,6 +96,11 @@ const DEPARTURES: &[Claim] = &[
         f.timed_out(TimerKind::Election) && f.was.applied < f.was.commit
     }),
 ];
+
+/// What the raft crate does, although etcd does not.
+const OF_CRATE: &[Claim] = &[("also carry a commit index", |f, _| {
+    f.is.commit == f.commit() && f.is.commit > f.was.commit
+})];
 
 /// What the paper's Raft does beyond Figure 2.
 pub(super) const ADDITIONS: &[Claim] = &[
@@ -214,6 +216,7 @@ pub(super) fn judge(note: Option<&Note>, facts: &Facts<'_>) -> Option<String> {
             return Some("a variant is not told".to_owned());
         }
         Some(Note::Departure(text)) => (DEPARTURES, text.text()),
+        Some(Note::OfCrate(text)) => (OF_CRATE, text.text()),
         None => return None,
     };
     let claim = claims.iter().find(|(words, _)| text.contains(words));

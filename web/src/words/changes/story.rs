@@ -244,7 +244,9 @@ impl Told<'_> {
             _ => return None,
         };
         Some(match (&**action, Order::of(action)) {
-            (Action::Crash { .. }, _) | (_, Some(Order::CrashInSnapshot)) => return None,
+            // A crash is told together with its restart, if there is one.
+            (Action::Crash { .. }, _) if self.has_acted(&Action::Restart { node }) => return None,
+            (_, Some(Order::CrashInSnapshot)) => return None,
             (Action::Restart { .. }, _) if self.has_acted(&Action::Crash { node }) => {
                 changes::restarts(node)
             }

@@ -142,7 +142,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{node} halts because its log would have a gap, or would end before its commitIndex.",
+            "{node} halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.",
         ],
         holds: |moment, args| {
             let reason = HaltReason::LogLost;
@@ -150,8 +150,12 @@ pub(super) const CLAIMS: &[Claim] = &[
             moment.node_event() == Some((args.node(0), &NodeEvent::Halted { reason }))
                 && last.is_some_and(|(.., packet)| {
                     let is_changed = !settings(moment).broken().is_empty();
-                    packet.kind == MessageKind::Append
-                        && (is_changed || u64::from(packet.index) < moment.was(args.node(0)).commit)
+                    let has_won = packet.kind == MessageKind::VoteResponse
+                        && settings(moment).breaks(RuleChange::KeepNextIndex);
+                    has_won
+                        || packet.kind == MessageKind::Append
+                            && (is_changed
+                                || u64::from(packet.index) < moment.was(args.node(0)).commit)
                 })
         },
     },

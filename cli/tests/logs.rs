@@ -219,3 +219,17 @@ fn configurations_snapshots_and_the_ranking_are_reported() {
         assert!(report.contains(part), "{report}");
     }
 }
+
+#[test]
+fn the_answers_use_the_labels_of_the_rows() {
+    let printed = text(&output(&["logs", "-"], b"S0: 1 1 2\nS1: 1 1\nS2: 1\nS0 leads").stdout);
+    let (table, answers) = printed.split_once("Can Raft").unwrap();
+    assert!(
+        table.contains("S0 = n1") && answers.contains("S1 can win, with the vote of S2."),
+        "{printed}"
+    );
+    assert!(
+        !["n1", "n2", "n3"].iter().any(|name| answers.contains(name)),
+        "{printed}"
+    );
+}

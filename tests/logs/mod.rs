@@ -3,6 +3,7 @@
 mod brute_force;
 mod exact;
 mod examples;
+mod notations;
 mod oracle;
 mod reading;
 mod settings;

@@ -193,7 +193,7 @@ fn a_mistake_is_reported_with_its_place() {
 }
 
 /// Numbers below a bound, from a linear congruential generator.
-fn dice(mut state: u64) -> impl FnMut(usize) -> usize {
+pub(super) fn dice(mut state: u64) -> impl FnMut(usize) -> usize {
     move |bound| {
         state = state
             .wrapping_mul(6_364_136_223_846_793_005)

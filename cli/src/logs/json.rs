@@ -19,6 +19,9 @@ struct Report {
     /// With unknown logs, the safe prefix is a lower bound.
     safe_prefix_is_exact: Option<bool>,
     table: String,
+    /// What the text calls each node, if it has labels.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    labels: Option<Vec<Option<String>>>,
     remarks: Vec<String>,
     assumptions: Vec<String>,
     caveats: Vec<String>,
@@ -120,6 +123,7 @@ pub(super) fn json(reading: &Reading, answers: &Answers) -> String {
         may_win: with_verdict(Verdict::Unknown),
         safe_prefix_is_exact: answers.survival().map(Survival::is_exact),
         table: reading.table().to_string(),
+        labels: Some(reading.labels().to_vec()).filter(|all| all.iter().any(Option::is_some)),
         remarks: texts(reading.remarks()),
         assumptions: texts(answers.assumptions()),
         caveats: texts(

@@ -9,7 +9,7 @@ use glassraft_core::logs::{
     Violation,
 };
 use glassraft_core::scene::Repair;
-use glassraft_logs::configuration_text;
+use glassraft_logs::{Names, configuration_text};
 
 use super::storyboard::{self, listed, with_votes};
 use crate::output;
@@ -21,10 +21,13 @@ pub(super) fn report(reading: &Reading, answers: &Answers) -> String {
     let table = reading.table();
     let mut report = Report {
         table,
+        names: Names::default(),
         text: format!("The table was read as `{table}'.\n\n"),
     };
     report.grid(reading, answers.possible());
     report.paragraphs(reading.remarks());
+    // So far, the text has said which number each label has.
+    report.names = Names::of(reading.labels());
     report.heading("Can Raft reach these logs?");
     report.possibility(answers);
     if !answers.candidates().is_empty() {
@@ -56,12 +59,13 @@ pub(super) fn report(reading: &Reading, answers: &Answers) -> String {
 
 struct Report<'a> {
     table: &'a Table,
+    names: Names,
     text: String,
 }
 
 impl Report<'_> {
     fn heading(&mut self, heading: &str) {
-        self.text += &format!("\n{heading}\n");
+        self.text += &format!("\n{}\n", self.names.apply(heading));
     }
 
     /// Writes nothing if there is no sentence.
@@ -81,7 +85,7 @@ impl Report<'_> {
 
     /// Writes a text whose first line begins with `start`, and aligns the other lines with it.
     fn wrapped(&mut self, start: &str, text: &str) {
-        self.text += &output::wrapped(start, text);
+        self.text += &output::wrapped(start, &self.names.apply(text));
     }
 
     fn paragraphs(&mut self, paragraphs: &[impl ToString]) {
@@ -188,7 +192,7 @@ impl Report<'_> {
             self.wrapped(&format!("{INDENT}({number}) "), &step.caption);
         }
         self.line("");
-        for line in storyboard::panels(example, &steps, first_index) {
+        for line in storyboard::panels(example, &steps, first_index, &self.names) {
             self.line(&line);
         }
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use glassraft_core::base::{NodeId, Wording};
 use glassraft_core::logs::{Example, MAX_ENTRIES, Round};
+use glassraft_logs::Names;
 
 use crate::output::WIDTH;
 
@@ -78,7 +79,12 @@ fn caption(round: &Round) -> String {
 }
 
 /// The lines of the panels, which show the logs from `first_index` on.
-pub(super) fn panels(example: &Example, steps: &[Step], first_index: u64) -> Vec<String> {
+pub(super) fn panels(
+    example: &Example,
+    steps: &[Step],
+    first_index: u64,
+    names: &Names,
+) -> Vec<String> {
     let rounds = example.rounds();
     let Some(first) = rounds.first() else {
         return Vec::new();
@@ -124,8 +130,14 @@ pub(super) fn panels(example: &Example, steps: &[Step], first_index: u64) -> Vec
             .flat_map(|row| usize::try_from(row.snapshot())),
     );
     let all = [panel("start".to_owned(), first.logs_before(), &at_start)].into_iter();
-    let nodes = example.start().nodes().map(|node| node.to_string());
-    let labels: Vec<String> = ["  ".to_owned()].into_iter().chain(nodes).collect();
+    let nodes = example.start().nodes().map(|node| names.name(node));
+    let unpadded: Vec<String> = [String::new()].into_iter().chain(nodes).collect();
+    let width = unpadded
+        .iter()
+        .map(|name| name.chars().count())
+        .max()
+        .unwrap_or(0);
+    let labels = Vec::from_iter(unpadded.iter().map(|name| format!("{name:width$}")));
     side_by_side(&labels, all.chain(after))
 }
 

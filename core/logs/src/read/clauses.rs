@@ -80,6 +80,8 @@ struct Parser<'a> {
     clause: Clause,
     /// Whether the clause has a verb or follows unlabelled logs, so that it is not a row.
     is_sentence: bool,
+    /// Whether words have followed the terms of a labelled row, so that a further number is not one of them.
+    is_past_log: bool,
 }
 
 pub(super) fn clauses(line: &[Token]) -> Result<Vec<Clause>, TableError> {
@@ -88,6 +90,7 @@ pub(super) fn clauses(line: &[Token]) -> Result<Vec<Clause>, TableError> {
         done: Vec::new(),
         clause: Clause::default(),
         is_sentence: false,
+        is_past_log: false,
     };
     parser.begin(line[0].place);
     parser.list_marker();
@@ -99,12 +102,48 @@ pub(super) fn clauses(line: &[Token]) -> Result<Vec<Clause>, TableError> {
         parser.rest = rest;
         match token.kind {
             Kind::Word => parser.word(token)?,
+            Kind::Number if parser.is_past_log => return Err(not_understood(token)),
             Kind::Number => parser.clause.body.push(token.clone()),
             Kind::Sign(_) => parser.sign(token)?,
         }
     }
     parser.begin(line[0].place);
-    Ok(parser.done)
+    match parser
+        .done
+        .windows(2)
+        .find_map(|pair| stray_name(&pair[0], &pair[1], line))
+    {
+        Some(name) => Err(not_understood(name)),
+        None => Ok(parser.done),
+    }
+}
+
+/// The word that would begin a second row on a line, although it is a slip or a command, as in `S2: x` or `S1: 1 a 2`.
+fn stray_name<'a>(row: &Clause, next: &'a Clause, line: &[Token]) -> Option<&'a Token> {
+    let (label, name) = (row.names.last()?, next.names.last()?);
+    let before = line
+        .iter()
+        .take_while(|token| token.place < next.names[0].place)
+        .last()?;
+    let is_setting = |clause: &Clause| !clause.has_log() && !clause.facts.is_empty();
+    let form = |token: &Token| match token.text.chars().collect::<Vec<_>>()[..] {
+        [letter] => if letter.is_lowercase() { "a" } else { "A" }.to_owned(),
+        [ref stem @ .., _] if is_plain_name(token) => String::from_iter(stem).to_lowercase() + "1",
+        _ => String::new(),
+    };
+    let is_in_list = row
+        .body
+        .iter()
+        .rfind(|token| token.is_sign("[]"))
+        .is_some_and(|token| token.is_sign("["));
+    let is_alike = form(label) == form(name)
+        && (row.has_colon == next.has_colon || name.text.len() > 1 && is_plain_name(name));
+    let is_row = is_alike
+        || before.is_sign(";")
+        || row.has_log()
+            && !is_in_list
+            && (next.has_colon || !is_plain_name(label) && !row.has_colon && next.has_log());
+    (!is_row && !is_setting(row) && !is_setting(next)).then(|| &next.names[0])
 }
 
 impl<'a> Parser<'a> {
@@ -220,7 +259,7 @@ impl<'a> Parser<'a> {
         if old.has_log() || !old.names.is_empty() || !old.facts.is_empty() {
             self.done.push(old);
         }
-        self.clause.place = place;
+        (self.clause.place, self.is_past_log) = (place, false);
         self.is_sentence = self
             .done
             .iter()
@@ -257,6 +296,14 @@ impl<'a> Parser<'a> {
         let is_in_digits = token.is_sign("[")
             && !token.is_apart
             && self.clause.body.last().is_some_and(Token::is_number);
+        // In `S1: [1 1 2] (3)`, the last number is a length.
+        self.is_past_log |= token.is_sign("(")
+            && !self.clause.names.is_empty()
+            && self
+                .clause
+                .body
+                .last()
+                .is_some_and(|last| last.is_sign("]"));
         let is_last_or_before_word = self.rest.first().is_none_or(|it| it.kind == Kind::Word);
         if token.is_sign(";") && !has_log && !self.clause.facts.is_empty() && is_last_or_before_word
             || token.is_sign(";")
@@ -285,6 +332,10 @@ impl<'a> Parser<'a> {
     fn word(&mut self, token: &'a Token) -> Result<(), TableError> {
         let has_log = self.clause.has_log();
         let is_labelled = !self.clause.names.is_empty();
+        self.is_past_log |= is_labelled
+            && !is_cell(token)
+            && !token.is_word("and")
+            && self.clause.body.iter().any(Token::is_number);
         self.is_sentence |= token.is_word("has have");
         let is_article = token.is_word("a")
             && is_labelled
@@ -301,7 +352,7 @@ impl<'a> Parser<'a> {
                 self.begin(token.place);
             }
             self.clause.facts.push(fact);
-        } else if token.is_word(INDEX) {
+        } else if token.is_word(INDEX) && !self.is_past_log {
             self.clause.has_indexes = true;
         } else if token.is_word(FILLERS)
             || token.is_word("follower")

@@ -198,10 +198,17 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         remarks.push(read_as_one_log());
         return vec![Strip::new(clause, body)];
     }
-    // `11-3` has a gap, and is not three logs.
-    let is_gap = |it: &[Token]| it[0].is_number() && it[1].is_sign("-") && it[2].is_number();
-    if words.len() == 1 && body.windows(3).any(is_gap) {
+    // A sign that touches digits is a cell of their log, so `11_3` has a gap, and is not three logs.
+    let is_cell = |pair: &[Token]| {
+        !pair[1].is_apart
+            && pair.iter().any(Token::is_number)
+            && pair.iter().any(|it| it.is_sign("-_?"))
+    };
+    if body.windows(2).any(is_cell) {
         return strips(words);
+    }
+    if body.windows(3).any(|three| is_joined(three, ".&")) {
+        remarks.push(read_as_logs(count(body)));
     }
     if is_plain && are_digits {
         remarks.push(wording!(
@@ -216,6 +223,68 @@ pub(super) fn of_line(clause: &Clause, remarks: &mut Vec<Wording>) -> Vec<Strip>
         );
     }
     strips(bracketed(body))
+}
+
+/// Whether three tokens are two numbers with one of these signs between them, and no space.
+fn is_joined(three: &[Token], signs: &str) -> bool {
+    three[0].is_number()
+        && three[1].is_sign(signs)
+        && three[2].is_number()
+        && !three[1].is_apart
+        && !three[2].is_apart
+}
+
+pub(super) fn looks_like_pairs() -> Wording {
+    wording!(
+        "These numbers look like pairs of index and term. Write pairs like “1:1 2:1 3:2”, with indexes that count up in steps of one, or write only the terms."
+    )
+}
+
+/// Whether two kinds of gap alternate between the numbers, every second of which counts up, as in `1|1 1|2 2|3`.
+fn alternates(body: &[Token]) -> bool {
+    let cells: Vec<&[Token]> = body
+        .split_inclusive(Token::is_number)
+        .filter(|cell| cell[cell.len() - 1].is_number())
+        .collect();
+    let gap = |at: usize| (cells[at].len(), cells[at][0].is_apart, &cells[at][0].kind);
+    let counts = |half: usize| {
+        counts_up(&Vec::from_iter(
+            cells
+                .iter()
+                .skip(half)
+                .step_by(2)
+                .map(|cell| cell[cell.len() - 1].value()),
+        ))
+    };
+    cells.len() >= 4
+        && cells.len().is_multiple_of(2)
+        && gap(1) != gap(2)
+        && (3..cells.len()).all(|at| gap(at) == gap(at - 2))
+        && (counts(0) || counts(1))
+}
+
+/// Refuses a row such as `1.1 1.2 2`, and remarks on one such as `[1,1] 2`. Neither is clearly a list of terms.
+fn check_uniformity(clause: &Clause, remarks: &mut Vec<Wording>) -> Result<(), TableError> {
+    let body = &clause.body;
+    let is_spaced = body.windows(2).any(|pair| {
+        pair[1].is_number() && (pair[0].is_number() || pair[0].is_sign(",") && pair[1].is_apart)
+    });
+    if let Some(pair) = body
+        .windows(3)
+        .find(|three| is_spaced && is_joined(three, ".-/"))
+    {
+        return Err(TableError::at(pair[0].place, looks_like_pairs()));
+    }
+    remarks.extend(alternates(body).then(looks_like_pairs));
+    let parts = bracketed(body);
+    let is_list = |part: &&[Token]| part[1..].iter().any(Token::is_number);
+    if clause.marks.is_empty()
+        && parts.iter().any(is_list)
+        && parts.iter().any(|part| part[0].is_number())
+    {
+        remarks.push(wording!("The numbers inside and outside the brackets of a row were all read as the terms of one log."));
+    }
+    Ok(())
 }
 
 fn read_as_one_log() -> Wording {
@@ -290,6 +359,29 @@ pub(super) fn take_bracketed_labels(rows: &mut [Clause]) {
     }
 }
 
+/// Makes a number before each list its label, as in `0 [1 1 2]`, if no two rows have the same.
+pub(super) fn take_numbers_before_lists(rows: &mut [Clause]) {
+    let mut seen = Vec::new();
+    for row in &*rows {
+        match &row.body[..] {
+            [number, open, .., close]
+                if row.names.is_empty()
+                    && number.value() <= 9
+                    && open.is_sign("[")
+                    && close.is_sign("]")
+                    && !seen.contains(&number.value()) =>
+            {
+                seen.push(number.value());
+            }
+            _ => return,
+        }
+    }
+    for row in rows.iter_mut().filter(|_| seen.len() > 1) {
+        row.names.push(row.body.remove(0));
+        row.has_colon = true;
+    }
+}
+
 /// Whether one list in brackets follows another after a comma.
 fn follows_comma(body: &[Token]) -> bool {
     body.windows(3)
@@ -321,7 +413,10 @@ pub(super) fn of_rows(
                 let problem = wording!("A row holds one log, with only the term of each entry.");
                 return Err(TableError::at(second[0].place, problem));
             }
-            _ => strips.push(Strip::of_row(clause)),
+            _ => {
+                check_uniformity(clause, remarks)?;
+                strips.push(Strip::of_row(clause));
+            }
         }
     }
     if strips.len() > rows.len() {

@@ -3,33 +3,39 @@
 //! The text becomes [`tokens`], and these [`clauses`], each of which is a row or a setting. [`layout`] finds the cells
 //! of each log, [`terms`] their meaning, and [`settings`] applies the rest. Configurations and snapshots have
 //! [`phrases`] of their own, and the [`members`] are worked out last.
+//!
+//! Before that, [`entries`] with indexes or commands are reduced to their terms. If the text still cannot be read, it is
+//! tried once more without the [`margins`] of its rows.
 
 mod clauses;
+mod entries;
 mod layout;
+mod margins;
 mod members;
 mod phrases;
+mod rows;
 mod settings;
+mod signs;
+mod source;
 mod terms;
 mod tokens;
 
+use std::ops::Range;
 use std::str::FromStr;
 
-use glassraft_base::{Wording, shorten, wording};
+use glassraft_base::{Wording, wording};
 
-use self::clauses::{Clause, is_cell, not_understood};
-use self::layout::Strip;
-use self::settings::{Draft, key, number_in};
-use self::tokens::{Kind, Token, is_plain_name};
-use crate::error::TableError;
+use self::clauses::Clause;
+use self::entries::Entries;
+use self::settings::Draft;
+use self::source::Source;
+use self::tokens::Token;
+use crate::error::{Place, TableError};
 use crate::row::Row;
-use crate::table::{MAX_ROWS, Table, node, too_many_rows};
+use crate::table::Table;
 
 /// The longest text, in bytes. The largest table needs a tenth of it, even in Markdown.
 const MAX_TEXT: usize = 20_000;
-
-/// Words that label a row or a column whose numbers are not terms.
-const SUMMARIES: &str =
-    "total totals subtotal sum count average mean length len size majority copies";
 
 /// A table, and how its text was understood.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +58,7 @@ impl Reading {
         self.table
     }
 
-    /// A sentence for each choice that was made because the text is ambiguous.
+    /// A sentence for each choice that was made because the text is ambiguous, and for what was skipped.
     #[must_use]
     pub fn remarks(&self) -> &[Wording] {
         &self.remarks
@@ -82,8 +88,82 @@ impl Table {
                 most = MAX_TEXT
             )));
         }
+        let source = Source::new(text);
+        let as_terms = Attempt::new(&source, &source, None);
+        match (
+            Entries::find(&source).filter(|_| !as_terms.has_marks()),
+            as_terms.read(),
+        ) {
+            (Some(entries), Ok(mut reading)) if !entries.are_certain(&reading.labels) => {
+                let logs = reading.table.rows().iter().filter_map(Row::log);
+                reading
+                    .remarks
+                    .extend(entries.doubt(logs.filter(|log| !log.is_empty()).count()));
+                Ok(reading)
+            }
+            (Some(entries), _) if entries.are_likely() => {
+                let reduced = entries.reduce()?;
+                let mut reading =
+                    Attempt::new(&source, &reduced.source, reduced.first_index).read_leniently()?;
+                reading.remarks.splice(..0, reduced.remarks);
+                Ok(reading)
+            }
+            (_, read) => read.or_else(|_| as_terms.read_leniently()),
+        }
+    }
+}
+
+/// Lines whose logs consist of terms.
+struct Attempt<'a> {
+    /// The text as it was given.
+    original: &'a Source,
+    lines: Vec<Vec<Token>>,
+    /// The parts of that text which the lines lack.
+    skipped: Vec<Range<Place>>,
+    /// Whether the logs had more than terms.
+    has_entries: bool,
+    /// The first index, if the entries had indexes.
+    first_index: Option<u64>,
+}
+
+impl<'a> Attempt<'a> {
+    fn new(original: &'a Source, terms: &Source, first_index: Option<u64>) -> Self {
+        Self {
+            original,
+            lines: tokens::lines(terms),
+            skipped: signs::stray_signs(terms),
+            has_entries: terms.chars != original.chars,
+            first_index,
+        }
+    }
+
+    /// Whether a row has a snapshot or a configuration, as in `11(-n2)`, which must not pass for a command.
+    fn has_marks(&self) -> bool {
+        self.lines
+            .iter()
+            .flat_map(|line| clauses::clauses(line))
+            .flatten()
+            .any(|clause| !clause.marks.is_empty())
+    }
+
+    fn read_leniently(mut self) -> Result<Reading, TableError> {
+        self.read().or_else(|_| {
+            self.lines = self
+                .lines
+                .iter()
+                .flat_map(|line| margins::rows_in(line))
+                .collect();
+            let margins = margins::trim(&mut self.lines);
+            self.skipped
+                .retain(|sign| !margins.iter().any(|margin| margin.contains(&sign.start)));
+            self.skipped.extend(margins);
+            self.read()
+        })
+    }
+
+    fn read(&self) -> Result<Reading, TableError> {
         let mut remarks = Vec::new();
-        let (rows, mut settings) = rows_and_settings(text, &mut remarks)?;
+        let (rows, mut settings) = rows::rows_and_settings(&self.lines, &mut remarks)?;
         let (mut strips, first_index) = match &rows[..] {
             [line] if line.names.is_empty() && (line.facts.is_empty() || !line.has_colon) => {
                 settings.push(line.clone());
@@ -92,21 +172,43 @@ impl Table {
                     has_colon: true,
                     ..line.clone()
                 };
-                (layout::of_line(&bare, &mut remarks), None)
+                let mut all = layout::of_line(&bare, &mut remarks);
+                terms::drop_placeholders(&mut all, &mut remarks);
+                (all, None)
             }
             _ => {
                 let mut all = layout::of_rows(&rows, &mut remarks)?;
-                let first = terms::take_indexes(&mut all, &mut remarks)?;
+                terms::drop_placeholders(&mut all, &mut remarks);
+                let first = match all.first() {
+                    // These terms may count up, but they come from entries.
+                    Some(head)
+                        if self.has_entries
+                            && head.clause.body.iter().any(|token| token.is_sign("[")) =>
+                    {
+                        None
+                    }
+                    _ => terms::take_indexes(&mut all, &mut remarks)?,
+                };
                 (all, first)
             }
         };
-        let labels = labels(&mut strips, &mut remarks)?;
+        let labels = rows::labels(&mut strips, &mut remarks)?;
+        let mut skipped = self.skipped.clone();
+        for strip in &strips {
+            // Only the last word before a log is its label.
+            if let [first, .., label] = &strip.clause.names[..]
+                && !first.is_word("server node")
+            {
+                skipped.push(first.place..label.place);
+            }
+        }
+        remarks.extend(self.original.remark_on(&skipped));
         let mut marked = Vec::new();
         let logs = terms::logs(&strips, &mut marked, &mut remarks)?;
         let mut draft = Draft {
             rows: logs.into_iter().map(Row::new).collect(),
             labels,
-            first_index: first_index.unwrap_or(1),
+            first_index: first_index.or(self.first_index).unwrap_or(1),
             members: Vec::new(),
         };
         if !strips.is_empty() {
@@ -123,173 +225,10 @@ impl Table {
         Ok(Reading {
             table: members::apply(
                 &draft,
-                Self::of_rows(draft.rows.clone(), draft.first_index)?,
+                Table::of_rows(draft.rows.clone(), draft.first_index)?,
             )?,
             remarks,
             labels: draft.labels,
         })
     }
-}
-
-fn rows_and_settings(
-    text: &str,
-    remarks: &mut Vec<Wording>,
-) -> Result<(Vec<Clause>, Vec<Clause>), TableError> {
-    let mut rows: Vec<Clause> = Vec::new();
-    let mut settings = Vec::new();
-    let mut columns = None;
-    let mut has_node_column = false;
-    let lines = tokens::lines(text);
-    for (at, line) in lines.iter().enumerate() {
-        let is_caption = line[0].is_word("figure fig table question exercise example problem quiz");
-        let is_heading = rows.is_empty()
-            && line.iter().any(|it| it.kind == Kind::Word)
-            && !line.iter().any(|it| {
-                it.is_number()
-                    || it.is_sign("-[")
-                    || line.len() == 1 && is_cell(it)
-                    || it.kind == Kind::Word && is_plain_name(it)
-                    || it.is_word("term commit commitindex currentterm committed leader")
-            });
-        let is_title = is_caption || is_heading && !line.iter().any(Token::is_separator);
-        if let Some(summary) = line.iter().find(|it| it.is_word(SUMMARIES) && !is_title) {
-            let problem = wording!(
-                "A table holds only the terms of entries. Leave out “{text}” and its numbers.",
-                text = summary.text.as_str()
-            );
-            return Err(TableError::at(summary.place, problem));
-        }
-        if lines.len() > 1 && (is_caption || is_heading && at + 1 < lines.len()) {
-            has_node_column = line
-                .windows(2)
-                .any(|it| it[0].is_word("server node peer replica id") && it[1].is_separator());
-            remarks.push(wording!(
-                "Line {line} was skipped as a heading.",
-                line = line[0].place.0
-            ));
-            continue;
-        }
-        if let Some(bracket) = tokens::unclosed_bracket(line) {
-            return Err(not_understood(bracket));
-        }
-        // A name without a log labels an empty one only among other labels. Elsewhere it is a slip, as in `11x`.
-        let mut may_be_label = lines.len() > 1;
-        for mut clause in clauses::clauses(line)? {
-            let is_among_labels = std::mem::replace(&mut may_be_label, !clause.names.is_empty());
-            let is_new = |name: &Token| {
-                !rows
-                    .iter()
-                    .flat_map(|row| &row.names)
-                    .any(|it| key(&it.text) == key(&name.text))
-            };
-            // `S3 (down):` among labelled rows has an empty log, but `n3: down` is a setting.
-            let is_empty_row = clause.has_colon
-                && matches!(&clause.names[..], [name] if is_new(name) && !name.text.starts_with('n'))
-                && line.last().is_some_and(|it| it.is_sign(":"));
-            if clause.has_log() || is_empty_row {
-                rows.push(clause);
-            } else if !clause.facts.is_empty() {
-                settings.push(clause);
-            } else if rows.is_empty()
-                && clause.names.len() > 1
-                && clause.names.iter().all(is_plain_name)
-            {
-                columns = Some(clause);
-            } else if clause.names.len() == 1
-                && (clause.has_colon
-                    || is_among_labels
-                        && (is_plain_name(&clause.names[0])
-                            || line.last().is_some_and(Token::is_separator)))
-            {
-                clause.body.clear();
-                rows.push(clause);
-            } else {
-                let odd = clause.names.iter().find(|name| !is_plain_name(name));
-                return Err(not_understood(odd.unwrap_or(&clause.names[0])));
-            }
-        }
-    }
-    layout::take_bracketed_labels(&mut rows);
-    if has_node_column {
-        layout::number_rows(
-            rows.iter_mut()
-                .filter(|row| row.names.is_empty() && !row.has_indexes),
-        );
-    }
-    // Only the other rows show whether `follower 1 1 2` begins with a term or with the number of the follower.
-    let is_follower = |row: &&mut Clause| {
-        !row.has_colon && matches!(&row.names[..], [name] if name.is_word("follower"))
-    };
-    layout::number_rows(rows.iter_mut().filter(is_follower));
-    if let Some(head) = columns {
-        remarks.push(wording!("Each column was read as the log of a node."));
-        rows = layout::transposed(&head, &rows)?;
-    }
-    Ok((rows, settings))
-}
-
-/// The label of each row. Rows that are numbered from 1 are put in that order.
-fn labels(
-    strips: &mut [Strip],
-    remarks: &mut Vec<Wording>,
-) -> Result<Vec<Option<String>>, TableError> {
-    if let Some(extra) = strips.get(MAX_ROWS) {
-        let place = extra
-            .cells
-            .first()
-            .map_or(extra.clause.place, |cell| cell.place);
-        return Err(TableError::at(place, too_many_rows()));
-    }
-    let has_bare_rows = strips.iter().any(|strip| !strip.is_labelled());
-    let mut seen = Vec::new();
-    for Strip { clause, .. } in strips.iter() {
-        if clause.has_indexes && clause.names.is_empty() {
-            return Err(TableError::at(
-                clause.place,
-                wording!("The row of indexes must be the first one."),
-            ));
-        }
-        let Some(name) = clause.names.last().filter(|name| !name.is_word("follower")) else {
-            continue;
-        };
-        // A misspelt setting, such as `comit 2`, must not become a node.
-        if has_bare_rows
-            || clause.names.len() > 1
-                && !(clause.has_colon && is_plain_name(name)
-                    || clause.names[0].is_word("server node"))
-        {
-            return Err(not_understood(name));
-        }
-        if seen.contains(&key(&name.text)) {
-            let problem = wording!(
-                "Two rows have the label {label}.",
-                label = shorten(&name.text, 20)
-            );
-            return Err(TableError::at(name.place, problem));
-        }
-        seen.push(key(&name.text));
-    }
-    let label = |strip: &Strip| {
-        strip
-            .clause
-            .names
-            .last()
-            .map(|name| shorten(&name.text, 40))
-    };
-    let number = |strip: &Strip| number_in(&label(strip)?);
-    let is_numbered =
-        (1..=strips.len()).all(|wanted| strips.iter().any(|strip| number(strip) == Some(wanted)));
-    if is_numbered {
-        strips.sort_by_key(number);
-    } else if !seen.is_empty() {
-        let pairs = strips
-            .iter()
-            .enumerate()
-            .filter_map(|(row, strip)| Some(format!("{} = {}", label(strip)?, node(row))));
-        remarks.push(wording!(
-            "The nodes are numbered in the order of their rows: {names}.",
-            names = pairs.collect::<Vec<_>>().join(", ")
-        ));
-    }
-    Ok(strips.iter().map(label).collect())
 }

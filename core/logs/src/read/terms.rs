@@ -53,6 +53,29 @@ fn resembles_indexes(head: &[u64], rows: &[Strip]) -> bool {
         }
 }
 
+pub(super) fn indexes_out_of_step() -> Wording {
+    wording!("The indexes must count up in steps of one.")
+}
+
+pub(super) fn counted_from_zero() -> Wording {
+    wording!("The indexes begin at 0, but Raft counts from 1, so each index is one higher here.")
+}
+
+pub(super) fn placeholder_dropped() -> Wording {
+    wording!("A first entry that is empty or has term 0 is a placeholder, and was left out.")
+}
+
+/// Removes the first cell of each row if all of them are lists that begin with 0.
+pub(super) fn drop_placeholders(strips: &mut [Strip], remarks: &mut Vec<Wording>) {
+    let has_one = |strip: &Strip| strip.cells.first().is_some_and(|cell| cell.text == "0");
+    if strips.iter().any(|strip| strip.is_list) && strips.iter().all(has_one) {
+        remarks.push(placeholder_dropped());
+        for strip in strips {
+            strip.cells.remove(0);
+        }
+    }
+}
+
 /// Removes a row of indexes from the top, and returns the first index.
 pub(super) fn take_indexes(
     strips: &mut Vec<Strip>,
@@ -101,10 +124,7 @@ pub(super) fn take_indexes(
         remarks.push(wording!("The first row was read as the indexes. If it is a log, give each row a label, such as “n1:”."));
     }
     if !counts_up(&indexes) {
-        return Err(TableError::at(
-            head.clause.place,
-            wording!("The indexes must count up in steps of one."),
-        ));
+        return Err(TableError::at(head.clause.place, indexes_out_of_step()));
     }
     if indexes[0] > MAX_FIRST_INDEX {
         return Err(TableError::at(
@@ -113,9 +133,7 @@ pub(super) fn take_indexes(
         ));
     }
     if indexes[0] == 0 {
-        remarks.push(wording!(
-            "The indexes begin at 0, but Raft counts from 1, so each index is one higher here."
-        ));
+        remarks.push(counted_from_zero());
     }
     let has_number_column = has_corner
         || has_empty_corner(head, rows)

@@ -1,6 +1,16 @@
 //! Splits a text into lines of numbers, words and signs, and removes what only decorates a table.
 
+use super::source::Source;
 use crate::error::Place;
+
+/// The words with which the caption of a table begins.
+pub(super) const CAPTIONS: &str = "figure fig table question exercise example problem quiz";
+
+/// Whether a word is in a list that is separated by spaces, whatever its case.
+pub(super) fn is_among(word: &str, list: &str) -> bool {
+    list.split(' ')
+        .any(|known| known.eq_ignore_ascii_case(word))
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -28,10 +38,8 @@ impl Token {
         matches!(self.kind, Kind::Sign(sign) if signs.contains(sign))
     }
 
-    /// Whether it is one of the words in a list that is separated by spaces, whatever its case.
     pub(super) fn is_word(&self, words: &str) -> bool {
-        let mut listed = words.split(' ');
-        self.kind == Kind::Word && listed.any(|word| word.eq_ignore_ascii_case(&self.text))
+        self.kind == Kind::Word && is_among(&self.text, words)
     }
 
     /// Whether it ends a cell of a spreadsheet, of Markdown or of a list.
@@ -46,7 +54,7 @@ impl Token {
 }
 
 /// The plain character that a word processor or an Asian keyboard has replaced; `None` for one without meaning.
-fn plain(character: char) -> Option<char> {
+pub(super) fn plain(character: char) -> Option<char> {
     let shifted = |from: char, to: char| {
         char::from_u32(u32::from(character) - u32::from(from) + u32::from(to))
     };
@@ -70,10 +78,10 @@ fn plain(character: char) -> Option<char> {
     }
 }
 
-fn split(line: &str, number: usize) -> Vec<Token> {
+fn split(line: &str, places: &[Place]) -> Vec<Token> {
     let mut tokens: Vec<Token> = Vec::new();
     let mut is_apart = true;
-    for (column, written) in line.chars().enumerate() {
+    for (written, &place) in line.chars().zip(places) {
         let Some(character) = plain(written) else {
             continue;
         };
@@ -97,7 +105,7 @@ fn split(line: &str, number: usize) -> Vec<Token> {
             (_, kind) => tokens.push(Token {
                 kind,
                 text: character.to_string(),
-                place: (number, column + 1),
+                place,
                 is_apart,
             }),
         }
@@ -154,14 +162,16 @@ fn without_list_of_strings(text: &str) -> String {
 }
 
 /// The lines that say something.
-pub(super) fn lines(text: &str) -> Vec<Vec<Token>> {
+pub(super) fn lines(source: &Source) -> Vec<Vec<Token>> {
     let mut lines: Vec<Vec<Token>> = Vec::new();
-    let unified = without_list_of_strings(text).replace("\r\n", "\n");
-    for (number, written) in unified.split(['\n', '\r', '\u{2028}']).enumerate() {
+    let mut later = &source.places[..];
+    for written in without_list_of_strings(&String::from_iter(&source.chars)).split('\n') {
+        let places = later;
+        later = later.get(written.chars().count() + 1..).unwrap_or_default();
         let start = written.trim_start_matches(['\u{feff}', ' ', '\t']);
         let is_fence = (start.starts_with("```") || start.starts_with("~~~"))
             && !start.contains(|it: char| it.is_ascii_digit());
-        let mut line = split(written.split("//").next().unwrap_or_default(), number + 1);
+        let mut line = split(written.split("//").next().unwrap_or_default(), places);
         let quotes = line.iter().take_while(|token| token.is_sign(">")).count();
         line.drain(..quotes);
         if matches!(&line[..], [word, hash, next, ..]

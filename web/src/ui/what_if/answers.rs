@@ -20,7 +20,11 @@ pub(crate) fn AnswersPanel() -> Html {
         return html! {};
     };
     let shown = draft.example().map(|(asked, _)| asked);
-    let cards = words::what_if::cards(&draft);
+    let cards = Vec::from_iter(
+        words::what_if::cards(&draft)
+            .into_iter()
+            .map(|card| card.labelled(&draft)),
+    );
     // Each card has a place of its own. A list that changes its length moves its elements, which takes their focus.
     let card = |id: &str| {
         let found = cards.iter().find(|card| card.id == id);

@@ -44,7 +44,7 @@ pub(crate) fn TableEditor(props: &DraftProps) -> Html {
         <div class="table-column">
             <section class={classes!("card", "table-editor", draft.error.is_some().then_some("stale"))}
                 data-testid="table-editor" aria-label={what_if::title()}>
-                <p class="table-headline" data-testid="table-headline" role="status">{ phrase_html(&headline) }</p>
+                <p class="table-headline" data-testid="table-headline" role="status">{ phrase_html(&words::what_if::labelled(draft, &headline)) }</p>
                 <div class="table-text" onfocusin={on_cursor.reform(|_| None)}>
                     { field(&store, draft, &draft.text) }
                     { sources(&store) }
@@ -69,7 +69,7 @@ fn ExampleCard(props: &DraftProps) -> Html {
     let Some((asked, example)) = draft.example() else {
         return html! {};
     };
-    let story = Story::of(&draft.answered, asked, &example);
+    let story = Story::of(&draft.answered, asked, &example).labelled(draft);
     let is_tall = draft.table().rows().len() > FEW_ROWS;
     let play = store.on_click(TableCommand::Play);
     html! {

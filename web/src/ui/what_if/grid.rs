@@ -276,7 +276,7 @@ fn verdict(draft: &TableDraft, row: &FigureRow, can_win: Verdict) -> Html {
         <>
             <span class="unseen">{ what_if::leaders() }{ " " }{ row.node.to_string() }{ ": " }</span>
             <b class={classes!("verdict", class)}><span aria-hidden="true">{ sign }</span>{ " " }{ words::what_if::verdict(can_win) }</b>
-            { " " }<span>{ voters.text() }</span>
+            { " " }<span>{ words::what_if::labelled(draft, &voters).text() }</span>
         </>
     }
 }

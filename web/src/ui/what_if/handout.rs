@@ -52,14 +52,14 @@ fn sheet(draft: &TableDraft) -> Html {
     };
     let story = draft
         .example()
-        .map(|(asked, example)| Story::of(answered, asked, &example));
+        .map(|(asked, example)| Story::of(answered, asked, &example).labelled(draft));
     html! {
         <div class="printed" data-testid="table-handout">
             <div class="handout table-handout">
                 <header><h3>{ what_if::heading() }</h3><code>{ &text }</code></header>
                 <div class="picture">{ figure_svg(&figure, 0, None, &text) }</div>
                 { legend(&figure) }
-                { for words::what_if::cards(draft).iter().map(card) }
+                { for words::what_if::cards(draft).into_iter().map(|plain| card(&plain.labelled(draft))) }
                 if let Some(story) = story {
                     <h4>{ story.title.text() }</h4>
                     <Storyboard panels={Rc::<[_]>::from(story.panels)} />

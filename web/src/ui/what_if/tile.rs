@@ -13,7 +13,7 @@ use crate::session::{TableCommand, use_store};
 use crate::texts::exam;
 use crate::ui::views::figure_svg;
 use crate::ui::widgets::{Button, Tile, phrase_html};
-use crate::words::what_if::headline;
+use crate::words::what_if::{headline, labelled};
 
 use super::field::{DraftProps, field, remarks};
 
@@ -35,7 +35,7 @@ pub(crate) fn TableTile(props: &DraftProps) -> Html {
             <div class="picture" tabindex="0">{ figure_svg(&figure, 0, None, &figure.to_text()) }</div>
             <div class="table-text">{ field(&store, draft, if is_own { &draft.text } else { "" }) }</div>
             { remarks(&store, draft) }
-            <p data-testid="table-headline" role="status">if focus.is_some() { { phrase_html(&headline(&draft.answered, focus)) } }</p>
+            <p data-testid="table-headline" role="status">if focus.is_some() { { phrase_html(&labelled(draft, &headline(&draft.answered, focus))) } }</p>
             <Button test_id="open-table" label={exam::open_table()} onclick={store.on_click(TableCommand::Open)} />
         </Tile>
     }

@@ -2,6 +2,7 @@
 
 mod answers;
 mod examples;
+mod labels;
 mod lesson;
 mod repair;
 mod story;
@@ -9,6 +10,7 @@ mod vote;
 
 pub(crate) use answers::{Card, beside_row, cards, fate, headline, verdict};
 pub(crate) use examples::examples;
+pub(crate) use labels::labelled;
 pub(crate) use lesson::{example_lesson, vote_lesson};
 pub(crate) use repair::repair_lesson;
 pub(crate) use story::{Story, StoryPanel};

@@ -1,0 +1,198 @@
+//! Tells the rows of a table from its headings and settings, and finds their labels.
+
+use glassraft_base::{Wording, shorten, wording};
+
+use super::clauses::{self, Clause, is_cell, not_understood};
+use super::layout::{self, Strip};
+use super::settings::{key, number_in};
+use super::tokens::{self, CAPTIONS, Kind, Token, is_plain_name};
+use crate::error::TableError;
+use crate::table::{MAX_ROWS, node, too_many_rows};
+
+/// Words that label a row or a column whose numbers are not terms.
+const SUMMARIES: &str =
+    "total totals subtotal sum count average mean length len size majority copies";
+
+pub(super) fn rows_and_settings(
+    lines: &[Vec<Token>],
+    remarks: &mut Vec<Wording>,
+) -> Result<(Vec<Clause>, Vec<Clause>), TableError> {
+    let mut rows: Vec<Clause> = Vec::new();
+    let mut settings = Vec::new();
+    let mut columns = None;
+    let mut has_node_column = false;
+    for (at, line) in lines.iter().enumerate() {
+        let is_caption = line[0].is_word(CAPTIONS);
+        let is_heading = rows.is_empty()
+            && line.iter().any(|it| it.kind == Kind::Word)
+            && !line.iter().any(|it| {
+                it.is_number()
+                    || it.is_sign("-[")
+                    || line.len() == 1 && is_cell(it)
+                    || it.kind == Kind::Word && is_plain_name(it)
+                    || it.is_word("term commit commitindex currentterm committed leader")
+            });
+        let is_title = is_caption || is_heading && !line.iter().any(Token::is_separator);
+        if let Some(summary) = line.iter().find(|it| it.is_word(SUMMARIES) && !is_title) {
+            let problem = wording!(
+                "A table holds only the terms of entries. Leave out “{text}” and its numbers.",
+                text = summary.text.as_str()
+            );
+            return Err(TableError::at(summary.place, problem));
+        }
+        if lines.len() > 1 && (is_caption || is_heading && at + 1 < lines.len()) {
+            has_node_column = line
+                .windows(2)
+                .any(|it| it[0].is_word("server node peer replica id") && it[1].is_separator());
+            remarks.push(wording!(
+                "Line {line} was skipped as a heading.",
+                line = line[0].place.0
+            ));
+            continue;
+        }
+        if let Some(bracket) = tokens::unclosed_bracket(line) {
+            return Err(not_understood(bracket));
+        }
+        // A name without a log labels an empty one only among other labels. Elsewhere it is a slip, as in `11x`.
+        let mut may_be_label = lines.len() > 1;
+        for mut clause in clauses::clauses(line)? {
+            let is_among_labels = std::mem::replace(&mut may_be_label, !clause.names.is_empty());
+            let is_new = |name: &Token| {
+                !rows
+                    .iter()
+                    .flat_map(|row| &row.names)
+                    .any(|it| key(&it.text) == key(&name.text))
+            };
+            // `S3 (down):` among labelled rows has an empty log, but `n3: down` is a setting.
+            let is_empty_row = clause.has_colon
+                && matches!(&clause.names[..], [name] if is_new(name) && !name.text.starts_with('n'))
+                && line.last().is_some_and(|it| it.is_sign(":"));
+            if clause.has_log() || is_empty_row {
+                rows.push(clause);
+            } else if !clause.facts.is_empty() {
+                settings.push(clause);
+            } else if rows.is_empty()
+                && clause.names.len() > 1
+                && clause.names.iter().all(is_plain_name)
+            {
+                columns = Some(clause);
+            } else if clause.names.len() == 1
+                && (clause.has_colon
+                    || is_among_labels
+                        && (is_plain_name(&clause.names[0])
+                            || line.last().is_some_and(Token::is_separator)))
+            {
+                clause.body.clear();
+                rows.push(clause);
+            } else {
+                let odd = clause.names.iter().find(|name| !is_plain_name(name));
+                return Err(not_understood(odd.unwrap_or(&clause.names[0])));
+            }
+        }
+    }
+    if let Some(letter) = stray_letter(&rows) {
+        return Err(not_understood(letter));
+    }
+    layout::take_bracketed_labels(&mut rows);
+    layout::take_numbers_before_lists(&mut rows);
+    if has_node_column {
+        layout::number_rows(
+            rows.iter_mut()
+                .filter(|row| row.names.is_empty() && !row.has_indexes),
+        );
+    }
+    // Only the other rows show whether `follower 1 1 2` begins with a term or with the number of the follower.
+    let is_follower = |row: &&mut Clause| {
+        !row.has_colon && matches!(&row.names[..], [name] if name.is_word("follower"))
+    };
+    layout::number_rows(rows.iter_mut().filter(is_follower));
+    if let Some(head) = columns {
+        remarks.push(wording!("Each column was read as the log of a node."));
+        rows = layout::transposed(&head, &rows)?;
+    }
+    Ok((rows, settings))
+}
+
+/// A letter that would become a node, although it stands in the middle of a row, or alone among labels such as `S1`.
+fn stray_letter(rows: &[Clause]) -> Option<&Token> {
+    let letter = |row: &Clause| match row.names.last()?.text.as_bytes() {
+        [only] => Some(*only),
+        _ => None,
+    };
+    let has_lines = rows.first()?.place.0 != rows.last()?.place.0;
+    let is_only_one = rows.iter().filter_map(letter).count() == 1;
+    let stray = rows.windows(2).find(|pair| {
+        let is_within_row = has_lines
+            && pair[0].place.0 == pair[1].place.0
+            && letter(&pair[0]).map(|before| before + 1) != letter(&pair[1]);
+        let is_alone = is_only_one && !pair[1].has_log() && pair[0].names.iter().any(is_plain_name);
+        letter(&pair[1]).is_some() && !pair[1].has_colon && (is_within_row || is_alone)
+    });
+    stray?[1].names.last()
+}
+
+/// The label of each row. Rows that are numbered from 1 are put in that order.
+pub(super) fn labels(
+    strips: &mut [Strip],
+    remarks: &mut Vec<Wording>,
+) -> Result<Vec<Option<String>>, TableError> {
+    if let Some(extra) = strips.get(MAX_ROWS) {
+        let place = extra
+            .cells
+            .first()
+            .map_or(extra.clause.place, |cell| cell.place);
+        return Err(TableError::at(place, too_many_rows()));
+    }
+    let has_bare_rows = strips.iter().any(|strip| !strip.is_labelled());
+    let mut seen = Vec::new();
+    for Strip { clause, .. } in strips.iter() {
+        if clause.has_indexes && clause.names.is_empty() {
+            return Err(TableError::at(
+                clause.place,
+                wording!("The row of indexes must be the first one."),
+            ));
+        }
+        let Some(name) = clause.names.last().filter(|name| !name.is_word("follower")) else {
+            continue;
+        };
+        // A misspelt setting, such as `comit 2`, must not become a node.
+        if has_bare_rows
+            || clause.names.len() > 1
+                && !(clause.has_colon && is_plain_name(name)
+                    || clause.names[0].is_word("server node"))
+        {
+            return Err(not_understood(name));
+        }
+        if seen.contains(&key(&name.text)) {
+            let problem = wording!(
+                "Two rows have the label {label}.",
+                label = shorten(&name.text, 20)
+            );
+            return Err(TableError::at(name.place, problem));
+        }
+        seen.push(key(&name.text));
+    }
+    let label = |strip: &Strip| {
+        strip
+            .clause
+            .names
+            .last()
+            .map(|name| shorten(&name.text, 40))
+    };
+    let number = |strip: &Strip| number_in(&label(strip)?);
+    let is_numbered =
+        (1..=strips.len()).all(|wanted| strips.iter().any(|strip| number(strip) == Some(wanted)));
+    if is_numbered {
+        strips.sort_by_key(number);
+    } else if !seen.is_empty() {
+        let pairs = strips
+            .iter()
+            .enumerate()
+            .filter_map(|(row, strip)| Some(format!("{} = {}", label(strip)?, node(row))));
+        remarks.push(wording!(
+            "The nodes are numbered in the order of their rows: {names}.",
+            names = pairs.collect::<Vec<_>>().join(", ")
+        ));
+    }
+    Ok(strips.iter().map(label).collect())
+}

@@ -4,7 +4,7 @@ use encoding_rs::Encoding;
 use serde::Serialize;
 
 use crate::archive::{self, Budget, Entry, MAX_FILES};
-use crate::workbook::{self, Sheet};
+use crate::workbook::{self, Sheet, Workbook};
 use crate::{encoding, word};
 
 /// The number of archives that can lie within each other.
@@ -129,10 +129,7 @@ impl Opener {
         }
         match bytes {
             [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => self.open_zip(path, bytes, depth),
-            // The container of `.xls` files, but also of `.doc` files and of anything that Office has encrypted.
-            [0xd0, 0xcf, 0x11, 0xe0, ..] => self.open_workbook(path, bytes).map_err(|_| {
-                "it is an old or password-protected Office file; save it as .xlsx or .docx without a password".to_owned()
-            }),
+            [0xd0, 0xcf, 0x11, 0xe0, ..] => self.open_workbook(path, Workbook::Xls(bytes)),
             _ => self.open_text(path, bytes),
         }
     }
@@ -148,9 +145,8 @@ impl Opener {
         Ok(())
     }
 
-    fn open_workbook(&mut self, path: &str, bytes: &[u8]) -> Result<(), String> {
-        let (sheets, size) = workbook::read(bytes)
-            .map_err(|error| format!("the workbook cannot be read: {error}"))?;
+    fn open_workbook(&mut self, path: &str, file: Workbook<'_>) -> Result<(), String> {
+        let (sheets, size) = workbook::read(file)?;
         self.text_bytes += size;
         self.push(path, Content::Sheets(sheets), None);
         Ok(())
@@ -168,11 +164,21 @@ impl Opener {
                 entry.path == "mimetype" && entry.content.as_ref().is_ok_and(|it| it.ends_with(end))
             })
         };
-        if has("xl/workbook.") || has_type(b".spreadsheet") {
+        if has_type(b".spreadsheet")
+            && let Some(cells) = entries.iter().find(|entry| entry.path == "content.xml")
+        {
+            return self.open_workbook(path, Workbook::Ods(cells.content.as_ref()?));
+        }
+        if has("xl/workbook.") {
+            let format = if has("xl/workbook.bin") {
+                Workbook::Xlsb
+            } else {
+                Workbook::Xlsx
+            };
             entries
                 .into_iter()
                 .try_for_each(|entry| entry.content.map(drop))?;
-            return self.open_workbook(path, bytes);
+            return self.open_workbook(path, format(bytes));
         }
         if has("word/document.xml") || has_type(b".text") {
             return self.open_text(path, word::html(&entries).as_bytes());

@@ -31,6 +31,9 @@ question-open = Die entscheidende Regel bleibt verborgen, bis die Frage beantwor
 # extension = extension
 extension = Erweiterung
 
+# crate-differs = Unlike the paper and etcd, in the raft crate
+crate-differs = Anders als im Paper und in etcd gilt im raft-Crate
+
 # differs = { $system ->
 #     [consul] Unlike the paper, in simulated Consul
 #    *[other] Unlike the paper, in etcd
@@ -161,11 +164,11 @@ take-heartbeat = Nimm einen Heartbeat ohne Prüfung des Logs an und übernimm se
 # take-heartbeat-short = Adopt a heartbeat's commit index
 take-heartbeat-short = Commit-Index des Heartbeats übernehmen
 
-# read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has that entry with the leader's term.
-read-index = Die Antwort des Leaders auf ReadIndex nennt einen committeten Eintrag. Committe bis dorthin, wenn das Log ihn mit dem Term des Leaders enthält.
+# read-index = The raft crate, unlike etcd, commits up to the index in a ReadIndex reply if the log has that entry with the leader's term.
+read-index = Anders als etcd committet das raft-Crate bis zum Index einer ReadIndex-Antwort, wenn das Log diesen Eintrag mit dem Term des Leaders enthält.
 
-# read-index-short = A read index is also a commit index
-read-index-short = Ein Read-Index ist auch ein Commit-Index
+# read-index-short = The raft crate commits up to a read index
+read-index-short = Das raft-Crate committet bis zum Read-Index
 
 # lease = Ignore candidates while the current leader is still in contact.
 lease = Ignoriere Kandidaten, solange noch Kontakt zum aktuellen Leader besteht.

@@ -17,6 +17,7 @@ no-entries = none
 no-step = Step through the run to see which rule decides what a node does.
 question-open = The deciding rule is hidden until the question has been answered.
 extension = extension
+crate-differs = Unlike the paper and etcd, in the raft crate
 differs = { $system ->
     [consul] Unlike the paper, in simulated Consul
    *[other] Unlike the paper, in etcd
@@ -74,8 +75,8 @@ follow-commit = Raise commitIndex to leaderCommit, but not beyond the last entry
 follow-commit-short = Follow the leader's commitIndex
 take-heartbeat = Accept a heartbeat without a log check, and adopt its commit index if that is higher.
 take-heartbeat-short = Adopt a heartbeat's commit index
-read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has that entry with the leader's term.
-read-index-short = A read index is also a commit index
+read-index = The raft crate, unlike etcd, commits up to the index in a ReadIndex reply if the log has that entry with the leader's term.
+read-index-short = The raft crate commits up to a read index
 
 lease = Ignore candidates while the current leader is still in contact.
 lease-short = Ignore candidates while there is a leader

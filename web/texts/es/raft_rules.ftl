@@ -31,6 +31,9 @@ question-open = La regla decisiva queda oculta hasta que se responda la pregunta
 # extension = extension
 extension = extensión
 
+# crate-differs = Unlike the paper and etcd, in the raft crate
+crate-differs = A diferencia del artículo y de etcd, en el crate raft
+
 # differs = { $system ->
 #     [consul] Unlike the paper, in simulated Consul
 #    *[other] Unlike the paper, in etcd
@@ -161,11 +164,11 @@ take-heartbeat = Acepta un latido sin comprobar el log y adopta su índice de co
 # take-heartbeat-short = Adopt a heartbeat's commit index
 take-heartbeat-short = Adopta el índice de commit del latido
 
-# read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has that entry with the leader's term.
-read-index = La respuesta del líder a ReadIndex indica una entrada confirmada. Confirma hasta ella si está en el log y es del mandato del líder.
+# read-index = The raft crate, unlike etcd, commits up to the index in a ReadIndex reply if the log has that entry with the leader's term.
+read-index = El crate raft, a diferencia de etcd, confirma hasta el índice de una respuesta a ReadIndex si esa entrada está en el log y es del mandato del líder.
 
-# read-index-short = A read index is also a commit index
-read-index-short = El índice de lectura también es de commit
+# read-index-short = The raft crate commits up to a read index
+read-index-short = El crate raft confirma hasta el ReadIndex
 
 # lease = Ignore candidates while the current leader is still in contact.
 lease = Ignora a los candidatos mientras siga habiendo contacto con el líder actual.

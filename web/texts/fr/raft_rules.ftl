@@ -31,6 +31,9 @@ question-open = La règle décisive reste masquée tant que la question est sans
 # extension = extension
 extension = extension
 
+# crate-differs = Unlike the paper and etcd, in the raft crate
+crate-differs = Contrairement à l’article et à etcd, dans la crate raft
+
 # differs = { $system ->
 #     [consul] Unlike the paper, in simulated Consul
 #    *[other] Unlike the paper, in etcd
@@ -161,11 +164,11 @@ take-heartbeat = Accepter un heartbeat sans vérifier le journal, et adopter son
 # take-heartbeat-short = Adopt a heartbeat's commit index
 take-heartbeat-short = Adopter l’index de commit d’un heartbeat
 
-# read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has that entry with the leader's term.
-read-index = La réponse du leader à ReadIndex désigne une entrée validée. Valider jusqu’à celle-ci si le journal la contient avec le mandat du leader.
+# read-index = The raft crate, unlike etcd, commits up to the index in a ReadIndex reply if the log has that entry with the leader's term.
+read-index = La crate raft, contrairement à etcd, valide jusqu’à l’index d’une réponse à ReadIndex si le journal contient cette entrée avec le mandat du leader.
 
-# read-index-short = A read index is also a commit index
-read-index-short = Un index de lecture vaut index de commit
+# read-index-short = The raft crate commits up to a read index
+read-index-short = La crate raft valide jusqu’au ReadIndex
 
 # lease = Ignore candidates while the current leader is still in contact.
 lease = Ignorer les candidats tant que le leader actuel reste en contact.

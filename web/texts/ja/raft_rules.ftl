@@ -31,6 +31,9 @@ question-open = 決め手となるルールは、質問に答えるまで表示�
 # extension = extension
 extension = 拡張
 
+# crate-differs = Unlike the paper and etcd, in the raft crate
+crate-differs = 論文やetcdと異なり、raftクレートでは
+
 # differs = { $system ->
 #     [consul] Unlike the paper, in simulated Consul
 #    *[other] Unlike the paper, in etcd
@@ -161,11 +164,11 @@ take-heartbeat = ハートビートはログを調べずに受け入れ、その
 # take-heartbeat-short = Adopt a heartbeat's commit index
 take-heartbeat-short = ハートビートのコミットインデックスを採用
 
-# read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has that entry with the leader's term.
-read-index = ReadIndexへのリーダーの応答は、コミット済みのエントリを示します。それがリーダーの任期のものとしてログにあれば、そこまでコミットします。
+# read-index = The raft crate, unlike etcd, commits up to the index in a ReadIndex reply if the log has that entry with the leader's term.
+read-index = etcdと異なり、raftクレートは、ReadIndexの応答が示すエントリがリーダーの任期のものとしてログにあれば、そこまでコミットします。
 
-# read-index-short = A read index is also a commit index
-read-index-short = ReadIndexはコミットインデックスでもある
+# read-index-short = The raft crate commits up to a read index
+read-index-short = raftクレートはReadIndexまでコミットする
 
 # lease = Ignore candidates while the current leader is still in contact.
 lease = 現在のリーダーと通信できている間は、候補者を無視します。

@@ -31,6 +31,9 @@ question-open = A regra decisiva fica oculta até que a pergunta seja respondida
 # extension = extension
 extension = extensão
 
+# crate-differs = Unlike the paper and etcd, in the raft crate
+crate-differs = Ao contrário do artigo e do etcd, no crate raft
+
 # differs = { $system ->
 #     [consul] Unlike the paper, in simulated Consul
 #    *[other] Unlike the paper, in etcd
@@ -161,11 +164,11 @@ take-heartbeat = Aceite um heartbeat sem verificar o log e adote o índice de co
 # take-heartbeat-short = Adopt a heartbeat's commit index
 take-heartbeat-short = Adote o índice de commit do heartbeat
 
-# read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has that entry with the leader's term.
-read-index = A resposta do líder ao ReadIndex indica uma entrada efetivada. Efetive até ela, se estiver no log e for do mandato do líder.
+# read-index = The raft crate, unlike etcd, commits up to the index in a ReadIndex reply if the log has that entry with the leader's term.
+read-index = O crate raft, ao contrário do etcd, efetiva até o índice de uma resposta ao ReadIndex, se essa entrada estiver no log e for do mandato do líder.
 
-# read-index-short = A read index is also a commit index
-read-index-short = O índice de leitura também é de commit
+# read-index-short = The raft crate commits up to a read index
+read-index-short = O crate raft efetiva até o ReadIndex
 
 # lease = Ignore candidates while the current leader is still in contact.
 lease = Ignore os candidatos enquanto ainda houver contato com o líder atual.

@@ -31,6 +31,9 @@ question-open = 回答问题之后，才会显示起决定作用的规则。
 # extension = extension
 extension = 扩展
 
+# crate-differs = Unlike the paper and etcd, in the raft crate
+crate-differs = 与论文和 etcd 不同，在 raft crate 中
+
 # differs = { $system ->
 #     [consul] Unlike the paper, in simulated Consul
 #    *[other] Unlike the paper, in etcd
@@ -161,11 +164,11 @@ take-heartbeat = 接受心跳时不检查日志；如果其中的提交索引更
 # take-heartbeat-short = Adopt a heartbeat's commit index
 take-heartbeat-short = 采用心跳中的提交索引
 
-# read-index = The leader's reply to ReadIndex names a committed entry. Commit up to it if the log has that entry with the leader's term.
-read-index = 领导者对 ReadIndex 的回复会指明一个已提交的条目。如果日志中有该条目，且它来自领导者的任期，就提交到该条目为止。
+# read-index = The raft crate, unlike etcd, commits up to the index in a ReadIndex reply if the log has that entry with the leader's term.
+read-index = 与 etcd 不同，如果日志中有 ReadIndex 回复所指的条目，且它来自领导者的任期，raft crate 就提交到该条目为止。
 
-# read-index-short = A read index is also a commit index
-read-index-short = 读索引也是提交索引
+# read-index-short = The raft crate commits up to a read index
+read-index-short = raft crate 会提交到读索引
 
 # lease = Ignore candidates while the current leader is still in contact.
 lease = 只要与现任领导者仍有联系，就忽略候选者。

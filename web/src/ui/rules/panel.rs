@@ -93,6 +93,7 @@ fn checks(reasoning: &Reasoning, system: SystemKind, is_open: bool) -> Html {
                 <p class="rules-source">{ deciding.group().source().text() }</p>
                 <ul>{ for rows }</ul>
                 if let Some(Note::Departure(text)) = &reasoning.note { { note("rules-note", &departs, text) } }
+                if let Some(Note::OfCrate(text)) = &reasoning.note { { note("rules-note", raft_rules::crate_differs(), text) } }
             </details>
         </>
     }

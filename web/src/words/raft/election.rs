@@ -8,7 +8,7 @@ use glassraft_raft::configuration_of;
 use crate::texts::{Phrase, list, phrase, raft_rules};
 use crate::words::fields;
 
-use super::reasoning::{Walk, change, compare, electorates, vote_of};
+use super::reasoning::{Note, Walk, change, compare, electorates, vote_of};
 use super::rule::Rule;
 use super::state::both_majorities;
 
@@ -110,8 +110,12 @@ fn compare_logs(walk: &mut Walk<'_>, packet: &Packet, refuses: Phrase) -> Phrase
 
 /// Only runs that were recorded before votes lost their commit index do this.
 fn commit_by_vote(walk: &mut Walk<'_>) {
-    if walk.after.commit > walk.before.commit && walk.after.role() != Some(Role::Leader) {
-        walk.departs(raft_rules::note_commit_by_vote());
+    if walk.after.commit > walk.before.commit
+        && walk.after.role() != Some(Role::Leader)
+        && !walk.is_paper()
+    {
+        walk.note
+            .get_or_insert_with(|| Note::OfCrate(raft_rules::note_commit_by_vote().into()));
     }
 }
 

@@ -194,7 +194,7 @@ pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> 
     })
 }
 
-/// The index for a read is the leader's commitIndex, so a follower adopts it if it has that entry of the leader's term.
+/// The index for a read is the leader's commitIndex, so the raft crate adopts it if the log has that entry of the leader's term.
 pub(super) fn read_index(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let raised = change("commitIndex", walk.before.commit, walk.after.commit)?;
     walk.decide(Rule::ReadIndex, [raised]);

@@ -50,6 +50,8 @@ pub(crate) struct Check {
 pub(crate) enum Note {
     /// The system works this way. In the paper's Raft, this is a variant or an addition to Figure 2.
     Departure(Phrase),
+    /// The raft crate works this way, whereas the real system does not.
+    OfCrate(Phrase),
     /// The user has told the node to break a rule.
     Broken(Phrase),
 }

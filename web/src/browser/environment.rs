@@ -249,11 +249,9 @@ pub(crate) fn stored(key: &str) -> Option<String> {
     window().local_storage().ok()??.get_item(key).ok()?
 }
 
-/// Writes a value to local storage.
-pub(crate) fn store(key: &str, value: &str) {
-    if let Ok(Some(storage)) = window().local_storage() {
-        let _refused = storage.set_item(key, value);
-    }
+/// Writes a value to local storage. Returns false if that is full or switched off.
+pub(crate) fn store(key: &str, value: &str) -> bool {
+    matches!(window().local_storage(), Ok(Some(storage)) if storage.set_item(key, value).is_ok())
 }
 
 /// Whether the tab is in the background.

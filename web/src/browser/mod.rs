@@ -24,7 +24,7 @@ mod trace;
 
 pub(crate) use canvas::{Canvas, svg_address};
 pub(crate) use detached::{draw_at_once, xml};
-pub(crate) use documents::{OpenError, open_documents};
+pub(crate) use documents::{OpenError, open_documents, open_with_bytes};
 pub(crate) use dom::{
     blur, clicked_key, focus_in_place, focus_named, is_selection_empty, press,
     scroll_to_named_once_drawn, scroll_to_top, set_root_attribute, set_style, show_what_opens,

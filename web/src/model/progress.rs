@@ -94,6 +94,9 @@ pub(crate) struct Progress {
     /// The work on assignments, with the latest at the end. It is stored apart, too.
     #[serde(skip)]
     pub(crate) works: Vec<Work>,
+    /// Whether the browser has refused to store some of this, so that only this page has it.
+    #[serde(skip)]
+    pub(crate) is_unstored: bool,
     solved: BTreeSet<String>,
     /// The lessons that were begun and not finished.
     places: BTreeMap<String, Place>,
@@ -152,7 +155,7 @@ impl Progress {
     }
 
     /// Keeps whichever has come further in each respect.
-    fn merge(&mut self, other: &Self) {
+    pub(crate) fn merge(&mut self, other: &Self) {
         self.finished.extend(other.finished.iter().cloned());
         self.solved.extend(other.solved.iter().cloned());
         self.practice.merge(&other.practice);

@@ -53,9 +53,13 @@ pub(crate) fn is_stored(work: &Work) -> bool {
     stored_works().contains(work)
 }
 
-/// What is stored, and the work on assignments that the browser has refused to store.
+/// What is stored, together with what the browser has refused to store.
 pub(crate) fn latest_progress(known: &Progress) -> Progress {
     let mut progress = stored_progress().unwrap_or_else(|| known.clone());
+    if known.is_unstored {
+        progress.merge(known);
+        progress.is_unstored = true;
+    }
     for stored in std::mem::replace(&mut progress.works, known.works.clone()) {
         progress.add_work(&stored);
     }
@@ -71,19 +75,19 @@ pub(crate) fn store_advance(known: &Progress, advance: &Advance) -> Progress {
         .iter()
         .map(|name| format!("{name}\n"))
         .collect();
-    browser::store(FINISHED_KEY, &lines.concat());
-    if let Ok(json) = serde_json::to_string(&progress) {
-        browser::store(PROGRESS_KEY, &json);
+    let mut values = vec![
+        (FINISHED_KEY, Ok(lines.concat())),
+        (PROGRESS_KEY, serde_json::to_string(&progress)),
+    ];
+    if known.is_unstored || matches!(advance, Advance::Practised(..) | Advance::Loaded(_)) {
+        values.push((PRACTICE_KEY, serde_json::to_string(&progress.practice)));
     }
-    if let (Advance::Practised(..) | Advance::Loaded(_), Ok(json)) =
-        (advance, serde_json::to_string(&progress.practice))
-    {
-        browser::store(PRACTICE_KEY, &json);
+    if known.is_unstored || matches!(advance, Advance::Worked(_) | Advance::Loaded(_)) {
+        values.push((WORKS_KEY, serde_json::to_string(&progress.works)));
     }
-    if let Advance::Worked(_) | Advance::Loaded(_) = advance
-        && let Ok(json) = serde_json::to_string(&progress.works)
-    {
-        browser::store(WORKS_KEY, &json);
+    progress.is_unstored = false;
+    for (key, value) in values {
+        progress.is_unstored |= !value.is_ok_and(|text| browser::store(key, &text));
     }
     progress
 }

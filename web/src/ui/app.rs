@@ -20,7 +20,7 @@ use crate::ui::class::{ForPhones, Join};
 use crate::ui::drawer::Drawer;
 use crate::ui::exam::ExamPage;
 use crate::ui::explore::ExplorePage;
-use crate::ui::learn::LearnPage;
+use crate::ui::learn::{LearnPage, StorageWarning};
 use crate::ui::lecture::write_draft;
 use crate::ui::playback::Playback;
 use crate::ui::practice::Practice;
@@ -294,5 +294,5 @@ fn NoticeBar() -> Html {
         }
     });
     // Yew fails to insert a component before an empty one whose next sibling has just gone.
-    html! { <div>{ alert }</div> }
+    html! { <div>{ alert }<StorageWarning /></div> }
 }

@@ -94,6 +94,9 @@ save-progress = Fortschritt speichern
 # load-progress = Load progress
 load-progress = Fortschritt laden
 
+# not-stored = This browser cannot store your progress, because its storage is full or blocked. Save it as a file before you close the page.
+not-stored = Dieser Browser kann deinen Fortschritt nicht speichern, weil sein Speicher voll oder gesperrt ist. Sichere ihn als Datei, bevor du die Seite schließt.
+
 # progress-loaded = The progress in the file has been added to yours.
 progress-loaded = Der Fortschritt aus der Datei wurde zu deinem hinzugefügt.
 

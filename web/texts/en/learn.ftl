@@ -44,5 +44,6 @@ progress = Progress
 progress-note = To continue on another device, save your progress as a file and load it there. It is added to what you have done on that device.
 save-progress = Save progress
 load-progress = Load progress
+not-stored = This browser cannot store your progress, because its storage is full or blocked. Save it as a file before you close the page.
 progress-loaded = The progress in the file has been added to yours.
 bad-progress = The progress in this file cannot be loaded: { $reason }.

@@ -94,6 +94,9 @@ save-progress = Guardar progreso
 # load-progress = Load progress
 load-progress = Cargar progreso
 
+# not-stored = This browser cannot store your progress, because its storage is full or blocked. Save it as a file before you close the page.
+not-stored = Este navegador no puede guardar tu progreso porque su almacenamiento está lleno o bloqueado. Guárdalo como archivo antes de cerrar la página.
+
 # progress-loaded = The progress in the file has been added to yours.
 progress-loaded = El progreso del archivo se ha añadido al tuyo.
 

@@ -94,6 +94,9 @@ save-progress = Enregistrer la progression
 # load-progress = Load progress
 load-progress = Charger la progression
 
+# not-stored = This browser cannot store your progress, because its storage is full or blocked. Save it as a file before you close the page.
+not-stored = Ce navigateur ne peut pas conserver votre progression, car son stockage est plein ou bloqué. Enregistrez-la dans un fichier avant de fermer la page.
+
 # progress-loaded = The progress in the file has been added to yours.
 progress-loaded = La progression du fichier a été ajoutée à la vôtre.
 

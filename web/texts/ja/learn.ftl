@@ -91,6 +91,9 @@ save-progress = 進捗を保存
 # load-progress = Load progress
 load-progress = 進捗を読み込む
 
+# not-stored = This browser cannot store your progress, because its storage is full or blocked. Save it as a file before you close the page.
+not-stored = ストレージが満杯かブロックされているため、このブラウザーには進捗を保存できません。ページを閉じる前にファイルに保存してください。
+
 # progress-loaded = The progress in the file has been added to yours.
 progress-loaded = ファイルの進捗を追加しました。
 

@@ -94,6 +94,9 @@ save-progress = Salvar progresso
 # load-progress = Load progress
 load-progress = Carregar progresso
 
+# not-stored = This browser cannot store your progress, because its storage is full or blocked. Save it as a file before you close the page.
+not-stored = Este navegador não consegue guardar seu progresso porque o armazenamento está cheio ou bloqueado. Salve-o em um arquivo antes de fechar a página.
+
 # progress-loaded = The progress in the file has been added to yours.
 progress-loaded = O progresso do arquivo foi somado ao seu.
 

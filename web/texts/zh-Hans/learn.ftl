@@ -91,6 +91,9 @@ save-progress = 保存进度
 # load-progress = Load progress
 load-progress = 载入进度
 
+# not-stored = This browser cannot store your progress, because its storage is full or blocked. Save it as a file before you close the page.
+not-stored = 浏览器的存储空间已满或被禁用，无法保存进度。请在关闭页面前把进度保存为文件。
+
 # progress-loaded = The progress in the file has been added to yours.
 progress-loaded = 文件中的进度已合并。
 

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use glassraft_core::assignment::Work;
 use yew::prelude::*;
 
-use crate::browser;
-use crate::model::{Progress, ProgressFile, Topic};
+use crate::model::{Progress, Topic};
 use crate::session::{AssignmentCommand, Store, use_store, use_view};
 use crate::texts;
-use crate::ui::widgets::{Button, FileButton, Hub, OnFile, Tile};
+use crate::ui::widgets::{FileButton, Hub, OnFile, Tile};
 
 use super::next::Next;
 use super::result::quiz_result;
+use super::saving::save_button;
 use super::topics::topic_tile;
 
 #[component]
@@ -35,18 +35,13 @@ pub(crate) fn LearnPage() -> Html {
 
 /// Taking one's progress to another device, and returning to an assignment.
 fn own_progress(store: &Store, progress: &Rc<Progress>) -> Html {
-    let saved = Rc::clone(progress);
-    let save = Callback::from(move |_: MouseEvent| {
-        let file = ProgressFile::write(&saved);
-        browser::download(ProgressFile::NAME, "application/json", file.as_bytes());
-    });
     let resume = |work: &Work| {
         let command = AssignmentCommand::Resume(Rc::new(work.clone()));
         html! { <button type="button" data-testid="begun-assignment" onclick={store.on_click(command)}>{ format!("{} ({})", work.title(), work.student()) }</button> }
     };
     html! {
         <Tile title={texts::learn::progress()} note={texts::learn::progress_note()}>
-            <Button test_id="save-progress" label={texts::learn::save_progress()} onclick={save} />
+            { save_button(store, "save-progress") }
             <FileButton test_id="load-progress" input_test_id="progress-file" label={texts::learn::load_progress()}
                 accept=".json,application/json" on_file={OnFile::Unread(store.open_file())} />
             if !progress.works.is_empty() { <h3>{ texts::assignment::assignments() }</h3> }

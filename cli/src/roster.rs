@@ -7,6 +7,7 @@ use anyhow::{Context as _, Error, anyhow};
 use clap::{Arg, ArgMatches};
 use glassraft_core::task::homework::{Content, Document, Overrides, Roster};
 use glassraft_documents::{self as documents, MAX_ARCHIVE_BYTES, Opener};
+use glassraft_lessons::task::homework::Export;
 
 use crate::arguments::{number, option, value};
 use crate::input;
@@ -29,9 +30,7 @@ pub(crate) fn arguments() -> Vec<Arg> {
 /// # Errors
 /// A path does not exist, an option does not fit the input, or the input contains no links or exceeds a limit.
 pub(crate) fn read(paths: &[String], matches: &ArgMatches) -> anyhow::Result<Roster> {
-    let encoding: Option<String> = value(matches, "encoding");
-    let mut opener =
-        Opener::new(encoding.as_deref()).map_err(|reason| anyhow!("--encoding: {reason}"))?;
+    let mut opener = opener(matches)?;
     for (path, name) in paths.iter().zip(short_names(paths)?) {
         if path == "-" {
             let (label, bytes) = input::read_bytes(path.as_ref(), MAX_ARCHIVE_BYTES)?;
@@ -53,6 +52,25 @@ pub(crate) fn read(paths: &[String], matches: &ArgMatches) -> anyhow::Result<Ros
         _ => "the input",
     };
     Roster::from_documents(&opened, &overrides).map_err(|reason| anyhow!("{source}: {reason}"))
+}
+
+fn opener(matches: &ArgMatches) -> anyhow::Result<Opener> {
+    let encoding: Option<String> = value(matches, "encoding");
+    Opener::new(encoding.as_deref()).map_err(|reason| anyhow!("--encoding: {reason}"))
+}
+
+/// Reads a gradebook that a learning platform has exported.
+///
+/// # Errors
+/// The file cannot be read, or is no gradebook.
+pub(crate) fn read_export(path: &str, matches: &ArgMatches) -> anyhow::Result<Export> {
+    let (mut opener, bytes) = (
+        opener(matches)?,
+        read_file(Path::new(path)).map_err(Error::msg)?,
+    );
+    opener.add("", Ok(&bytes)).map_err(Error::msg)?;
+    let opened: Vec<Document> = opener.finish().into_iter().map(for_core).collect();
+    Export::read(bytes, &opened).map_err(|reason| anyhow!("{reason}"))
 }
 
 /// The paths without the folders that all of them share. The rest can name a student, as in `class/*/link.txt`.

@@ -1,5 +1,8 @@
 //! The files in which a class hands in its work: archives, workbooks, folders and legacy encodings.
 
+use std::fs;
+use std::io::{Cursor, Write as _};
+
 use glassraft_documents::{Content, Opener};
 
 use crate::archive::zip;
@@ -144,5 +147,147 @@ fn an_oversized_or_damaged_archive_is_refused_with_the_reason() {
     ] {
         let printed = check(&bytes, &[]);
         assert!(printed.contains(reason), "{printed}");
+    }
+}
+
+/// An `.ods` file with one student, and further rows.
+fn open_document(rows: &str) -> Vec<u8> {
+    let content = format!(
+        r#"<office:spreadsheet><table:table table:name="A"><table:table-row><table:table-cell><office:annotation><text:p>late</text:p></office:annotation>
+        <text:p>Ada<text:s/>O&apos;Neil</text:p></table:table-cell><table:table-cell><text:p><text:a xlink:href="{}">here</text:a></text:p></table:table-cell>
+        </table:table-row>{rows}</table:table></office:spreadsheet>"#,
+        text(LINK)
+    );
+    zip(&[
+        (
+            "mimetype",
+            b"application/vnd.oasis.opendocument.spreadsheet",
+        ),
+        ("content.xml", content.as_bytes()),
+    ])
+}
+
+/// An `.xls` file with one student, and a stray cell.
+fn old_workbook(row: u16, column: u16) -> Vec<u8> {
+    let record = |kind: u16, data: &[u8]| {
+        [
+            &kind.to_le_bytes()[..],
+            &u16::try_from(data.len()).unwrap().to_le_bytes(),
+            data,
+        ]
+        .concat()
+    };
+    let label = |place: [u16; 2], value: &[u8]| {
+        let head = [place[0], place[1], 0, value.len().try_into().unwrap()]
+            .map(u16::to_le_bytes)
+            .concat();
+        record(0x204, &[&head[..], &[0], value].concat())
+    };
+    let (begin, end) = (|kind| record(0x809, &[0, 6, kind, 0]), record(0xa, &[]));
+    // The sheet `A` begins at byte 25.
+    let globals = [
+        begin(5),
+        record(0x85, &[25, 0, 0, 0, 0, 0, 1, 0, b'A']),
+        end.clone(),
+    ];
+    let sheet = [
+        begin(16),
+        label([0, 0], b"Ada O'Neil"),
+        label([0, 1], LINK),
+        label([row, column], b"x"),
+        end,
+    ];
+    let mut file = cfb::CompoundFile::create(Cursor::new(Vec::new())).unwrap();
+    file.create_stream("Workbook")
+        .unwrap()
+        .write_all(&[globals.concat(), sheet.concat()].concat())
+        .unwrap();
+    file.into_inner().into_inner()
+}
+
+/// Not every system enforces the limit on memory, but Linux does.
+#[test]
+fn a_far_cell_is_read_or_refused_within_500_mb() {
+    let repeated = |cell: &str| {
+        format!(
+            r#"<table:table-row table:number-rows-repeated="90000"><table:table-cell table:number-columns-repeated="1000">{cell}</table:table-cell></table:table-row>"#
+        )
+    };
+    let stray = r#"<table:table-row><table:table-cell table:number-columns-repeated="1000"/><table:table-cell office:value="7"/></table:table-row>"#;
+    for (bytes, expected) in [
+        (open_document(&(repeated("") + stray)), "Ada O'Neil"),
+        (
+            open_document(&(repeated("") + stray)),
+            "Line 90002 was skipped",
+        ),
+        (
+            open_document(&repeated("<text:p>x</text:p>")),
+            "too many cells",
+        ),
+        (old_workbook(65_535, 9), "Ada O'Neil"),
+        (old_workbook(65_535, 255), "too far apart"),
+    ] {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        fs::write(&file, bytes).unwrap();
+        let limited = [
+            "-c",
+            r#"ulimit -v 488281; "$0" task check "$1" 2>&1"#,
+            env!("CARGO_BIN_EXE_glassraft"),
+        ];
+        let printed = text(
+            &std::process::Command::new("sh")
+                .args(limited)
+                .arg(file.path())
+                .output()
+                .unwrap()
+                .stdout,
+        );
+        assert!(printed.contains(expected), "{expected}: {printed}");
+    }
+}
+
+#[test]
+fn a_gradebook_is_filled_in_its_own_encoding_and_never_overwritten() {
+    let solution = text(&output(&["task", "a-new-leader"], b"").stdout);
+    let links = format!(
+        "Léa Roth {}",
+        solution
+            .split_whitespace()
+            .find(|word| word.contains("run="))
+            .unwrap()
+    );
+    let latin = |table: &str| Vec::from_iter(table.chars().map(|sign| u8::try_from(sign).unwrap()));
+    let wide = |table: &str| {
+        Vec::from_iter(
+            format!("\u{feff}{table}")
+                .encode_utf16()
+                .flat_map(u16::to_le_bytes),
+        )
+    };
+    for encode in [latin, wide] {
+        let table = |mark: &str| {
+            encode(&format!(
+                "Student,ID,Section,Lab (7)\r\n\"Roth, Léa\",4101,A,{mark}\r\n"
+            ))
+        };
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("export.csv").display().to_string();
+        fs::write(&path, table("")).unwrap();
+        for (options, expected) in [
+            (&[][..], "--gradebook-column: D (Lab (7))"),
+            (&["--output", &path], "also an input"),
+            (&["--gradebook-column", "Lab"], "1 of 1"),
+            (&["--gradebook-column", "Lab"], "exists already"),
+        ] {
+            let printed = check(
+                links.as_bytes(),
+                &[&["--gradebook", &path], options].concat(),
+            );
+            assert!(printed.contains(expected), "{printed}");
+        }
+        assert_eq!(
+            fs::read(folder.path().join("export-filled.csv")).unwrap(),
+            table("1")
+        );
     }
 }

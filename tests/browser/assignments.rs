@@ -3,6 +3,7 @@
 use anyhow::{Context as _, Result, ensure};
 
 use crate::page::{FASTEST, Page, with_page};
+use crate::viewports::{PHONE, resize};
 
 const ASSIGNMENT: &str = "---\nassignment: Week 2\n---\n\n# Task\npoints: 3\nexplain: Why?\n\n---\ntitle: Few\nnodes: 5\n---\n\n\
     ```console\nuntil leader and quiet\n```\n\n## Goal: One is down\n\n```console\nrunning <= 4\n```\n\n\
@@ -129,7 +130,61 @@ fn an_assignment_is_begun_on_one_device_finished_on_another_and_marked() -> Resu
                 .context("the table")?
                 .contains(EXPLANATION)
         );
+        fill_gradebook(page)?;
+        page.check_accessibility()?;
+        resize(page, PHONE)?;
+        page.wait_for(
+            "marks that fit a phone",
+            "[...document.querySelectorAll('[data-testid=marks] :is(td, button, select)')].every(it => it.getBoundingClientRect().right <= innerWidth)",
+        )?;
         page.check_accessibility()
+    })
+}
+
+fn fill_gradebook(page: &Page) -> Result<()> {
+    let table = |marks: &str| {
+        format!(
+            "Student,ID,Section,Lab (7),Week 2 (8)\nstudent 1,4101,A,{marks}\nstudent 2,4102,A,,\n"
+        )
+    };
+    choose_file(page, "gradebook-file", &table(","))?;
+    ensure!(download(page, "save-gradebook")? == table(",3"));
+    page.wait_for_text("gradebook", "for you to decide")?;
+    page.choose("gradebook-column", 1)?;
+    page.wait_for_text("gradebook", "Lab (7): 1 of 2")?;
+    ensure!(download(page, "save-gradebook")? == table("3,"));
+    Ok(())
+}
+
+#[test]
+fn progress_that_the_browser_cannot_store_is_offered_as_a_file() -> Result<()> {
+    with_page("full-storage", "#task=a-new-leader", |page| {
+        page.set_pace(FASTEST)?;
+        click(page, "show-hint")?;
+        ensure!(page.count("storage-warning")? == 0);
+        let fill = "let all = ''; for (let size = 1 << 23; size; size >>= 1)
+            try { localStorage.setItem('other', all + 'x'.repeat(size)); all += 'x'.repeat(size); } catch {}";
+        page.session().run(fill, &[])?;
+        click(page, "node-1")?;
+        page.wait_for_text("storage-warning", "cannot store")?;
+        ensure!(download(page, "rescue-progress")?.contains("a-new-leader"));
+        page.check_accessibility()?;
+
+        page.session().run(
+            "localStorage.removeItem('other'); location.hash = '#task=two-crashes'",
+            &[],
+        )?;
+        page.wait_for_attribute("task", "data-solved", "false")?;
+        click(page, "show-hint")?;
+        page.wait_for(
+            "the solved task in the storage",
+            "localStorage['glassraft.progress'].includes('a-new-leader')",
+        )?;
+        page.wait_for(
+            "no warning",
+            "!document.querySelector('[data-testid=storage-warning]')",
+        )
+        .map(drop)
     })
 }
 

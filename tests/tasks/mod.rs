@@ -5,8 +5,10 @@ mod built_in;
 mod conditions;
 mod fairness;
 mod format;
+mod gradebooks;
 mod homework;
 mod judge;
+mod platforms;
 mod roster;
 mod variants;
 

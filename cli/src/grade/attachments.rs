@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
-use glassraft_core::task::homework::attachment;
+use glassraft_lessons::task::homework::{attachment, date_of};
 
 use super::archives::{Archives, write};
 
@@ -23,13 +23,14 @@ pub(super) fn gather(paths: &[PathBuf], archives: &mut Archives) -> anyhow::Resu
             None => gathered.push(path.clone()),
         }
     }
-    for (student, files) in by_student {
+    for (student, mut files) in by_student {
         if let [(only, _)] = files[..] {
             gathered.push(only.to_owned());
             continue;
         }
         let folder = archives.new_folder()?.join(student);
-        // The names are sorted, so a later attempt replaces an earlier one.
+        // A later attempt replaces an earlier one. Without dates, the names are in that order.
+        files.sort_by_key(|(path, _)| date_of(path.file_name()?.to_str()?));
         for (path, original) in files {
             std::fs::read(path)
                 .and_then(|bytes| write(&folder.join(original), &bytes))

@@ -13,6 +13,7 @@ use crate::arguments::value;
 use crate::output::Output;
 use crate::roster;
 
+use super::gradebook::Target;
 use super::verdicts::{print_rows, print_summary, printable};
 
 /// Checks the links in some files. Returns whether every student has solved everything.
@@ -22,30 +23,57 @@ pub(super) fn check(
     matches: &ArgMatches,
     output: &mut Output,
 ) -> anyhow::Result<bool> {
-    let (target, task_name): (Option<String>, Option<String>) =
-        (value(matches, "output"), value(matches, "task"));
+    let [chosen, task_name, export]: [Option<String>; 3] =
+        ["output", "task", "gradebook"].map(|name| value(matches, name));
+    let beside_export = |path: &String| {
+        format!(
+            "{}-filled.csv",
+            Path::new(path).with_extension("").display()
+        )
+    };
+    let target = chosen
+        .clone()
+        .or_else(|| export.as_ref().map(beside_export));
     if let Some(path) = &target {
-        check_target(path, files.iter().chain(&task_name))?;
+        check_target(path, files.iter().chain(&task_name).chain(&export))?;
+        if chosen.is_none() && Path::new(path).exists() {
+            bail!("{path} exists already; name it with --output to replace it");
+        }
     }
     let as_csv = matches.get_flag("csv");
     let class = roster::read(files, matches)?;
     for note in &class.notes {
         eprintln!("glassraft: {}", printable(&note.to_string()));
     }
-    let (is_solved, spreadsheet) = match task {
+    let ((is_solved, spreadsheet), gradebook) = match task {
         Some(source) if is_assignment(source.text()) => {
             let assignment =
                 Assignment::parse(source.text()).context(task_name.unwrap_or_default())?;
-            mark_assignment(Gradebook::new(assignment, class), as_csv, output)
+            let wanted = Target::choose(&assignment.title, matches)?;
+            let mut book = Gradebook::new(assignment, class);
+            (
+                mark_assignment(&mut book, as_csv, output),
+                wanted.map(|file| (file, book.results())),
+            )
         }
         single => {
-            let marking = Marking::of(class, single).map_err(|reason| anyhow!(reason))?;
-            mark_task(marking, as_csv, output)
+            let mut marking = Marking::of(class, single).map_err(|reason| anyhow!(reason))?;
+            let wanted = Target::choose(marking.title().unwrap_or_default(), matches)?;
+            (
+                mark_task(&mut marking, as_csv, output),
+                wanted.map(|file| (file, marking.results())),
+            )
         }
     };
     if let Some(path) = target {
         output.flush()?;
-        std::fs::write(&path, spreadsheet).with_context(|| format!("cannot write {path}"))?;
+        let bytes = gradebook.map_or(Ok(spreadsheet.into_bytes()), |(file, results)| {
+            file.fill(&results)
+        })?;
+        std::fs::write(&path, bytes).with_context(|| format!("cannot write {path}"))?;
+        if export.is_some() {
+            eprintln!("glassraft: The filled gradebook was saved as {path}.");
+        }
     }
     Ok(is_solved)
 }
@@ -82,7 +110,7 @@ fn with_progress(total: usize, mut work: impl FnMut() -> usize) {
     }
 }
 
-fn mark_task(mut marking: Marking, as_csv: bool, output: &mut Output) -> (bool, String) {
+fn mark_task(marking: &mut Marking, as_csv: bool, output: &mut Output) -> (bool, String) {
     let title = marking.title().unwrap_or_default();
     let heading = printable(&format!("Task: {title} ({})", marking.origin()));
     with_progress(marking.total(), || {
@@ -104,7 +132,7 @@ fn mark_task(mut marking: Marking, as_csv: bool, output: &mut Output) -> (bool, 
     (is_solved, marking.to_spreadsheet())
 }
 
-fn mark_assignment(mut book: Gradebook, as_csv: bool, output: &mut Output) -> (bool, String) {
+fn mark_assignment(book: &mut Gradebook, as_csv: bool, output: &mut Output) -> (bool, String) {
     with_progress(book.total(), || {
         book.advance(|| true);
         book.rows().len()
@@ -118,7 +146,7 @@ fn mark_assignment(mut book: Gradebook, as_csv: bool, output: &mut Output) -> (b
     if as_csv {
         write!(output, "{spreadsheet}");
     } else {
-        print_marks(&book, output);
+        print_marks(book, output);
     }
     let full = Some(book.assignment().points());
     (

@@ -1,6 +1,7 @@
 //! `glassraft task`: lists and verifies tasks and assignments, and checks the homework of a class.
 
 mod check;
+mod gradebook;
 mod verdicts;
 mod verify;
 
@@ -66,7 +67,11 @@ fn check_arguments() -> Vec<Arg> {
         option("task", "NAME|FILE").alias("assignment").value_hint(ValueHint::AnyPath).help(
             "Check the links against this task or assignment. The default is the task that most of the links refer to.",
         ),
-        option("output", "FILE.csv").value_hint(ValueHint::FilePath).help("Also save the marks as a table for Excel or for your learning platform."),
+        option("output", "FILE.csv").value_hint(ValueHint::FilePath).help("Also save the marks as a table for Excel, or with --gradebook, save the filled gradebook."),
+        option("gradebook", "EXPORT.csv").value_hint(ValueHint::FilePath).help(
+            "Fill the marks into a copy of this gradebook from Moodle, Canvas or Brightspace, which the platform can import. Without --output, the copy is EXPORT-filled.csv.",
+        ),
+        option("gradebook-column", "COLUMN").help("Fill the column with this heading, letter or number. The default is the one with the assignment's title."),
         switch("csv").help("Print the marks as CSV."),
     ];
     arguments.extend(roster::arguments());

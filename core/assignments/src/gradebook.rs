@@ -5,20 +5,18 @@ use std::rc::Rc;
 
 use glassraft_base::shorten;
 use glassraft_lessons::task::TaskSource;
-use glassraft_lessons::task::homework::{Roster, Student};
+use glassraft_lessons::task::homework::{Earned, Results, Roster, Student};
 use glassraft_lessons::task::review::{Dialect, Likeness, Person, Review, SeenRuns};
 
 use crate::assignment::Assignment;
 use crate::marks::{Mark, Status, StudentMarks};
+use crate::newest::{MAX_QUOTED_CHARS, Newest, newest};
 use crate::ownership::{Claim, Owners};
 use crate::part::Points;
 use crate::work::Work;
 
 /// The most characters that a cell of Excel holds. A longer link is left out of the table.
 const MAX_CELL_CHARS: usize = 32_000;
-
-/// The longest text from a link that a note quotes.
-const MAX_QUOTED_CHARS: usize = 60;
 
 /// The table of students by parts. It is filled in slices, so that a page stays responsive.
 pub struct Gradebook {
@@ -55,9 +53,10 @@ impl Gradebook {
     pub fn new(assignment: Assignment, roster: Roster) -> Self {
         let claims = roster.students.iter().map(|student| Claim {
             person: Rc::new(Person::new(student.line, &student.name, &student.identity)),
-            typed: work_of(&assignment, student)
+            is_unlisted: student.is_unlisted,
+            typed: newest(&assignment, student)
                 .ok()
-                .map(|(work, _)| work.student().to_owned()),
+                .map(|found| found.work.student().to_owned()),
         });
         Self {
             owners: Owners::new(claims.collect()),
@@ -176,12 +175,36 @@ impl Gradebook {
         dialect.write(&table)
     }
 
+    /// The grade of each student, for a platform's gradebook.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn results(&self) -> Results {
+        let (mut roster, mut earned) = (self.roster.clone(), vec![Earned::Undecided; self.total()]);
+        for ((row, student), own) in self.rows.iter().zip(&mut roster.students).zip(&mut earned) {
+            student.name.clone_from(&row.name);
+            *own = match (row.grade(), Work::from_fragment(&row.link)) {
+                (Some(points), Some(Ok(work))) => Earned::Points(points.0, work.recency().0),
+                (_, None) if row.status != Status::Error => Earned::Missing,
+                _ => Earned::Undecided,
+            };
+        }
+        Results {
+            title: self.assignment.title.clone(),
+            out_of: Some(self.assignment.points().0),
+            roster,
+            earned,
+        }
+    }
+
     fn begin_student(&mut self) {
         let student = &self.roster.students[self.rows.len()];
-        let found = work_of(&self.assignment, student);
+        let found = newest(&self.assignment, student);
         let (status, note) = match &found {
             Ok(_) => self.owners.judge(self.rows.len()),
-            Err((status, reason)) => (*status, Some(reason.clone())),
+            Err((status, reason)) => match self.owners.stray_link(self.rows.len()) {
+                Some(note) if *status == Status::Missing => (Status::Unconfirmed, Some(note)),
+                _ => (*status, Some(reason.clone())),
+            },
         };
         let mut row = StudentMarks {
             line: student.line,
@@ -191,7 +214,7 @@ impl Gradebook {
             notes: Vec::from_iter(note),
             link: String::new(),
         };
-        let Ok((work, link)) = found else {
+        let Ok(Newest { work, link, damage }) = found else {
             return self.rows.push(row);
         };
         link.clone_into(&mut row.link);
@@ -203,10 +226,12 @@ impl Gradebook {
         }
         if student.links.len() > 1 {
             row.notes.push(format!(
-                "of {} links, the last one with work on this assignment was marked",
+                "of {} links, the newest one with work on this assignment was marked",
                 student.links.len()
             ));
         }
+        row.notes
+            .extend(damage.map(|reason| format!("another link may be newer, but {reason}")));
         let parts = self.assignment.parts.iter();
         let variants: Vec<u64> = parts
             .map(|part| self.assignment.variant(work.student(), part))
@@ -301,28 +326,4 @@ impl Gradebook {
             row.note_on(index, &note);
         }
     }
-}
-
-/// The last of a student's links that has work on the assignment, or why there is none.
-fn work_of<'a>(
-    assignment: &Assignment,
-    student: &'a Student,
-) -> Result<(Work, &'a str), (Status, String)> {
-    let mut problem = None;
-    for link in student.links.iter().rev() {
-        match Work::from_fragment(link) {
-            Some(Ok(work)) if work.is_on(&assignment.title) => return Ok((work, link)),
-            Some(Ok(work)) => {
-                let title = shorten(work.title(), MAX_QUOTED_CHARS);
-                problem = Some(format!("the link belongs to the assignment “{title}”"));
-            }
-            Some(Err(reason)) => problem = Some(reason),
-            None => {}
-        }
-    }
-    Err(match problem.or_else(|| student.problem.clone()) {
-        Some(reason) => (Status::Error, reason),
-        None if student.links.is_empty() => (Status::Missing, "no link was handed in".to_owned()),
-        None => (Status::Error, "this is not the link from `Hand in' at the end of the assignment; ask the student for that one".to_owned()),
-    })
 }

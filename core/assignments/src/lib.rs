@@ -13,6 +13,7 @@
 mod assignment;
 mod gradebook;
 mod marks;
+mod newest;
 mod ownership;
 mod parse;
 mod part;

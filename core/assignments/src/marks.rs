@@ -9,7 +9,7 @@ pub enum Status {
     Marked,
     /// The student has handed in no link.
     Missing,
-    /// It was marked, but the table does not confirm that the name in the link is this student's.
+    /// The table does not confirm that the name in the link is this student's, or a link in another row may be theirs.
     Unconfirmed,
     /// The link was made for another student in the table.
     Copy,

@@ -14,6 +14,8 @@ const TELLING_LINKS: usize = 3;
 pub(crate) struct Claim {
     pub(crate) person: Rc<Person>,
     pub(crate) typed: Option<String>,
+    /// Whether the class list lacks the row, which may then be a listed student's file under an odd name.
+    pub(crate) is_unlisted: bool,
 }
 
 /// The claims of a class.
@@ -62,6 +64,20 @@ impl Owners {
         &self.claims[row].person
     }
 
+    /// For a row without a link: a note if a link for its student is in a row that the class list lacks.
+    pub(crate) fn stray_link(&self, row: usize) -> Option<String> {
+        let mut claiming = self
+            .person(row)
+            .names()
+            .filter_map(|name| self.claimed_by.get(&name.key()))
+            .flatten();
+        let other = claiming.find(|other| self.claims[**other].is_unlisted)?;
+        Some(format!(
+            "the link on line {} was made for this student",
+            self.person(*other).line()
+        ))
+    }
+
     /// The status that the name in a row's link gives it, and a note unless all is as expected.
     pub(crate) fn judge(&self, row: usize) -> (Status, Option<String>) {
         let (person, fit) = (self.person(row), self.fits[row]);
@@ -89,7 +105,9 @@ impl Owners {
         let better = sharing.clone().filter(|other| self.fits[*other] > fit);
         let mut owners = named.filter(|_| fit < Fit::Exact).chain(better);
         if let Some(owner) = owners.find(|other| sameness(*other) != Sameness::Same) {
-            let is_certain = fit == Fit::None && sameness(owner) == Sameness::Different;
+            let is_certain = fit == Fit::None
+                && sameness(owner) == Sameness::Different
+                && !(self.claims[row].is_unlisted && self.claims[owner].typed.is_none());
             let status = if is_certain {
                 Status::Copy
             } else {

@@ -209,6 +209,21 @@ impl Work {
         }))
     }
 
+    /// The greater, the newer the copy. Runs carry no time, but a later copy never holds fewer goals.
+    pub(crate) fn recency(&self) -> (u64, usize) {
+        let times = self
+            .entries
+            .iter()
+            .flat_map(|entry| [entry.answer.at_ms, entry.explanation.at_ms]);
+        (
+            times.fold(self.assignment.at_ms, u64::max),
+            self.entries
+                .iter()
+                .map(|entry| entry.held)
+                .fold(0, usize::saturating_add),
+        )
+    }
+
     /// The variants for which it has a run or an answer.
     pub(crate) fn attempted(&self) -> impl Iterator<Item = u64> {
         let filled = self

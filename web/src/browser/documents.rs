@@ -4,6 +4,7 @@ use glassraft_core::task::homework::{Content, Document};
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
 
 use super::environment::error_text;
 use super::folders::ChosenFile;
@@ -62,6 +63,16 @@ pub(crate) async fn open_documents(
     }
     serde_json::from_str(&files.finish().map_err(refused)?)
         .map_err(|error| OpenError::Refused(error.to_string()))
+}
+
+/// The bytes of a single file, and what they decode to.
+pub(crate) async fn open_with_bytes(file: File) -> Result<(Vec<u8>, Vec<Document>), OpenError> {
+    let chosen = [ChosenFile {
+        path: file.name(),
+        file: Ok(Some(file)),
+    }];
+    let bytes = read(&chosen[0]).await.map_err(OpenError::Refused)?;
+    Ok((bytes.to_vec(), open_documents(&chosen, None).await?))
 }
 
 async fn read(chosen: &ChosenFile) -> Result<Uint8Array, String> {

@@ -43,6 +43,21 @@ summary = { $links ->
 # save = Save as CSV
 save = Als CSV speichern
 
+# fill-gradebook = Fill a gradebook
+fill-gradebook = Notenliste ausfüllen
+
+# gradebook-note = Open the CSV file that you exported from Moodle, Canvas or Brightspace.
+gradebook-note = Öffne die CSV-Datei, die du aus Moodle, Canvas oder Brightspace exportiert hast.
+
+# column = Column
+column = Spalte
+
+# choose-column = choose one
+choose-column = bitte wählen
+
+# save-gradebook = Save the gradebook
+save-gradebook = Notenliste speichern
+
 # results = Results
 results = Ergebnisse
 

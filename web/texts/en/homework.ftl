@@ -20,6 +20,11 @@ summary = { $links ->
    *[other] { $errors } errors
 }
 save = Save as CSV
+fill-gradebook = Fill a gradebook
+gradebook-note = Open the CSV file that you exported from Moodle, Canvas or Brightspace.
+column = Column
+choose-column = choose one
+save-gradebook = Save the gradebook
 
 # The table
 results = Results

@@ -46,6 +46,21 @@ summary = { $links ->
 # save = Save as CSV
 save = Guardar en CSV
 
+# fill-gradebook = Fill a gradebook
+fill-gradebook = Rellenar calificaciones
+
+# gradebook-note = Open the CSV file that you exported from Moodle, Canvas or Brightspace.
+gradebook-note = Abre el archivo CSV que exportaste de Moodle, Canvas o Brightspace.
+
+# column = Column
+column = Columna
+
+# choose-column = choose one
+choose-column = elige una
+
+# save-gradebook = Save the gradebook
+save-gradebook = Guardar calificaciones
+
 # results = Results
 results = Resultados
 

@@ -46,6 +46,21 @@ summary = { $links ->
 # save = Save as CSV
 save = Exporter en CSV
 
+# fill-gradebook = Fill a gradebook
+fill-gradebook = Remplir un carnet de notes
+
+# gradebook-note = Open the CSV file that you exported from Moodle, Canvas or Brightspace.
+gradebook-note = Ouvrez le fichier CSV exporté de Moodle, Canvas ou Brightspace.
+
+# column = Column
+column = Colonne
+
+# choose-column = choose one
+choose-column = à choisir
+
+# save-gradebook = Save the gradebook
+save-gradebook = Enregistrer le carnet
+
 # results = Results
 results = Résultats
 

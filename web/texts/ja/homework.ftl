@@ -37,6 +37,21 @@ summary = { $links }行：達成{ $solved }、未達成{ $open }、重複{ $copi
 # save = Save as CSV
 save = CSVで保存
 
+# fill-gradebook = Fill a gradebook
+fill-gradebook = 成績表に記入
+
+# gradebook-note = Open the CSV file that you exported from Moodle, Canvas or Brightspace.
+gradebook-note = Moodle、Canvas、BrightspaceからエクスポートしたCSVファイルを開いてください。
+
+# column = Column
+column = 列
+
+# choose-column = choose one
+choose-column = 選択してください
+
+# save-gradebook = Save the gradebook
+save-gradebook = 成績表を保存
+
 # results = Results
 results = 結果
 

@@ -46,6 +46,21 @@ summary = { $links ->
 # save = Save as CSV
 save = Salvar em CSV
 
+# fill-gradebook = Fill a gradebook
+fill-gradebook = Preencher livro de notas
+
+# gradebook-note = Open the CSV file that you exported from Moodle, Canvas or Brightspace.
+gradebook-note = Abra o arquivo CSV que você exportou do Moodle, Canvas ou Brightspace.
+
+# column = Column
+column = Coluna
+
+# choose-column = choose one
+choose-column = escolha uma
+
+# save-gradebook = Save the gradebook
+save-gradebook = Salvar livro de notas
+
 # results = Results
 results = Resultados
 

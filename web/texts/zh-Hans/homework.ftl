@@ -37,6 +37,21 @@ summary = 共 { $links } 行：完成 { $solved }，未完成 { $open }，雷同
 # save = Save as CSV
 save = 保存为 CSV
 
+# fill-gradebook = Fill a gradebook
+fill-gradebook = 填写成绩册
+
+# gradebook-note = Open the CSV file that you exported from Moodle, Canvas or Brightspace.
+gradebook-note = 请打开从 Moodle、Canvas 或 Brightspace 导出的 CSV 文件。
+
+# column = Column
+column = 列
+
+# choose-column = choose one
+choose-column = 请选择
+
+# save-gradebook = Save the gradebook
+save-gradebook = 保存成绩册
+
 # results = Results
 results = 结果
 

@@ -44,10 +44,10 @@ pub(super) fn row(student: &StudentMarks) -> Html {
         .filter(|(_, mark)| !mark.explanation.is_empty());
     html! {
         <tr data-verdict={format!("{:?}", student.status)}>
-            <td>{ student.line }</td>
+            <td data-label={homework::line()}>{ student.line }</td>
             <td>{ &student.name }</td>
-            { for student.marks.iter().map(|mark| cell(mark.points, mark.link.as_deref())) }
-            { cell(student.grade(), Some(&*student.link).filter(|link| !link.is_empty())) }
+            { for (1..).zip(&student.marks).map(|(number, mark)| cell(format!("{number}."), mark.points, mark.link.as_deref())) }
+            { cell(assignment::grade().to_owned(), student.grade(), Some(&*student.link).filter(|link| !link.is_empty())) }
             <td class="verdict">{ words::learn::status(student.status) }</td>
             <td class="notes">
                 { for student.notes.iter().map(|note| html! { <p>{ note }</p> }) }
@@ -57,11 +57,11 @@ pub(super) fn row(student: &StudentMarks) -> Html {
     }
 }
 
-/// Points, which lead to the work that has earned them.
-fn cell(points: Option<Points>, link: Option<&str>) -> Html {
+/// Points, which lead to the work that has earned them. On a phone, the label takes the place of the heading.
+fn cell(label: String, points: Option<Points>, link: Option<&str>) -> Html {
     let text = points.map_or_else(|| "–".to_owned(), words::learn::points);
     html! {
-        <td class="points">
+        <td class="points" data-label={label}>
             if let Some(fragment) = link {
                 <a href={browser::address_with(fragment)} target="_blank" rel="noopener">{ text }</a>
             } else {

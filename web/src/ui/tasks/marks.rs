@@ -6,6 +6,7 @@ use std::rc::Rc;
 use glassraft_core::assignment::{Assignment, Gradebook, is_assignment};
 use glassraft_core::task::TaskSource;
 use glassraft_core::task::homework::{Marking, Roster};
+use glassraft_lessons::task::homework::Results;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
@@ -13,6 +14,7 @@ use crate::browser;
 use crate::texts::{self, phrase};
 use crate::ui::widgets::{Button, PtrEq};
 
+use super::export::FillGradebook;
 use super::{gradebook, verdicts};
 
 /// How long links are replayed at a time, in ms. In between, the page draws and takes clicks.
@@ -69,6 +71,13 @@ impl Check {
             browser::download("homework.csv", "text/csv", csv.as_bytes());
         });
         html! { <><p role="status">{ text }</p><Button test_id="save-marks" label={texts::homework::save()} onclick={save} /></> }
+    }
+
+    fn results(&self) -> Results {
+        match self {
+            Self::Task(marking) => marking.results(),
+            Self::Assignment(book) => book.results(),
+        }
     }
 
     fn table(&self) -> Html {
@@ -134,6 +143,7 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
                     if is_running { <Button test_id="homework-cancel" label={texts::homework::cancel()} onclick={cancel} /> }
                 }
             </div>
+            if done == links { <FillGradebook results={PtrEq(Rc::new(check.results()))} /> }
             // Drawing a growing table after each slice would take longer than the marking.
             if !is_running { { check.table() } }
         </section>

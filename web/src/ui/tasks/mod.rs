@@ -1,5 +1,6 @@
 //! Tasks: the panel of the one that is open, handing it in, and checking what a class has handed in.
 
+mod export;
 mod goals;
 mod gradebook;
 mod hand_in;

@@ -35,11 +35,11 @@ pub(super) fn headings() -> Vec<String> {
 pub(super) fn row(judged: &Row) -> Html {
     html! {
         <tr data-verdict={format!("{:?}", judged.verdict)}>
-            <td>{ judged.line }</td>
+            <td data-label={homework::line()}>{ judged.line }</td>
             <td>{ &judged.name }</td>
             <td class="verdict">{ words::learn::verdict(judged.verdict) }</td>
-            <td>{ judged.actions }</td>
-            <td>{ &judged.note }</td>
+            <td data-label={homework::actions()}>{ judged.actions }</td>
+            <td class="notes">{ &judged.note }</td>
             <td>
                 if judged.verdict != Verdict::Error && !judged.link.is_empty() {
                     <a href={browser::address_with(&judged.link)} target="_blank" rel="noopener">{ homework::open_run() }</a>

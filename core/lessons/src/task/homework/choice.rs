@@ -14,7 +14,7 @@ const ASSIGNMENT: &str =
 
 /// The task that most links name, and a sentence about this choice. Texts that differ only in their prose count as one.
 /// A student can put another task into a link, so a text is taken only if several links have it, and more than half of
-/// all. A built-in task needs half of the links that name any task.
+/// all. A built-in task needs half of all links, and more than any other built-in one.
 pub(super) fn most_named(students: &[Student]) -> Result<(TaskSource, String), String> {
     // A student has one vote, however many links the row has.
     let links = students.iter().filter_map(|student| student.links.first());
@@ -41,10 +41,20 @@ pub(super) fn most_named(students: &[Student]) -> Result<(TaskSource, String), S
             }
         }
     }
-    let votes: usize = groups.iter().map(|(.., count)| count).sum();
+    let has_half = |(source, _, count): &&(TaskSource, u32, usize)| {
+        matches!(source, TaskSource::BuiltIn(_)) && 2 * count >= total
+    };
+    let is_tied = groups.iter().filter(has_half).count() > 1;
+    let question = match groups.first() {
+        Some((TaskSource::BuiltIn(task), _, count)) => format!(
+            "{} is named by only {count} of {total} links, so {UNKNOWN}",
+            task.name
+        ),
+        _ => UNKNOWN.to_owned(),
+    };
     let chosen = groups.into_iter().find_map(|(source, _, count)| {
         let origin = match &source {
-            TaskSource::BuiltIn(task) if 2 * count >= votes => format!("{}, named by {count} of {total} links", task.name),
+            TaskSource::BuiltIn(task) if 2 * count >= total && !is_tied => format!("{}, named by {count} of {total} links", task.name),
             TaskSource::Text(_) if count > 1 && 2 * count > total => format!(
                 "the task embedded in {count} of {total} links; supply the task file to be sure that it is yours"
             ),
@@ -52,7 +62,7 @@ pub(super) fn most_named(students: &[Student]) -> Result<(TaskSource, String), S
         };
         Some((source, origin))
     });
-    chosen.ok_or_else(|| UNKNOWN.to_owned())
+    chosen.ok_or(question)
 }
 
 /// Whether a link is that of an assignment, or of a student's work on one.

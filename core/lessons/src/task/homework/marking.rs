@@ -10,7 +10,7 @@ use crate::task::{Task, TaskSource};
 
 use super::choice;
 use super::row::{HEADINGS, Row, Verdict};
-use super::{Roster, Student};
+use super::{Earned, Results, Roster, Student};
 
 /// The longest list of deeds in a note.
 const MAX_DEEDS_CHARS: usize = 70;
@@ -182,6 +182,33 @@ impl Marking {
         dialect.write(&table)
     }
 
+    /// The credit of each student's newest link. If the input has no dates, links that earn different credit leave it open.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn results(&self) -> Results {
+        let mut earned = vec![None; self.roster.students.len()];
+        for (((student, _), row), credit) in self.hand_ins.iter().zip(&self.rows).zip(&self.credits)
+        {
+            let own = match credit {
+                _ if row.verdict == Verdict::Open && row.actions.is_none() => Earned::Missing,
+                Some(share) => Earned::Points(*share, 0),
+                None => Earned::Undecided,
+            };
+            let is_open = self.roster.students[*student].date.is_none()
+                && earned[*student].is_some_and(|earlier| earlier != own);
+            earned[*student] = Some(if is_open { Earned::Undecided } else { own });
+        }
+        Results {
+            title: self.task.title().to_owned(),
+            out_of: None,
+            roster: self.roster.clone(),
+            earned: earned
+                .into_iter()
+                .map(|own| own.unwrap_or(Earned::Undecided))
+                .collect(),
+        }
+    }
+
     fn table(&self) -> Vec<Vec<String>> {
         let mut table = vec![HEADINGS.map(str::to_owned).to_vec()];
         table.extend(self.rows.iter().map(Row::cells));
@@ -231,7 +258,13 @@ impl Marking {
         let (student, link) = self.hand_in(self.rows.len());
         match (link, &student.problem) {
             ("", Some(problem)) => Err(Finding::error(problem)),
-            ("", None) => Err(Finding::without_run(Verdict::Open, "no link was handed in")),
+            ("", None) => Err(match student.doubt() {
+                Some(doubt) => Finding {
+                    credit: None,
+                    ..Finding::without_run(Verdict::Open, doubt)
+                },
+                None => Finding::without_run(Verdict::Open, "no link was handed in"),
+            }),
             _ => self.review(link),
         }
     }

@@ -1,5 +1,7 @@
 //! Compares the names and numbers by which students are known.
 
+use super::accents::{transliterated, without_accents};
+
 /// The longest name or number of a student. A student cannot type more, and a longer one in a teacher's table is
 /// shortened. Variants derive from this many characters of a name, so the number must not change.
 pub const MAX_STUDENT_CHARS: usize = 200;
@@ -50,21 +52,65 @@ impl Name {
         sorted.join(" ")
     }
 
-    /// Chinese and Japanese names are written with or without a space.
-    fn equals(&self, other: &Self) -> bool {
-        let reversed = |name: &Self| {
-            name.words
-                .iter()
-                .rev()
-                .map(String::as_str)
-                .collect::<String>()
+    /// The words without spaces, beginning with each of them in turn. Chinese and Japanese names need no space, and Canvas
+    /// makes `vandamjan` of Jan van Dam.
+    fn joined(&self) -> impl Iterator<Item = String> {
+        (0..self.words.len())
+            .map(|first| self.words[first..].concat() + &self.words[..first].concat())
+    }
+
+    pub(crate) fn words(&self) -> &[String] {
+        &self.words
+    }
+
+    /// Two names that are [equal](Self::equals) have one of these texts in common.
+    pub(crate) fn forms(&self) -> Vec<String> {
+        let reversed = self.words.iter().rev().map(String::as_str).collect();
+        self.joined()
+            .chain([reversed, self.key()])
+            .filter(|form| !form.is_empty())
+            .collect()
+    }
+
+    /// The name in the two ways in which accents are left out.
+    pub(crate) fn in_ascii(&self) -> [Self; 2] {
+        [without_accents, transliterated].map(|spell| Self {
+            words: self.words.iter().map(|word| spell(word)).collect(),
+        })
+    }
+
+    pub(crate) fn equals(&self, other: &Self) -> bool {
+        let is_spelled = |name: &Self, whole: &Self| name.forms().contains(&whole.words.concat());
+        !self.words.is_empty()
+            && (self.key() == other.key() || is_spelled(self, other) || is_spelled(other, self))
+    }
+
+    /// Whether they are equal apart from accents.
+    pub(crate) fn is_spelled_like(&self, other: &Self) -> bool {
+        self.in_ascii()
+            .iter()
+            .zip(&other.in_ascii())
+            .any(|(own, theirs)| own.equals(theirs))
+    }
+
+    /// Whether they differ at most by missing words, accents and typing errors.
+    pub(crate) fn resembles(&self, other: &Self) -> bool {
+        self.is_part_of(other)
+            || other.is_part_of(self)
+            || self.is_within(other)
+            || other.is_within(self)
+            || self.is_spelled_like(other)
+    }
+
+    /// Whether a name without spaces has this one's words, and perhaps a middle name after them.
+    fn is_within(&self, other: &Self) -> bool {
+        let ([_, _, ..], [whole]) = (&self.words[..], &other.words[..]) else {
+            return false;
         };
-        let (own, theirs) = (self.words.concat(), other.words.concat());
-        !own.is_empty()
-            && (self.key() == other.key()
-                || own == theirs
-                || own == reversed(other)
-                || theirs == reversed(self))
+        let begins = |own: String| {
+            without_accents(whole).starts_with(&without_accents(&own)) || are_alike(&own, whole)
+        };
+        !whole.contains(char::is_numeric) && self.joined().any(begins)
     }
 
     fn is_part_of(&self, other: &Self) -> bool {
@@ -196,7 +242,7 @@ impl Person {
             .any(|name| name.equals(typed))
         {
             Fit::Exact
-        } else if self.name.is_part_of(typed) || known.any(|name| typed.is_part_of(name)) {
+        } else if self.name.resembles(typed) || known.any(|name| typed.is_part_of(name)) {
             Fit::Near
         } else {
             Fit::None

@@ -1,5 +1,8 @@
 //! Writes marks as CSV in which students' text stays text.
 
+/// The signs that begin a formula. Numbers and some East Asian versions of Excel also accept their wide and small forms.
+const FORMULA_SIGNS: &str = "=+-@＝＋－＠﹦﹢﹣﹫−";
+
 /// A form of CSV.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialect {
@@ -59,8 +62,10 @@ fn inert(cell: &str, other: char) -> String {
     let line = cell.replace(char::is_control, " ");
     let parts = line.split_inclusive(other).flat_map(|part| {
         let is_formula = part
-            .trim_start_matches([' ', '"'])
-            .starts_with(['=', '+', '-', '@']);
+            .trim_start_matches(|sign: char| {
+                sign.is_whitespace() || "\"\u{feff}\u{200b}".contains(sign)
+            })
+            .starts_with(|sign| FORMULA_SIGNS.contains(sign));
         [if is_formula { "'" } else { "" }, part]
     });
     parts.collect()

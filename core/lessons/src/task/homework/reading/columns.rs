@@ -3,6 +3,7 @@
 use super::document::Overrides;
 use super::grid::Record;
 use super::headings::MAX_COLUMNS;
+use super::platforms;
 use super::roster::{MAX_HEADINGS, quoted};
 use super::vocabulary::{self, Kind, Meaning};
 
@@ -78,6 +79,10 @@ fn meanings(headings: Option<&Record>, rows: &[Record], width: usize) -> Vec<Opt
             .count();
         match headings.and_then(|row| vocabulary::meaning(row.text(column))) {
             Some(known) if known.is_exact => Some(known),
+            // `Group project (880)` heads marks, and no group.
+            _ if headings.is_some_and(|row| platforms::item(row.text(column)).is_some()) => {
+                guess(Kind::Other)
+            }
             _ if 8 * links > filled(column).count() => guess(Kind::Answer),
             _ if mostly(column, vocabulary::is_mail) => guess(Kind::Mail),
             _ if mostly(column, is_prose) => guess(Kind::Other),
@@ -162,7 +167,11 @@ fn name_sets(meanings: &[Option<Meaning>]) -> Vec<Vec<usize>> {
 }
 
 /// The columns in a list of headings, letters or numbers.
-fn named(list: &str, headings: Option<&Record>, width: usize) -> Result<Vec<usize>, String> {
+pub(super) fn named(
+    list: &str,
+    headings: Option<&Record>,
+    width: usize,
+) -> Result<Vec<usize>, String> {
     if list.trim().is_empty() {
         return Ok(Vec::new());
     }

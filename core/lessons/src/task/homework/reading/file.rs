@@ -4,9 +4,11 @@ use glassraft_base::stdio::clean_text;
 use glassraft_base::wording;
 use glassraft_share::scenario::MAX_FILE_BYTES;
 
+use crate::task::review::Name;
+
 use super::document::{Content, Document, Overrides};
 use super::grid::{self, Record};
-use super::roster::{Roster, quoted};
+use super::roster::{ENTRIES, Roster, Student, quoted};
 use super::wrapping::Unwrapped;
 use super::{delimited, html, json, links, list, table};
 
@@ -114,6 +116,25 @@ fn read_tables(
     tables.retain(|(_, rows)| !rows.is_empty());
     let mut roster = Roster::empty();
     for (name, rows) in &tables {
+        if let Some(owner) = owner_of_sheet(name, rows, &roster) {
+            let found = links::distinct(
+                rows.iter()
+                    .flat_map(|row| &row.cells)
+                    .flat_map(|cell| cell.links.clone()),
+            );
+            let students = vec![Student {
+                source: ENTRIES,
+                ..Student::new(1, &owner, found)
+            }];
+            roster.append(
+                Roster {
+                    students,
+                    ..Roster::empty()
+                },
+                None,
+            )?;
+            continue;
+        }
         let part = match single_column(rows) {
             Some(text) => read_plain(&text, overrides)?,
             None => table::read(rows, overrides)?,
@@ -128,6 +149,54 @@ fn read_tables(
         }
     }
     Ok(roster)
+}
+
+/// The student whose work a sheet holds. After its overview, ILIAS has a sheet for each participant, whose title ends with
+/// the name. The name of the sheet itself may be shortened, or numbered if two participants share it.
+fn owner_of_sheet(sheet: &str, rows: &[Record], overview: &Roster) -> Option<String> {
+    let title = rows
+        .first()
+        .filter(|row| row.filled().count() == 1)
+        .and_then(|row| row.filled().next())
+        .unwrap_or_default();
+    let listed = || {
+        overview
+            .students
+            .iter()
+            .filter(|student| student.source != ENTRIES && student.links.is_empty())
+            .map(|student| &*student.name)
+    };
+    let stem = sheet.trim_end_matches(|sign: char| !sign.is_alphabetic());
+    let in_title = title
+        .find(stem)
+        .filter(|_| !stem.is_empty())
+        .map(|start| &title[start..]);
+    let is_listed = |name: &&str| {
+        let wanted = Name::new(name).key();
+        listed().any(|known| known == *name)
+            || !wanted.is_empty() && listed().any(|known| Name::new(known).key() == wanted)
+    };
+    let ending = || {
+        listed()
+            .filter(|name| {
+                name.contains(' ')
+                    && title
+                        .strip_suffix(name)
+                        .is_some_and(|start| start.ends_with(' '))
+            })
+            .max_by_key(|name| name.len())
+    };
+    // A title such as `Results of pass 1 for Brandt, Ada` needs no overview.
+    let alone = in_title.filter(|name| {
+        name.contains(", ") && !name.contains(char::is_numeric) && title.contains(char::is_numeric)
+    });
+    in_title
+        .into_iter()
+        .chain([sheet])
+        .find(is_listed)
+        .or_else(ending)
+        .or(alone)
+        .map(str::to_owned)
 }
 
 /// The lines of a sheet into which a list was pasted, or a CSV file that the spreadsheet did not split.

@@ -1,38 +1,23 @@
-//! Decides which files and folders belong to one student, and which hold a whole class.
+//! Accounts for each file of the input: as a student's work, as a list of the class, or as a platform's own.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use glassraft_base::wording;
 
-use crate::task::TaskSource;
+use crate::task::review::Name;
 
 use super::document::{Content, Document, Overrides};
-use super::platforms::{self, Owner};
-use super::roster::{Roster, Student, printable};
-use super::vocabulary::{self, Kind};
-use super::{file, links};
+use super::platforms::{self, OwnFile, Owner};
+use super::roster::{ENTRIES, Roster, Student, printable};
+use super::tree::{Entry, Listing, are_groups, is_generic, is_personal, tree};
+use super::{file, joining, links};
 
-/// The number of nested folders that are told apart.
-const MAX_DEPTH: usize = 32;
-
-/// A file, or a folder or archive with its content.
-struct Entry<'a> {
-    name: &'a str,
-    path: &'a str,
-    /// `None` for a folder.
-    document: Option<&'a Document>,
-    children: Vec<Entry<'a>>,
-    /// The links anywhere inside.
-    links: Vec<String>,
-}
-
-/// Whom the content of a file names.
-#[derive(PartialEq)]
-enum Listing {
-    Nobody,
-    /// Probably someone, which counts for more than the name of the file but for less than that of its folder.
-    Someone,
-    Class,
+struct Reader<'a> {
+    overrides: &'a Overrides,
+    roster: Roster,
+    /// The numbers of readable files that list students, and of those that are nobody's work.
+    lists: usize,
+    others: usize,
 }
 
 pub(super) fn read(documents: &[Document], overrides: &Overrides) -> Result<Roster, String> {
@@ -42,253 +27,212 @@ pub(super) fn read(documents: &[Document], overrides: &Overrides) -> Result<Rost
     {
         return file::read(only, overrides);
     }
-    let mut roster = Roster::empty();
-    let mut entries = tree(&documents.iter().collect::<Vec<_>>(), 0, 0);
-    while let [only] = &entries[..]
-        && only.is_wrapper()
+    let mut reader = Reader {
+        overrides,
+        roster: Roster::empty(),
+        lists: 0,
+        others: 0,
+    };
+    let entries = tree(&documents.iter().collect::<Vec<_>>(), 0, 0);
+    reader.add(&entries, true)?;
+    let Reader {
+        mut roster,
+        lists,
+        others,
+        ..
+    } = reader;
+    if roster
+        .students
+        .iter()
+        .any(|student| student.source == ENTRIES)
     {
-        entries = entries.remove(0).children;
+        roster.notes.insert(
+            0,
+            wording!("Students who have their own file or folder were named after it."),
+        );
     }
-    add(&entries, overrides, &mut roster)?;
+    let (files, mut unreadable) = (
+        Vec::from_iter(entries.iter().flat_map(Entry::files)),
+        0_usize,
+    );
+    for document in &files {
+        if let Content::Unreadable(reason) = &document.content {
+            unreadable += 1;
+            roster.notes.push(wording!(
+                "{file}: {note}",
+                file = printable(&document.path),
+                note = printable(reason)
+            ));
+        }
+    }
+    roster.notes.push(wording!(
+        "Files with students' work: {work}. Lists and tables: {lists}. Files of the platform or the teacher: {others}. Unreadable files: {unreadable}.",
+        work = files.len() - lists - others - unreadable,
+        lists = lists,
+        others = others,
+        unreadable = unreadable
+    ));
     Ok(roster)
 }
 
-/// Arranges documents, whose paths agree before the byte `start`, in the order in which they come.
-fn tree<'a>(documents: &[&'a Document], start: usize, depth: usize) -> Vec<Entry<'a>> {
-    let (mut groups, mut places) = (Vec::<(&str, Vec<&Document>)>::new(), BTreeMap::new());
-    for document in documents
-        .iter()
-        .filter(|it| depth == 0 || it.path.len() > start)
-    {
-        let rest = &document.path[start..];
-        let folder = rest
-            .split_once('/')
-            .filter(|_| depth < MAX_DEPTH)
-            .map(|(name, _)| name);
-        let place = folder.map_or(groups.len(), |name| {
-            *places.entry(name).or_insert(groups.len())
-        });
-        if place == groups.len() {
-            groups.push((folder.unwrap_or(rest), Vec::new()));
-        }
-        groups[place].1.push(document);
+fn own_file(entry: &Entry<'_>) -> Option<OwnFile> {
+    match &entry.document?.content {
+        Content::Text(text) => platforms::own_file(entry.name, text),
+        _ => None,
     }
-    let entry = |(name, inside): (&'a str, Vec<&'a Document>)| {
-        let path = &inside[0].path[..start + name.len()];
-        let document = Some(inside[0]).filter(|it| it.path == path);
-        let children = if document.is_some() {
-            Vec::new()
-        } else {
-            tree(&inside, path.len() + 1, depth + 1)
-        };
-        let inherited = || links::distinct(children.iter().flat_map(|child| child.links.clone()));
-        let links = document.map_or_else(inherited, file::links_of);
-        Entry {
-            name,
-            path,
-            document,
-            children,
-            links,
-        }
-    };
-    groups.into_iter().map(entry).collect()
 }
 
-fn add(entries: &[Entry<'_>], overrides: &Overrides, roster: &mut Roster) -> Result<(), String> {
-    let note = wording!("Students who have their own file or folder were named after it.");
-    let are_groups = are_groups(entries);
-    let mut places = BTreeMap::new();
-    for entry in entries {
-        // A platform makes several entries for a student who hands in both a text and a file.
-        let next = roster.students.len();
-        let place = platforms::owner(entry.name)
-            .map_or(next, |owner| *places.entry(owner.identity).or_insert(next));
-        if let Some(student) = roster.students.get_mut(place) {
-            student.links = links::distinct([&student.links[..], &entry.links].concat());
-            student.problem = student
-                .problem
-                .take()
-                .or_else(|| entry.problem())
-                .filter(|_| student.links.is_empty());
-        } else if let Some(document) = entry
-            .document
-            .filter(|_| entry.listing() != Listing::Nobody)
-        {
-            let class = file::read(document, overrides)
-                .map_err(|why| format!("{}: {why}", printable(entry.path)))?;
-            roster.append(class, Some(entry.path))?;
-        } else if are_groups && entry.document.is_none() || entry.holds_students() {
-            add(&entry.children, overrides, roster)?;
-        } else {
-            roster.append(entry.as_student(), None)?;
-            if roster.notes.first() != Some(&note) {
-                roster.notes.insert(0, note.clone());
+impl Reader<'_> {
+    /// `is_whole` says that these entries are the whole input, apart from class lists and the folders around them.
+    fn add(&mut self, entries: &[Entry<'_>], is_whole: bool) -> Result<(), String> {
+        let mut download = self.download(entries);
+        let (is_download, are_groups) = (!download.is_empty(), are_groups(entries));
+        let mut rest = entries
+            .iter()
+            .filter(|entry| !entry.links.is_empty() || entry.listing() == Listing::Nobody);
+        let is_alone = is_whole && rest.nth(1).is_none();
+        let mut comments = Vec::new();
+        for (at, entry) in entries.iter().enumerate() {
+            let is_readable = entry.document.is_some() && entry.problem().is_none();
+            let has_work = entry.links.iter().any(|link| links::has_work(link));
+            if entry.has_owner {
+                download
+                    .remove(&at)
+                    .map_or(Ok(()), |student| self.roster.append(student, None))?;
+            } else if let Some(OwnFile::Index(found)) = own_file(entry).filter(|_| is_download) {
+                self.others += 1;
+                comments.extend(found);
+            } else if let Some(document) = entry
+                .document
+                .filter(|_| entry.listing() != Listing::Nobody)
+            {
+                let class = file::read(document, self.overrides)
+                    .map_err(|why| format!("{}: {why}", printable(entry.path)))?;
+                self.lists += 1;
+                self.roster.append(class, Some(entry.path))?;
+            } else if is_alone && entry.is_wrapper() {
+                self.add(&entry.children, true)?;
+            } else if are_groups && entry.document.is_none() || entry.holds_students() {
+                self.add(&entry.children, false)?;
+            } else if is_download
+                && entry.document.is_some()
+                && !has_work
+                && (is_readable && !is_personal(entry.stem()) || is_generic(entry.stem()))
+            {
+                // An unreadable file gets a note of its own.
+                self.others += usize::from(is_readable);
+                self.roster.notes.extend(is_readable.then(|| {
+                    wording!(
+                        "{file} was skipped because it contains no student work.",
+                        file = printable(entry.path)
+                    )
+                }));
+            } else {
+                self.roster.append(
+                    single(
+                        entry.stem(),
+                        vec![("File", entry.path.to_owned())],
+                        work(entry),
+                    ),
+                    None,
+                )?;
             }
         }
-    }
-    Ok(())
-}
-
-/// Whether all folders look like groups. Different students' files tend to have the same names, but different groups' do not.
-fn are_groups(entries: &[Entry<'_>]) -> bool {
-    let mut seen = BTreeSet::new();
-    entries
-        .iter()
-        .filter(|entry| entry.document.is_none())
-        .all(|folder| {
-            let names = folder.names_inside();
-            !is_personal(folder.stem())
-                && !platforms::is_named_by_platform(folder.name)
-                && names.len() > 1
-                && names.into_iter().all(|name| seen.insert(name))
-        })
-        && entries
-            .iter()
-            .all(|entry| entry.document.is_none() || entry.links.is_empty())
-}
-
-impl Entry<'_> {
-    /// The name without the extension of a file or an archive.
-    fn stem(&self) -> &str {
-        let is_extension = |end: &str| {
-            end.eq_ignore_ascii_case("zip") || self.document.is_some() && !end.contains(' ')
-        };
-        self.name
-            .rsplit_once('.')
-            .filter(|(_, end)| is_extension(end))
-            .map_or(self.name, |(stem, _)| stem)
-    }
-
-    /// Whether the only entry of the input is just the folder around the class, rather than the only student.
-    fn is_wrapper(&self) -> bool {
-        let has_one_answer = matches!(&self.children[..], [only] if only.document.is_some() && is_generic(only.stem()) && only.listing() == Listing::Nobody);
-        self.document.is_none() && !platforms::is_named_by_platform(self.name) && !has_one_answer
-    }
-
-    fn listing(&self) -> Listing {
-        let Some(document) = self
-            .document
-            .filter(|_| !platforms::is_named_by_platform(self.name))
-        else {
-            return Listing::Nobody;
-        };
-        let class = match file::read(document, &Overrides::default()) {
-            Ok(class) => class,
-            // A class that exceeds a limit must be refused, and not be taken for one student.
-            Err(_) if self.links.len() > 1 => return Listing::Class,
-            Err(_) => return Listing::Nobody,
-        };
-        let with_links = class
-            .students
-            .iter()
-            .filter(|student| !student.links.is_empty());
-        let names: BTreeSet<&str> = with_links
-            .map(|student| &*student.name)
-            .filter(|name| !is_generic(name))
-            .collect();
-        let people = names.iter().filter(|name| is_personal(name)).count();
-        let has_identity = class
-            .headings
-            .iter()
-            .any(|heading| vocabulary::meaning(heading).is_some());
-        // A line above the link, which leaves a note, is as likely to be a greeting or a title as a name.
-        let is_signed = people == 1
-            && (class.notes.is_empty() || !class.headings.is_empty() || is_generic(self.stem()));
-        if people > 1 || has_identity && class.students.len() > 1 {
-            Listing::Class
-        } else if has_identity || !is_personal(self.stem()) && (is_signed || names.len() > 1) {
-            Listing::Someone
-        } else {
-            Listing::Nobody
-        }
-    }
-
-    /// The names of the children that have links and could be students.
-    fn names_inside(&self) -> BTreeSet<&str> {
-        let with_links = self.children.iter().filter(|child| !child.links.is_empty());
-        with_links
-            .map(Entry::stem)
-            .filter(|name| !is_generic(name))
-            .collect()
-    }
-
-    /// Whether a folder holds students, as that of a tutorial group does.
-    fn holds_students(&self) -> bool {
-        let names = self.names_inside();
-        let has_class = |child: &Self| {
-            !child.links.is_empty() && (child.holds_students() || child.listing() == Listing::Class)
-        };
-        let is_group = vocabulary::meaning(self.stem())
-            .is_some_and(|it| it.is_exact || it.kind == Kind::Group);
-        !platforms::is_named_by_platform(self.name)
-            && (self
-                .children
-                .iter()
-                .any(|child| platforms::is_named_by_platform(child.name))
-                || is_group
-                    && (names.len() > 1
-                        || self.children.iter().any(|child| is_personal(child.stem())))
-                || names.iter().filter(|name| is_personal(name)).count() > 1
-                || !is_personal(self.stem()) && self.children.iter().any(has_class))
-    }
-
-    fn problem(&self) -> Option<String> {
-        match self.document.map(|document| &document.content) {
-            Some(Content::Unreadable(why)) => Some(printable(&format!("{}: {why}", self.name))),
-            _ => self.children.iter().find_map(Entry::problem),
-        }
-    }
-
-    fn as_student(&self) -> Roster {
-        let owner = platforms::owner(self.name).unwrap_or_else(|| Owner {
-            name: self.stem(),
-            identity: vec![("File", self.path.to_owned())],
-        });
-        let (headings, identity) = owner
-            .identity
+        comments
             .into_iter()
-            .map(|(heading, cell)| (heading.to_owned(), cell))
-            .unzip();
-        let student = Student {
-            identity,
-            problem: self.problem().filter(|_| self.links.is_empty()),
-            ..Student::new(1, owner.name, self.links.clone())
-        };
-        Roster {
-            headings,
-            students: vec![student],
-            ..Roster::empty()
+            .try_for_each(|(name, found)| self.add_comment(&name, found))
+    }
+
+    /// The students after whom a platform has named entries, by the position of the first. It makes an entry for each
+    /// attempt, and several for a student who hands in both a text and a file.
+    fn download(&mut self, entries: &[Entry<'_>]) -> BTreeMap<usize, Roster> {
+        let (mut students, mut places) = (
+            Vec::<(usize, Owner<'_>, Vec<Student>)>::new(),
+            BTreeMap::new(),
+        );
+        for (at, entry) in entries.iter().enumerate() {
+            let Some(owner) = platforms::owner(entry.name).filter(|_| entry.has_owner) else {
+                continue;
+            };
+            let attempt = Student {
+                date: owner.date,
+                ..work(entry)
+            };
+            let key = owner
+                .identity
+                .iter()
+                .fold(owner.prefix.to_owned(), |all, (_, cell)| all + "/" + cell);
+            let place = *places.entry(key).or_insert(students.len());
+            if place == students.len() {
+                students.push((at, owner, Vec::new()));
+            }
+            let (_, known, attempts) = &mut students[place];
+            attempts.push(attempt);
+            if let Some(OwnFile::Receipt { name, login }) = own_file(entry) {
+                self.others += usize::from(entry.links.is_empty());
+                known.identity = vec![("Username", login), ("Name", name.clone())];
+                known.name = name;
+            }
         }
+        let joined = students.into_iter().map(|(at, owner, attempts)| {
+            (
+                at,
+                single(
+                    &owner.name,
+                    owner.identity,
+                    joining::merged(attempts.iter().collect()),
+                ),
+            )
+        });
+        joined.collect()
+    }
+
+    /// Gives the links in a comment to the only student with this name, or else a row of their own.
+    fn add_comment(&mut self, name: &str, found: Vec<String>) -> Result<(), String> {
+        let wanted = Name::new(name).key();
+        let mut named = self.roster.students.iter_mut().filter(|student| {
+            student.source == ENTRIES && Name::new(&student.name).key() == wanted
+        });
+        if let (Some(only), None) = (named.next(), named.next()) {
+            only.links = links::distinct([&found[..], &only.links].concat());
+            return Ok(());
+        }
+        self.roster.append(
+            single(
+                name,
+                vec![("Name", name.to_owned())],
+                Student::new(1, name, found),
+            ),
+            None,
+        )
     }
 }
 
-/// Whether a name describes the work or the class instead of a person, like `task2` or `Group B`.
-fn is_generic(name: &str) -> bool {
-    let first = name.split([' ', '_', '-']).next().unwrap_or_default();
-    let describes = |text: &str| {
-        vocabulary::meaning(text).is_some_and(|it| !it.kind.identifies() || it.kind == Kind::Group)
+/// What an entry holds, as a student without a name.
+fn work(entry: &Entry<'_>) -> Student {
+    Student {
+        problem: entry
+            .problem()
+            .filter(|_| !entry.links.iter().any(|link| links::has_work(link))),
+        ..Student::new(1, "", entry.links.clone())
+    }
+}
+
+fn single(name: &str, cells: Vec<(&str, String)>, handed_in: Student) -> Roster {
+    let (headings, identity) = cells
+        .into_iter()
+        .map(|(heading, cell)| (heading.to_owned(), cell))
+        .unzip();
+    let student = Student {
+        identity,
+        problem: handed_in.problem,
+        date: handed_in.date,
+        source: ENTRIES,
+        ..Student::new(1, name, handed_in.links)
     };
-    let is_short = name.len() < 2;
-    is_short
-        || TaskSource::built_in(name).is_some()
-        || describes(first) && !name.contains('_')
-        || describes(name) && !is_capitalised(name)
-}
-
-fn is_capitalised(name: &str) -> bool {
-    let words: Vec<&str> = name.split([' ', '_']).collect();
-    let is_capital =
-        |word: &str| word.starts_with(|sign: char| sign.is_alphabetic() && !sign.is_lowercase());
-    match words[..] {
-        [first, .., last] => is_capital(first) && is_capital(last),
-        // Chinese and Japanese names have neither spaces nor capitals.
-        _ => name
-            .chars()
-            .all(|sign| sign.is_alphabetic() && !sign.is_lowercase() && !sign.is_uppercase()),
+    Roster {
+        headings,
+        students: vec![student],
+        ..Roster::empty()
     }
-}
-
-/// Whether a text looks like the full name of a person.
-fn is_personal(name: &str) -> bool {
-    is_capitalised(name) && !is_generic(name)
 }

@@ -51,6 +51,10 @@ pub(super) fn table(text: &str) -> Option<(Vec<Record>, bool)> {
 /// The values that stand for students, with their keys if they are the fields of an object.
 fn items(value: &Value) -> Vec<(Option<&str>, &Value)> {
     match value {
+        // Moodle writes a list of sheets, each of which is a list of rows.
+        Value::Array(sheets) if sheets.iter().all(is_sheet) => {
+            sheets.iter().flat_map(items).collect()
+        }
         Value::Array(values) => values.iter().map(|item| (None, item)).collect(),
         Value::Object(fields) if fields.values().any(holds_records) => {
             let has_links = |inner: &&Value| !grid::links_in(&plain(inner)).is_empty();
@@ -64,6 +68,12 @@ fn items(value: &Value) -> Vec<(Option<&str>, &Value)> {
         }
         other => vec![(None, other)],
     }
+}
+
+fn is_sheet(value: &Value) -> bool {
+    value
+        .as_array()
+        .is_some_and(|rows| rows.iter().all(|row| row.is_object() || row.is_array()))
 }
 
 fn holds_records(value: &Value) -> bool {

@@ -4,27 +4,35 @@
 //! the links that a mail program has broken. `delimited.rs`, `html.rs` and `json.rs` then turn their formats into tables,
 //! which `table.rs` reads with the help of `headings.rs` and `columns.rs`. Any other text is read by `list.rs`.
 //!
-//! A row counts as a student unless there is evidence against it, and a note names each row that is skipped.
+//! A row counts as a student unless there is evidence against it, and a note names each row that is skipped. In the end,
+//! `joining.rs` merges the rows that `matching.rs` finds to be one student's. `export/` matches a gradebook's rows in the same way.
 
 mod columns;
+mod date;
 mod delimited;
 mod document;
+mod export;
 mod file;
 mod folders;
 mod grid;
 mod headings;
 mod html;
+mod identity;
+mod joining;
 mod json;
 mod links;
 mod list;
+mod matching;
 mod platforms;
 mod roster;
 mod table;
+mod tree;
 mod vocabulary;
 mod wrapping;
 
 pub use document::{Content, Document, Overrides, decode};
-pub use platforms::{attachment, is_named_by_platform};
+pub use export::{Earned, Export, Filled, Results};
+pub use platforms::{attachment, date_of, is_named_by_platform};
 pub use roster::{Roster, Student};
 
 impl Roster {
@@ -42,7 +50,9 @@ impl Roster {
     /// # Errors
     /// The files contain no links or exceed a limit, or a table lacks a row or a column that the teacher has chosen.
     pub fn from_documents(documents: &[Document], overrides: &Overrides) -> Result<Self, String> {
-        let roster = folders::read(documents, overrides)?;
+        let mut roster = folders::read(documents, overrides)?;
+        joining::join(&mut roster);
+        roster.check_size()?;
         if roster.students.iter().any(|it| !it.links.is_empty()) {
             return Ok(roster);
         }

@@ -4,8 +4,16 @@ use glassraft_base::{Wording, shorten, wording};
 
 use crate::task::review::MAX_STUDENT_CHARS;
 
+use super::date::Date;
+
 /// The maximum number of students.
 const MAX_STUDENTS: usize = 2_000;
+
+/// The maximum number of rows in all files, before those of each student are joined.
+const MAX_ROWS: usize = 4 * MAX_STUDENTS;
+
+/// The source of the students who have a file or a folder of their own.
+pub(super) const ENTRIES: usize = usize::MAX;
 
 /// The maximum number of identifying columns. Later ones are left out.
 pub(super) const MAX_HEADINGS: usize = 64;
@@ -26,7 +34,7 @@ pub struct Roster {
     pub delimiter: u8,
 }
 
-/// A row of a table, or the entries of a folder that bear one identifier. Someone who has two rows appears twice.
+/// The rows, files and folders of one person. Someone whose rows cannot be joined with certainty appears twice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Student {
@@ -40,6 +48,15 @@ pub struct Student {
     pub links: Vec<String>,
     /// Why a file could not be read, if the student has no link.
     pub problem: Option<String>,
+    /// The lines of the hand-ins that may be this student's, too.
+    pub(super) may_be: Vec<usize>,
+    /// Whether the input has a class list that lacks this student.
+    #[doc(hidden)]
+    pub is_unlisted: bool,
+    /// When the work was handed in, if the platform says so.
+    pub(crate) date: Option<Date>,
+    /// The table that has the row, as the number of rows before that table, or else [`ENTRIES`].
+    pub(super) source: usize,
 }
 
 impl Student {
@@ -50,7 +67,29 @@ impl Student {
             identity: Vec::new(),
             links,
             problem: None,
+            may_be: Vec::new(),
+            is_unlisted: false,
+            date: None,
+            source: 0,
         }
+    }
+
+    /// For a student without a link: why the teacher has to decide whether it is missing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn doubt(&self) -> Option<String> {
+        let lines = Vec::from_iter(self.may_be.iter().map(usize::to_string)).join(" or ");
+        (!lines.is_empty()).then(|| {
+            format!("no link was found, but the one on line {lines} may be this student's")
+        })
+    }
+
+    pub(super) fn label(&self) -> Wording {
+        wording!(
+            "{name} (line {line})",
+            name = quoted(&self.name),
+            line = self.line
+        )
     }
 }
 
@@ -65,10 +104,17 @@ impl Roster {
     }
 
     pub(super) fn push(&mut self, student: Student) -> Result<(), String> {
-        if self.students.len() == MAX_STUDENTS {
-            return Err(format!("it contains more than {MAX_STUDENTS} submissions"));
+        if self.students.len() == MAX_ROWS {
+            return self.check_size();
         }
         self.students.push(student);
+        Ok(())
+    }
+
+    pub(super) fn check_size(&self) -> Result<(), String> {
+        if self.students.len() > MAX_STUDENTS {
+            return Err(format!("it contains more than {MAX_STUDENTS} submissions"));
+        }
         Ok(())
     }
 
@@ -82,7 +128,11 @@ impl Roster {
 
     /// Adds the students of another file or sheet, whose notes then begin with `source`. Equal headings share a column.
     pub(super) fn append(&mut self, other: Self, source: Option<&str>) -> Result<(), String> {
-        if self.students.is_empty() {
+        if self
+            .students
+            .iter()
+            .all(|student| student.source == ENTRIES)
+        {
             self.delimiter = other.delimiter;
         }
         let mut places = Vec::new();
@@ -99,6 +149,7 @@ impl Roster {
             }
         }
         let offset = self.students.last().map_or(0, |last| last.line);
+        let earlier = self.students.len();
         for student in other.students {
             let mut identity = vec![String::new(); self.headings.len()];
             for (place, value) in places.iter().zip(student.identity) {
@@ -109,6 +160,7 @@ impl Roster {
             self.push(Student {
                 line: offset.saturating_add(student.line),
                 identity,
+                source: student.source.saturating_add(earlier),
                 ..student
             })?;
         }
@@ -129,4 +181,17 @@ pub(super) fn printable(text: &str) -> String {
 /// The beginning of a text, for a note.
 pub(super) fn quoted(text: &str) -> String {
     shorten(&printable(text), MAX_QUOTED_CHARS)
+}
+
+/// Parts of a note with semicolons between them, because names contain commas.
+pub(super) fn listed(mut parts: Vec<Wording>) -> Wording {
+    // Halving keeps the nesting shallow, also for a whole class.
+    match parts.split_off(parts.len().div_ceil(2)) {
+        later if later.is_empty() => parts.pop().unwrap_or_else(|| "".into()),
+        later => wording!(
+            "{first}; {second}",
+            first = listed(parts),
+            second = listed(later)
+        ),
+    }
 }

@@ -8,7 +8,7 @@ use super::columns::{self, Columns};
 use super::document::Overrides;
 use super::grid::{Cell, Record};
 use super::roster::{Roster, Student};
-use super::{headings, links, vocabulary};
+use super::{date, headings, links, vocabulary};
 
 /// Returns no students if the table has neither links nor headings that identify anyone.
 pub(super) fn read(all: &[Record], overrides: &Overrides) -> Result<Roster, String> {
@@ -40,6 +40,9 @@ pub(super) fn read(all: &[Record], overrides: &Overrides) -> Result<Roster, Stri
         )
     };
     roster.headings = columns.identity.iter().map(title).collect();
+    let dates = date::of_rows(&Vec::from_iter(
+        all.iter().map(|row| row.filled().collect()),
+    ));
     let (mut with_names, mut with_links) = (BTreeSet::new(), BTreeSet::new());
     for (index, row) in all
         .iter()
@@ -65,6 +68,7 @@ pub(super) fn read(all: &[Record], overrides: &Overrides) -> Result<Roster, Stri
                 .iter()
                 .map(|column| row.text(*column).to_owned())
                 .collect(),
+            date: dates[index],
             ..Student::new(row.line, &name, found)
         })?;
     }

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use crate::task::review::without_accents;
+
 /// What a column holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -42,7 +44,7 @@ const TERMS: [(Kind, &str); 11] = [
     ),
     (
         Kind::Mail,
-        "email,mail,mailadresse,emailadresse,correo,courriel,メール,メールアドレス,邮箱,邮件,电子邮件,电子邮箱",
+        "email,emailaddress,mail,mailadresse,emailadresse,correo,courriel,メール,メールアドレス,邮箱,邮件,电子邮件,电子邮箱",
     ),
     (
         Kind::Group,
@@ -50,7 +52,7 @@ const TERMS: [(Kind, &str); 11] = [
     ),
     (
         Kind::Id,
-        "id,identifier,number,nr,student no,roll no,username,user,userid,studentid,netid,sid,uid,login,matrikelnummer,matrikelnr,matrikel,\
+        "id,idnumber,identifier,number,nr,student no,roll no,username,user,userid,studentid,netid,sid,uid,login,matrikelnummer,matrikelnr,matrikel,\
         matr,nummer,kennung,benutzername,anmeldename,nutzername,identificador,numero,usuario,matricula,dni,codigo,identifiant,\
         matricule,utilisateur,identificacao,番号,学籍番号,学生番号,ユーザ,ユーザー名,学号,學號,编号,账号,用户名,标识",
     ),
@@ -155,7 +157,7 @@ pub(super) fn is_sender(text: &str) -> bool {
     is_among(text, SENDERS)
 }
 
-fn is_among(text: &str, terms: &str) -> bool {
+pub(super) fn is_among(text: &str, terms: &str) -> bool {
     let words = normalised(text);
     terms.split(',').any(|term| term == words)
 }
@@ -175,14 +177,6 @@ pub(super) fn is_numeric(text: &str) -> bool {
 
 /// The words before any bracket, in lower case and without accents: `firstName (é)` becomes `first name`.
 fn normalised(text: &str) -> String {
-    const ACCENTS: [(&str, char); 6] = [
-        ("áàâãä", 'a'),
-        ("éèê", 'e'),
-        ("íî", 'i'),
-        ("óôõö", 'o'),
-        ("úü", 'u'),
-        ("ç", 'c'),
-    ];
     let start = &text[..text.floor_char_boundary(MAX_HEADING_BYTES)];
     let main = start.split(['(', '（']).next().unwrap_or_default();
     let (mut plain, mut previous) = (String::new(), ' ');
@@ -193,13 +187,11 @@ fn normalised(text: &str) -> String {
         if !sign.is_alphabetic() || sign.is_uppercase() && !previous.is_uppercase() {
             plain.push(' ');
         }
-        for small in sign.to_lowercase().filter(|small| small.is_alphabetic()) {
-            let base = ACCENTS
-                .iter()
-                .find(|(accented, _)| accented.contains(small));
-            plain.push(base.map_or(small, |(_, letter)| *letter));
-        }
+        plain.extend(sign.to_lowercase().filter(|small| small.is_alphabetic()));
         previous = sign;
     }
-    plain.split_whitespace().collect::<Vec<_>>().join(" ")
+    without_accents(&plain)
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .join(" ")
 }

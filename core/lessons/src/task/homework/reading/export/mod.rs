@@ -1,0 +1,267 @@
+//! Fills one column of a gradebook that a learning platform has exported, so that the platform can import it again.
+
+mod cells;
+mod file;
+
+use glassraft_base::{Wording, wording};
+
+use crate::task::review::Dialect;
+
+use super::identity::Identity;
+use super::joining::renamed;
+use super::matching::Matching;
+use super::roster::{Roster, listed, quoted};
+
+pub use file::Export;
+use file::hundredths;
+
+/// What a student of a [`Roster`] has earned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Earned {
+    /// These hundredths, for work that was last changed at this time, in ms since 1970 or 0 if that is unknown.
+    Points(u32, u64),
+    /// No link was handed in.
+    Missing,
+    /// The teacher has to decide.
+    Undecided,
+}
+
+/// The marks of a class.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Results {
+    pub title: String,
+    /// Full marks in hundredths. `None` for a single task, of which a student earns a share.
+    pub out_of: Option<u32>,
+    pub roster: Roster,
+    /// One for each student.
+    pub earned: Vec<Earned>,
+}
+
+/// A gradebook with its new marks.
+#[derive(Debug)]
+pub struct Filled {
+    pub bytes: Vec<u8>,
+    /// How many marks were entered, and whose were not.
+    pub notes: Vec<Wording>,
+}
+
+/// The students about whom the teacher is told.
+#[derive(Default)]
+struct Cases {
+    unplaced: Vec<Wording>,
+    undecided: Vec<Wording>,
+    missing: Vec<Wording>,
+    kept: Vec<Wording>,
+    replaced: Vec<Wording>,
+}
+
+impl Cases {
+    fn notes(self) -> impl Iterator<Item = Wording> {
+        let note = |names: Vec<Wording>, about: fn(Wording) -> Wording| {
+            (!names.is_empty()).then(|| about(listed(names)))
+        };
+        let all = [
+            note(self.unplaced, |students| {
+                wording!(
+                    "These hand-ins match no row of the gradebook with certainty, so enter their marks yourself: {students}",
+                    students = students
+                )
+            }),
+            note(self.undecided, |students| {
+                wording!(
+                    "These students' marks are for you to decide, so their cells are unchanged: {students}",
+                    students = students
+                )
+            }),
+            note(self.kept, |students| {
+                wording!(
+                    "These cells hold something other than points, and are unchanged: {students}",
+                    students = students
+                )
+            }),
+            note(self.replaced, |students| {
+                wording!(
+                    "These earlier marks were replaced: {students}",
+                    students = students
+                )
+            }),
+            note(self.missing, |students| {
+                wording!(
+                    "No link was found for these students, so their cells are unchanged: {students}",
+                    students = students
+                )
+            }),
+        ];
+        all.into_iter().flatten()
+    }
+}
+
+impl Export {
+    /// Enters the marks of those students who are certain to have a row.
+    ///
+    /// # Errors
+    /// The column does not take points.
+    pub fn fill(&self, column: usize, results: &Results) -> Result<Filled, Wording> {
+        let heading = quoted(self.heading(column));
+        let no_points = || {
+            wording!(
+                "The column {column} does not take points.",
+                column = heading.clone()
+            )
+        };
+        let maximum = self
+            .maximum(column)
+            .map(|text| hundredths(text).ok_or_else(no_points))
+            .transpose()?;
+        let (dialect, mut cases, mut notes) = (self.dialect(column), Cases::default(), Vec::new());
+        let mut texts = vec![None; self.rows.len()];
+        for (student, earned) in self
+            .class
+            .students
+            .iter()
+            .zip(self.place(results, &mut cases, &mut notes))
+        {
+            let (name, old) = (quoted(&student.name), self.cell(student.line, column));
+            let with_old = || Wording::from(format!("{name} ({})", quoted(old)));
+            match earned {
+                Earned::Missing => cases.missing.push(name.into()),
+                Earned::Undecided => cases.undecided.push(name.into()),
+                // Canvas writes `EX` for a student who is excused.
+                Earned::Points(..) if old.contains(char::is_alphabetic) => {
+                    cases.kept.push(with_old());
+                }
+                Earned::Points(own, _) => {
+                    let points = maximum
+                        .filter(|_| results.out_of.is_none())
+                        .map_or(own, |most| own.saturating_mul(most) / 100);
+                    cases.replaced.extend(
+                        hundredths(old)
+                            .filter(|earlier| *earlier != points)
+                            .map(|_| with_old()),
+                    );
+                    texts[student.line - 1] = Some(dialect.decimal(points));
+                }
+            }
+        }
+        if let Some((most, full)) = maximum
+            .zip(results.out_of)
+            .filter(|(most, full)| most != full)
+        {
+            let amount = |points| Wording::Amount(Dialect::Plain.decimal(points));
+            notes.insert(0, wording!("The column is out of {most}, but the assignment is out of {full}. The marks were not scaled.", most = amount(most), full = amount(full)));
+        }
+        notes.insert(
+            0,
+            wording!(
+                "Marks entered in the column {column}: {count} of {total}.",
+                column = heading,
+                count = texts.iter().flatten().count(),
+                total = self.class.students.len()
+            ),
+        );
+        notes.extend(cases.notes());
+        Ok(Filled {
+            bytes: self.with(column, &texts),
+            notes,
+        })
+    }
+
+    /// What each student of the gradebook has earned.
+    fn place(&self, results: &Results, cases: &mut Cases, notes: &mut Vec<Wording>) -> Vec<Earned> {
+        let (mut rows, count) = (Identity::of_all(&self.class), self.class.students.len());
+        rows.extend(
+            Identity::of_all(&results.roster)
+                .into_iter()
+                .map(|row| Identity {
+                    source: 1,
+                    has_work: true,
+                    ..row
+                }),
+        );
+        let matching = Matching::of(&rows, &|_, _| false);
+        let doubts = matching.doubts();
+        let has_work =
+            |row: &usize| *row >= count && results.earned[row - count] != Earned::Missing;
+        let is_unplaced = |row: &usize| has_work(row) && matching.rows_of(*row)[0] >= count;
+        let student = |row: usize| &results.roster.students[row - count];
+        cases.unplaced.extend(
+            (0..rows.len())
+                .filter(is_unplaced)
+                .map(|row| student(row).label()),
+        );
+        let mut all = Vec::new();
+        for (row, in_book) in self.class.students.iter().enumerate() {
+            let own: Vec<usize> = matching
+                .rows_of(row)
+                .iter()
+                .copied()
+                .filter(has_work)
+                .collect();
+            let is_renamed = |other: &&usize| {
+                !rows[**other].is_nameless()
+                    && !rows[row].is_nameless()
+                    && !rows[**other].name.resembles(&rows[row].name)
+            };
+            notes.extend(
+                own.iter()
+                    .filter(is_renamed)
+                    .map(|other| renamed(&student(*other).name, &in_book.name)),
+            );
+            let are_dated = own.iter().all(|other| student(*other).date.is_some());
+            let newest =
+                own.iter()
+                    .copied()
+                    .max_by_key(|other| match results.earned[other - count] {
+                        Earned::Points(_, at_ms) => {
+                            (at_ms, student(*other).date.filter(|_| are_dated))
+                        }
+                        _ => (u64::MAX, None),
+                    });
+            let is_open = |chosen: Earned| {
+                !are_dated
+                    && results.out_of.is_none()
+                    && own
+                        .iter()
+                        .any(|other| results.earned[other - count] != chosen)
+            };
+            all.push(match newest {
+                Some(other) if is_open(results.earned[other - count]) => Earned::Undecided,
+                Some(other) => results.earned[other - count],
+                None if doubts[row].iter().any(is_unplaced) => Earned::Undecided,
+                None => Earned::Missing,
+            });
+        }
+        all
+    }
+
+    /// Decimal commas are written only if the file's own numbers have them.
+    fn dialect(&self, column: usize) -> Dialect {
+        let columns = self.columns();
+        let marks = self
+            .class
+            .students
+            .iter()
+            .flat_map(|student| columns.iter().map(|other| self.cell(student.line, *other)));
+        let has_comma = marks
+            .chain(self.maximum(column))
+            .any(|cell| cell.contains(',') && hundredths(cell).is_some());
+        if has_comma {
+            Dialect::Semicolons
+        } else {
+            Dialect::Plain
+        }
+    }
+
+    fn with(&self, column: usize, texts: &[Option<String>]) -> Vec<u8> {
+        let encode = match self.bytes[..] {
+            [0xff, 0xfe, ..] => u16::to_le_bytes,
+            [0xfe, 0xff, ..] => u16::to_be_bytes,
+            _ => return cells::replace(&self.bytes, self.delimiter, column, texts),
+        };
+        let changed = cells::replace(self.text.as_bytes(), self.delimiter, column, texts);
+        format!("\u{feff}{}", String::from_utf8_lossy(&changed))
+            .encode_utf16()
+            .flat_map(encode)
+            .collect()
+    }
+}

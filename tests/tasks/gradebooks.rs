@@ -1,0 +1,150 @@
+//! Filling the gradebooks that learning platforms export. All names are made up.
+
+use glassraft_lessons::task::homework::{Content, Document, Export, Marking, Results};
+
+use super::platforms::marked;
+use super::{address, attempt, source, task};
+
+const CANVAS: &str = "Student,ID,SIS Login ID,Section,Week 2 (880),Week 3 (881),Week 30 (882),Current Score\n\
+    ,,,,,Manual Posting,,\n    Points Possible,,,,5.00,2.50,1.00,(read only)\n";
+
+fn export(text: &str) -> Export {
+    let opened = Document::new(String::new(), Content::Text(text.to_owned()));
+    Export::read(text.into(), &[opened]).unwrap_or_else(|reason| panic!("{reason}: {text}"))
+}
+
+/// Fills a gradebook in which `{old>new}` stands for each cell that has to change. Returns the notes.
+#[track_caller]
+fn fill(results: &Results, text: &str) -> String {
+    let [before, after] = [0, 1].map(|side| {
+        let parts = text.split(['{', '}']).enumerate();
+        String::from_iter(parts.map(|(at, part)| {
+            if at % 2 == 0 {
+                part
+            } else {
+                part.split('>').nth(side).unwrap()
+            }
+        }))
+    });
+    let book = export(&before);
+    let filled = book
+        .fill(book.column_for(&results.title).expect(text), results)
+        .unwrap();
+    let notes = Vec::from_iter(filled.notes.iter().map(ToString::to_string)).join("\n");
+    assert_eq!(String::from_utf8(filled.bytes).unwrap(), after, "{notes}");
+    notes
+}
+
+#[test]
+fn only_the_cells_of_the_marks_change() {
+    let results = marked(&[
+        ("Ada Brandt_101_assignsubmission_file/a.txt", "«Ada Brandt»"),
+        ("Bo Miller_102_assignsubmission_file/a.txt", "«Bo Miller?»"),
+    ])
+    .results();
+    for text in [
+        "\u{feff}Identifier,\"Full name\",\"Online text\",Grade,\"Maximum Grade\",\"Last modified (grade)\"\r\n\
+         \"Participant 102\",\"Bo Miller\",\"<p>a, \"\"b\"\"\r\nc</p>\",{>1.5},2.50,-\r\n\r\n\"Participant 103\",\"Ada Brandt\",,,2.50,-\r\n\"Participant 101\",\"Ada Brandt\",,{>2.5},2.50,-",
+        "ID,Status,Bewertung,Bestwertung,\"Zuletzt geändert (Bewertung)\"\nTeilnehmer/in101,,{>\"2,5\"},\"2,50\",-\nTeilnehmer/in102,,{>\"1,5\"},\"2,50\",-\n",
+        "\"First name\",\"Last name\",\"ID number\",\"Assignment: Week 3 (Real)\",\"Assignment: Week 3 (Percentage)\",\"Course total (Real)\"\n\
+         Ada,Brandt,007001,{->2.5},-,-\nBo,Miller,007002,{->1.5},-,-\n=Eli,Stone,007003,-,-,-\n",
+        &format!(
+            "{CANVAS}\"Brandt, Ada\",4101,ab,A,4.00,{{>2.5}},,80.00\n\"Miller, Bo\",4102,bm,A,EX,\"{{>1.5}}\",,\n"
+        ),
+        "LastName;FirstName;ID;Section;Week 2 (880);Week 3: Raft (881)\nBrandt;Ada;4101;A;4,00;{>2,5}\nMiller;Bo;4102;A;{>;1,5}\n",
+        "OrgDefinedId,Last Name,First Name,Week 3 Points Grade <Numeric MaxPoints:2.5 Weight:10>,End-of-Line Indicator\r#007001,Brandt,Ada,{>2.5},#\r#007002,Miller,Bo,{>1.5},#\r",
+    ] {
+        let notes = fill(&results, text);
+        assert!(
+            notes.contains(": 2 of ") && !notes.contains("out of") && !notes.contains("yourself"),
+            "{notes}"
+        );
+    }
+}
+
+#[test]
+fn the_teacher_learns_of_every_mark_that_is_not_simply_entered() {
+    let form = "Name,Link\nAda Brandt,«Ada Brandt»\nAda Brandt,«Ada Brandt?»\nBo Miller,«Bo Miller»\nLi Wei,«Li Wei»\nCy Lind,«Someone Else»\nEli Stone,";
+    let rows = "Ada Brandt,4101,,,,{1.00>2.5},,\nBo Miller,4102,,,,EX,,\nLi Wei,4103,,,,,,\nLi Wei,4104,,,,,,\nCy Lind,4105,,,,,,\nEli Stone,4106,,,,2,,\n";
+    let notes = fill(
+        &marked(&[("", form)]).results(),
+        &(CANVAS.replace("2.50", "100") + rows),
+    );
+    let endings = [
+        "1 of 6.",
+        "not scaled.",
+        "yourself: Li Wei (line 5)",
+        "Li Wei; Li Wei; Cy Lind",
+        "Bo Miller (EX)",
+        "replaced: Ada Brandt (1.00)",
+        "unchanged: Eli Stone",
+    ];
+    assert_eq!(notes.lines().count(), endings.len(), "{notes}");
+    assert!(
+        notes
+            .lines()
+            .zip(endings)
+            .all(|(note, end)| note.ends_with(end)),
+        "{notes}"
+    );
+}
+
+#[test]
+fn a_column_is_not_guessed() {
+    let book = export(&format!("{CANVAS}Ada Brandt,4101,ab,A,4.00,,,\n"));
+    assert_eq!(
+        ["Week 4", "Week", "week 30"].map(|title| book.column_for(title)),
+        [None, None, Some(6)]
+    );
+    assert_eq!(
+        ["Week 2", "F", "7", "ID"].map(|name| book.column_named(name)),
+        [Some(4), Some(5), Some(6), None]
+    );
+    let refusal = book
+        .fill(7, &marked(&[("", "Ada Brandt «Ada Brandt»")]).results())
+        .unwrap_err();
+    assert_eq!(
+        refusal.to_string(),
+        "The column Current Score does not take points."
+    );
+}
+
+#[test]
+fn a_single_task_earns_its_share_of_the_columns_points() {
+    let [failed, solved] = ["heal", "kill n1"].map(|line| {
+        address(
+            &source("a-new-leader"),
+            &attempt(&task("a-new-leader"), line).run,
+        )
+    });
+    // Without dates, nothing says which link is the newer.
+    for (later, earlier, cell) in [("2026-01-10", "2026-01-09", "{>4}"), ("", "", "")] {
+        let mut marking = Marking::new(
+            &format!("Time,Name,Link\n{later},Ada Brandt,{solved}\n{earlier},Ada Brandt,{failed}"),
+            None,
+        )
+        .unwrap();
+        marking.advance(|| false);
+        let results = marking.results();
+        fill(
+            &results,
+            &format!(
+                "Student,ID,Group project (7),{} (8)\nPoints Possible,,5,4\nAda Brandt,4101,,{cell}\n",
+                results.title
+            ),
+        );
+    }
+}
+
+#[test]
+fn no_mark_goes_to_another_student() {
+    let book = "Student,ID,SIS Login ID,Week 3 (8)\nAda Brandt,4101,a@example.org,{>2.5}\nLi Na Wei,10234,l@example.org,\nBo Miller,41022,b@example.org,\n";
+    for form in [
+        "Name,ID,Link\nAda Brandt,4101,«Ada Brandt»\nBo Miller,987,«Bo Miller»",
+        "Name,Student number,Link\nAda Brandt,4101,«Ada Brandt»\nBo Miller,41023,«Bo Miller»",
+        "Name,ID,Link\nAda Brandt,4101,«Ada Brandt»\nLi Wei,41022,«Li Wei»",
+        "ID,Email,Link\n10234,a@example.org,«a@example.org»",
+    ] {
+        fill(&marked(&[("", form)]).results(), book);
+    }
+}

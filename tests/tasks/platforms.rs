@@ -270,6 +270,8 @@ fn blackboards_receipts_name_the_students() {
         attachment(files[3].0),
         Some(("bo_brandt".to_owned(), "a.txt".to_owned()))
     );
+    let german = files[3].0.replace("attempt", "Versuch");
+    assert_eq!(attachment(&german), attachment(files[3].0));
 }
 
 #[test]
@@ -387,4 +389,15 @@ fn a_task_that_few_links_name_is_not_taken_for_that_of_the_class() {
             "{question}"
         );
     }
+}
+
+#[test]
+fn three_rows_that_may_be_one_student_are_reported_once() {
+    let files = [
+        ("a.csv", "Name,Link\nLi Wei,«Li Wei»"),
+        ("b.csv", "Name,Link\nLi Wei,«Li Wei?»"),
+        ("c.csv", "Name,Link\nLi Wei,\nBo Lind,«Bo Lind»"),
+    ];
+    let notes = Vec::from_iter(roster(&files).notes.iter().map(ToString::to_string)).join("\n");
+    assert_eq!(notes.matches("kept apart").count(), 1, "{notes}");
 }

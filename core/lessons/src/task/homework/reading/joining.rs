@@ -1,6 +1,6 @@
 //! Makes one student of the rows that class lists, tables of results and hand-ins have for the same person.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{Wording, wording};
 
@@ -20,7 +20,7 @@ pub(super) fn join(roster: &mut Roster) {
     let matching = Matching::of(&identities, &|one, other| layouts[&one] == layouts[&other]);
     let (doubts, rows) = (matching.doubts(), std::mem::take(&mut roster.students));
     let has_list = (0..rows.len()).any(|row| matching.is_in_list(row));
-    let mut unlisted = Vec::new();
+    let (mut unlisted, mut reported) = (Vec::new(), BTreeSet::new());
     for first in (0..rows.len()).filter(|row| matching.rows_of(*row)[0] == *row) {
         let own = matching.rows_of(first);
         let in_list = own.iter().copied().find(|row| matching.is_in_list(*row));
@@ -49,8 +49,10 @@ pub(super) fn join(roster: &mut Roster) {
         }) {
             roster.notes.push(renamed(&rows[*row].name, &student.name));
         }
-        if doubts[first].iter().any(|other| *other > first) {
-            let alike = [first].into_iter().chain(doubts[first].iter().copied());
+        let alike = [first].into_iter().chain(doubts[first].iter().copied());
+        if doubts[first].iter().any(|other| *other > first)
+            && reported.insert(alike.clone().collect::<BTreeSet<_>>())
+        {
             roster.notes.push(wording!(
                 "These rows may belong to one student, but were kept apart: {students}",
                 students = listed(alike.map(|row| rows[row].label()).collect())

@@ -160,9 +160,27 @@ fn moodle_item(heading: &str) -> Option<&str> {
     (vocabulary::is_among(form, "real,punkte,brut,実データ,分数") && !is_total).then_some(title)
 }
 
+/// Splits Blackboard's name for a file before its date. The word there is in the teacher's language.
+fn split_at_attempt(name: &str) -> Option<(&str, &str)> {
+    let words = [
+        "attempt",
+        "Versuch",
+        "intento",
+        "tentative",
+        "tentativa",
+        "tentativo",
+        "poging",
+    ];
+    words.iter().find_map(|word| {
+        let (prefix, rest) = name.split_once(&format!("_{word}_"))?;
+        let (year, _) = rest.split_once('-')?;
+        (year.len() == 4 && year.parse::<u16>().is_ok()).then_some((prefix, rest))
+    })
+}
+
 /// `Homework 1_ada_brandt_attempt_2026-01-05-09-00-00_link.txt`
 fn blackboard(entry: &str) -> Option<Owner<'_>> {
-    let (prefix, rest) = entry.split_once("_attempt_")?;
+    let (prefix, rest) = split_at_attempt(entry)?;
     // Both the title and the user name can have underscores. Too long a name does less harm than one that two students share.
     let mut login = prefix.split_once('_')?.1;
     while let Some((first, later)) = login.split_once('_')
@@ -185,7 +203,7 @@ fn blackboard(entry: &str) -> Option<Owner<'_>> {
 
 /// The file of an attempt that has no name of its own, and begins `Name: Ada Brandt (ada_brandt)`.
 fn blackboard_receipt(file: &str, text: &str) -> Option<OwnFile> {
-    let (prefix, rest) = file.split_once("_attempt_")?;
+    let (prefix, rest) = split_at_attempt(file)?;
     let (_, person) = text.lines().next()?.split_once([':', '：'])?;
     let (name, login) = person.trim().strip_suffix(')')?.rsplit_once('(')?;
     (!rest.contains('_') && prefix.strip_suffix(login)?.ends_with('_')).then(|| OwnFile::Receipt {

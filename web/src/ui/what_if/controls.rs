@@ -65,6 +65,8 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
         _ if !variants.broken().is_empty() => {
             changes::in_table(series(variants.broken().iter().map(RuleChange::name))).text()
         }
+        // The remarks say how this table was read, which need not be digit by digit.
+        _ if !draft.remarks.is_empty() => String::new(),
         _ => what_if::hint().to_owned(),
     };
     let change = |change: RuleChange| {

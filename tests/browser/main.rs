@@ -15,6 +15,7 @@ mod console;
 mod dialogs;
 mod dragging;
 mod etcd;
+mod exams;
 mod explore;
 mod focus;
 mod hand_ins;

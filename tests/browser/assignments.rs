@@ -137,6 +137,10 @@ fn an_assignment_is_begun_on_one_device_finished_on_another_and_marked() -> Resu
             "marks that fit a phone",
             "[...document.querySelectorAll('[data-testid=marks] :is(td, button, select)')].every(it => it.getBoundingClientRect().right <= innerWidth)",
         )?;
+        page.wait_for(
+            "rows that do not overlap",
+            "[...document.querySelectorAll('[data-testid=marks] tr')].every(it => it.scrollHeight <= it.offsetHeight)",
+        )?;
         page.check_accessibility()
     })
 }

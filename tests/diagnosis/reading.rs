@@ -182,7 +182,7 @@ fn bad_input_says_what_and_where() {
         ),
         (
             format!("{begin}\n{{\"ev\":\"st\n{begin}"),
-            "line 2: the line ends in the middle",
+            "line 2: the JSON on this line is incomplete",
         ),
         (
             format!("{begin}\n{}", " ".repeat(17 << 20)),

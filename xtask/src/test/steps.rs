@@ -189,6 +189,9 @@ const GO_MODULES: [&str; 2] = ["cli/recorder", "cli/tests/lab/src"];
 /// The variable that tells the harness how many tests to run at once.
 const THREADS: &str = "RUST_TEST_THREADS";
 
+/// This browser test keeps the processors busy encoding videos, so no other browser runs beside it.
+const ENCODING_TEST: &str = "video::all_formats_hold_the_same_video_of_the_told_length";
+
 fn fmt(_: &Input<'_>) -> Result<()> {
     check(cargo().args(["fmt", "--all", "--check"]))
 }
@@ -291,6 +294,7 @@ fn browser(input: &Input<'_>) -> Result<()> {
     page::build_if_stale()?;
     // Some tests open the page that this program serves.
     programs::build(&["glassraft"])?;
+    let mut encoding = tests(input, &["--test", "browser"])?;
     let mut tests = tests(input, &["--test", "browser"])?;
     if env::var_os(THREADS).is_none() {
         // A test waits for about a third of its time.
@@ -300,7 +304,12 @@ fn browser(input: &Input<'_>) -> Result<()> {
         );
     }
     let driver = Driver::start(&input.tools.programs()?.chromedriver)?;
-    let result = check(tests.env(SHARED_DRIVER, driver.url()));
+    let run = |command: &mut Command| check(command.env(SHARED_DRIVER, driver.url()));
+    let result = if input.cases.names.is_empty() {
+        run(encoding.arg(ENCODING_TEST)).and(run(tests.args(["--skip", ENCODING_TEST])))
+    } else {
+        run(&mut tests)
+    };
     result.and(driver.shut_down())
 }
 

@@ -7,7 +7,7 @@ use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::systems;
 use glassraft_core::trace::{Run, StepKind};
 use glassraft_core::world::{Setup, SystemKind};
-use glassraft_lessons::story::{
+use glassraft_explanation::story::{
     Ahead, Count, Deed, Highlight, Stories, Story, Topic, Verdict, acknowledged, begin_write,
     next_stop, previous_stop,
 };

@@ -13,6 +13,7 @@ const LAYERS: &[&[&str]] = &[
     &["explore"],
     &["run"],
     &["console", "share"],
+    &["explanation"],
     &["lessons"],
     &["practice"],
     &["assignments"],

@@ -1,19 +1,9 @@
 //! The forms of this crate's methods that name a system by a [`SystemId`], which older programs call.
 
-use glassraft_run::Frame;
 use glassraft_world::SystemId;
 
-use crate::narration::Situation;
 use crate::scene::{Scene, SceneError};
 use crate::task::Task;
-
-impl Situation {
-    /// The same as [`Self::of_system`], for a [`SystemId`].
-    #[must_use]
-    pub fn of(frame: &Frame, system: SystemId) -> Self {
-        Self::of_system(frame, system.into())
-    }
-}
 
 impl Scene {
     /// The same as [`Self::parse_on`], for a [`SystemId`].

@@ -1,16 +1,12 @@
-//! What teaches with a run: its narration, scenes and tasks.
+//! What teaches with a run: scenes, tasks and lectures.
 //!
 //! - [`harm`] has the verdict on each change to the paper's Raft, and a run that shows it;
 //! - [`in_sight`] chooses the entries and keys that a picture has to show;
 //! - [`lecture`] puts slides, lessons and votes in the order in which they are presented;
-//! - [`narration`] chooses the events that are worth a sentence;
 //! - [`paper`] reads configurations, snapshots and queries from the frames of the paper's Raft;
 //! - [`scene`] plays lessons in Markdown on a run, and proves what they say;
 //! - [`search`] replays what an exhaustive search has found, and puts its outcome into words;
-//! - [`sequence`] folds a trace into the lanes, arrows and notes of a sequence diagram;
 //! - [`sides`] finds the sides of a partition, and moves a node between them;
-//! - [`story`] follows a write or an election step by step;
-//! - [`survival`] finds the step from which an entry can no longer be lost;
 //! - [`task`] judges whether a student has reached a goal, and checks the homework of a class;
 //! - [`timing`] says who leads, and when, for given timeouts and delays.
 
@@ -18,13 +14,9 @@ mod by_system_id;
 pub mod harm;
 pub mod in_sight;
 pub mod lecture;
-pub mod narration;
 pub mod paper;
 pub mod scene;
 pub mod search;
-pub mod sequence;
 pub mod sides;
-pub mod story;
-pub mod survival;
 pub mod task;
 pub mod timing;

@@ -3,10 +3,9 @@
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_explanation::narration::Tally;
 use glassraft_run::{Frame, NodeState};
 use glassraft_world::{Action, LinkChange, share_group};
-
-use crate::narration::Tally;
 
 /// The sides, or none if the network is whole.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::soak::{SoakOptions, soak};
 use glassraft_core::trace::{Run, StepKind};
 use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, SystemKind};
-use glassraft_lessons::story::next_stop;
+use glassraft_explanation::story::next_stop;
 
 use crate::session::Store;
 use crate::ui::{headline, views::meter_of};

@@ -47,7 +47,7 @@ pub(crate) use figure::{Figure, FigureEntry, FigureRow, Ring, state_of};
 pub(crate) use file_error::{FileError, MAX_FILE_MIB};
 pub(crate) use form::{FormSubject, InputError};
 pub(crate) use form_field::FormField;
-pub(crate) use glassraft_lessons::sequence::as_shown;
+pub(crate) use glassraft_explanation::sequence::as_shown;
 pub(crate) use hand_made::{Call, HandMade, is_made_up};
 pub(crate) use inspection::Inspection;
 pub(crate) use lecture::{Draft, DraftError, Prompt, WhatIf};

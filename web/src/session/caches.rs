@@ -8,8 +8,8 @@ use glassraft_core::check::{Explanation, RunObserver, explain, to_explain};
 use glassraft_core::promises::Promise;
 use glassraft_core::trace::{BranchId, Branches, EventFilter};
 use glassraft_core::world::EventId;
-use glassraft_lessons::sequence::{Chart, Recorder};
-use glassraft_lessons::story::{Stories, Story};
+use glassraft_explanation::sequence::{Chart, Recorder};
+use glassraft_explanation::story::{Stories, Story};
 
 use super::event_list::EventList;
 use super::insight::Insight;

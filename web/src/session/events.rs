@@ -7,7 +7,7 @@ use glassraft_core::narration::{Sentence, describe};
 use glassraft_core::promises::Verdict;
 use glassraft_core::trace::{EventClass, EventFilter, KeyHistory, event_fields, text};
 use glassraft_core::world::{Event, EventId, EventKind, SystemKind};
-use glassraft_lessons::story::Story;
+use glassraft_explanation::story::Story;
 
 use crate::model::Voice;
 use crate::words::{self, Phrase};

@@ -5,8 +5,10 @@ use std::rc::Rc;
 use glassraft_core::base::Micros;
 use glassraft_core::trace::{NodeFrame, RaftStep, Run};
 use glassraft_core::world::{EventId, RaftMessage};
-use glassraft_lessons::story::{Acknowledgement, Highlight, Stories, Story, arrival, step_behind};
-use glassraft_lessons::survival::NoReturn;
+use glassraft_explanation::story::{
+    Acknowledgement, Highlight, Stories, Story, arrival, step_behind,
+};
+use glassraft_explanation::survival::NoReturn;
 
 use super::playback::Playback;
 

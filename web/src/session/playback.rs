@@ -8,7 +8,7 @@ use glassraft_core::promises::Promise;
 use glassraft_core::share::Position;
 use glassraft_core::trace::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
 use glassraft_core::world::{Event, EventId, SystemKind};
-use glassraft_lessons::story::arrival;
+use glassraft_explanation::story::arrival;
 
 use crate::browser;
 use crate::model::CommandError;

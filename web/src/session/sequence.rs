@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::world::EventId;
-use glassraft_lessons::sequence::Chart;
+use glassraft_explanation::sequence::Chart;
 
 use super::state::Session;
 

@@ -4,7 +4,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::narration::{Sentence, Subject};
 use glassraft_core::trace::{Replay, SEARCH_LIMIT_US, Search, StepBy, StepKind};
 use glassraft_core::world::{EventId, RaftMessage, SystemKind};
-use glassraft_lessons::story::{acknowledged, begin_write, next_stop, previous_stop};
+use glassraft_explanation::story::{acknowledged, begin_write, next_stop, previous_stop};
 
 use crate::browser;
 use crate::model::CommandError;

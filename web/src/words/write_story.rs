@@ -3,7 +3,7 @@
 use glassraft_core::kubernetes::printed;
 use glassraft_core::narration::Subject;
 use glassraft_core::world::SystemKind;
-use glassraft_lessons::story::{Ahead, Deed, Line, Topic};
+use glassraft_explanation::story::{Ahead, Deed, Line, Topic};
 
 use crate::texts::{self, Phrase, Piece, list, phrase, write_story as story};
 use crate::words::kubernetes::condition;

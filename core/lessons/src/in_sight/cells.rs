@@ -3,11 +3,10 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Subject;
 use glassraft_run::{Frame, NodeFrame, RaftStep};
 use glassraft_world::MessageKind;
 use glassraft_world::raft_log::LogEntry;
-
-use crate::narration::Subject;
 
 /// How many entries of users are kept in sight among those that Kubernetes writes for itself.
 const MAX_OF_USERS: usize = 3;

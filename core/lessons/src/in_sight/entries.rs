@@ -1,9 +1,9 @@
 //! Where the logs have the named values and indexes.
 
+use glassraft_explanation::narration::Subject;
 use glassraft_run::Frame;
 use glassraft_world::raft_log::LogEntry;
 
-use crate::narration::Subject;
 use crate::scene::Named;
 
 /// The maximum number of log indexes that are kept in sight for a text.

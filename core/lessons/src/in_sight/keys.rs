@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use glassraft_explanation::narration::recent_keys;
 use glassraft_run::Frame;
 
-use crate::narration::recent_keys;
 use crate::scene::Named;
 
 use super::entries::add;

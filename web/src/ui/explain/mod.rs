@@ -4,7 +4,7 @@ mod story;
 
 use std::rc::Rc;
 
-use glassraft_lessons::story::Highlight;
+use glassraft_explanation::story::Highlight;
 use yew::prelude::*;
 
 use crate::browser;

@@ -1,7 +1,7 @@
 //! The story of a write or an election, in which each line leads to its moment.
 
 use glassraft_core::narration::Subject;
-use glassraft_lessons::story::{Line, Story, Topic, stop_of};
+use glassraft_explanation::story::{Line, Story, Topic, stop_of};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The points of no return on the timeline. Pressing one goes to its step and explains it.
 
-use glassraft_lessons::survival::NoReturn;
+use glassraft_explanation::survival::NoReturn;
 use yew::prelude::*;
 
 use crate::browser::set_style;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::world::EventId;
-use glassraft_lessons::survival::NoReturn;
+use glassraft_explanation::survival::NoReturn;
 use web_sys::Element;
 use yew::prelude::*;
 

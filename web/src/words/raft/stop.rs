@@ -1,7 +1,7 @@
 //! The caption and the rule of a stop in a write or an election.
 
 use glassraft_core::trace::{NodeFrame, RaftStep};
-use glassraft_lessons::story::{Count, Highlight, Verdict};
+use glassraft_explanation::story::{Count, Highlight, Verdict};
 
 use crate::model::Voice;
 use crate::texts::{Phrase, list, phrase, raft_rules, stops};

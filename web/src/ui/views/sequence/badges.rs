@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::base::NodeId;
 use glassraft_core::narration::recent_keys;
 use glassraft_core::world::SystemKind;
-use glassraft_lessons::sequence::Party;
+use glassraft_explanation::sequence::Party;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use glassraft_core::base::Micros;
-use glassraft_lessons::sequence::{Chart, Extent, Scale};
+use glassraft_explanation::sequence::{Chart, Extent, Scale};
 
 use crate::session::SceneView;
 

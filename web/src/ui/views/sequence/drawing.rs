@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use glassraft_core::base::Micros;
 use glassraft_core::world::SystemKind;
-use glassraft_lessons::sequence::{
+use glassraft_explanation::sequence::{
     Arrow, Chart, Content, Extent, Fault, Note, Party, Remark, SLANT_EM, Scale, WAIT_EM,
 };
 

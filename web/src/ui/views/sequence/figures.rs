@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::trace::NodeState;
-use glassraft_lessons::sequence::Party;
+use glassraft_explanation::sequence::Party;
 
 use crate::ui::views::geometry::Point;
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::trace::NodeState;
-use glassraft_lessons::sequence::Party;
+use glassraft_explanation::sequence::Party;
 use yew::prelude::*;
 
 use crate::texts::duration;

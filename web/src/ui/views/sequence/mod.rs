@@ -1,6 +1,6 @@
 //! The Sequence view: a lane for each node and client, time running to the right, and an arrow for each message.
 //!
-//! The session keeps a [`Chart`](glassraft_lessons::sequence::Chart) of the whole run. The [`camera`] chooses a part of it, which
+//! The session keeps a [`Chart`](glassraft_explanation::sequence::Chart) of the whole run. The [`camera`] chooses a part of it, which
 //! [`drawing`] lays out whenever something has happened or the diagram has moved. In the animation frames between, only
 //! the arrows under way and the ends of the lanes are drawn again.
 

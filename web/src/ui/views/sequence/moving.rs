@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use glassraft_core::base::Micros;
 use glassraft_core::trace::Frame;
-use glassraft_lessons::sequence::{Chart, Content};
+use glassraft_explanation::sequence::{Chart, Content};
 
 use crate::ui::views::geometry::Point;
 

@@ -2,7 +2,7 @@
 
 use glassraft_core::narration::recent_keys;
 use glassraft_core::trace::Frame;
-use glassraft_lessons::sequence::{Answer, Chart, Remark};
+use glassraft_explanation::sequence::{Answer, Chart, Remark};
 
 use crate::ui::views::named::Named;
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::trace::BranchId;
-use glassraft_lessons::sequence::Chart;
+use glassraft_explanation::sequence::Chart;
 use yew::prelude::*;
 
 use crate::browser::Size;

@@ -1,6 +1,6 @@
 //! The parts of the diagram that do not move: the size of its letters, and the heights of its lanes.
 
-use glassraft_lessons::sequence::Party;
+use glassraft_explanation::sequence::Party;
 
 use crate::browser::Size;
 use crate::ui::views::display::{DisplayKind, NARROW_PX, least_font};

@@ -3,7 +3,7 @@
 use glassraft_core::base::Role;
 use glassraft_core::narration::Subject;
 use glassraft_core::world::{MessageKind, Packet, SystemKind};
-use glassraft_lessons::sequence::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
+use glassraft_explanation::sequence::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
 
 use crate::model::{DisplayState, Voice, members_label};
 use crate::texts::{self, list, phrase, sequence};

@@ -1,0 +1,14 @@
+//! The forms of this crate's methods that name a system by a [`SystemId`], which older programs call.
+
+use glassraft_run::Frame;
+use glassraft_world::SystemId;
+
+use crate::narration::Situation;
+
+impl Situation {
+    /// The same as [`Self::of_system`], for a [`SystemId`].
+    #[must_use]
+    pub fn of(frame: &Frame, system: SystemId) -> Self {
+        Self::of_system(frame, system.into())
+    }
+}

@@ -21,7 +21,8 @@
 //! # }
 //! ```
 
+pub use glassraft_assignments::homework;
 pub use glassraft_lessons::task::{
     Attempt, BuiltInTask, Credit, Deed, GoalState, Judge, PreparedTask, Solved, Task, TaskSource,
-    built_in_tasks, deeds_of, homework, is_task,
+    built_in_tasks, deeds_of, is_task,
 };

@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, anyhow, ensure};
 use clap::ArgMatches;
-use glassraft_lessons::task::homework::{Export, Results};
+use glassraft_core::task::homework::{Export, Results};
 
 use crate::arguments::value;
 use crate::roster;

@@ -1,11 +1,11 @@
 //! An assignment, and its link.
 
 use glassraft_lessons::scene::Text;
-use glassraft_lessons::task::review::Name;
 use glassraft_share::link;
 use sha2::{Digest as _, Sha256};
 
 use crate::part::{Part, Points};
+use crate::review::Name;
 
 pub(crate) const PARAMETER: &str = "assignment=";
 

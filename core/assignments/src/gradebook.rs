@@ -5,14 +5,15 @@ use std::rc::Rc;
 
 use glassraft_base::shorten;
 use glassraft_lessons::task::TaskSource;
-use glassraft_lessons::task::homework::{Earned, Results, Roster, Student};
-use glassraft_lessons::task::review::{Dialect, Likeness, Person, Review, SeenRuns};
 
 use crate::assignment::Assignment;
+use crate::homework::{Earned, Results, Roster, Student};
+use crate::marker::{self, Marker};
 use crate::marks::{Mark, Status, StudentMarks};
 use crate::newest::{MAX_QUOTED_CHARS, Newest, newest};
 use crate::ownership::{Claim, Owners};
 use crate::part::Points;
+use crate::review::{Dialect, Likeness, Person, Review, SeenRuns};
 use crate::work::Work;
 
 /// The most characters that a cell of Excel holds. A longer link is left out of the table.
@@ -27,15 +28,27 @@ pub struct Gradebook {
     seen: Vec<SeenRuns>,
     rows: Vec<StudentMarks>,
     current: Option<Current>,
+    /// The replay of the current student's next part, once that has begun.
+    playing: Option<Review>,
 }
 
 /// The student who is being marked.
 struct Current {
     work: Work,
     row: StudentMarks,
-    /// The index of the next part, and its replay once that has begun.
+    /// The index of the next part.
     part: usize,
-    review: Option<Review>,
+}
+
+impl Current {
+    /// Moves on to the next part, and notes why this one could not be marked, if so.
+    fn end_part(&mut self, marked: Result<(), String>) {
+        if let Err(reason) = marked {
+            self.row.status = Status::Error;
+            self.row.note_on(self.part, &reason);
+        }
+        self.part += 1;
+    }
 }
 
 /// A replay is too long to print.
@@ -69,31 +82,13 @@ impl Gradebook {
             roster,
             rows: Vec::new(),
             current: None,
+            playing: None,
         }
     }
 
     /// Marks until `over_budget` returns true. Returns whether all rows are done.
-    pub fn advance(&mut self, mut over_budget: impl FnMut() -> bool) -> bool {
-        while self.rows.len() < self.total() {
-            match self.current.take() {
-                None => self.begin_student(),
-                Some(current) if current.part == self.assignment.parts.len() => {
-                    self.rows.push(current.row);
-                }
-                Some(mut current) => {
-                    if let Err(reason) = self.work_on_part(&mut current) {
-                        current.row.status = Status::Error;
-                        current.row.note_on(current.part, &reason);
-                    }
-                    current.part += usize::from(current.review.is_none());
-                    self.current = Some(current);
-                }
-            }
-            if over_budget() {
-                break;
-            }
-        }
-        self.rows.len() == self.total()
+    pub fn advance(&mut self, over_budget: impl FnMut() -> bool) -> bool {
+        marker::advance(self, over_budget)
     }
 
     /// The assignment by which the links are marked.
@@ -239,36 +234,20 @@ impl Gradebook {
         if work.attempted().any(|variant| !variants.contains(&variant)) {
             row.notes.push("some work does not count, because it was done under another name, or for a part that has since been changed or removed".to_owned());
         }
-        self.current = Some(Current {
-            work,
-            row,
-            part: 0,
-            review: None,
-        });
+        self.current = Some(Current { work, row, part: 0 });
     }
 
-    /// Marks the next part, or leaves its replay in `current` to be continued.
-    fn work_on_part(&mut self, current: &mut Current) -> Result<(), String> {
-        let Some(mut review) = current.review.take() else {
-            return self.begin_part(current);
-        };
-        if review.advance()? {
-            self.conclude_task(current, &review);
-        } else {
-            current.review = Some(review);
-        }
-        Ok(())
-    }
-
-    fn begin_part(&self, current: &mut Current) -> Result<(), String> {
+    /// Marks the next part, or returns the run that has to be replayed for it.
+    fn begin_part(&self, current: &mut Current) -> Result<Option<Review>, String> {
         let (index, work, row) = (current.part, &current.work, &mut current.row);
         let part = &self.assignment.parts[index];
         let variant = self.assignment.variant(work.student(), part);
         work.explanation(variant)
             .trim()
             .clone_into(&mut row.marks[index].explanation);
+        let mut review = None;
         if let (Some((_, task)), Some((run, _))) = (part.task(), work.attempt(variant)) {
-            current.review = Some(Review::begin(&task.variant(variant), run)?);
+            review = Some(Review::begin(&task.variant(variant), run)?);
             row.marks[index].link = part.run_fragment(variant, run);
         } else if !work.answer(variant).is_empty()
             && let Some(question) = part.question(variant)
@@ -291,12 +270,12 @@ impl Gradebook {
                 );
             }
         } else {
-            return Ok(());
+            return Ok(None);
         }
         if part.explain.is_some() && row.marks[index].explanation.is_empty() {
             row.note_on(index, "the explanation is missing");
         }
-        Ok(())
+        Ok(review)
     }
 
     fn conclude_task(&mut self, current: &mut Current, review: &Review) {
@@ -325,5 +304,42 @@ impl Gradebook {
         {
             row.note_on(index, &note);
         }
+    }
+}
+
+impl Marker for Gradebook {
+    fn is_done(&self) -> bool {
+        self.rows.len() == self.total()
+    }
+
+    fn playing(&mut self) -> &mut Option<Review> {
+        &mut self.playing
+    }
+
+    fn begin_next(&mut self) -> Option<Review> {
+        let Some(mut current) = self.current.take() else {
+            self.begin_student();
+            return None;
+        };
+        if current.part == self.assignment.parts.len() {
+            self.rows.push(current.row);
+            return None;
+        }
+        let review = match self.begin_part(&mut current) {
+            Ok(Some(begun)) => Some(begun),
+            marked => {
+                current.end_part(marked.map(drop));
+                None
+            }
+        };
+        self.current = Some(current);
+        review
+    }
+
+    fn end_replay(&mut self, replayed: Result<&Review, String>) {
+        let mut current = self.current.take().expect("a replay belongs to a student");
+        let marked = replayed.map(|review| self.conclude_task(&mut current, review));
+        current.end_part(marked);
+        self.current = Some(current);
     }
 }

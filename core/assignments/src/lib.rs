@@ -2,7 +2,8 @@
 //!
 //! A teacher's file is read as an [`Assignment`], whose link has no solutions. A student's [`Work`] holds a run or an
 //! answer for each [`Part`], and is handed in as one link. A [`Gradebook`] marks those links by the teacher's file, and
-//! believes nothing that they say about their own results.
+//! believes nothing that they say about their own results. [`homework`] reads what a class has handed in, and marks the links
+//! to a single task.
 //!
 //! # Stability
 //! The number of a variant is a hash of the assignment's title, the student's name and what the part asks. It chooses the
@@ -12,18 +13,21 @@
 
 mod assignment;
 mod gradebook;
+pub mod homework;
+mod marker;
 mod marks;
 mod newest;
 mod ownership;
 mod parse;
 mod part;
+pub mod review;
 mod sections;
 mod work;
 
 pub use assignment::{Assignment, Identifier};
-pub use glassraft_lessons::task::review::MAX_STUDENT_CHARS;
 pub use gradebook::Gradebook;
 pub use marks::{Mark, Status, StudentMarks};
 pub use parse::is_assignment;
 pub use part::{Part, Points};
+pub use review::MAX_STUDENT_CHARS;
 pub use work::{MAX_EXPLANATION_CHARS, Work};

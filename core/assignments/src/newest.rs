@@ -1,9 +1,9 @@
 //! Chooses the link that counts among those of a student.
 
 use glassraft_base::shorten;
-use glassraft_lessons::task::homework::Student;
 
 use crate::assignment::Assignment;
+use crate::homework::Student;
 use crate::marks::Status;
 use crate::work::Work;
 

@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use glassraft_lessons::task::review::{Fit, Name, Person, Sameness};
-
 use crate::marks::Status;
+use crate::review::{Fit, Name, Person, Sameness};
 
 /// With fewer links, names that do not fit say nothing about the table.
 const TELLING_LINKS: usize = 3;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use glassraft_lessons::task::review::Dialect;
+use crate::review::Dialect;
 use glassraft_lessons::task::{Task, TaskSource};
 use glassraft_practice::{Kind, Question, QuestionId};
 

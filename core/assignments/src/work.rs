@@ -2,13 +2,13 @@
 
 use glassraft_lessons::scene::SceneError;
 use glassraft_lessons::task::Judge;
-use glassraft_lessons::task::review::{MAX_STUDENT_CHARS, Name};
 use glassraft_practice::Answer;
 use glassraft_run::{Run, RunPosition};
 use glassraft_share::{Position, link};
 use serde::{Deserialize, Serialize};
 
 use crate::assignment::{Assignment, title_key, unpack};
+use crate::review::{MAX_STUDENT_CHARS, Name};
 
 const PARAMETER: &str = "hand-in=";
 

@@ -7,7 +7,7 @@
 //! - [`scene`] plays lessons in Markdown on a run, and proves what they say;
 //! - [`search`] replays what an exhaustive search has found, and puts its outcome into words;
 //! - [`sides`] finds the sides of a partition, and moves a node between them;
-//! - [`task`] judges whether a student has reached a goal, and checks the homework of a class;
+//! - [`task`] judges whether a student has reached a goal;
 //! - [`timing`] says who leads, and when, for given timeouts and delays.
 
 mod by_system_id;

@@ -8,7 +8,7 @@ use super::judge::Judge;
 use super::parse::{Task, about_task};
 
 /// How long a run continues after its last action, in µs. The slowest system needs about a minute for a failover.
-pub(super) const AFTERMATH_US: Micros = 120_000_000;
+pub const AFTERMATH_US: Micros = 120_000_000;
 
 /// A run of a task, with its verdict.
 #[derive(Debug)]

@@ -4,27 +4,25 @@
 //! [`Task::prepare`] plays the run up to the moment at which the student takes over. From then on a [`Judge`] reads
 //! the events, and says which goals hold.
 //!
-//! The verdict is a function of the task and the recording. So [`homework`] needs nothing but the links of a class,
+//! The verdict is a function of the task and the recording. So marking homework needs nothing but the links of a class,
 //! and believes none of them.
 
 mod attempt;
 mod built_in;
 mod credit;
 mod deeds;
-pub mod homework;
 mod judge;
 mod likeness;
 mod link;
 mod means;
 mod parse;
 mod prepare;
-pub mod review;
 mod rules;
 mod secret;
 mod variant;
 mod vary;
 
-pub use attempt::Attempt;
+pub use attempt::{AFTERMATH_US, Attempt};
 pub use built_in::{BuiltInTask, built_in_tasks};
 pub use credit::Credit;
 pub use deeds::{Deed, deeds_of};

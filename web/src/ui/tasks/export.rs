@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::task::homework::{Export, Results};
+use glassraft_core::task::homework::{Export, Results};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;

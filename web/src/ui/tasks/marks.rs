@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use glassraft_core::assignment::{Assignment, Gradebook, is_assignment};
 use glassraft_core::task::TaskSource;
+use glassraft_core::task::homework::Results;
 use glassraft_core::task::homework::{Marking, Roster};
-use glassraft_lessons::task::homework::Results;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use glassraft_base::wording;
 
-use crate::task::review::Name;
+use crate::review::Name;
 
 use super::document::{Content, Document, Overrides};
 use super::platforms::{self, OwnFile, Owner};

@@ -5,7 +5,7 @@ mod file;
 
 use glassraft_base::{Wording, wording};
 
-use crate::task::review::Dialect;
+use crate::review::Dialect;
 
 use super::identity::Identity;
 use super::joining::renamed;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::task::review::Name;
+use crate::review::Name;
 
 use super::identity::{Identity, Key, Scheme};
 

@@ -4,7 +4,7 @@ use glassraft_base::stdio::clean_text;
 use glassraft_base::wording;
 use glassraft_share::scenario::MAX_FILE_BYTES;
 
-use crate::task::review::Name;
+use crate::review::Name;
 
 use super::document::{Content, Document, Overrides};
 use super::grid::{self, Record};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use crate::task::review::without_accents;
+use crate::review::without_accents;
 
 /// What a column holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::task::{Task, TaskSource};
+use glassraft_lessons::task::{Task, TaskSource};
 
 use super::Student;
 

@@ -2,7 +2,7 @@
 
 use glassraft_base::{Wording, shorten, wording};
 
-use crate::task::review::MAX_STUDENT_CHARS;
+use crate::review::MAX_STUDENT_CHARS;
 
 use super::date::Date;
 

@@ -3,11 +3,9 @@
 use std::rc::Rc;
 
 use glassraft_base::{Behaviour, Micros};
+use glassraft_lessons::task::{AFTERMATH_US, Judge, Task};
 use glassraft_run::{Recording, Replay, ReplayTarget};
 use glassraft_share::{Start, limits, link};
-
-use crate::task::attempt::AFTERMATH_US;
-use crate::task::{Judge, Task};
 
 /// How long a run is played after its last action if its link names a later moment: an hour, in µs.
 const MAX_AFTERMATH_US: Micros = 3_600_000_000;

@@ -1,6 +1,6 @@
 //! What a row says about who its student is.
 
-use crate::task::review::Name;
+use crate::review::Name;
 
 use super::roster::{Roster, Student};
 use super::vocabulary::{self, Kind};

@@ -1,7 +1,7 @@
 //! Checks the links that a class has handed in (`docs/homework.md`).
 //!
 //! A link says nothing about its result. Its run has to begin as the task of the class does, and is replayed under a
-//! [`Judge`](super::Judge).
+//! [`Judge`](glassraft_lessons::task::Judge).
 //!
 //! `reading/` finds the students and their links, `choice.rs` the task of the class, and
 //! `marking.rs` replays them.

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use crate::task::review::without_accents;
+use crate::review::without_accents;
 
 /// How the names of the months begin, in the languages of the app and in Dutch.
 const MONTHS: [&str; 12] = [

@@ -5,10 +5,9 @@ use std::fmt;
 use std::rc::Rc;
 
 use glassraft_base::{Behaviour, Micros};
+use glassraft_lessons::task::Judge;
 use glassraft_run::Recording;
 use glassraft_share::link;
-
-use crate::task::Judge;
 
 use super::person::{Person, Sameness};
 

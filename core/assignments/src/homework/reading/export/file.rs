@@ -3,11 +3,11 @@
 use glassraft_base::{Wording, wording};
 use glassraft_share::scenario::MAX_FILE_BYTES;
 
-use crate::task::homework::reading::document::{Content, Document, Overrides};
-use crate::task::homework::reading::grid::{self, Record};
-use crate::task::homework::reading::roster::Roster;
-use crate::task::homework::reading::{columns, headings, platforms, table, vocabulary};
-use crate::task::review::Name;
+use crate::homework::reading::document::{Content, Document, Overrides};
+use crate::homework::reading::grid::{self, Record};
+use crate::homework::reading::roster::Roster;
+use crate::homework::reading::{columns, headings, platforms, table, vocabulary};
+use crate::review::Name;
 
 use super::cells;
 

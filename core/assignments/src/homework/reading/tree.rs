@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::task::TaskSource;
+use glassraft_lessons::task::TaskSource;
 
 use super::document::{Content, Document, Overrides};
 use super::roster::printable;

@@ -2,10 +2,9 @@
 
 use std::ops::Range;
 
+use glassraft_lessons::task::TaskSource;
 use glassraft_share::Start;
 use glassraft_share::link::{self, LinkError};
-
-use crate::task::TaskSource;
 
 /// The parameters that make a fragment a link, in the order in which a link has them.
 pub(super) const KEYS: [&str; 5] = ["hand-in=", "assignment=", "task=", "run=", "modified-raft="];

@@ -4,9 +4,10 @@ use std::fmt;
 use std::rc::Rc;
 
 use glassraft_base::shorten;
+use glassraft_lessons::task::{Task, TaskSource};
 
-use crate::task::review::{Dialect, Likeness, Person, Review, SeenRuns};
-use crate::task::{Task, TaskSource};
+use crate::marker::{self, Marker};
+use crate::review::{Dialect, Likeness, Person, Review, SeenRuns};
 
 use super::choice;
 use super::row::{HEADINGS, Row, Verdict};
@@ -112,26 +113,8 @@ impl Marking {
     }
 
     /// Replays links until `over_budget` returns true. Returns whether all rows are done.
-    pub fn advance(&mut self, mut over_budget: impl FnMut() -> bool) -> bool {
-        while self.rows.len() < self.total() {
-            if let Some(found) = self.work() {
-                let (student, link) = self.hand_in(self.rows.len());
-                self.rows.push(Row {
-                    line: student.line,
-                    name: student.name.clone(),
-                    link: link.to_owned(),
-                    verdict: found.verdict,
-                    actions: found.actions,
-                    // Parts of it come from the link, and a terminal prints it.
-                    note: found.note.replace(char::is_control, " "),
-                });
-                self.credits.push(found.credit);
-            }
-            if over_budget() {
-                break;
-            }
-        }
-        self.rows.len() == self.total()
+    pub fn advance(&mut self, over_budget: impl FnMut() -> bool) -> bool {
+        marker::advance(self, over_budget)
     }
 
     /// The number of rows at the end.
@@ -237,20 +220,18 @@ impl Marking {
         (&self.roster.students[*student], link)
     }
 
-    /// Does a little of the work for the next row. Returns what was found once that is known.
-    fn work(&mut self) -> Option<Finding> {
-        let mut review = match self.playing.take().map_or_else(|| self.begin(), Ok) {
-            Ok(begun) => begun,
-            Err(found) => return Some(found),
-        };
-        match review.advance() {
-            Err(reason) => Some(Finding::error(reason)),
-            Ok(true) => Some(self.conclude(&review)),
-            Ok(false) => {
-                self.playing = Some(review);
-                None
-            }
-        }
+    fn add_row(&mut self, found: &Finding) {
+        let (student, link) = self.hand_in(self.rows.len());
+        self.rows.push(Row {
+            line: student.line,
+            name: student.name.clone(),
+            link: link.to_owned(),
+            verdict: found.verdict,
+            actions: found.actions,
+            // Parts of it come from the link, and a terminal prints it.
+            note: found.note.replace(char::is_control, " "),
+        });
+        self.credits.push(found.credit);
     }
 
     /// Starts to replay the next link, unless its verdict is clear without that.
@@ -324,5 +305,24 @@ impl Marking {
                 .then(|| judge.credit().share_of(100)),
             note: notes.join("; "),
         }
+    }
+}
+
+impl Marker for Marking {
+    fn is_done(&self) -> bool {
+        self.rows.len() == self.total()
+    }
+
+    fn playing(&mut self) -> &mut Option<Review> {
+        &mut self.playing
+    }
+
+    fn begin_next(&mut self) -> Option<Review> {
+        self.begin().inspect_err(|found| self.add_row(found)).ok()
+    }
+
+    fn end_replay(&mut self, replayed: Result<&Review, String>) {
+        let found = replayed.map_or_else(Finding::error, |review| self.conclude(review));
+        self.add_row(&found);
     }
 }

@@ -9,6 +9,11 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/tests.yml
+    with:
+      usual: true
+
   package:
     strategy:
       # A failure on one system does not stop the others.
@@ -39,9 +44,9 @@ jobs:
           if-no-files-found: error
 
   release:
-    needs: package
+    needs: [test, package]
     # If a system fails, the files of the others are released. "Re-run failed jobs" adds the rest.
-    if: ${{ !cancelled() }}
+    if: ${{ !cancelled() && needs.test.result == 'success' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -27,7 +27,7 @@ Builds, tests and measures Glassraft. The commands are:
                                  library build book wasm browser soak
                          --rest  Run only those remaining steps.
                          --full  Check every case where a test usually takes a sample.
-                         --seed  Seed the samples with N instead of the commit.
+                         --seed  Seed the samples with N instead of the usual, fixed seed.
                          With NAME, run only the tests whose names contain it.
   api [--record]         Compare the Rust API of glassraft-core with the released one.
                          --record adds new items to tests/api/released.txt, after which

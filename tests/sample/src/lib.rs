@@ -1,17 +1,19 @@
 //! Chooses the cases that a long test checks.
 //!
-//! A sample is seeded by the commit, so one commit always checks the same cases, and successive commits cover them all.
-//! It is drawn from a fixed list that `--full` checks completely, so no sample can find a fault that the
-//! full run would miss.
+//! Samples have a fixed seed, so the same sources always check the same cases. A full run checks every case of each list.
+//! Some tests also generate their inputs from the seed, so another seed can find a fault that a full run has missed, and a
+//! scheduled workflow keeps trying new ones. A case that has failed is then given to [`sample_with`].
 
 use std::env;
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::io::Write as _;
-use std::process::Command;
 use std::sync::LazyLock;
 use std::thread;
 
-/// The variable that replaces the seed of the commit.
+/// The seed of an ordinary run. Its value has no meaning.
+const USUAL_SEED: u32 = 515_999_285;
+
+/// The variable that replaces the usual seed.
 pub const SEED: &str = "GLASSRAFT_SAMPLE";
 
 /// The variable that makes the tests check every case.
@@ -22,7 +24,7 @@ pub fn is_full() -> bool {
     env::var_os(FULL).is_some()
 }
 
-/// The seed of all samples: the number in [`SEED`], or the beginning of the commit's hash, or 0 outside a clone.
+/// The seed of all samples: the number in [`SEED`], or else the usual one.
 ///
 /// # Panics
 /// [`SEED`] holds something other than a number.
@@ -31,17 +33,9 @@ pub fn seed() -> u32 {
         Ok(given) => given
             .parse()
             .unwrap_or_else(|error| panic!("{SEED}={given}: {error}")),
-        Err(_) => seed_of_commit().unwrap_or_default(),
+        Err(_) => USUAL_SEED,
     });
     *CHOSEN
-}
-
-fn seed_of_commit() -> Option<u32> {
-    let output = Command::new("git")
-        .args(["rev-parse", "HEAD"])
-        .output()
-        .ok()?;
-    u32::from_str_radix(str::from_utf8(output.stdout.get(..8)?).ok()?, 16).ok()
 }
 
 /// `count` of the cases in their own order, or all of them in a full run.
@@ -59,6 +53,16 @@ pub fn sample<T>(count: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
     chosen.truncate(count);
     chosen.sort_by_key(|(place, _)| *place);
     chosen.into_iter().map(|(_, case)| case).collect()
+}
+
+/// The cases in `regular`, which every run checks, followed by a [`sample`] of the others.
+pub fn sample_with<T: Clone + PartialEq>(
+    regular: &[T],
+    count: usize,
+    cases: impl IntoIterator<Item = T>,
+) -> Vec<T> {
+    let others = cases.into_iter().filter(|case| !regular.contains(case));
+    [regular, &sample(count, others)].concat()
 }
 
 /// All cases, in an order that depends only on the seed and on the name of the running test.
@@ -103,6 +107,14 @@ mod tests {
     fn successive_seeds_reach_every_case() {
         let first = (0..200).map(|seed| shuffle(seed, "a", 0..10)[0]);
         assert_eq!(BTreeSet::from_iter(first).len(), 10);
+    }
+
+    #[test]
+    fn a_regular_case_is_checked_exactly_once() {
+        let chosen = sample_with(&[4, 70], 2, 0..10);
+        assert_eq!(chosen[..2], [4, 70]);
+        assert_eq!(chosen.len(), if is_full() { 11 } else { 4 });
+        assert!(!chosen[2..].contains(&4));
     }
 
     #[test]

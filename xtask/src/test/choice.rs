@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn the_seed_is_that_of_the_commit_unless_one_is_given() {
+    fn the_seed_is_the_usual_one_unless_one_is_given() {
         assert_eq!(parse("").unwrap().cases.seed, glassraft_sample::seed());
         assert_eq!(parse("--seed 45 native").unwrap().cases.seed, 45);
         assert!(parse("--seed").is_err() && parse("--seed native").is_err());

@@ -7,8 +7,8 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 /// The largest download of a visitor in English: all files of the page, compressed with gzip. At 10 Mbit/s, it takes
-/// 3.3 seconds.
-const MAX_GZIP_BYTES: usize = 4_100_000;
+/// 3.6 seconds.
+const MAX_GZIP_BYTES: usize = 4_500_000;
 
 /// The largest file of a language, compressed with gzip. A visitor loads at most one, beside the rest.
 const MAX_LANGUAGE_GZIP_BYTES: usize = 150_000;

@@ -39,7 +39,6 @@ mod snapshots;
 mod soak;
 mod story;
 mod streams;
-mod structure;
 mod system_ids;
 mod systems;
 mod table_starts;

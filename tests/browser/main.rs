@@ -3,8 +3,6 @@
 //! The tests wait for conditions of the page, and never for a fixed time. Each has its own window and storage.
 //! They need `dist/` and a browser: `cargo xtask test browser`.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod accessibility;
 mod assignments;
 mod calm;

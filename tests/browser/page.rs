@@ -124,7 +124,7 @@ fn attribute_of(name: &str, attribute: &str) -> String {
 }
 
 fn repository() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
 impl Page {

@@ -172,7 +172,7 @@ fn a_message_to_nobody_ends_at_a_cross() -> Result<()> {
 fn with_challenge(arguments: &str, nodes: &str, test: impl Fn(&Page) -> Result<()>) -> Result<()> {
     let file = concat!(
         env!("CARGO_MANIFEST_DIR"),
-        "/../cli/tests/programs/challenges.py"
+        "/../../cli/tests/programs/challenges.py"
     );
     let command = format!("python3 '{file}' {arguments}");
     let options = [

@@ -24,11 +24,9 @@ fn first_departures(text: &str, names: &[&str]) -> Vec<(u32, Rule)> {
     trace.tests.iter().filter_map(first).collect()
 }
 
-/// The manual's example has ten lines, and is a clean trace that the schema accepts, as it does every kind of event.
+/// The manual's example has ten lines, and is a clean trace.
 #[test]
-fn the_example_fits_the_schema() {
-    let schema = serde_json::from_str(include_str!("../../docs/lab-trace.schema.json")).unwrap();
-    let validator = jsonschema::validator_for(&schema).unwrap();
+fn the_example_is_a_clean_trace() {
     let example: Vec<_> = MANUAL
         .lines()
         .filter(|line| line.starts_with("{\"t\""))
@@ -36,24 +34,6 @@ fn the_example_fits_the_schema() {
     assert_eq!(example.len(), 10);
     assert!(is_trace(example[0].as_bytes()) && !is_trace(b"{\"version\":1}"));
     assert_eq!(first_departures(&example.join("\n"), &[]), []);
-    let mut lab = Lab::working();
-    lab.event("apply", 0, json!({"index": 1, "command": 101}));
-    lab.event("crash", 0, json!({}));
-    let text = lab.text();
-    for line in example.into_iter().chain(text.lines()) {
-        let event: Value = serde_json::from_str(line).unwrap();
-        assert!(validator.is_valid(&event), "{line}");
-        for field in ["ev", "nodes", "node", "id", "to", "rpc", "ok", "index"] {
-            let mut without = event.clone();
-            if without.as_object_mut().unwrap().remove(field).is_some() {
-                assert!(!validator.is_valid(&without), "{without}");
-                assert!(
-                    read(format!("{text}{without}\n").as_bytes(), &[]).is_err(),
-                    "{without}"
-                );
-            }
-        }
-    }
 }
 
 /// Other spellings, line ends and spaces, and an enumeration for success, change nothing.

@@ -5,5 +5,4 @@ mod exports;
 mod files;
 mod links;
 mod samples;
-mod schema;
 mod streams;

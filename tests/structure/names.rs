@@ -3,24 +3,19 @@
 //! Clippy's `shadow_reuse` finds them, too. But it also forbids `let Some(x) = x else`, and `let x = x.clone()` before
 //! a closure, after which `x` means what it meant before.
 
-use super::sources::Sources;
 use std::collections::BTreeSet;
 use syn::visit::{self, Visit};
 use syn::{Expr, Ident, Local, Pat, Stmt};
 
 /// Complaints about each `let x = x.…` after a `let` of the same block that has bound `x`.
-pub(crate) fn bound_again(sources: &Sources) -> Vec<String> {
-    let mut complaints = Vec::new();
-    for (file, text) in sources.rust() {
-        let mut blocks = Blocks::default();
-        let parsed = syn::parse_file(text).unwrap_or_else(|error| panic!("{file}: {error}"));
-        blocks.visit_file(&parsed);
-        complaints.extend(blocks.bound_again.iter().map(|name| {
-            let line = name.span().start().line;
-            format!("{file}:{line}: `{name}` is bound again; write one chain, or name each step")
-        }));
-    }
-    complaints
+pub(crate) fn bound_again(file: &str, tree: &syn::File) -> Vec<String> {
+    let mut blocks = Blocks::default();
+    blocks.visit_file(tree);
+    let complaint = |name: &Ident| {
+        let line = name.span().start().line;
+        format!("{file}:{line}: `{name}` is bound again; write one chain, or name each step")
+    };
+    blocks.bound_again.iter().map(complaint).collect()
 }
 
 #[derive(Default)]
@@ -94,7 +89,7 @@ mod tests {
 
     fn complaints(body: &str) -> Vec<String> {
         let text = format!("fn f(given: T) {{ {body} }}");
-        bound_again(&Sources::made_up(&[("a.rs", &text)]))
+        bound_again("a.rs", &syn::parse_file(&text).unwrap())
     }
 
     #[test]

@@ -8,6 +8,11 @@ use std::process::Command;
 use syn::spanned::Spanned as _;
 use syn::visit::{self, Visit};
 
+/// The root of the repository.
+pub(crate) fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
 /// Texts by their paths from the root of the repository, with slashes.
 #[derive(Default)]
 pub(crate) struct Sources(BTreeMap<String, String>);
@@ -15,7 +20,7 @@ pub(crate) struct Sources(BTreeMap<String, String>);
 impl Sources {
     /// Every text file that git tracks.
     pub(crate) fn tracked() -> Self {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+        let root = root();
         let listed = Command::new("git")
             .args(["ls-files", "-z"])
             .current_dir(&root)

@@ -1,5 +1,6 @@
 //! Texts that no file may contain, and calls that clippy must forbid in `core/`.
 
+use super::names;
 use super::sources::Sources;
 use proc_macro2::{TokenStream, TokenTree};
 use syn::spanned::Spanned as _;
@@ -84,8 +85,8 @@ pub(crate) fn forbidden_in_core(core: &Sources) -> Vec<String> {
             }
         }
     }
-    for (file, text) in core.rust() {
-        for lint in lints(text).filter(|lint| lint.name.starts_with("clippy::disallowed")) {
+    for (file, text) in core.rust().filter(|(_, text)| text.contains("disallowed")) {
+        for lint in lints(&parse(text)).filter(|lint| lint.name.starts_with("clippy::disallowed")) {
             complaints.push(format!(
                 "{file}:{}: {} is for all of the core",
                 lint.line, lint.name
@@ -127,7 +128,8 @@ pub(crate) fn clippy_config(text: &str) -> Vec<String> {
     complaints
 }
 
-/// Complaints about Rust files: too long, unfinished, skipped tests, silenced lints.
+/// Complaints about Rust files: too long, unfinished, skipped tests, silenced lints, names that are bound again. Parsing
+/// takes most of the time, so these rules share it.
 pub(crate) fn rust(sources: &Sources) -> Vec<String> {
     let mut complaints = Vec::new();
     for (file, text) in sources.rust() {
@@ -135,14 +137,16 @@ pub(crate) fn rust(sources: &Sources) -> Vec<String> {
         if lines > MAX_LINES {
             complaints.push(format!("{file}: {lines} lines, more than {MAX_LINES}"));
         }
-        for lint in lints(text).filter(|lint| !lint.has_reason) {
+        let tree = parse(text);
+        complaints.extend(names::bound_again(file, &tree));
+        for lint in lints(&tree).filter(|lint| !lint.has_reason) {
             complaints.push(format!(
                 "{file}:{}: {} is silenced without `reason = \"…\"`",
                 lint.line, lint.name
             ));
         }
         let mut reader = Unfinished::default();
-        reader.visit_file(&parse(text));
+        reader.visit_file(&tree);
         complaints.extend(
             reader
                 .found
@@ -238,9 +242,9 @@ struct Silenced {
     has_reason: bool,
 }
 
-fn lints(text: &str) -> impl Iterator<Item = Silenced> + use<> {
+fn lints(tree: &syn::File) -> impl Iterator<Item = Silenced> + use<> {
     let mut reader = Lints::default();
-    reader.visit_file(&parse(text));
+    reader.visit_file(tree);
     reader.found.into_iter()
 }
 

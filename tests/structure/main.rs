@@ -3,6 +3,7 @@
 //! - [`layers`]: a module of `web/` uses only lower layers, and no crate has a circle;
 //! - [`manifests`]: a crate of `core/` depends only on lower ones;
 //! - [`documents`]: paths in documents exist;
+//! - [`features`]: a plain `cargo test` needs only Rust, and what it builds is used again;
 //! - [`items`]: public items of `core/` are documented;
 //! - [`names`]: a name keeps its meaning within a block;
 //! - [`style`]: no selector makes the browser restyle the picture in every frame;
@@ -12,6 +13,7 @@
 //! violations.
 
 mod documents;
+mod features;
 mod items;
 mod layers;
 mod manifests;
@@ -20,8 +22,7 @@ mod sources;
 mod style;
 mod tidy;
 
-use sources::Sources;
-use std::path::Path;
+use sources::{Sources, root};
 
 #[track_caller]
 fn expect_none(complaints: &[String]) {
@@ -103,11 +104,6 @@ fn the_sources_are_tidy() {
 }
 
 #[test]
-fn a_name_keeps_its_meaning_within_a_block() {
-    expect_none(&names::bound_again(&Sources::tracked()));
-}
-
-#[test]
 fn no_file_contains_a_path_of_one_machine() {
     expect_none(&tidy::places(&Sources::tracked()));
 }
@@ -146,12 +142,10 @@ fn every_dependency_has_a_reason() {
 
 #[test]
 fn paths_in_documents_exist() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    expect_none(&documents::missing_paths(&Sources::tracked(), &root));
+    expect_none(&documents::missing_paths(&Sources::tracked(), &root()));
 }
 
 #[test]
 fn the_examples_in_documents_are_tested() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    expect_none(&documents::untested_examples(&root));
+    expect_none(&documents::untested_examples(&root()));
 }

@@ -20,7 +20,7 @@
 //!
 //! To follow a write from its client to the catalog, read on in this order:
 //!
-//! 1. `requests/mod.rs` turns a request into a proposal;
+//! 1. `requests.rs` turns a request into a proposal;
 //! 2. `apply.rs` executes a committed entry, and responds to the client;
 //! 3. `core/catalog/src/write.rs` changes the keys;
 //! 4. `core/world/src/raft_log/mod.rs` is the log, on a disk that syncs late.

@@ -251,7 +251,8 @@ pub(crate) fn stored(key: &str) -> Option<String> {
 
 /// Writes a value to local storage. Returns false if that is full or switched off.
 pub(crate) fn store(key: &str, value: &str) -> bool {
-    matches!(window().local_storage(), Ok(Some(storage)) if storage.set_item(key, value).is_ok())
+    IN_BROWSER
+        && matches!(window().local_storage(), Ok(Some(storage)) if storage.set_item(key, value).is_ok())
 }
 
 /// Whether the tab is in the background.

@@ -5,22 +5,20 @@ use std::rc::Rc;
 use glassraft_core::assignment::Work;
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::EntryId;
-use glassraft_core::lecture::LectureSource;
-use glassraft_core::logs::{Table, TableError};
-use glassraft_core::practice::{Kind, LessonForm, Value};
 use glassraft_core::scene::{Picture, SceneSource};
 use glassraft_core::share::backup::Backup;
 use glassraft_core::share::{Position, RunStart};
-use glassraft_core::systems::raft::{RuleChange, Setting};
 use glassraft_core::trace::{BranchId, Recording, StepKind};
 use glassraft_core::world::{Action, Setup};
-use glassraft_lessons::timing::Timing;
 
 use crate::model::{
-    Asked, Destination, Draft, Inspection, Item, Mistake, Notice, PageView, Prompt, Query,
-    QuizKind, Searched, SessionToOpen, Speed, Tab, TableTopic, TaskToOpen, Theme, Voice,
+    Destination, Inspection, Item, Notice, PageView, Prompt, QuizKind, SessionToOpen, Speed, Tab,
+    TaskToOpen, Theme, Voice,
 };
 
+use super::class::ClassCommand;
+use super::exam::{ChangeCommand, ExamCommand, ExploreCommand, PracticeCommand, TableCommand};
+use super::lecture::{LectureCommand, PlanCommand};
 use super::open_trace::TraceSource;
 
 /// A command of the user.
@@ -89,41 +87,21 @@ pub(crate) enum SessionCommand {
     /// A command about the path, a quiz or a task.
     Learn(LearnCommand),
 
-    /// A command about a generated question.
-    Practice(PracticeCommand),
     Assignment(AssignmentCommand),
 
-    /// A command about a table of logs.
-    Table(TableCommand),
-
-    /// A command about a changed rule.
-    Change(ChangeCommand),
-
-    /// A command about the exhaustive search.
-    Explore(ExploreCommand),
+    /// A command about a table of logs, a changed rule, the exhaustive search or a generated question.
+    Exam(ExamCommand),
 
     /// A command about the trace of a lab.
     Trace(TraceCommand),
 
-    /// A command about the plan of a lecture.
-    Plan(PlanCommand),
+    /// A command about the class that votes.
+    Class(ClassCommand),
 
     /// A command of the one who stands in front.
     Lecture(LectureCommand),
     /// Shows something of a test of programs in place of the view, or the view again.
     Inspect(Inspection),
-
-    // The class.
-    /// Let phones connect, and show the code for them.
-    OpenClass,
-    /// Go on from that code.
-    StartClass,
-    /// Show the code again, or hide it.
-    ToggleCode,
-    /// Ask the present question anew.
-    AskAgain,
-    /// End the class: no phone can connect any more.
-    CloseClass,
 
     // Branches.
     SwitchBranch(BranchId),
@@ -170,8 +148,6 @@ pub(crate) enum SessionCommand {
     ShowTab(Tab),
     ToggleDrawer,
     ToggleRoutineMessages,
-    /// Blank the screen, or show it again.
-    ToggleBlank,
     SetVoice(Voice),
     SetTheme(Theme),
 }
@@ -211,110 +187,6 @@ pub(crate) enum AssignmentCommand {
     OpenTask(TaskToOpen),
 }
 
-/// A command in the practice, or one that leads there.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum PracticeCommand {
-    /// Ask a new question, from now on only of this kind if one is given.
-    Next(Option<Kind>),
-    /// Ask a new question about the same rule.
-    AnotherLikeThis,
-    /// Answer the part of the question with this index, or take its answer back.
-    Enter(usize, Option<Value>),
-    Check,
-    /// Open the lesson in which real nodes answer the question.
-    Play(LessonForm),
-}
-
-/// A command in the editor for a table of logs, or one that leads there.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum TableCommand {
-    Open,
-    /// Open the editor with the logs that the run shows.
-    EditLogs,
-    /// The text of the field after a keystroke.
-    Type(String),
-    /// A whole new text.
-    Replace(String),
-    /// The result of a change in the grid.
-    Edit(Result<Table, TableError>),
-    Undo,
-    Ask(Asked),
-    /// Open the lesson in which the leader repairs its followers.
-    PlayRepair,
-    /// Hide the answers on these topics, and show the others.
-    Cover(Vec<TableTopic>),
-    /// Choose a variant of Raft for `Start`.
-    Vary(Setting),
-    /// Open the lesson that plays the storyboard on real nodes.
-    Play,
-    /// Open the lesson that puts the questions to a vote.
-    AskClass,
-    /// Start a run of the paper's Raft from the table.
-    Start,
-    /// Start that run in manual mode, and open the form that hands this node a message.
-    Hand(NodeId),
-    /// Show who leads with the timeouts and delays of this line.
-    Time(String),
-    /// Start a run with these timeouts and delays.
-    StartTimed(Timing),
-}
-
-/// A command on the page about a changed rule, or one that leads there.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum ChangeCommand {
-    ShowAll,
-    Show(Mistake),
-    /// Open the lesson that plays the storyboard on real nodes.
-    Play(RuleChange),
-    /// Open the lesson that puts the verdict to a vote.
-    AskClass(RuleChange),
-    /// Open the task of finding the harm.
-    Find(RuleChange),
-    /// Let the nodes make the mistake from now on, or no longer.
-    Switch(Mistake, bool),
-    /// Open the editor for a table, from which the nodes will start with the change.
-    UseInTable(RuleChange),
-}
-
-/// A command about the exhaustive search.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum ExploreCommand {
-    /// Show the form with these contents.
-    Show(Rc<Query>),
-    /// Remember an outcome, so that it is still there after a visit to another screen.
-    Keep(Rc<Searched>),
-    /// Open the lesson with this Markdown, which plays a finding.
-    Play(String),
-}
-
-/// A command about the plan of a lecture.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum PlanCommand {
-    /// Present a lecture from its title slide.
-    Open(Rc<LectureSource>),
-    /// Jump to the part with this index.
-    GoTo(usize),
-    /// Show the place at which the lecturer began to improvise.
-    Return,
-    ResetClock,
-    End,
-}
-
-/// A command of a lecturer.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum LectureCommand {
-    /// Ask something in place of the sentence above the view, or show that again.
-    Ask(Option<Prompt>),
-    /// Keep what was typed, to recall it later.
-    Remember(Draft),
-    /// Exchange the run with the one before the last clean start.
-    SwapRuns,
-    /// The systems side by side have shown their verdicts, or hidden them.
-    VerdictsShown(bool),
-    /// Open the speaker's window, or close it.
-    ShowSpeaker(bool),
-}
-
 /// A command about the trace of a lab.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum TraceCommand {
@@ -324,6 +196,30 @@ pub(crate) enum TraceCommand {
     GoTo(u32),
     /// Take so many steps, or go back if the number is negative.
     Step(i32),
+}
+
+/// Lets handlers take the commands of these groups directly.
+macro_rules! groups {
+    ($($group:ident => $wrap:expr,)+) => {$(
+        impl From<$group> for SessionCommand {
+            fn from(command: $group) -> Self {
+                $wrap(command).into()
+            }
+        }
+    )+};
+}
+groups! {
+    LearnCommand => SessionCommand::Learn,
+    AssignmentCommand => SessionCommand::Assignment,
+    TraceCommand => SessionCommand::Trace,
+    ClassCommand => SessionCommand::Class,
+    LectureCommand => SessionCommand::Lecture,
+    ExamCommand => SessionCommand::Exam,
+    PlanCommand => LectureCommand::Plan,
+    PracticeCommand => ExamCommand::Practice,
+    TableCommand => ExamCommand::Table,
+    ChangeCommand => ExamCommand::Change,
+    ExploreCommand => ExamCommand::Explore,
 }
 
 impl SessionCommand {

@@ -25,12 +25,16 @@
 //! [`Store`] drives the session: it executes [`SessionCommand`]s, advances the run once per
 //! animation frame, and publishes an immutable [`View`] to the components. For anything else,
 //! [`Store::query`] lends them a shared reference to the session.
+//!
+//! The [`lecture`], the [`class`] and the [`exam`] tools outlive a run, so their states are parts of the view. Each has
+//! private fields and executes its own commands. For anything beyond itself, it returns effects that the store carries out.
 
 mod actions;
 mod background;
 mod branches;
 mod caches;
 mod captions;
+mod class;
 mod command;
 mod comparison;
 mod completion;
@@ -38,12 +42,14 @@ mod conflict;
 mod covers;
 mod event_list;
 mod events;
+mod exam;
 mod explanation;
 mod findings;
 mod following;
 mod fresh;
 mod glide;
 mod insight;
+mod lecture;
 mod lesson;
 mod mistakes;
 mod narration;
@@ -59,6 +65,7 @@ mod requests;
 mod saved;
 mod scene;
 mod scene_progress;
+mod scene_view;
 mod sequence;
 mod side_by_side;
 mod state;
@@ -78,29 +85,28 @@ mod work;
 mod workloads;
 
 pub(crate) use captions::READING_MS;
-pub(crate) use command::{
-    AssignmentCommand, ChangeCommand, ExploreCommand, LearnCommand, LectureCommand, PlanCommand,
-    PracticeCommand, SessionCommand, TableCommand, TraceCommand,
-};
+pub(crate) use class::ClassCommand;
+pub(crate) use command::{AssignmentCommand, LearnCommand, SessionCommand, TraceCommand};
 pub(crate) use comparison::{BranchComparison, BranchFindings, BranchTimelines, DifferentLane};
 pub(crate) use conflict::Conflict;
+pub(crate) use exam::{ChangeCommand, ExploreCommand, PracticeCommand, TableCommand};
 pub(crate) use insight::Insight;
+pub(crate) use lecture::{LectureCommand, PlanCommand, Turn};
 pub(crate) use open_trace::{OpenTrace, TraceSource, TraceState};
 pub(crate) use picture::ReadReply;
 pub(crate) use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub(crate) use requests::{ClientRequest, ClientRow};
+pub(crate) use scene_view::SceneView;
 pub(crate) use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
 pub(crate) use state::Session;
 pub(crate) use store::{
     Store, Studio, load_language, take_wanted_language, use_branches, use_store, use_view,
 };
 pub(crate) use story::{Story, StoryMessage};
-pub(crate) use talk::Turn;
 pub(crate) use task_progress::{EarlierAttempt, TaskView};
 pub(crate) use timeline::{ShownMark, TimelineWindow};
 pub(crate) use video::{Shot, Video};
 pub(crate) use view::{
-    EventDetail, EventRow, FollowedCluster, QuestionState, SceneView, ThrottledView, View,
-    Violation,
+    EventDetail, EventRow, FollowedCluster, QuestionState, ThrottledView, View, Violation,
 };
 pub(crate) use wait::WaitStatus;

@@ -19,8 +19,8 @@ use crate::texts::lessons;
 
 use super::pace::Pace;
 use super::scene_progress::SceneProgress;
+use super::scene_view::SceneView;
 use super::state::{FIRST_BRANCH, Session};
-use super::view::SceneView;
 use super::work::{Deferred, SceneOpening, SceneWork, Work};
 
 impl Session {

@@ -1,7 +1,7 @@
 //! The view of a session that the page draws: immutable, and cheap to clone.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use glassraft_core::base::{Micros, NodeId};
@@ -10,27 +10,29 @@ use glassraft_core::console::{ConsoleEntry, EntryId};
 use glassraft_core::narration::{Sentence, Situation};
 use glassraft_core::practice;
 use glassraft_core::promises::Promise;
-use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene};
+use glassraft_core::scene::Picture;
 use glassraft_core::share::RunStart;
 use glassraft_core::trace::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
     StepBy, StepKind,
 };
 use glassraft_core::world::{EventId, Setup};
-use glassraft_lessons::scene::Named;
 
 use crate::browser;
 use crate::model::{
     ClassReport, Day, Draft, Exercise, Inspection, Notice, PageView, PictureChoice, Progress,
-    Prompt, Question, Quiz, Screen, Searched, Speed, Tab, TableDraft, TableTopic, Talk, Theme,
-    Voice,
+    Prompt, Question, Quiz, Screen, Speed, Tab, TableDraft, TableTopic, Theme, Voice,
 };
 
 use super::captions::Caption;
+use super::class::ClassState;
 use super::comparison::BranchFindings;
+use super::exam::ExamState;
 use super::insight::Insight;
+use super::lecture::LectureState;
 use super::open_trace::OpenTrace;
 use super::picture::ClientReply;
+use super::scene_view::SceneView;
 use super::task_progress::TaskView;
 use super::timeline::TimelineWindow;
 use super::wait::WaitStatus;
@@ -47,12 +49,9 @@ pub(crate) struct View {
     pub(crate) screen: Screen,
     /// Where closing that screen leads.
     pub(super) came_from: Screen,
-    /// Whether the verdicts on systems side by side are shown. The class guesses first.
-    pub(crate) shows_verdicts: bool,
-    /// The table of logs, once its editor has been opened.
-    pub(crate) table: Option<Rc<TableDraft>>,
-    /// The exhaustive search that ended last.
-    pub(crate) searched: Option<Rc<Searched>>,
+    pub(crate) lecture: LectureState,
+    pub(crate) class: ClassState,
+    pub(crate) exam: ExamState,
     /// The trace of a lab that was opened last.
     pub(crate) trace: Option<OpenTrace>,
     /// The chosen tool, while the drawer is open.
@@ -61,22 +60,8 @@ pub(crate) struct View {
     pub(crate) shows_all: bool,
     /// Whether the user steps through a write, so that the arrow keys do not return to a lesson.
     pub(crate) steps_through: bool,
-    /// Whether the screen is blank, so that a class looks elsewhere.
-    pub(crate) blank: bool,
-    /// The class that can vote; `None` unless `glassraft class` serves the page.
-    pub(crate) class: Option<Rc<ClassReport>>,
-    /// Whether the code for the phones is shown again.
-    pub(crate) shows_code: bool,
     /// What the user has chosen to see of a test of programs.
     pub(crate) inspection: Option<Inspection>,
-    /// The lecture that is being given, and the slides around a lesson.
-    pub(crate) talk: Talk,
-    /// Whether the speaker's window is open.
-    pub(crate) has_speaker: bool,
-    /// What is asked in place of the sentence above the view.
-    pub(crate) prompt: Option<Rc<Prompt>>,
-    /// What was written by that prompt, the newest first.
-    pub(crate) written: Rc<Vec<Draft>>,
     /// Whether the run before the last clean start is kept.
     pub(crate) has_former: bool,
     /// The number of the run that the last clean start began.
@@ -226,14 +211,17 @@ impl View {
 
     /// The table of logs, while its editor covers the run.
     pub(crate) fn edited_table(&self) -> Option<Rc<TableDraft>> {
-        self.table.clone().filter(|_| self.screen == Screen::Table)
+        self.exam
+            .table()
+            .filter(|_| self.screen == Screen::Table)
+            .cloned()
     }
 
     /// The table that a lesson asks about at its present step, and the topic if the answer is known by now.
     pub(crate) fn voted_table(&self) -> Option<(Rc<TableDraft>, Option<TableTopic>)> {
         let draft = self
-            .table
-            .as_ref()
+            .exam
+            .table()
             .filter(|_| self.screen == Screen::TableVote)?;
         // The run must not show through while the lesson is still being prepared.
         let scene = self.throttled.scene.as_ref();
@@ -263,7 +251,7 @@ impl View {
 
     /// The key and the value that the user is typing.
     pub(crate) fn draft(&self) -> Option<&Draft> {
-        match self.prompt.as_deref()? {
+        match self.lecture.prompt()?.as_ref() {
             Prompt::Write(draft) => Some(draft),
             Prompt::WhatIf | Prompt::Hand(_) => None,
         }
@@ -307,15 +295,15 @@ impl View {
 
     /// Whether phones vote on what the projector shows.
     pub(crate) fn has_class(&self) -> bool {
-        let is_open = |class: &Rc<ClassReport>| class.address.is_some() && class.phones > 0;
-        self.page == PageView::Presenting && self.class.as_ref().is_some_and(is_open)
+        self.presented_class().is_some_and(|class| class.phones > 0)
     }
 
     /// The class that is open, while the page is presented.
     pub(crate) fn presented_class(&self) -> Option<Rc<ClassReport>> {
-        let is_shown =
-            |class: &Rc<ClassReport>| class.address.is_some() && self.page == PageView::Presenting;
-        self.class.clone().filter(is_shown)
+        let opened = self.class.opened();
+        opened
+            .filter(|_| self.page == PageView::Presenting)
+            .cloned()
     }
 
     /// Whether light letters stand on a dark ground.
@@ -409,48 +397,4 @@ pub(crate) struct CauseChain {
     pub(crate) chain: Vec<EventRow>,
     /// Where the chain ends.
     pub(crate) end: ChainEnd,
-}
-
-/// The scene as the page shows it.
-#[derive(Clone, Debug)]
-pub(crate) struct SceneView {
-    /// `None` for a scene of the user.
-    pub(crate) lesson: Option<&'static BuiltInScene>,
-    pub(crate) played: Rc<PlayedScene>,
-    pub(crate) pauses: Rc<[Pause]>,
-    /// What the views keep in sight at each pause, if the scene declares it.
-    pub(crate) focus: Option<Rc<[Named]>>,
-    /// The pause that is shown, or that the run plays to.
-    pub(crate) current: usize,
-    /// Whether the run has come to this pause.
-    pub(crate) arrived: bool,
-    /// Whether the user has left the script: by an action, or by moving to another moment.
-    pub(crate) left: bool,
-    /// The chosen answers, by the index of their step.
-    pub(crate) guesses: Rc<BTreeMap<usize, usize>>,
-}
-
-impl SceneView {
-    /// Whether the lesson has yet to explain roles, so that the app shows as little as it can.
-    pub(crate) fn is_plain(&self) -> bool {
-        self.focus
-            .as_ref()
-            .is_some_and(|focus| focus[self.current].hides_roles)
-    }
-
-    /// Whether the scene has asked a question, and not yet answered it.
-    pub(crate) fn waits_for_answer(&self) -> bool {
-        let pause = self.pauses[self.current];
-        let has_question = self.played.steps[pause.step].question.is_some();
-        self.arrived && !self.left && !pause.answered && has_question
-    }
-}
-
-impl PartialEq for SceneView {
-    fn eq(&self, other: &Self) -> bool {
-        let state = |view: &Self| (view.current, view.arrived, view.left);
-        Rc::ptr_eq(&self.played, &other.played)
-            && Rc::ptr_eq(&self.guesses, &other.guesses)
-            && state(self) == state(other)
-    }
 }

@@ -112,19 +112,16 @@ fn Page() -> Html {
     // The panel of a network has no column for each node.
     let is_network = use_view(is_mesh);
     let sends_to_phones = use_view(|view| {
-        let is_open = view
-            .class
-            .as_ref()
-            .is_some_and(|class| class.address.is_some());
+        let is_open = view.class.opened().is_some();
         is_open && view.screen.shows_run() && (view.throttled.scene.is_some() || view.shows_slide())
     });
     let joining = use_view(|view| {
         let class = view.presented_class()?;
-        (view.shows_code || !class.has_started).then_some(class)
+        (view.class.shows_code() || !class.has_started).then_some(class)
     })
     .and_then(|class| Some((class.address.clone()?, class)));
     let table = use_view(View::edited_table);
-    let has_lecture = use_view(|view| view.talk.plan.is_some());
+    let has_lecture = use_view(|view| view.lecture.plan().is_some());
     let outline = has_lecture.then(|| html! {
         <Dialog open={*dialog == Some(PageDialog::Outline)} on_close={on_close.clone()} title={texts::plan::outline()} test_id="outline-dialog">
             <Outline on_done={on_close.clone()} />

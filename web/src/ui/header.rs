@@ -9,7 +9,8 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{Destination, Notice, PageDialog, PageView, Screen, Theme, Voice};
 use crate::session::{
-    FollowedCluster, LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
+    ClassCommand, FollowedCluster, LearnCommand, LectureCommand, SessionCommand, Store, View,
+    use_store, use_view,
 };
 use crate::texts::{self, Piece, phrase};
 use crate::ui::widgets::{Button, Dropdown, Select, phrase_html};
@@ -38,8 +39,8 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         texts::header::back_to_live_cluster()
     };
     let has_scene = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
-    let has_lecture = use_view(|view| view.talk.plan.is_some());
-    let may_vote = use_view(|view| view.class.is_some() && view.question().is_none());
+    let has_lecture = use_view(|view| view.lecture.plan().is_some());
+    let may_vote = use_view(|view| view.class.report().is_some() && view.question().is_none());
     let (voice, theme) = use_view(|view| (view.voice, view.theme));
     let opens = |dialog: PageDialog| props.on_dialog.reform(move |_: MouseEvent| dialog);
     // In an assignment, a student would take the link under *Share* for the one to hand in.
@@ -50,7 +51,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             if !has_systems { <Button test_id="share" title={texts::header::share_hint()} label={texts::header::share()} onclick={opens(PageDialog::Share)} /> }
             <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()} onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
             if may_vote && (has_scene || has_systems) {
-                <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()} onclick={store.on_click(SessionCommand::OpenClass)} />
+                <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()} onclick={store.on_click(ClassCommand::Open)} />
             }
         }
     };

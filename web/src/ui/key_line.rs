@@ -57,7 +57,8 @@ pub(super) fn KeyLine() -> Html {
         let has_scene = view.throttled.scene.is_some();
         (view.playing, has_scene, view.frame.nodes.len())
     });
-    let (prompt, paused) = use_view(|view| (view.prompt.clone(), paused_node(&view.frame)));
+    let (prompt, paused) =
+        use_view(|view| (view.lecture.prompt().cloned(), paused_node(&view.frame)));
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former);
     let (turn, is_improvising) = use_view(|view| (view.turn_onwards(), view.is_improvising()));
     let hides_run = use_view(|view| view.shows_slide() || view.asks_without_picture());

@@ -15,8 +15,8 @@ use crate::model::{
     Inspection, Notice, PageDialog, PageView, Prompt, Screen, WhatIf, next_picture,
 };
 use crate::session::{
-    LearnCommand, LectureCommand, PlanCommand, SceneView, SessionCommand, Store, TraceCommand,
-    View, WaitStatus,
+    ClassCommand, LearnCommand, LectureCommand, PlanCommand, SceneView, SessionCommand, Store,
+    TraceCommand, View, WaitStatus,
 };
 
 use super::actions::{
@@ -71,10 +71,10 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     if has_modifier || event.default_prevented() || (is_in(TYPING) && !plays) {
         return None;
     }
-    if store.view().blank && !is_modifier(&key) {
-        return Some(KeyAction::Send(SessionCommand::ToggleBlank));
+    if store.view().lecture.is_blank() && !is_modifier(&key) {
+        return Some(KeyAction::Send(LectureCommand::ToggleBlank.into()));
     }
-    if (key == " " || key == "Enter" && store.view().prompt.is_some()) && is_in(PRESSED) {
+    if (key == " " || key == "Enter" && store.view().lecture.prompt().is_some()) && is_in(PRESSED) {
         return None;
     }
     if is_in(SCROLLING) && (key.starts_with("Page") || key.starts_with("Arrow")) {
@@ -132,7 +132,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
             let mut nodes = view.frame.nodes.iter();
             SessionCommand::ToggleNode(nodes.find(|node| node.role().is_none())?.node)
         }
-        "b" | "B" | "." => SessionCommand::ToggleBlank,
+        "b" | "B" | "." => LectureCommand::ToggleBlank.into(),
         "f" | "F" if view.playing => SessionCommand::TogglePlay,
         "Escape" => SessionCommand::ShowPage(PageView::Full),
         _ => return None,
@@ -142,7 +142,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
 /// The keys that answer or end a prompt. Those of its inputs do not come here.
 fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
     let close = SessionCommand::Lecture(LectureCommand::Ask(None));
-    let command = match (view.prompt.as_deref()?, key) {
+    let command = match (view.lecture.prompt()?.as_ref(), key) {
         (_, "Escape") | (Prompt::WhatIf, "i" | "I") => close,
         (Prompt::Write(_), "Enter") => return Some(KeyAction::WriteDraft),
         (Prompt::Write(_), _) => return (key.chars().count() == 1).then_some(KeyAction::TypeValue),
@@ -161,22 +161,22 @@ fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
 
 /// The keys of a lecturer whose class votes.
 fn class_key(key: &str, view: &View) -> Option<SessionCommand> {
-    let class = view.class.as_ref()?;
+    let class = view.class.report()?;
     if class.address.is_none() || view.page != PageView::Presenting {
         return None;
     }
-    let shows_code = view.shows_code || !class.has_started;
+    let shows_code = view.class.shows_code() || !class.has_started;
     Some(match key {
         " " | "ArrowRight" | "PageDown" | "Enter" if !class.has_started => {
-            SessionCommand::StartClass
+            ClassCommand::Start.into()
         }
         " " | "ArrowRight" | "PageDown" | "Enter" | "Escape" if shows_code && class.has_started => {
-            SessionCommand::ToggleCode
+            ClassCommand::ToggleCode.into()
         }
-        "Escape" if shows_code => SessionCommand::CloseClass,
-        "q" | "Q" => SessionCommand::ToggleCode,
-        "v" | "V" if !shows_code && !view.shows_slide() => SessionCommand::AskAgain,
-        "b" | "B" | "." if shows_code => SessionCommand::ToggleBlank,
+        "Escape" if shows_code => ClassCommand::Close.into(),
+        "q" | "Q" => ClassCommand::ToggleCode.into(),
+        "v" | "V" if !shows_code && !view.shows_slide() => ClassCommand::AskAgain.into(),
+        "b" | "B" | "." if shows_code => LectureCommand::ToggleBlank.into(),
         _ => return None,
     })
 }
@@ -229,7 +229,7 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
         return None;
     }
     Some(match key {
-        "b" | "B" | "." if view.page == PageView::Presenting => SessionCommand::ToggleBlank,
+        "b" | "B" | "." if view.page == PageView::Presenting => LectureCommand::ToggleBlank.into(),
         "f" | "F" if view.page == PageView::Full => SessionCommand::ShowPage(PageView::Presenting),
         "f" | "F" => SessionCommand::ShowPage(PageView::Full),
         "Escape" if view.page == PageView::Presenting => SessionCommand::ShowPage(PageView::Full),
@@ -252,7 +252,7 @@ fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
 
 /// The keys of an open lecture, which also work while the lecturer improvises.
 fn plan_key(key: &str, view: &View) -> Option<KeyAction> {
-    let is_presented = view.talk.plan.is_some() && view.page == PageView::Presenting;
+    let is_presented = view.lecture.plan().is_some() && view.page == PageView::Presenting;
     match key {
         "0" if view.is_improvising() => Some(KeyAction::Send(PlanCommand::Return.into())),
         "o" | "O" if is_presented => Some(KeyAction::OpenDialog(PageDialog::Outline)),
@@ -288,12 +288,14 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         return command.map(KeyAction::Send);
     }
     if view.page == PageView::Presenting && key.eq_ignore_ascii_case("s") {
-        let toggle = LectureCommand::ShowSpeaker(!view.has_speaker);
+        let toggle = LectureCommand::ShowSpeaker(!view.lecture.has_speaker());
         return Some(KeyAction::Send(SessionCommand::Lecture(toggle)));
     }
     // While the code for the phones covers the run, only its pace can be changed.
     let class = view.presented_class();
-    if class.is_some_and(|open| view.shows_code || !open.has_started) && !matches!(key, "+" | "-") {
+    if class.is_some_and(|open| view.class.shows_code() || !open.has_started)
+        && !matches!(key, "+" | "-")
+    {
         return class_key(key, &view).map(KeyAction::Send);
     }
     if view.side_by_side().is_some() {

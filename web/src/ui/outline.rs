@@ -4,7 +4,7 @@ use glassraft_core::lecture::{Content, Part};
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{PlanCommand, SessionCommand, use_store, use_view};
+use crate::session::{ClassCommand, PlanCommand, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::video::LectureHandout;
 use crate::ui::widgets::{Button, CopyButton, DialogContentProps, phrase_html};
@@ -13,8 +13,8 @@ use crate::words;
 #[component]
 pub(super) fn Outline(props: &DialogContentProps) -> Html {
     let store = use_store();
-    let shown = use_view(|view| view.talk.plan.clone());
-    let may_vote = use_view(|view| view.class.as_ref().is_some_and(|it| it.address.is_none()));
+    let shown = use_view(|view| view.lecture.plan().cloned());
+    let may_vote = use_view(|view| view.class.can_open());
     let prints = use_state_eq(|| false);
     let Some(plan) = shown else {
         return html! {};
@@ -35,7 +35,7 @@ pub(super) fn Outline(props: &DialogContentProps) -> Html {
         html! {
             <li class={classes!((!is_slide).then_some("played"))}>
                 <button type="button" data-testid={format!("part-{}", index + 1)} aria-current={(index == plan.place.part).then_some("step")}
-                    onclick={close_and(SessionCommand::Plan(PlanCommand::GoTo(index)))}>
+                    onclick={close_and(PlanCommand::GoTo(index).into())}>
                     <span class="starts">{ format!("{}:{:02}", start / 60, start % 60) }</span>
                     <span>{ phrase_html(&words::plan::title(&part.translated(&translation))) }</span>
                 </button>
@@ -48,8 +48,8 @@ pub(super) fn Outline(props: &DialogContentProps) -> Html {
             <div class="lab-buttons">
                 <Button test_id="lecture-handout" label={texts::handout::name()} onclick={Callback::from(move |_: MouseEvent| prints.set(true))} />
                 <CopyButton test_id="copy-lecture" label={texts::share::copy()} text={Callback::from(move |()| link.clone())} />
-                if may_vote { <Button test_id="lecture-class" label={texts::class::open()} onclick={close_and(SessionCommand::OpenClass)} /> }
-                <Button test_id="end-lecture" label={texts::plan::end()} onclick={close_and(SessionCommand::Plan(PlanCommand::End))} />
+                if may_vote { <Button test_id="lecture-class" label={texts::class::open()} onclick={close_and(ClassCommand::Open.into())} /> }
+                <Button test_id="end-lecture" label={texts::plan::end()} onclick={close_and(PlanCommand::End.into())} />
             </div>
             <ol>{ for plan.lecture.parts().iter().enumerate().map(row) }</ol>
         </div>

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::model::PageView;
-use crate::session::{SessionCommand, use_store, use_view};
+use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::actions::{ask_for_value, on_click};
 use crate::ui::class::{Vote, is_voting};
@@ -22,8 +22,8 @@ pub(crate) fn Presenting() -> Html {
     let store = use_store();
     let scene = use_view(|view| view.throttled.scene.clone());
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
-    let class = use_view(|view| view.class.clone()).filter(|class| class.address.is_some());
-    let is_prompted = use_view(|view| view.prompt.is_some());
+    let class = use_view(|view| view.class.opened().cloned());
+    let is_prompted = use_view(|view| view.lecture.prompt().is_some());
     let (shows_slide, is_alone) =
         use_view(|view| (view.shows_slide(), view.asks_without_picture()));
     let part = use_view(|view| {
@@ -78,7 +78,7 @@ pub(crate) fn Presenting() -> Html {
 /// Blanks the screen, whatever it shows.
 #[component]
 pub(super) fn Blank() -> Html {
-    let onclick = use_store().on_click(SessionCommand::ToggleBlank);
-    let is_blank = use_view(|view| view.blank);
+    let onclick = use_store().on_click(LectureCommand::ToggleBlank);
+    let is_blank = use_view(|view| view.lecture.is_blank());
     html! { if is_blank { <div class="blank" data-testid="blank" {onclick} /> } }
 }

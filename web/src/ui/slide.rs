@@ -22,7 +22,7 @@ pub(crate) struct SlideTexts {
 impl SlideTexts {
     /// `None` unless a slide is shown.
     pub(crate) fn shown(view: &View) -> Option<Self> {
-        if view.talk.shows_takeaway {
+        if view.lecture.talk().shows_takeaway {
             let scene = view.throttled.scene.as_ref()?;
             let mut takeaway = scene.played.remember.clone()?;
             // A phone may have another language than the projector.
@@ -59,7 +59,7 @@ impl SlideTexts {
 
 #[component]
 pub(crate) fn Slide() -> Html {
-    let (talk, _) = use_view(|view| (view.talk.clone(), view.runs));
+    let (talk, _) = use_view(|view| (view.lecture.talk().clone(), view.runs));
     let (store, room) = (use_store(), use_fit(fit));
     let kind = match talk.plan {
         _ if talk.shows_takeaway => "takeaway",

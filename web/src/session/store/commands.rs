@@ -8,8 +8,9 @@ use glassraft_core::scene::SceneSource;
 use glassraft_core::trace::StepKind;
 
 use crate::browser;
-use crate::model::{CommandError, Notice, PageView, Tab, Theme, Voice};
+use crate::model::{ClassOrder, CommandError, Notice, PageView, Tab, Theme, Voice};
 use crate::session::command::SessionCommand;
+use crate::session::lecture::LectureCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
 use crate::session::work::SceneOpening;
@@ -28,7 +29,7 @@ impl Store {
         if has_moved {
             view.notice
                 .take_if(|shown| notice.is_some_and(|old| Rc::ptr_eq(shown, &old)));
-            view.blank = false;
+            view.lecture.end_blank();
             browser::scroll_to_top();
         }
         // A frame shares its history with the page around it, so it adds no entries.
@@ -51,13 +52,13 @@ impl Store {
 
     /// Lets a vote, a quiz or a lecture take *Next* before the lesson does. Returns whether one has.
     fn lead_onwards(&self, view: &mut View) -> Result<bool, CommandError> {
-        if self.close_vote(view) {
-            return Ok(true);
-        }
-        if quiz_waits(view) {
+        let is_voting = view.class.is_voting(view.throttled.scene.as_ref());
+        if is_voting && view.page == PageView::Presenting {
+            self.order(&ClassOrder::CloseVote);
+        } else if quiz_waits(view) {
             self.continue_quiz(view)?;
         } else if let Some(turn) = view.turn_onwards() {
-            self.turn_onwards(turn, view)?;
+            self.lecture(LectureCommand::TurnOnwards(turn), view)?;
         } else {
             return Ok(false);
         }
@@ -69,7 +70,7 @@ impl Store {
         if view.question().is_some() {
             self.0.session.borrow_mut().return_to_question()?;
         } else if let Some(turn) = view.turn_backwards() {
-            self.turn_backwards(turn, view)?;
+            self.lecture(LectureCommand::TurnBackwards(turn), view)?;
         } else {
             return Ok(false);
         }
@@ -125,21 +126,12 @@ impl Store {
             SessionCommand::Guess(answer) => session().lesson.guess(answer),
             SessionCommand::LeaveScene => self.leave_scene(view)?,
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
-            SessionCommand::Practice(practice) => self.practise(practice, view)?,
             SessionCommand::Assignment(assigned) => self.assignment(assigned, view)?,
-            SessionCommand::Table(table) => self.table(table, view)?,
-            SessionCommand::Change(change) => self.change(change, view)?,
-            SessionCommand::Explore(explore) => self.explore(explore, view)?,
+            SessionCommand::Exam(exam) => self.exam(exam, view)?,
             SessionCommand::Trace(trace) => self.trace(trace, view),
-            SessionCommand::Plan(plan) => self.plan(plan, view)?,
             SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
-            SessionCommand::Lecture(lecture) => self.lecture(lecture, view),
-
-            SessionCommand::OpenClass => self.open_class(view),
-            SessionCommand::StartClass => self.start_class(view),
-            SessionCommand::ToggleCode => view.shows_code = !view.shows_code,
-            SessionCommand::AskAgain => self.ask_again(view)?,
-            SessionCommand::CloseClass => self.close_class(view),
+            SessionCommand::Lecture(lecture) => self.lecture(lecture, view)?,
+            SessionCommand::Class(class) => self.class(class, view)?,
 
             SessionCommand::SwitchBranch(branch) => {
                 view.notice = None;
@@ -157,7 +149,7 @@ impl Store {
 
             SessionCommand::SubmitLine(node, line) => session().submit(node, line)?,
             SessionCommand::RunLine(node, line) => {
-                view.prompt = None;
+                view.lecture.close_prompt();
                 session().submit(node, line)?;
             }
             SessionCommand::StepThrough(node, line) => {
@@ -173,7 +165,6 @@ impl Store {
             SessionCommand::ShowNotice(notice) => view.notice = Some(Rc::new(notice)),
             SessionCommand::DismissNotice => view.notice = None,
             SessionCommand::ShowPage(page) => self.show_page(page, view),
-            SessionCommand::ToggleBlank => view.blank = !view.blank,
             SessionCommand::Go(destination) => self.go(destination, view),
             SessionCommand::Close => self.close_screen(view),
             SessionCommand::ShowTab(tab) => set_drawer(Some(tab), view),
@@ -231,7 +222,8 @@ fn set_drawer(drawer: Option<Tab>, view: &mut View) {
 
 /// Puts away the form and the tool that would hide the explanation of a step.
 fn uncover_panel(view: &mut View) {
-    (view.prompt, view.drawer) = (None, view.drawer.and(Some(Tab::Console)));
+    view.lecture.close_prompt();
+    view.drawer = view.drawer.and(Some(Tab::Console));
 }
 
 fn set_voice(voice: Voice, view: &mut View) {

@@ -10,6 +10,7 @@ use glassraft_core::task::TaskSource;
 use crate::browser;
 use crate::model::{Advance, CommandError, Item, Notice, Quiz, QuizKind, Screen};
 use crate::session::command::LearnCommand;
+use crate::session::exam::screen_behind;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
 use crate::session::work::SceneOpening;
@@ -124,16 +125,10 @@ impl Store {
 
     /// Ends the scene. The result of a quiz is shown in its place.
     pub(super) fn leave_scene(&self, view: &mut View) -> Result<(), CommandError> {
-        let screen = match view.screen.clone() {
-            Screen::ExploreLesson(query) => Screen::Explore(query),
-            Screen::ChangeLesson(mistake) => Screen::Change(mistake),
-            Screen::TableExample | Screen::TableVote => Screen::Table,
-            Screen::Practice(mut exercise) => {
-                Rc::make_mut(&mut exercise).lesson = None;
-                Screen::Practice(exercise)
-            }
-            _ if view.question().is_some() => Screen::Learn,
-            _ => {
+        let screen = match screen_behind(&view.screen) {
+            Some(tool) => tool,
+            None if view.question().is_some() => Screen::Learn,
+            None => {
                 view.playing = false;
                 self.0.session.borrow_mut().leave_scene()?;
                 self.take_over_run(view);

@@ -1,35 +1,59 @@
-//! Commands of a lecturer, and the clean start that can be taken back.
-
-use std::rc::Rc;
+//! The runs that a lecture asks for, and the clean start that can be taken back.
 
 use glassraft_core::share::RunStart;
 
 use crate::browser;
-use crate::model::CommandError;
-use crate::session::command::LectureCommand;
+use crate::model::{CommandError, Destination, PageView};
+use crate::session::lecture::{LectureCommand, LectureEffect, Stage, Stop};
 use crate::session::state::Session;
 use crate::session::view::View;
+use crate::session::work::SceneOpening;
 
 use super::Store;
-use super::initial::setup_of;
-
-/// The maximum number of keys and values that can be recalled.
-const MAX_WRITTEN: usize = 20;
+use super::initial::{fresh_session, setup_of};
 
 impl Store {
-    pub(super) fn lecture(&self, command: LectureCommand, view: &mut View) {
-        match command {
-            LectureCommand::Ask(prompt) => view.prompt = prompt.map(Rc::new),
-            LectureCommand::Remember(draft) => {
-                let written = Rc::make_mut(&mut view.written);
-                written.retain(|earlier| *earlier != draft);
-                written.insert(0, draft);
-                written.truncate(MAX_WRITTEN);
+    pub(super) fn lecture(
+        &self,
+        command: LectureCommand,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        let scene = view.throttled.scene.as_ref();
+        let effect = view.lecture.execute(command, scene, browser::epoch_ms());
+        match effect.map_err(CommandError::Lecture)? {
+            Some(LectureEffect::Show(stop)) => self.show_stop(*stop, view)?,
+            Some(LectureEffect::SwapRuns) => self.swap_runs(view),
+            Some(LectureEffect::End) => {
+                self.go(Destination::Teach, view);
+                view.lecture.set_plan(None);
             }
-            LectureCommand::SwapRuns => self.swap_runs(view),
-            LectureCommand::VerdictsShown(are_shown) => view.shows_verdicts = are_shown,
-            LectureCommand::ShowSpeaker(is_open) => view.has_speaker = is_open,
+            None => {}
         }
+        Ok(())
+    }
+
+    fn show_stop(&self, stop: Stop, view: &mut View) -> Result<(), CommandError> {
+        match &stop.stage {
+            Stage::Lesson(staging, opening) => {
+                // The lesson opens at once, so that the projector shows no empty cluster in between, and no key is lost.
+                let mut session = Session::open_scene(staging.lesson.clone(), *opening)?;
+                session.finish_opening()?;
+                self.open_guided(session, view);
+                view.playing = matches!(opening, SceneOpening::Start);
+                view.exam.adopt_table(staging.table.clone());
+                view.screen = staging.screen.clone();
+            }
+            Stage::Cover(screen) => {
+                // A new cluster waits behind a slide or a table of systems, ready for improvising.
+                self.open_guided(fresh_session(), view);
+                view.screen = screen.clone();
+            }
+        }
+        let scene = self.query(Session::scene_view);
+        view.lecture
+            .arrive(stop, scene.as_ref(), view.runs, browser::epoch_ms());
+        view.page = PageView::Presenting;
+        Ok(())
     }
 
     /// Starts a run of the same system with the default settings and a new seed, and keeps the present one.

@@ -2,10 +2,9 @@
 
 mod address_bar;
 mod assignment;
-mod changes;
 mod class;
 mod commands;
-mod explore;
+mod exam;
 mod frames;
 mod hooks;
 mod initial;
@@ -16,7 +15,6 @@ mod live;
 mod navigation;
 mod opening;
 mod plan;
-mod practice;
 mod progress;
 mod saving;
 mod setting_aside;
@@ -24,7 +22,6 @@ mod shelf;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod still;
 mod studio;
-mod tables;
 mod trace;
 
 pub(crate) use hooks::{use_branches, use_store, use_view};
@@ -42,11 +39,14 @@ use gloo::render::AnimationFrame;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
-use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Talk, Theme, Voice};
+use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme, Voice};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts;
 
+use super::class::ClassState;
 use super::command::SessionCommand;
+use super::exam::ExamState;
+use super::lecture::LectureState;
 use super::state::Session;
 use super::view::{ThrottledView, View};
 use address_bar::AddressBar;
@@ -304,21 +304,14 @@ fn first_view(session: &Session) -> View {
         picture_choice: PictureChoice::default(),
         screen: Screen::Run,
         came_from: Screen::Run,
-        shows_verdicts: false,
-        table: None,
-        searched: None,
+        lecture: LectureState::default(),
+        class: ClassState::default(),
+        exam: ExamState::default(),
         trace: None,
         drawer: None,
         shows_all: false,
         steps_through: false,
-        blank: false,
-        class: None,
-        shows_code: false,
         inspection: None,
-        talk: Talk::default(),
-        has_speaker: false,
-        prompt: None,
-        written: Rc::default(),
         has_former: false,
         fresh_run: None,
         start: session.origin.start(),

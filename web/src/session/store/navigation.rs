@@ -10,7 +10,6 @@ use crate::session::view::View;
 use super::Store;
 use super::initial::fresh_session;
 use super::shelf::RunKey;
-use super::tables::draft_mut;
 
 /// What has an entry of its own in the history.
 #[derive(PartialEq)]
@@ -23,7 +22,7 @@ pub(super) enum Visit {
 
 impl Store {
     pub(super) fn visit(&self, view: &View) -> Visit {
-        if view.talk.plan.is_some() && view.page == PageView::Presenting {
+        if view.lecture.plan().is_some() && view.page == PageView::Presenting {
             Visit::Lecture
         } else if !view.screen.shows_run() || !self.query(Session::is_guided) {
             Visit::Screen(discriminant(&view.screen), view.shown_change())
@@ -63,10 +62,9 @@ impl Store {
         if is_destination(&screen) || view.screen.is_lesson() && !self.return_to(covered, view) {
             self.return_to_own_run(view);
         }
-        if matches!(screen, Screen::Exam | Screen::Table) {
-            draft_mut(view);
-        }
-        (view.screen, view.prompt) = (screen, None);
+        view.exam.prepare_for(&screen);
+        view.lecture.close_prompt();
+        view.screen = screen;
     }
 
     pub(super) fn show_page(&self, page: PageView, view: &mut View) {
@@ -74,7 +72,8 @@ impl Store {
         if view.followed_plan().is_some_and(Plan::is_at_slide) {
             self.return_to_own_run(view);
         }
-        (view.page, view.prompt) = (page, None);
+        view.lecture.close_prompt();
+        view.page = page;
     }
 
     pub(super) fn close_screen(&self, view: &mut View) {

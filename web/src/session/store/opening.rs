@@ -18,7 +18,8 @@ use crate::model::{
     Advance, CommandError, FileError, Inspection, Notice, OpenAssignment, PageView, ProgressFile,
     Screen, SessionToOpen, Tab, TaskToOpen,
 };
-use crate::session::command::{PlanCommand, SessionCommand, TraceCommand};
+use crate::session::command::{SessionCommand, TraceCommand};
+use crate::session::lecture::{LectureCommand, PlanCommand};
 use crate::session::open_trace::TraceSource;
 use crate::session::state::Session;
 use crate::session::view::View;
@@ -134,9 +135,7 @@ impl Store {
     pub(super) fn open_cover(&self, fragment: &str, view: &mut View) -> bool {
         let served = (view.served_trace() == Some(fragment)).then_some(Screen::Trace);
         let Some(screen) = served.or_else(|| Screen::from_fragment(fragment)) else {
-            return self.open_linked_assignment(fragment, view)
-                || self.open_table_in_address(view)
-                || self.open_practice_in_address(view);
+            return self.open_linked_assignment(fragment, view) || self.open_exam_in_address(view);
         };
         self.show_screen(screen, view);
         true
@@ -205,7 +204,8 @@ impl Store {
         }
         if is_lecture(text) {
             let source = LectureSource::Text(text.to_owned());
-            return self.plan(PlanCommand::Open(Rc::new(source)), view);
+            let open = PlanCommand::Open(Rc::new(source));
+            return self.lecture(LectureCommand::Plan(open), view);
         }
         if is_task(text) {
             return self.open_task(TaskSource::Text(text.to_owned()).into(), view);

@@ -7,13 +7,13 @@ use gloo::timers::callback::Timeout;
 use crate::browser;
 use crate::model::{Notice, PageView, SavedAt, Screen, SessionSummary, TaskOwner};
 use crate::session::command::SessionCommand;
+use crate::session::exam::timing_fragment;
 use crate::session::state::Session;
 use crate::session::view::View;
 use crate::session::work::Work;
 use crate::storage::Fingerprint;
 
 use super::shelf::OWN_TASK;
-use super::tables::{table_fragment, timing_fragment};
 use super::{RunLink, Store};
 
 impl Session {
@@ -31,7 +31,7 @@ impl Session {
 /// The fragment of the screen, unless that of the run stands for it.
 pub(super) fn cover_fragment(view: &View) -> Option<String> {
     match &view.screen {
-        Screen::Table | Screen::TableVote => table_fragment(view),
+        Screen::Table | Screen::TableVote => view.exam.table_fragment(&view.screen),
         Screen::Timing(text) => Some(timing_fragment(text)),
         Screen::Explore(query) => Some(query.to_fragment()),
         Screen::Change(mistake) => Some(mistake.to_fragment()),

@@ -24,7 +24,7 @@ impl Store {
 
     /// Whether the run belongs to a lesson, a task or a lecture rather than to the user.
     pub(super) fn is_guided(&self, view: &View) -> bool {
-        let plan = view.talk.plan.as_ref();
+        let plan = view.lecture.plan();
         self.query(Session::is_guided) || plan.is_some_and(|open| open.run == Some(view.runs))
     }
 
@@ -68,9 +68,9 @@ impl Store {
         *self.0.linked.borrow_mut() = None;
         view.end_quiz();
         view.runs += 1;
-        (view.talk.shows_takeaway, view.talk.earlier) = (false, Vec::new());
+        view.lecture.forget_run();
         (view.screen, view.playing, view.steps_through) = (Screen::Run, true, false);
-        (view.notice, view.inspection, view.prompt) = (None, None, None);
+        (view.notice, view.inspection) = (None, None);
         view.picture_choice.forget_lesson();
     }
 

@@ -10,7 +10,8 @@ use crate::browser;
 use crate::model::{CommandError, PageView};
 use crate::session::state::Session;
 use crate::session::video::{self, AHEAD_US, Shot, Video};
-use crate::session::view::{SceneView, View};
+use crate::session::scene_view::SceneView;
+use crate::session::view::View;
 use crate::session::work::SceneOpening;
 use crate::words::plan::Staging;
 
@@ -57,7 +58,8 @@ impl Studio {
             let store = projected(scene, page, original.picture_choice.chosen());
             // While the lesson asks about a table or a generated question, that is drawn in place of the run.
             store.adjust(|view| {
-                (view.table, view.screen) = (original.table.clone(), original.screen.clone());
+                view.exam.adopt_table(original.exam.table().cloned());
+                view.screen = original.screen.clone();
             });
             lesson = Some(store);
         }
@@ -74,7 +76,10 @@ impl Studio {
         scene.finish_opening()?;
         let videos = Vec::from_iter(video::of_lesson(&mut scene).map(Rc::new));
         let store = projected(scene, page, None);
-        store.adjust(|view| (view.table, view.screen) = (staging.table, staging.screen));
+        store.adjust(|view| {
+            view.exam.adopt_table(staging.table);
+            view.screen = staging.screen;
+        });
         Ok(Self {
             videos,
             run: store.clone(),

@@ -41,7 +41,7 @@ pub(crate) fn ForPhones() -> Html {
             scene,
             moment,
             look,
-            view.talk.clone(),
+            view.lecture.talk().clone(),
             headline(view),
             view.playing,
         )
@@ -122,7 +122,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
 
 /// The name under which the votes are kept. Generated lessons often share a title, so that is the last resort.
 fn name_for_votes(view: &View) -> String {
-    let plan = view.talk.plan.as_ref().filter(|it| it.run.is_some());
+    let plan = view.lecture.plan().filter(|it| it.run.is_some());
     match (plan, view.exercise(), &view.throttled.scene) {
         (Some(plan), ..) => format!("{} {}", plan.place.part, plan.lecture.title()),
         (_, Some(exercise), _) => exercise.question.id().to_string(),

@@ -6,7 +6,7 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::model::ClassReport;
-use crate::session::{SessionCommand, use_store};
+use crate::session::{ClassCommand, use_store};
 use crate::texts;
 use crate::ui::widgets::{QrCode, phrase_html};
 
@@ -35,9 +35,9 @@ pub(crate) fn Join(props: &JoinProps) -> Html {
         });
     }
     let (label, command) = if class.has_started {
-        (texts::class::resume(), SessionCommand::ToggleCode)
+        (texts::class::resume(), ClassCommand::ToggleCode)
     } else {
-        (texts::class::start(), SessionCommand::StartClass)
+        (texts::class::start(), ClassCommand::Start)
     };
     let area = DotArea {
         width: 520.0,
@@ -66,7 +66,7 @@ pub(crate) fn Join(props: &JoinProps) -> Html {
                 <p class="fine">{ note }</p>
             </section>
             <button type="button" class="leave" data-testid="end-class" title={texts::class::end()}
-                aria-label={texts::class::end()} onclick={store.on_click(SessionCommand::CloseClass)}>{ "✕" }</button>
+                aria-label={texts::class::end()} onclick={store.on_click(ClassCommand::Close)}>{ "✕" }</button>
         </main>
     }
 }

@@ -19,7 +19,7 @@ const RETRY_MS: i32 = 20;
 
 /// The tags of the languages of the phones, and of the projector.
 pub(super) fn languages(view: &View) -> (Vec<String>, &'static str) {
-    let of_phones = view.class.as_ref().map(|class| class.languages.clone());
+    let of_phones = view.class.report().map(|class| class.languages.clone());
     (of_phones.unwrap_or_default(), view.language)
 }
 

@@ -20,7 +20,7 @@ use crate::words::raft::Rule;
 #[component]
 pub(crate) fn ExamPage() -> Html {
     let store = use_store();
-    let (table, progress) = use_view(|view| (view.table.clone(), view.progress.clone()));
+    let (table, progress) = use_view(|view| (view.exam.table().cloned(), view.progress.clone()));
     html! {
         <Hub name="exam" headline={exam::headline()}>
             if let Some(draft) = table { <TableTile {draft} /> }

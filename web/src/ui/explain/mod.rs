@@ -99,7 +99,7 @@ fn Parts() -> Html {
             .copied()
             .filter(|_| !is_disk_write)
     });
-    let show_all = store.on_click(SessionCommand::Change(ChangeCommand::ShowAll));
+    let show_all = store.on_click(ChangeCommand::ShowAll);
     html! {
         <div class="parts">
             <StorySoFar {story} />

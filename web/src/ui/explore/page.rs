@@ -37,7 +37,7 @@ pub(crate) fn ExplorePage() -> Html {
     let attempt = latest
         .as_ref()
         .and_then(|(asked, attempt)| Rc::ptr_eq(asked, query).then_some(attempt));
-    let (searched, language) = use_view(|view| (view.searched.clone(), view.language));
+    let (searched, language) = use_view(|view| (view.exam.searched().cloned(), view.language));
     let fitting =
         searched.filter(|ended| attempt.is_none() && Ok(&ended.question) == question.as_ref());
     let answer = use_memo((fitting, language), |(ended, _)| {

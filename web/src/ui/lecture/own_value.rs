@@ -97,9 +97,13 @@ fn press(store: &Store, event: &KeyboardEvent, other: &HtmlInputElement) -> bool
     let Some(draft) = view.draft().filter(|_| !event.is_composing()) else {
         return false;
     };
-    let place = view.written.iter().position(|earlier| earlier == draft);
+    let place = view
+        .lecture
+        .written()
+        .iter()
+        .position(|earlier| earlier == draft);
     let recall = |index: Option<usize>| {
-        if let Some(earlier) = index.and_then(|index| view.written.get(index)) {
+        if let Some(earlier) = index.and_then(|index| view.lecture.written().get(index)) {
             ask(store, Some(earlier.clone()));
         }
     };

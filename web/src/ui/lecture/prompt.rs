@@ -14,7 +14,7 @@ use super::own_value::OwnValue;
 /// The open prompt, if there is one.
 #[component]
 pub(crate) fn Prompted() -> Html {
-    let prompt = use_view(|view| view.prompt.clone());
+    let prompt = use_view(|view| view.lecture.prompt().cloned());
     let buttons = use_view(what_if_buttons);
     match prompt.as_deref() {
         None => html! { <ManualMode /> },
@@ -30,7 +30,7 @@ pub(crate) fn Prompted() -> Html {
 
 /// A button for each question, which stands for its key.
 fn what_if_buttons(view: &View) -> Html {
-    if view.prompt.as_deref() != Some(&Prompt::WhatIf) {
+    if view.lecture.prompt().map(AsRef::as_ref) != Some(&Prompt::WhatIf) {
         return html! {};
     }
     let button = |(number, question): (u8, WhatIf)| {

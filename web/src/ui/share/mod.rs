@@ -45,7 +45,7 @@ pub(crate) fn Share() -> Html {
     ];
     // The other parts are about the run, which waits out of sight during practice.
     let is_practising = use_view(|view| view.open_exercise().is_some());
-    let lecture = use_view(|view| view.talk.plan.clone());
+    let lecture = use_view(|view| view.lecture.plan().cloned());
     let has_lecture = lecture.is_some();
     let offered = parts
         .into_iter()

@@ -132,7 +132,7 @@ fn Clock(props: &ClockProps) -> Html {
         move || drop(timer)
     });
     let now = browser::epoch_ms();
-    let plan = use_view(|view| view.talk.plan.clone());
+    let plan = use_view(|view| view.lecture.plan().cloned());
     let started_ms = plan.as_ref().map_or(props.started_ms, |it| it.started_ms);
     let seconds = now.saturating_sub(started_ms.unwrap_or(now)) / 1_000;
     let punctuality = plan.as_ref().map(|it| it.punctuality(seconds));

@@ -22,7 +22,7 @@ pub(super) struct SceneNotesProps {
 #[component]
 pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
     let SceneNotesProps { scene, is_covered } = props;
-    let (report, shows_code) = use_view(|view| (view.presented_class(), view.shows_code));
+    let (report, shows_code) = use_view(|view| (view.presented_class(), view.class.shows_code()));
     let has_rules = use_view(|view| has_rule_line(view) && !view.asks_without_picture());
     let (is_lecture, _) = use_view(|view| (view.followed_plan().is_some(), view.page));
     let store = use_store();

@@ -15,8 +15,13 @@ use super::answers::Next;
 /// The notes while the projector shows a slide.
 #[component]
 pub(super) fn SlideNotes() -> Html {
-    let (report, shows_code, ..) =
-        use_view(|view| (view.presented_class(), view.shows_code, view.talk.clone()));
+    let (report, shows_code, ..) = use_view(|view| {
+        (
+            view.presented_class(),
+            view.class.shows_code(),
+            view.lecture.talk().clone(),
+        )
+    });
     let view = use_store().view();
     let Some(slide) = SlideTexts::shown(&view) else {
         return html! {};

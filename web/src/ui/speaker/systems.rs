@@ -27,8 +27,8 @@ pub(super) fn SystemsNotes(props: &SystemsNotesProps) -> Html {
     let title = use_memo(props.source.clone(), |source| {
         words::learn::scene_title(source)
     });
-    let (report, shows_code) = use_view(|view| (view.presented_class(), view.shows_code));
-    let is_shown = use_view(|view| view.shows_verdicts);
+    let (report, shows_code) = use_view(|view| (view.presented_class(), view.class.shows_code()));
+    let is_shown = use_view(|view| view.lecture.shows_verdicts());
     let class = report.as_deref().map(|report| (report, SYSTEMS_QUESTION));
     let at_code = report
         .as_ref()

@@ -22,7 +22,7 @@ const NOTICE_MS: u32 = 5_000;
 #[component]
 pub(crate) fn Speaker() -> Html {
     let store = use_store();
-    let is_open = use_view(|view| view.has_speaker);
+    let is_open = use_view(|view| view.lecture.has_speaker());
     let state = use_reducer(DeskState::default);
     let root = use_state_eq(|| None);
     let (set_root, dispatcher) = (root.setter(), state.dispatcher());
@@ -79,13 +79,13 @@ fn open(store: &Store, state: UseReducerDispatcher<DeskState>) -> Option<SecondW
         "?" => state.dispatch(Change::ToggleKeys),
         CLOCK => {
             state.dispatch(Change::RestartClock);
-            lecture.send(SessionCommand::Plan(PlanCommand::ResetClock));
+            lecture.send(PlanCommand::ResetClock.into());
         }
         UNCOVER => state.dispatch(Change::Uncover),
         // This window lists the parts itself, and could not close a dialog on the projector.
         "o" | "O" => {}
         _ => match key.strip_prefix(JUMP).and_then(|index| index.parse().ok()) {
-            Some(part) => lecture.send(SessionCommand::Plan(PlanCommand::GoTo(part))),
+            Some(part) => lecture.send(PlanCommand::GoTo(part).into()),
             None => browser::press(&key, repeats),
         },
     });

@@ -53,7 +53,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     let (is_full, is_presenting) = (page == PageView::Full, page == PageView::Presenting);
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
     let is_covered = use_state_eq(|| true);
-    let class = use_view(|view| view.class.clone()).filter(|class| {
+    let class = use_view(|view| view.class.report().cloned()).filter(|class| {
         class.address.is_some() && class.phones > 0 && is_presenting && played.is_done
     });
     let systems = verdicts(&played.lanes);
@@ -146,7 +146,7 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
         let view = store.view();
         let class = view
             .class
-            .as_ref()
+            .report()
             .filter(|_| view.page == PageView::Presenting);
         if class.is_some_and(|class| votes_on_systems(class)) {
             store.order(&ClassOrder::CloseVote);
@@ -171,10 +171,10 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
             };
             let view = lecture.view();
             // The key that ends a blank screen does nothing else.
-            if view.blank || event.default_prevented() {
+            if view.lecture.is_blank() || event.default_prevented() {
                 return;
             }
-            if view.followed_plan().is_some() && view.shows_verdicts == is_onwards {
+            if view.followed_plan().is_some() && view.lecture.shows_verdicts() == is_onwards {
                 // The neighbouring part of the lecture must not take the same key.
                 event.stop_immediate_propagation();
                 lecture.send(turn);

@@ -7,14 +7,14 @@ use glassraft_core::scene::SceneSource;
 use yew::prelude::*;
 
 use crate::model::Item;
-use crate::session::{PlanCommand, SessionCommand, use_store, use_view};
+use crate::session::{ClassCommand, PlanCommand, SessionCommand, use_store, use_view};
 use crate::texts::{self, lessons, teach};
 use crate::ui::widgets::{Button, Select, Tile};
 
 #[component]
 pub(super) fn Voting() -> Html {
     let (store, chosen) = (use_store(), use_state_eq(|| 0));
-    let is_served = use_view(|view| view.class.is_some());
+    let is_served = use_view(|view| view.class.report().is_some());
     let lectures =
         built_in_lectures().map(|one| (one.name.to_owned(), lessons::lecture_title(one)));
     let on_path = Item::path().filter(|item| !item.is_task());
@@ -28,7 +28,7 @@ pub(super) fn Voting() -> Html {
         } else if let Some(lesson) = SceneSource::built_in(&name) {
             store.send(SessionCommand::OpenScene(Rc::new(lesson)));
         }
-        store.send(SessionCommand::OpenClass);
+        store.send(ClassCommand::Open.into());
     };
     let selected = *chosen;
     html! {

@@ -22,7 +22,7 @@ pub(super) enum Voted {
 
 impl Voted {
     pub(super) fn of(view: &View) -> Option<Self> {
-        let plan = view.talk.plan.as_ref().filter(|plan| plan.run.is_some());
+        let plan = view.lecture.plan().filter(|plan| plan.run.is_some());
         let is_own_vote = plan.is_some_and(|plan| matches!(plan.part().content, Content::Vote(_)));
         match view.voted_table() {
             // A lecturer's own question may rest on terms and votes, which only the run shows.

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{FileError, MAX_FILE_MIB, Notice};
-use crate::session::{self, SessionCommand, Store, TraceCommand, TraceSource};
+use crate::session::{SessionCommand, Store, TraceCommand, TraceSource};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ButtonProps {
@@ -65,19 +65,6 @@ async fn opening(file: File) -> Result<SessionCommand, FileError> {
         Ok(SessionCommand::OpenFile(Rc::new(text)))
     }
 }
-
-/// Lets handlers take the commands of these groups directly.
-macro_rules! groups {
-    ($($variant:ident: $group:ident),+) => {$(
-        impl From<session::$group> for SessionCommand {
-            fn from(command: session::$group) -> Self {
-                Self::$variant(command)
-            }
-        }
-    )+};
-}
-groups!(Learn: LearnCommand, Table: TableCommand, Change: ChangeCommand, Practice: PracticeCommand, Trace: TraceCommand);
-groups!(Assignment: AssignmentCommand, Plan: PlanCommand, Lecture: LectureCommand, Explore: ExploreCommand);
 
 impl Store {
     /// Opens a text, a backup or the trace of a lab.

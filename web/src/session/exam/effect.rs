@@ -1,0 +1,63 @@
+//! What the exam tools know of the rest of the app, and what they ask of it.
+
+use std::rc::Rc;
+
+use glassraft_core::scene::Picture;
+use glassraft_core::trace::{Frame, Run};
+use glassraft_core::world::SystemKind;
+
+use crate::model::{Advance, Mistake, Notice, PageView, Progress, Prompt, Screen};
+use crate::session::work::SceneOpening;
+
+/// What a command can depend on, apart from the state of the tools.
+pub(in crate::session) struct ExamContext<'a> {
+    pub(in crate::session) screen: &'a Screen,
+    pub(in crate::session) page: PageView,
+    pub(in crate::session) progress: &'a Progress,
+    pub(in crate::session) system: SystemKind,
+    pub(in crate::session) frame: &'a Frame,
+    /// The number that chooses the next question.
+    pub(in crate::session) random: u64,
+}
+
+/// What the store has to do for an exam tool. If one effect fails, those after it are dropped.
+pub(in crate::session) enum ExamEffect {
+    /// Move to this screen.
+    Show(Screen),
+    /// Give the shown screen these contents, without moving.
+    Update(Screen),
+    /// Open the lesson with this Markdown as this screen.
+    OpenLesson(String, Screen, SceneOpening),
+    /// Open the task with this Markdown.
+    OpenTask(String),
+    /// Let phones join, if the page is served for a class that is not open yet.
+    OpenClass,
+    /// Show the newest moment of this run in this view, and keep the present run.
+    StartPaused(Box<Run>, Picture),
+    /// Let the nodes make the mistake from now on, or no longer.
+    Switch(Mistake, bool),
+    Ask(Prompt),
+    SetNotice(Option<Notice>),
+    Record(Advance),
+}
+
+impl ExamEffect {
+    /// Opens a lesson at its start.
+    pub(super) fn play(lesson: String, screen: Screen) -> Self {
+        Self::OpenLesson(lesson, screen, SceneOpening::Start)
+    }
+}
+
+/// The tool to which a lesson leads back, if a tool has opened it.
+pub(in crate::session) fn screen_behind(lesson: &Screen) -> Option<Screen> {
+    Some(match lesson.clone() {
+        Screen::ExploreLesson(query) => Screen::Explore(query),
+        Screen::ChangeLesson(mistake) => Screen::Change(mistake),
+        Screen::TableExample | Screen::TableVote => Screen::Table,
+        Screen::Practice(mut exercise) => {
+            Rc::make_mut(&mut exercise).lesson = None;
+            Screen::Practice(exercise)
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,120 @@
+//! Carrying out what the exam tools ask for.
+
+use std::rc::Rc;
+
+use glassraft_core::console::prompt_node;
+use glassraft_core::scene::Picture;
+use glassraft_core::share::{Position, RunStart};
+use glassraft_core::systems::raft::{Order, Setting};
+use glassraft_core::task::TaskSource;
+use glassraft_core::trace::Run;
+use glassraft_core::world::SystemKind;
+
+use crate::browser;
+use crate::model::{CommandError, Mistake, Screen, Tab};
+use crate::session::class::ClassCommand;
+use crate::session::exam::{ExamCommand, ExamContext, ExamEffect, ExamState};
+use crate::session::lecture::LectureCommand;
+use crate::session::state::Session;
+use crate::session::view::View;
+
+use super::Store;
+use super::progress::record;
+
+impl Store {
+    pub(super) fn exam(&self, command: ExamCommand, view: &mut View) -> Result<(), CommandError> {
+        let (exam, context) = with_context(view);
+        let effects = exam.execute(command, &context)?;
+        self.carry_out(effects, view)
+    }
+
+    /// Opens the table or the practice that the page's address names, and returns whether it names one.
+    pub(super) fn open_exam_in_address(&self, view: &mut View) -> bool {
+        let (exam, context) = with_context(view);
+        let opened = exam.open_address(&browser::whole_fragment(), &browser::fragment(), &context);
+        opened.is_some_and(|effects| self.carry_out(effects, view).is_ok())
+    }
+
+    fn carry_out(&self, effects: Vec<ExamEffect>, view: &mut View) -> Result<(), CommandError> {
+        for effect in effects {
+            match effect {
+                ExamEffect::Show(screen) => self.show_screen(screen, view),
+                ExamEffect::Update(screen) => view.screen = screen,
+                ExamEffect::OpenLesson(lesson, screen, opening) => {
+                    self.open_lesson_as(lesson, screen, opening, view)?;
+                }
+                ExamEffect::OpenTask(task) => {
+                    self.open_task(TaskSource::Text(task).into(), view)?;
+                }
+                ExamEffect::OpenClass if view.class.can_open() => {
+                    self.class(ClassCommand::Open, view)?;
+                }
+                ExamEffect::OpenClass => {}
+                ExamEffect::StartPaused(run, picture) => self.start_paused(&run, picture, view)?,
+                ExamEffect::Switch(mistake, is_on) => self.switch(mistake, is_on, view)?,
+                ExamEffect::Ask(prompt) => self.lecture(LectureCommand::Ask(Some(prompt)), view)?,
+                ExamEffect::SetNotice(notice) => view.notice = notice.map(Rc::new),
+                ExamEffect::Record(advance) => record(&advance, view),
+            }
+        }
+        Ok(())
+    }
+
+    fn start_paused(
+        &self,
+        run: &Run,
+        picture: Picture,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        let loaded = Position {
+            events: run.trace().len(),
+            at: run.now(),
+        };
+        let session = Session::open(run.recording().clone(), Some(loaded))?;
+        self.keep_and_replace(session, view);
+        view.picture_choice.choose(Some(picture));
+        (view.playing, view.drawer) = (false, view.drawer.and(Some(Tab::Console)));
+        Ok(())
+    }
+
+    /// Lets the nodes of the run make a mistake, or those of a new run if they cannot.
+    fn switch(&self, mistake: Mistake, is_on: bool, view: &mut View) -> Result<(), CommandError> {
+        if !view.can_switch(mistake) {
+            let start = RunStart::of_system(mistake.system());
+            let seed = browser::random_seed();
+            self.start_default_run(RunStart { seed, ..start }, view)?;
+            view.picture_choice.choose(Some(Picture::Logs));
+        }
+        (view.screen, view.drawer) = (Screen::Run, view.drawer.and(Some(Tab::Console)));
+        let mut session = self.0.session.borrow_mut();
+        session.finish_opening()?;
+        match mistake
+            .in_paper()
+            .filter(|_| view.setup.system_kind() == SystemKind::Raft)
+        {
+            Some(change) if is_on => session.act(vec![Order::Set(Setting::Break(change)).action()]),
+            Some(change) => session.act(vec![Order::Set(Setting::Keep(change)).action()]),
+            None => {
+                // A member of etcd reads its options when it starts.
+                let (verb, name) = (if is_on { "break" } else { "keep" }, mistake.name());
+                let node = prompt_node(session.playback.frame());
+                session.submit(
+                    node,
+                    format!("set all {verb} {name}\nkill all\nrestart all"),
+                )
+            }
+        }
+    }
+}
+
+fn with_context(view: &mut View) -> (&mut ExamState, ExamContext<'_>) {
+    let context = ExamContext {
+        screen: &view.screen,
+        page: view.page,
+        progress: &view.progress,
+        system: view.setup.system_kind(),
+        frame: &view.frame,
+        random: browser::random(),
+    };
+    (&mut view.exam, context)
+}

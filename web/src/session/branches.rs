@@ -13,7 +13,7 @@ use glassraft_core::world::Action;
 use crate::model::{CommandError, Notice};
 use crate::words;
 
-use super::comparison::{BranchComparison, BranchDivergence, BranchTimelines};
+use super::comparison::{BranchDivergence, BranchTimelines};
 use super::state::Session;
 use super::work::{ComparisonWork, Deferred, HashWork, Work};
 
@@ -54,7 +54,7 @@ impl Session {
 
     /// Shows the newest moment of another branch, or the present pause of the scene.
     pub(super) fn switch_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
-        if self.scene_branch() == Some(branch) {
+        if self.lesson.scene_branch() == Some(branch) {
             self.playback.wait_mut().request_pause();
             return self.show_pause();
         }
@@ -75,17 +75,9 @@ impl Session {
         self.start_work(Work::ActivateBranch(Deferred::GoTo(events)))
     }
 
-    pub(super) fn rename_branch(
-        &mut self,
-        branch: BranchId,
-        name: &str,
-    ) -> Result<(), CommandError> {
-        Ok(self.branches.rename(branch, name)?)
-    }
-
     /// Deletes a branch. The last deleted one can be restored.
     pub(super) fn delete_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
-        if self.scene_branch() == Some(branch) {
+        if self.lesson.scene_branch() == Some(branch) {
             let reason = "a lesson is playing on this branch, so leave the lesson first";
             return Err(CommandError::Line(reason.to_owned()));
         }
@@ -171,7 +163,7 @@ impl Session {
                 ComparisonProgress::Comparing { .. } => {}
                 ComparisonProgress::Differs(difference) => work.difference = Some(difference),
                 ComparisonProgress::Same { events } => {
-                    self.set_comparison(work.pair, events, None);
+                    self.findings.record_comparison(work.pair, events, None);
                     return Ok(());
                 }
             }
@@ -193,24 +185,12 @@ impl Session {
                     at_end: compare_nodes(first.frame(), second.frame()),
                     timelines: BranchTimelines::of(one.event.at, [first, second]),
                 };
-                self.set_comparison(work.pair, difference.event.0, Some(divergence));
+                self.findings
+                    .record_comparison(work.pair, difference.event.0, Some(divergence));
                 return Ok(());
             }
         }
         self.work = Some(Work::Compare(work));
         Ok(())
-    }
-
-    fn set_comparison(
-        &mut self,
-        pair: [BranchId; 2],
-        common_events: u64,
-        difference: Option<BranchDivergence>,
-    ) {
-        self.findings.record_comparison(BranchComparison {
-            pair,
-            common_events,
-            difference,
-        });
     }
 }

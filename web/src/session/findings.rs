@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::console::Console;
 use glassraft_core::trace::{BranchError, BranchId, Branches, DeletedBranch, Run};
 
-use super::comparison::{BranchComparison, BranchFindings};
+use super::comparison::{BranchComparison, BranchDivergence, BranchFindings};
 
 /// The findings about one run. Branches are deleted through them, so that no comparison outlives one of its branches.
 #[derive(Default)]
@@ -39,7 +39,17 @@ impl Findings {
         hashes.push((branch, events, hash));
     }
 
-    pub(super) fn record_comparison(&mut self, comparison: BranchComparison) {
+    pub(super) fn record_comparison(
+        &mut self,
+        pair: [BranchId; 2],
+        common_events: u64,
+        difference: Option<BranchDivergence>,
+    ) {
+        let comparison = BranchComparison {
+            pair,
+            common_events,
+            difference,
+        };
         Rc::make_mut(&mut self.of_branches).comparison = Some(Rc::new(comparison));
     }
 

@@ -2,17 +2,21 @@
 
 use std::rc::Rc;
 
+use glassraft_core::base::Micros;
 use glassraft_core::scene::{Pause, Picture};
 use glassraft_core::share::Position;
 use glassraft_core::task::{Judge, PreparedTask, TaskSource, deeds_of};
-use glassraft_core::trace::Branches;
+use glassraft_core::trace::{BranchId, Branches};
 
 use crate::model::{Advance, Item, TaskOwner, TaskToOpen};
 use crate::texts::{self, lessons};
 
 use super::pace::Pace;
 use super::scene_progress::SceneProgress;
-use super::task_progress::{EarlierAttempt, TaskProgress};
+use super::task_progress::{EarlierAttempt, TaskProgress, TaskView};
+
+/// For so long after an action, a student waits for what follows, in µs. A failover of Redis takes a minute.
+const WAITED_FOR_US: Micros = 120_000_000;
 
 /// What is taught on a run. Others can read the scene and the task, but only the methods here change them, so no
 /// achievement goes unrecorded. A method about a scene or a task does nothing if none is open.
@@ -59,6 +63,53 @@ impl Lesson {
             .map(|scene| scene.pictures[scene.current]);
         let wanted = of_scene.or_else(|| Some(self.task.as_ref()?.prepared.picture()))?;
         Some(wanted.unwrap_or_default())
+    }
+
+    /// The branch of the scene's own run.
+    pub(super) fn scene_branch(&self) -> Option<BranchId> {
+        self.scene().map(|scene| scene.branch)
+    }
+
+    /// Whether a student waits for the timeouts that the last action has started. Time passes faster then.
+    pub(super) fn task_waits(&self, now: Micros) -> bool {
+        let judge = self.task().map(|task| &task.judge);
+        let last = judge
+            .filter(|judge| judge.solved().is_none())
+            .and_then(|judge| judge.deeds().last());
+        last.is_some_and(|deed| now < deed.moment.at + WAITED_FOR_US)
+    }
+
+    pub(super) fn task_view(&self, shown: Position) -> Option<Rc<TaskView>> {
+        let task = self.task()?;
+        let goals_at = |Position { events, at }| task.judge.goals_at(events, at);
+        let mut solved = task.judge.solved().cloned();
+        for text in solved.iter_mut().flat_map(|solved| &mut solved.why) {
+            task.translation.apply(text);
+        }
+        Some(Rc::new(TaskView {
+            source: Rc::clone(&task.source),
+            prepared: Rc::clone(&task.prepared),
+            variant: task.variant,
+            owner: task.owner,
+            goals: goals_at(shown),
+            goals_when_solved: solved
+                .iter()
+                .flat_map(|solved| goals_at(solved.moment))
+                .collect(),
+            solved,
+            deeds: task.judge.deeds().to_vec(),
+            is_too_long: task.judge.has_given_up(),
+            attempts: Rc::clone(&task.attempts),
+        }))
+    }
+
+    /// The fragment of a URL that opens the run of this fragment with the task, if one is open. `None` if the task
+    /// is too long for a link.
+    pub(super) fn with_task(&self, run: String) -> Option<String> {
+        match self.task() {
+            Some(task) => Some(TaskSource::with_run(task.fragment.as_ref()?, &run)),
+            None => Some(run),
+        }
     }
 
     /// Whether a scene or a task is open.

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_core::base::Micros;
+use glassraft_core::console::ConditionWait;
 use glassraft_core::narration::{Sentence, describe, describe_message_step};
 use glassraft_core::promises::Promise;
 use glassraft_core::share::Position;
@@ -68,6 +69,18 @@ impl Playback {
     /// The shown time.
     pub(super) fn now(&self) -> Micros {
         self.picture.now
+    }
+
+    /// The moment that is shown.
+    pub(super) fn shown(&self) -> Position {
+        Position {
+            events: self.frame().events,
+            at: self.now(),
+        }
+    }
+
+    pub(super) fn parse_condition(&self, line: &str) -> Result<ConditionWait, String> {
+        ConditionWait::parse(line, self.frame(), self.now())
     }
 
     /// Whether the newest moment is shown. Events of the last step may still follow.

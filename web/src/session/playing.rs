@@ -1,7 +1,7 @@
 //! Playing, stepping and seeking.
 
 use glassraft_core::base::Micros;
-use glassraft_core::console::{ConditionWait, EventOrTime};
+use glassraft_core::console::EventOrTime;
 use glassraft_core::promises::Verdict;
 use glassraft_core::trace::{Frame, ReplayTarget, SeekError};
 use glassraft_core::world::EventId;
@@ -58,7 +58,7 @@ impl Session {
         let passed_us = speed.flight_ms().map(|flight_ms| {
             let is_waited_for = self.console.advances_time()
                 || self.playback.wait().is_waiting()
-                || self.task_waits();
+                || self.lesson.task_waits(self.playback.now());
             let pace = self.scene_pace(flight_ms).unwrap_or_else(|| {
                 let frame = self.playback.frame();
                 pace::of_frame(frame, self.setup(), start, flight_ms, is_waited_for)
@@ -121,7 +121,7 @@ impl Session {
             self.pause_at_violation();
         }
         if let Some(result) = result {
-            let shown = self.shown();
+            let shown = self.playback.shown();
             self.playback
                 .wait_mut()
                 .finish(result, shown.events, shown.at);
@@ -151,7 +151,7 @@ impl Session {
         }
         let violation = self.console.observer().first_violation();
         self.playback.play(run, &due, until, violation);
-        let shown = self.shown();
+        let shown = self.playback.shown();
         if stop.is_some_and(|stop| shown.events >= stop.events && shown.at >= stop.at) {
             self.lesson.arrive();
             self.playback.wait_mut().request_pause();
@@ -162,18 +162,17 @@ impl Session {
     /// Runs until a condition holds.
     pub(super) fn run_until(&mut self, line: &str, full_speed: bool) -> Result<(), CommandError> {
         self.finish_step();
-        let condition = self.parse_condition(line).map_err(CommandError::Line)?;
+        let condition = self
+            .playback
+            .parse_condition(line)
+            .map_err(CommandError::Line)?;
         self.playback.wait_mut().start(condition, full_speed);
         Ok(())
     }
 
-    fn parse_condition(&self, line: &str) -> Result<ConditionWait, String> {
-        ConditionWait::parse(line, self.playback.frame(), self.playback.now())
-    }
-
     /// Why a line is not a valid condition.
     pub(crate) fn condition_error(&self, line: &str) -> Option<String> {
-        self.parse_condition(line).err()
+        self.playback.parse_condition(line).err()
     }
 
     /// Shows the event or time that a text names. Returns `true` if it is in the future, so

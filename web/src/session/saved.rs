@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_core::base::Micros;
 use glassraft_core::share::scenario::{self, Scenario};
 use glassraft_core::share::{self, Position, RunStart, session};
-use glassraft_core::trace::{BranchUpdate, Branches, Recording, Replay, ReplayTarget};
+use glassraft_core::trace::{BranchUpdate, Branches, Recording, Replay, ReplayTarget, Run};
 
 use crate::model::{CommandError, Notice, SessionToOpen};
 
@@ -50,7 +50,7 @@ impl Session {
         let Some(Position { events, at }) = shown else {
             return self.go_to(0);
         };
-        let fits = self.is_moment(events, at);
+        let fits = is_moment(self.run(), events, at);
         if at >= self.end() && (events >= self.event_count() || !fits) {
             self.show_newest();
             return Ok(());
@@ -69,24 +69,6 @@ impl Session {
         }
     }
 
-    /// Whether the run has this number of events at a time. A run of an earlier version can take another course now. If
-    /// the events of that time are no longer recorded, this is taken for granted.
-    fn is_moment(&self, events: u64, at: Micros) -> bool {
-        let count = |time| self.run().event_count_at(time);
-        match (at.checked_sub(1).map_or(Ok(0), count), count(at)) {
-            (Ok(before), Ok(after)) => (before..=after).contains(&events),
-            _ => true,
-        }
-    }
-
-    /// The moment that is shown.
-    pub(super) fn shown(&self) -> Position {
-        Position {
-            events: self.playback.frame().events,
-            at: self.playback.now(),
-        }
-    }
-
     /// The whole session as plain data.
     pub(super) fn to_saved(&self, name: String) -> share::Session {
         let typed = self
@@ -99,7 +81,7 @@ impl Session {
             created_by: env!("CARGO_PKG_VERSION").to_owned(),
             notes: String::new(),
             branches: self.branches.save(),
-            shown: Some(self.shown()),
+            shown: Some(self.playback.shown()),
             typed: typed.take(session::MAX_TYPED).cloned().collect(),
         }
     }
@@ -199,5 +181,15 @@ impl Session {
         // Writing to a string cannot fail.
         let _infallible = scenario::write(&mut text, &scenario);
         text
+    }
+}
+
+/// Whether the run has this number of events at a time. A run of an earlier version can take another course now. If
+/// the events of that time are no longer recorded, this is taken for granted.
+fn is_moment(run: &Run, events: u64, at: Micros) -> bool {
+    let count = |time| run.event_count_at(time);
+    match (at.checked_sub(1).map_or(Ok(0), count), count(at)) {
+        (Ok(before), Ok(after)) => (before..=after).contains(&events),
+        _ => true,
     }
 }

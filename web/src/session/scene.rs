@@ -12,7 +12,7 @@ use std::rc::Rc;
 use glassraft_core::base::Micros;
 use glassraft_core::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
 use glassraft_core::share::{Position, RunStart, link};
-use glassraft_core::trace::{BranchId, Branches, RunPosition};
+use glassraft_core::trace::{Branches, RunPosition};
 
 use crate::model::{CommandError, Item, Question, parsed, shuffle_answers};
 use crate::texts::lessons;
@@ -240,11 +240,6 @@ impl Session {
         (scene.branch == self.branch()).then_some(scene)
     }
 
-    /// The branch of the scene's own run.
-    pub(super) fn scene_branch(&self) -> Option<BranchId> {
-        self.lesson.scene().map(|scene| scene.branch)
-    }
-
     /// Whether the user has acted, or moved away from the pause at which the scene waits.
     fn has_left_script(&self) -> bool {
         let Some(scene) = self.lesson.scene() else {
@@ -339,7 +334,7 @@ impl Session {
         let pause = SceneSource::with_pause(fragment, scene.current);
         let is_at_pause = self.playback.frame().events == scene.pause().position.events;
         Some(if scene.arrived && !is_at_pause {
-            link::with_moment(&pause, self.shown())
+            link::with_moment(&pause, self.playback.shown())
         } else {
             pause
         })

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_core::base::Micros;
 use glassraft_core::check::{Completion, Linearizability, OperationOutcome};
-use glassraft_core::console::{self, Console, ConsoleEntry, EntryId};
+use glassraft_core::console::{self, Console, ConsoleEntry};
 use glassraft_core::narration::Situation;
 use glassraft_core::promises::{Promise, Verdict};
 use glassraft_core::share::RunStart;
@@ -157,11 +157,6 @@ impl Session {
             .chain(all_users.into_iter().flatten())
     }
 
-    /// The command that waits for a typed line.
-    pub(super) fn input_reader(&self) -> Option<EntryId> {
-        self.console.entry_reading_input()
-    }
-
     pub(super) fn throttled_view(&self) -> ThrottledView {
         let Picture {
             frame,
@@ -204,7 +199,7 @@ impl Session {
             wait_status: self.wait_status(),
             findings: Rc::clone(self.findings.of_branches()),
             scene: self.scene_view(),
-            task: self.task_view(),
+            task: self.lesson.task_view(self.playback.shown()),
             cluster: self.remote.as_ref().map(|remote| FollowedCluster {
                 may_act: remote.may_act && self.follows(),
                 confirmed: remote.follower.confirmed(),

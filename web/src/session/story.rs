@@ -3,7 +3,7 @@
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::check::{ClientOperation, Moment, What};
 use glassraft_core::promises::Promise;
-use glassraft_core::trace::TimelineSpan;
+use glassraft_core::trace::{Run, TimelineSpan};
 use glassraft_core::world::{Event, EventId, EventKind};
 
 use super::state::Session;
@@ -77,7 +77,7 @@ impl Session {
         let trace = self.run().trace();
         let causes: Vec<EventId> = moments
             .iter()
-            .filter_map(|moment| self.last_heard(moment))
+            .filter_map(|moment| last_heard(self.run(), moment))
             .collect();
         let is_shown = |at: Micros| parts.iter().any(|(from, to)| (*from..=*to).contains(&at));
         let mut messages = Vec::new();
@@ -105,27 +105,27 @@ impl Session {
         }
         messages
     }
+}
 
-    /// The message that the node of a moment had heard just before. `None` for what a client has done.
-    fn last_heard(&self, moment: &Moment) -> Option<EventId> {
-        if !matches!(
-            moment.what,
-            What::Copied { .. } | What::Dropped { .. } | What::Led { .. }
-        ) {
-            return None;
-        }
-        let trace = self.run().trace();
-        let node = trace.get(moment.when.event)?.node();
-        let before = trace
-            .since(EventId(0))
-            .rev()
-            .skip_while(|(id, _)| *id >= moment.when.event);
-        let mut recent = before.take_while(|(_, event)| event.at + CAUSE_US >= moment.when.at);
-        recent.find_map(|(_, event)| match &event.kind {
-            EventKind::Delivered { sent, packet, .. } if packet.to == node => Some(*sent),
-            _ => None,
-        })
+/// The message that the node of a moment had heard just before. `None` for what a client has done.
+fn last_heard(run: &Run, moment: &Moment) -> Option<EventId> {
+    if !matches!(
+        moment.what,
+        What::Copied { .. } | What::Dropped { .. } | What::Led { .. }
+    ) {
+        return None;
     }
+    let trace = run.trace();
+    let node = trace.get(moment.when.event)?.node();
+    let before = trace
+        .since(EventId(0))
+        .rev()
+        .skip_while(|(id, _)| *id >= moment.when.event);
+    let mut recent = before.take_while(|(_, event)| event.at + CAUSE_US >= moment.when.at);
+    recent.find_map(|(_, event)| match &event.kind {
+        EventKind::Delivered { sent, packet, .. } if packet.to == node => Some(*sent),
+        _ => None,
+    })
 }
 
 /// The parts of the run around some times, in the order of time.

@@ -5,7 +5,6 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
 use glassraft_core::share::{Position, RunStart, link};
 use glassraft_core::task::{PreparedTask, TaskSource, deeds_of};
 use glassraft_core::trace::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
@@ -14,11 +13,7 @@ use crate::model::{Advance, CommandError, Notice, Progress, TaskOwner, TaskToOpe
 
 use super::playing::replay_target;
 use super::state::{FIRST_BRANCH, Session};
-use super::task_progress::TaskView;
 use super::work::{Deferred, Work};
-
-/// For so long after an action, a student waits for what follows, in µs. A failover of Redis takes a minute.
-const WAITED_FOR_US: Micros = 120_000_000;
 
 impl Session {
     /// Opens a task at the moment at which the student takes over.
@@ -97,7 +92,7 @@ impl Session {
         if self.is_busy() {
             return;
         }
-        let shown = self.shown();
+        let shown = self.playback.shown();
         let Some(solution) = self.lesson.judge_task(&self.branches, shown) else {
             return;
         };
@@ -107,15 +102,6 @@ impl Session {
         {
             self.notice = Some(Notice::CommandFailed(error));
         }
-    }
-
-    /// Whether a student waits for the timeouts that the last action has started. Time passes faster then.
-    pub(super) fn task_waits(&self) -> bool {
-        let judge = self.lesson.task().map(|task| &task.judge);
-        let last = judge
-            .filter(|judge| judge.solved().is_none())
-            .and_then(|judge| judge.deeds().last());
-        last.is_some_and(|deed| self.playback.now() < deed.moment.at + WAITED_FOR_US)
     }
 
     /// Ends the task. Its run goes on, and a notice leads back if the student has tried anything.
@@ -155,44 +141,11 @@ impl Session {
         }
     }
 
-    pub(super) fn task_view(&self) -> Option<Rc<TaskView>> {
-        let task = self.lesson.task()?;
-        let goals_at = |Position { events, at }| task.judge.goals_at(events, at);
-        let mut solved = task.judge.solved().cloned();
-        for text in solved.iter_mut().flat_map(|solved| &mut solved.why) {
-            task.translation.apply(text);
-        }
-        Some(Rc::new(TaskView {
-            source: Rc::clone(&task.source),
-            prepared: Rc::clone(&task.prepared),
-            variant: task.variant,
-            owner: task.owner,
-            goals: goals_at(self.shown()),
-            goals_when_solved: solved
-                .iter()
-                .flat_map(|solved| goals_at(solved.moment))
-                .collect(),
-            solved,
-            deeds: task.judge.deeds().to_vec(),
-            is_too_long: task.judge.has_given_up(),
-            attempts: Rc::clone(&task.attempts),
-        }))
-    }
-
-    /// The fragment of a URL that opens the run of this fragment with the task, if one is open. `None` if the task
-    /// is too long for a link.
-    pub(super) fn with_task(&self, run: String) -> Option<String> {
-        match self.lesson.task() {
-            Some(task) => Some(TaskSource::with_run(task.fragment.as_ref()?, &run)),
-            None => Some(run),
-        }
-    }
-
     /// The fragment of a URL that opens the solution at its moment; `None` if it is too long for a link.
     pub(crate) fn solution_fragment(&self) -> Option<String> {
         let moment = self.lesson.task()?.judge.solved()?.moment;
         let run = link::encode(self.recording()).ok()?;
-        self.with_task(link::with_moment(&run, moment))
+        self.lesson.with_task(link::with_moment(&run, moment))
     }
 }
 

@@ -29,27 +29,27 @@ fn crash_at_the_beginning(session: &mut Session) {
 #[test]
 fn playing_the_past_becomes_live_at_the_newest_moment() {
     let mut session = fresh();
-    let newest = session.shown();
+    let newest = session.playback.shown();
     session.seek(newest.at / 2).expect("it is recorded");
     assert!(!session.playback.is_live());
     let played = session.advance(16.0, Some(Speed::Max), f64::INFINITY);
     played.expect("it is recorded");
     assert!(session.playback.is_live());
-    assert_eq!(session.shown(), newest);
+    assert_eq!(session.playback.shown(), newest);
 }
 
 #[test]
 fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
     let mut session = fresh();
-    let newest = session.shown();
+    let newest = session.playback.shown();
     session.seek(0).expect("it is recorded");
     let target = GlideTarget::Forward(StepKind::Event.into(), EventId(newest.events - 1));
     session.playback.start_glide(newest.at, target);
     session.continue_glide(100.0).expect("it is recorded");
-    assert!((1..newest.at).contains(&session.shown().at));
+    assert!((1..newest.at).contains(&session.playback.shown().at));
     assert!(!session.playback.is_live());
     session.continue_glide(1_000.0).expect("it is recorded");
-    assert_eq!(session.shown().events, newest.events);
+    assert_eq!(session.playback.shown().events, newest.events);
     assert!(session.playback.is_live() && !session.playback.is_gliding());
 }
 

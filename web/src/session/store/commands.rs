@@ -138,7 +138,7 @@ impl Store {
                 session().switch_branch(branch)?;
             }
             SessionCommand::ShowBranchAt(branch, at) => session().show_branch_at(branch, at)?,
-            SessionCommand::RenameBranch(branch, name) => session().rename_branch(branch, &name)?,
+            SessionCommand::RenameBranch(id, name) => session().branches.rename(id, &name)?,
             SessionCommand::DeleteBranch(branch) => session().delete_branch(branch)?,
             SessionCommand::UndeleteBranch => session().undelete_branch()?,
             SessionCommand::HashBranches => session().hash_branches()?,

@@ -363,7 +363,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     if !is_same(session.entries(), &view.entries) {
         view.entries = Rc::new(session.entries().cloned().collect());
     }
-    view.input_reader = session.input_reader();
+    view.input_reader = session.console.entry_reading_input();
     if renew_throttled {
         let files = session
             .files()

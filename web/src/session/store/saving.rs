@@ -73,7 +73,7 @@ impl Store {
         let fragment = if view.playing {
             session
                 .scene_fragment()
-                .or_else(|| session.with_task(self.run_fragment(session)?))
+                .or_else(|| session.lesson.with_task(self.run_fragment(session)?))
         } else {
             self.moment_fragment(session)
         };
@@ -130,7 +130,9 @@ impl Store {
     pub(super) fn moment_fragment(&self, session: &Session) -> Option<String> {
         session.scene_fragment().or_else(|| {
             let run = self.run_fragment(session)?;
-            session.with_task(link::with_moment(&run, session.shown()))
+            session
+                .lesson
+                .with_task(link::with_moment(&run, session.playback.shown()))
         })
     }
 

@@ -8,9 +8,9 @@ use glassraft_core::share::{Position, link};
 
 use crate::browser;
 use crate::model::{CommandError, PageView};
+use crate::session::scene_view::SceneView;
 use crate::session::state::Session;
 use crate::session::video::{self, AHEAD_US, Shot, Video};
-use crate::session::scene_view::SceneView;
 use crate::session::view::View;
 use crate::session::work::SceneOpening;
 use crate::words::plan::Staging;
@@ -36,7 +36,11 @@ impl Studio {
     ) -> Result<Option<Self>, CommandError> {
         let (recording, shown, source) = page.query(|session| {
             let source = session.lesson.scene().map(|scene| scene.source.clone());
-            (session.recording().clone(), session.shown(), source)
+            (
+                session.recording().clone(),
+                session.playback.shown(),
+                source,
+            )
         });
         let end = Position {
             events: u64::MAX,

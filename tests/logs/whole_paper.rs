@@ -4,6 +4,7 @@ use glassraft_core::base::Wording;
 use glassraft_core::logs::{Answers, Effort, Example, Fate, Possibility, Property, Table, Verdict};
 use glassraft_core::share::TableStart;
 use glassraft_lessons::scene::{Scene, ScenePlayer, Story, replayed_answers};
+use glassraft_logs::Sentence;
 use glassraft_sample::sample;
 use glassraft_tests::chaos::Dice;
 
@@ -332,7 +333,11 @@ fn each_node_counts_by_its_own_configuration() {
     let story: String = kept
         .passages()
         .iter()
-        .map(|passage| joined(&passage.sentences))
+        .flat_map(|passage| &passage.sentences)
+        .map(|sentence| match sentence {
+            Sentence::Worded(wording) => wording.to_string(),
+            other => panic!("{other:?} does not tell a deed"),
+        })
         .collect();
     assert!(
         story.contains("appends the configuration {n3, n4, n5}")

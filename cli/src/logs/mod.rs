@@ -12,6 +12,7 @@ use anyhow::{Context as _, bail};
 use clap::{Arg, ArgMatches, Command};
 use glassraft_core::logs::{Effort, Reading, Table};
 use glassraft_lessons::scene::replayed_answers;
+use glassraft_lessons::what_if::Answered;
 
 use crate::arguments::{one_of, option, repeatable, subcommand, value, values};
 use crate::{input, output};
@@ -65,10 +66,10 @@ pub(crate) fn command() -> Command {
 /// The table is missing or cannot be read.
 pub(crate) fn logs(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let reading = read(&values::<String>(matches, "table"))?;
-    let answers = replayed_answers(reading.table(), Effort::Thorough);
+    let (table, effort) = (reading.table(), Effort::Thorough);
     output::print(&match value(matches, "format").unwrap_or(Format::Text) {
-        Format::Text => report::report(&reading, &answers),
-        Format::Json => json::json(&reading, &answers),
+        Format::Text => report::report(&reading, &Answered::with_effort(table.clone(), effort)),
+        Format::Json => json::json(&reading, &replayed_answers(table, effort)),
     })
 }
 

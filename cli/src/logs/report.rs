@@ -1,14 +1,10 @@
-//! The answers in English.
-
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
+//! Lays out the report about a table in English.
 
 use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::logs::{
-    Answers, Candidate, Cell, Example, Fate, Possibility, Reading, Row, Survival, Table, Verdict,
-    Violation,
+use glassraft_core::logs::{Cell, Fate, Reading, Row, Table, Violation};
+use glassraft_lessons::what_if::{
+    Answered, Asked, Chance, Commit, Course, Pace, Prospect, Reach, Repaired, Report, Survivors,
 };
-use glassraft_core::scene::Repair;
 use glassraft_logs::{Names, configuration_text};
 
 use super::storyboard::{self, listed, with_votes};
@@ -17,59 +13,52 @@ use crate::output;
 const INDENT: &str = "  ";
 
 /// How the table was read, and the three answers.
-pub(super) fn report(reading: &Reading, answers: &Answers) -> String {
-    let table = reading.table();
-    let mut report = Report {
-        table,
+pub(super) fn report(reading: &Reading, answered: &Answered) -> String {
+    let Answered { table, report, .. } = answered;
+    let mut layout = Layout {
+        answered,
         names: Names::default(),
         text: format!("The table was read as `{table}'.\n\n"),
     };
-    report.grid(reading, answers.possible());
-    report.paragraphs(reading.remarks());
+    layout.grid(reading, &report.reach);
+    layout.paragraphs(reading.remarks());
     // So far, the text has said which number each label has.
-    report.names = Names::of(reading.labels());
-    report.heading("Can Raft reach these logs?");
-    report.possibility(answers);
-    if !answers.candidates().is_empty() {
-        report.heading("Who can become leader?");
-        for candidate in answers.candidates() {
-            report.wrapped(INDENT, &chances(table, candidate));
-        }
-        report.paragraphs(answers.elections());
+    layout.names = Names::of(reading.labels());
+    layout.heading("Can Raft reach these logs?");
+    layout.possibility(report);
+    let prospects = Vec::from_iter(report.prospects.iter().map(chances));
+    layout.section("Who can become leader?", &prospects);
+    layout.paragraphs(&report.elections);
+    if let Some(survivors) = &report.survivors {
+        layout.heading("Which entries survive?");
+        layout.survival(survivors);
     }
-    if let Some(survival) = answers.survival() {
-        report.heading("Which entries survive?");
-        report.survival(survival);
-        report.commit(answers);
+    if let Some(commit) = &report.commit {
+        layout.commit(commit);
     }
-    report.section("Whose acknowledgements count?", answers.acknowledgements());
-    report.section("What may the nodes apply?", answers.applications());
-    if answers.survival().is_some() {
-        report.repairs();
+    layout.section("Whose acknowledgements count?", &report.acknowledgements);
+    layout.section("What may the nodes apply?", &report.applications);
+    layout.repairs(&report.repairs);
+    if let Some(ranking) = &report.ranking {
+        let lines = [vec![ranking.line.as_str().into()], ranking.reasons.clone()];
+        layout.section("How up-to-date are the logs?", &lines.concat());
     }
-    let reasons = table.ranking_reasons();
-    if !reasons.is_empty() {
-        report.section(
-            "How up-to-date are the logs?",
-            &[vec![table.ranking_line().into()], reasons].concat(),
-        );
-    }
-    report.text
+    layout.text
 }
 
-struct Report<'a> {
-    table: &'a Table,
+struct Layout<'a> {
+    answered: &'a Answered,
     names: Names,
     text: String,
 }
 
-impl Report<'_> {
+impl Layout<'_> {
     fn heading(&mut self, heading: &str) {
         self.text += &format!("\n{}\n", self.names.apply(heading));
     }
 
     /// Writes nothing if there is no sentence.
-    fn section(&mut self, heading: &str, sentences: &[Wording]) {
+    fn section(&mut self, heading: &str, sentences: &[impl ToString]) {
         if !sentences.is_empty() {
             self.heading(heading);
         }
@@ -96,10 +85,10 @@ impl Report<'_> {
     }
 
     /// The table with its indexes, where the cells of a violation are in brackets.
-    fn grid(&mut self, reading: &Reading, possibility: &Possibility) {
-        let table = self.table;
-        let marked = match possibility {
-            Possibility::No(violation) => violation.cells(),
+    fn grid(&mut self, reading: &Reading, reach: &Reach) {
+        let table = &self.answered.table;
+        let marked = match reach {
+            Reach::No(violation) => violation.cells(),
             _ => &[],
         };
         let longest = table.rows().iter().filter_map(Row::log).map(<[_]>::len);
@@ -154,9 +143,9 @@ impl Report<'_> {
         }
     }
 
-    fn possibility(&mut self, answers: &Answers) {
-        let answer = match answers.possible() {
-            Possibility::Yes(history) => match history.unshown_terms() {
+    fn possibility(&mut self, report: &Report) {
+        let answer = match &report.reach {
+            Reach::Yes { unshown_terms, .. } => match &unshown_terms[..] {
                 [] => "Yes.".to_owned(),
                 [term] => format!(
                     "Yes, but the history needs a leader in term {term}, which the table does not show."
@@ -166,134 +155,109 @@ impl Report<'_> {
                     listed(&terms.iter().map(u64::to_string).collect::<Vec<_>>())
                 ),
             },
-            Possibility::No(violation) => refutation(violation),
-            Possibility::Undecided { .. } => "No history was found.".to_owned(),
+            Reach::No(violation) => refutation(violation),
+            Reach::Undecided => "No history was found.".to_owned(),
         };
         self.wrapped(INDENT, &answer);
-        self.paragraphs(&answers.caveats());
-        self.paragraphs(answers.assumptions());
-        if let Possibility::Yes(history) = answers.possible() {
-            self.example("This history leads to them", history.example());
-        }
+        self.paragraphs(&report.caveats);
+        self.paragraphs(&report.assumptions);
+        self.example("This history leads to them", Asked::History);
     }
 
-    fn example(&mut self, title: &str, example: &Example) {
-        let steps = storyboard::steps(example);
-        if steps.is_empty() {
+    fn example(&mut self, title: &str, asked: Asked) {
+        let Some(example) = self.answered.example(asked) else {
             return;
-        }
-        let first_index = self.table.first_index();
+        };
+        let steps = self.answered.storyboard(asked, &example, Pace::Brief);
+        let first_index = self.answered.table.first_index();
         let from = match first_index {
             1 => String::new(),
             _ => format!(" (the logs are shown from index {first_index})"),
         };
         self.paragraphs(&[format!("{title}{from}:")]);
         for (number, step) in (1..).zip(&steps) {
-            self.wrapped(&format!("{INDENT}({number}) "), &step.caption);
+            self.wrapped(&format!("{INDENT}({number}) "), &storyboard::caption(step));
         }
         self.line("");
-        for line in storyboard::panels(example, &steps, first_index, &self.names) {
+        for line in storyboard::panels(&example, &steps, first_index, &self.names) {
             self.line(&line);
         }
     }
 
-    fn commit(&mut self, answers: &Answers) {
-        let Some(found) = answers.committable() else {
-            return;
-        };
+    fn commit(&mut self, found: &Commit) {
         self.heading(&format!(
             "What may {} commit with these replicas?",
             found.leader
         ));
-        let first = self.table.first_index();
+        let first = self.answered.table.first_index();
         self.line(&match found.index {
             None => "None of these entries.".to_owned(),
             Some(last) if last == first => format!("Entry {first}."),
             Some(last) if last == first + 1 => format!("Entries {first} and {last}."),
             Some(last) => format!("Entries {first} to {last}."),
         });
-        self.paragraphs(found.reason().as_slice());
+        self.paragraphs(found.reason.as_slice());
     }
 
-    fn repairs(&mut self) {
-        let [repairs, fast] = [false, true].map(|is_fast| Repair::all(self.table, is_fast));
+    fn repairs(&mut self, repairs: &[Repaired]) {
         let Some(first) = repairs.first() else {
             return;
         };
         self.heading(&format!(
             "How does {} repair the other logs?",
-            first.leader()
+            first.plain.leader()
         ));
         self.line("Each pair is the prevLogIndex and prevLogTerm of a request.");
-        let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
-        self.paragraphs(&Vec::from_iter(repairs.iter().zip(&fast).map(|(plain, other)| {
-            let (node, accepted, log) = (plain.follower(), entry(&plain.accepted()), plain.log());
-            if let Some(story) = plain.snapshot_story() {
-                return story.to_string();
-            }
-            match plain.refused() {
-                [] => format!("{node} accepts {accepted} and ends with {log}."),
-                refused => format!(
-                    "{node} refuses {}, accepts {accepted} and ends with {log}. Its nextIndex goes {}, or {} with the fast back-up.",
-                    listed(&Vec::from_iter(refused.iter().map(entry))),
-                    plain.next_indexes(),
-                    other.next_indexes()
-                ),
-            }
-        })));
+        self.paragraphs(&Vec::from_iter(repairs.iter().map(repair)));
     }
 
-    fn survival(&mut self, survival: &Survival) {
-        for caveat in survival.caveats() {
+    fn survival(&mut self, survivors: &Survivors) {
+        for caveat in &survivors.caveats {
             self.wrapped(INDENT, &caveat.to_string());
         }
-        let are_known = self.table.rows().iter().all(|row| row.log().is_some());
+        let are_known = self.answered.report.are_logs_known;
         let whatever = if are_known {
             ""
         } else {
             ", whatever the unknown logs hold"
         };
-        self.paragraphs(&[match survival.safe_prefix() {
-            0 if survival.is_exact() => "No entry is certain to survive.".to_owned(),
+        self.paragraphs(&[match survivors.safe_prefix {
+            0 if !survivors.is_open => "No entry is certain to survive.".to_owned(),
             0 => "The known logs do not show that any entry is certain to survive.".to_owned(),
             1 => format!("Entry 1 is certain to survive{whatever}."),
             2 => format!("Entries 1 and 2 are certain to survive{whatever}."),
             last => format!("Entries 1 to {last} are certain to survive{whatever}."),
         }]);
-        let entries = entries(self.table);
-        let with_fate = |fate: Fate| {
-            let all = entries.iter();
-            all.filter(move |(_, cells)| survival.fate(cells[0]) == Some(fate))
-        };
-        for (fate, sentence) in [
-            (Fate::Depends, "The next leaders decide the fate of"),
-            (
-                Fate::Unknown,
-                if are_known {
-                    "This leaves open the fate of"
-                } else {
-                    "Since some logs are unknown, this leaves open the fate of"
-                },
-            ),
-            (Fate::Doomed, "No future leader can keep"),
-        ] {
-            let found: Vec<(u64, u64)> = with_fate(fate).map(|(entry, _)| *entry).collect();
-            if !found.is_empty() {
-                self.wrapped(INDENT, &format!("{sentence} {}.", ranges(&found)));
-            }
+        for (fate, entries) in &survivors.uncertain {
+            let sentence = match fate {
+                Fate::Depends => "The next leaders decide the fate of",
+                Fate::Doomed => "No future leader can keep",
+                _ if are_known => "This leaves open the fate of",
+                _ => "Since some logs are unknown, this leaves open the fate of",
+            };
+            self.wrapped(INDENT, &format!("{sentence} {}.", ranges(entries)));
         }
-        // The entry with the most replicas is the one whose loss surprises most.
-        let widest = |fate| with_fate(fate).min_by_key(|(_, cells)| Reverse(cells.len()));
-        let Some((&entry, cells)) = widest(Fate::Depends).or_else(|| widest(Fate::Doomed)) else {
-            return;
-        };
-        let name = ranges(&[entry]);
-        if let Some(loss) = survival.example_of_loss(cells[0]) {
-            self.example(&format!("This is how {name} can be lost"), &loss);
+        if let Some((term, cell)) = survivors.at_risk {
+            let how = format!("This is how {} can be", ranges(&[(term, cell.index)]));
+            self.example(&format!("{how} lost"), Asked::Loss(cell));
+            self.example(&format!("{how} committed"), Asked::Survival(cell));
         }
-        if let Some(rescue) = survival.example_of_survival(cells[0]) {
-            self.example(&format!("This is how {name} can be committed"), &rescue);
-        }
+    }
+}
+
+fn repair(repaired: &Repaired) -> String {
+    let plain = &repaired.plain;
+    let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
+    let (node, accepted, log) = (plain.follower(), entry(&plain.accepted()), plain.log());
+    match &repaired.course {
+        Course::Snapshot(story) => story.to_string(),
+        Course::Accepts => format!("{node} accepts {accepted} and ends with {log}."),
+        Course::BacksUp | Course::BacksUpAlike => format!(
+            "{node} refuses {}, accepts {accepted} and ends with {log}. Its nextIndex goes {}, or {} with the fast back-up.",
+            listed(&Vec::from_iter(plain.refused().iter().map(entry))),
+            plain.next_indexes(),
+            repaired.fast.next_indexes()
+        ),
     }
 }
 
@@ -329,65 +293,28 @@ fn refutation(violation: &Violation) -> String {
 }
 
 /// Whether a node can win, and why.
-fn chances(table: &Table, candidate: &Candidate) -> String {
-    if let Some(reason) = candidate.reason() {
+fn chances(prospect: &Prospect) -> String {
+    if let Some(reason) = &prospect.reason {
         return reason.to_string();
     }
-    let (node, voters) = (candidate.node(), candidate.voters());
-    let row = table.row(node);
+    let (node, voters) = (prospect.node, &prospect.voters[..]);
     let known = Wording::from(voters);
-    let once_up = if row.is_some_and(Row::is_down) {
-        " once it has restarted"
-    } else {
-        ""
-    };
-    match (candidate.can_win(), voters) {
-        (Verdict::Yes, _) if voters.len() >= table.rows().len() / 2 => {
-            format!("{node} can win{once_up}, {}.", with_votes(voters))
-        }
-        (Verdict::Yes, _) => format!(
-            "{node} can win, but it needs more than {}.",
-            own_and(voters)
+    let loses = |why: &str| format!("{node} cannot win, because it {why}.");
+    match (prospect.chance, voters) {
+        (Chance::Down, _) => format!("{node} is down and cannot win."),
+        (Chance::Wins, _) => format!("{node} can win, {}.", with_votes(voters)),
+        (Chance::Loses, []) => loses("cannot count on any other node's vote"),
+        (Chance::Loses, [_]) => loses(&format!(
+            "can count only on its own vote and that of {known}"
+        )),
+        (Chance::Loses, _) => loses(&format!(
+            "can count only on its own vote and those of {known}"
+        )),
+        (Chance::Open, []) => format!("Whether {node} can win may depend on the unknown logs."),
+        (Chance::Open, _) => format!(
+            "Whether {node} can win may depend on the unknown logs, although {known} would vote for it."
         ),
-        (Verdict::No, _) if row.is_some_and(Row::is_down) => {
-            format!("{node} is down and cannot win.")
-        }
-        (Verdict::No, []) => {
-            format!("{node} cannot win, because it cannot count on any other node's vote.")
-        }
-        (Verdict::No, _) => format!(
-            "{node} cannot win, because it can count only on {}.",
-            own_and(voters)
-        ),
-        (Verdict::Unknown, []) => format!("Whether {node} can win may depend on the unknown logs."),
-        (Verdict::Unknown, _) => {
-            format!(
-                "Whether {node} can win may depend on the unknown logs, although {known} would vote for it."
-            )
-        }
     }
-}
-
-fn own_and(voters: &[NodeId]) -> String {
-    match voters {
-        [] => "its own vote".to_owned(),
-        [voter] => format!("its own vote and that of {voter}"),
-        _ => format!("its own vote and those of {}", Wording::from(voters)),
-    }
-}
-
-/// The cells of each entry, by its term and index.
-fn entries(table: &Table) -> BTreeMap<(u64, u64), Vec<Cell>> {
-    let mut entries: BTreeMap<_, Vec<Cell>> = BTreeMap::new();
-    for (node, row) in table.nodes().zip(table.rows()) {
-        for (index, term) in (table.first_index()..).zip(row.log().unwrap_or_default()) {
-            let cell = Cell { node, index };
-            if !table.is_guessed(cell) {
-                entries.entry((*term, index)).or_default().push(cell);
-            }
-        }
-    }
-    entries
 }
 
 /// Names entries that are sorted by term and index: `entry 3 of term 1 and entries 3 to 6 of term 2`.

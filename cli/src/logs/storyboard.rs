@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::logs::{Example, MAX_ENTRIES, Round};
-use glassraft_logs::Names;
+use glassraft_core::logs::{Example, MAX_ENTRIES};
+use glassraft_logs::{Names, Passage, Sentence};
 
 use crate::output::WIDTH;
 
@@ -28,60 +28,50 @@ pub(super) fn with_votes(voters: &[NodeId]) -> String {
     }
 }
 
-/// What happens, and the logs afterwards.
-pub(super) struct Step {
-    pub(super) caption: String,
-    logs: Vec<Vec<u64>>,
-    /// For each node, the last index in its snapshot. It is empty if none has one.
-    snapshots: Vec<usize>,
-}
-
-/// The passages of an example if it has any, and else its rounds.
-pub(super) fn steps(example: &Example) -> Vec<Step> {
-    if example.passages().is_empty() {
-        let rounds = example.rounds().iter().map(|round| Step {
-            caption: caption(round),
-            logs: round.logs_after().to_vec(),
-            snapshots: Vec::new(),
-        });
-        return rounds.collect();
-    }
-    let passages = example.passages().iter().map(|passage| Step {
-        caption: Vec::from_iter(passage.sentences.iter().map(Wording::to_string)).join(" "),
-        logs: passage.nodes.iter().map(|own| own.log.clone()).collect(),
-        snapshots: passage.nodes.iter().map(|own| own.snapshot).collect(),
+/// What happens in a step.
+pub(super) fn caption(step: &Passage) -> String {
+    let appended = step.sentences.iter().find_map(|sentence| match sentence {
+        Sentence::Appends { count: 1, .. } => Some("one entry".to_owned()),
+        Sentence::Appends { count, .. } => Some(format!("{count} entries")),
+        _ => None,
     });
-    passages.collect()
+    let told = step.sentences.iter().filter_map(|sentence| match sentence {
+        Sentence::Worded(wording) => Some(wording.to_string()),
+        Sentence::Elected {
+            leader,
+            term,
+            voters,
+        } => Some(format!(
+            "{leader} wins term {term} {}, and appends {}.",
+            with_votes(voters),
+            appended.as_deref().unwrap_or("nothing")
+        )),
+        Sentence::Replicates { copies, .. } => Some(replication(copies)),
+        // The election, the caveats and the title have already said these.
+        Sentence::Appends { .. } | Sentence::Restarts(_) | Sentence::Lost | Sentence::Kept => None,
+    });
+    Vec::from_iter(told).join(" ")
 }
 
-/// What happens in a round.
-fn caption(round: &Round) -> String {
-    let (leader, term) = (round.leader(), round.term());
-    let mut text = format!("{leader} wins term {term} {}", with_votes(round.voters()));
-    text += &match round.appends() {
-        0 => ", and appends nothing.".to_owned(),
-        1 => ", and appends one entry.".to_owned(),
-        count => format!(", and appends {count} entries."),
-    };
+fn replication(copies: &[(NodeId, u64)]) -> String {
     let mut receivers: BTreeMap<u64, Vec<NodeId>> = BTreeMap::new();
-    for (node, through) in round.copies() {
+    for (node, through) in copies {
         receivers.entry(*through).or_default().push(*node);
     }
-    let copies = receivers
+    let all = receivers
         .iter()
         .rev()
         .map(|(through, nodes)| format!("up to index {through} to {}", Wording::from(&nodes[..])));
-    if !receivers.is_empty() {
-        let all: Vec<String> = copies.collect();
-        text += &format!(" It replicates its log {}.", all.join(", and "));
-    }
-    text
+    format!(
+        "It replicates its log {}.",
+        Vec::from_iter(all).join(", and ")
+    )
 }
 
 /// The lines of the panels, which show the logs from `first_index` on.
 pub(super) fn panels(
     example: &Example,
-    steps: &[Step],
+    steps: &[Passage],
     first_index: u64,
     names: &Names,
 ) -> Vec<String> {
@@ -119,9 +109,11 @@ pub(super) fn panels(
         });
         [title].into_iter().chain(rows).collect()
     };
-    let after = (1..)
-        .zip(steps)
-        .map(|(number, step)| panel(format!("({number})"), &step.logs, &step.snapshots));
+    let after = (1..).zip(steps).map(|(number, step)| {
+        let held = step.nodes.iter().map(|own| (own.log.clone(), own.snapshot));
+        let (logs, snapshots): (Vec<_>, Vec<_>) = held.unzip();
+        panel(format!("({number})"), &logs, &snapshots)
+    });
     let at_start = Vec::from_iter(
         example
             .start()

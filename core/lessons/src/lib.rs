@@ -8,7 +8,8 @@
 //! - [`search`] replays what an exhaustive search has found, and puts its outcome into words;
 //! - [`sides`] finds the sides of a partition, and moves a node between them;
 //! - [`task`] judges whether a student has reached a goal;
-//! - [`timing`] says who leads, and when, for given timeouts and delays.
+//! - [`timing`] says who leads, and when, for given timeouts and delays;
+//! - [`what_if`] decides what the app and the program say about a table of logs.
 
 mod by_system_id;
 pub mod harm;
@@ -20,3 +21,4 @@ pub mod search;
 pub mod sides;
 pub mod task;
 pub mod timing;
+pub mod what_if;

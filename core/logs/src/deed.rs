@@ -111,15 +111,52 @@ pub struct Held {
     pub matched: Vec<usize>,
 }
 
-/// A few deeds of one term, which make one panel of a storyboard.
+/// Something that the story of an example says. The app and the program have their own words for most kinds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Sentence {
+    /// A sentence that both print alike.
+    Worded(Wording),
+    /// These nodes restart first.
+    Restarts(Vec<NodeId>),
+    /// A node wins a term with its own vote and those of the voters.
+    Elected {
+        leader: NodeId,
+        term: u64,
+        voters: Vec<NodeId>,
+    },
+    /// The leader appends at least one entry.
+    Appends { leader: NodeId, count: u64 },
+    /// Each of some followers gets the leader's log up to an index. The whole log ends at `last`.
+    Replicates {
+        copies: Vec<(NodeId, u64)>,
+        last: u64,
+    },
+    /// No log has the entry in question any more.
+    Lost,
+    /// Every log now has the entry in question.
+    Kept,
+}
+
+/// A few deeds of one term, which are told together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Passage {
     /// The highest term so far.
     pub term: u64,
+    /// The node that is up and leads that term afterwards.
+    pub leader: Option<NodeId>,
     /// What happens.
     pub deeds: Vec<Deed>,
     /// The same in whole sentences, with what follows from it.
-    pub sentences: Vec<Wording>,
-    /// The nodes afterwards.
+    pub sentences: Vec<Sentence>,
+    /// The nodes afterwards. An example that is told by rounds fills in only `log`, `leads` and `is_down`.
     pub nodes: Vec<Held>,
+}
+
+impl Passage {
+    /// Adds the next passage of the same term to this one.
+    pub fn extend(&mut self, next: Self) {
+        self.deeds.extend(next.deeds);
+        self.sentences.extend(next.sentences);
+        (self.leader, self.nodes) = (next.leader, next.nodes);
+    }
 }

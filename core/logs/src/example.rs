@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 
-use crate::deed::{Deed, Passage};
+use crate::deed::{Deed, Held, Passage, Sentence};
 use crate::membership::{Membership, quorums};
 use crate::rank::{length, rank};
 use crate::table::{Table, node};
@@ -10,12 +10,30 @@ use crate::table::{Table, node};
 /// A story that begins at a table, and has one round for each term with a leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Example {
-    pub(crate) start: Table,
-    pub(crate) rounds: Vec<Round>,
-    pub(crate) passages: Vec<Passage>,
+    start: Table,
+    rounds: Vec<Round>,
+    passages: Vec<Passage>,
+    is_told_by_rounds: bool,
 }
 
 impl Example {
+    /// Unless the story has been narrated deed by deed, the rounds supply its passages.
+    pub(crate) fn new(start: Table, rounds: Vec<Round>, mut passages: Vec<Passage>) -> Self {
+        let is_told_by_rounds = passages.is_empty();
+        if is_told_by_rounds {
+            let mut previous = None;
+            for round in &rounds {
+                passages.extend(round.passages(&start, previous.replace(round.leader)));
+            }
+        }
+        Self {
+            start,
+            rounds,
+            passages,
+            is_told_by_rounds,
+        }
+    }
+
     /// The table before the first round. All its logs are known, and nobody leads.
     #[must_use]
     pub fn start(&self) -> &Table {
@@ -28,49 +46,26 @@ impl Example {
         &self.rounds
     }
 
-    /// The history of a table with settings in full, because rounds leave out failed elections, commit indexes and
-    /// restarts. With configurations or snapshots, every example has passages. Any other has none.
+    /// The story in full. There are no passages only if nothing happens.
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> &[Passage] {
         &self.passages
     }
 
+    /// Whether each passage is the election, the appending or the replication of a round. Rounds leave out failed
+    /// elections, commit indexes and restarts, so the history of a table with settings is told deed by deed instead, as
+    /// is every example with configurations or snapshots.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_told_by_rounds(&self) -> bool {
+        self.is_told_by_rounds
+    }
+
     /// All that happens in a history.
     pub(crate) fn deeds(&self) -> Vec<Deed> {
-        if !self.passages.is_empty() {
-            return self
-                .passages
-                .iter()
-                .flat_map(|passage| passage.deeds.clone())
-                .collect();
-        }
-        let mut deeds = Vec::new();
-        let mut previous = None;
-        for round in &self.rounds {
-            let leader = round.leader;
-            let deposed = previous
-                .replace(leader)
-                .filter(|old| !round.voters.contains(old));
-            deeds.extend(deposed.map(Deed::Restart));
-            deeds.push(Deed::Stand {
-                node: leader,
-                term: round.term,
-                asks: round.voters.clone(),
-                is_answered: true,
-            });
-            deeds.push(Deed::Append {
-                leader,
-                count: length(round.appends),
-            });
-            deeds.extend(round.copies.iter().map(|&(to, last)| Deed::Replicate {
-                leader,
-                to,
-                through: length(last),
-                is_answered: true,
-            }));
-        }
-        deeds
+        let all = self.passages.iter().flat_map(|passage| &passage.deeds);
+        all.cloned().collect()
     }
 }
 
@@ -134,6 +129,77 @@ impl Round {
             logs_before: logs.to_vec(),
             logs_after: after,
         })
+    }
+
+    /// A passage for each part of the round in which something happens. `previous` led the round before.
+    fn passages(&self, start: &Table, previous: Option<NodeId>) -> Vec<Passage> {
+        let (leader, term, count) = (self.leader, self.term, self.appends);
+        let passage = |deeds, sentence, logs: &[Vec<u64>]| {
+            let nodes = logs.iter().enumerate().map(|(row, log)| Held {
+                log: log.clone(),
+                leads: row == leader.index(),
+                is_down: start.rows[row].is_down,
+                ..Held::default()
+            });
+            Passage {
+                term,
+                leader: Some(leader),
+                deeds,
+                sentences: vec![sentence],
+                nodes: nodes.collect(),
+            }
+        };
+        let deposed = previous.filter(|old| !self.voters.contains(old));
+        let mut election = Vec::from_iter(deposed.map(Deed::Restart));
+        election.push(Deed::Stand {
+            node: leader,
+            term,
+            asks: self.voters.clone(),
+            is_answered: true,
+        });
+        let mut all = vec![passage(election, self.election(), &self.logs_before)];
+        let own = &self.logs_after[leader.index()];
+        let append = Deed::Append {
+            leader,
+            count: length(count),
+        };
+        if count == 0 {
+            // Only a leader can play this deed, so it still proves that the election was won.
+            all[0].deeds.push(append);
+        } else {
+            let mut appended = passage(
+                vec![append],
+                Sentence::Appends { leader, count },
+                &self.logs_before,
+            );
+            appended.nodes[leader.index()].log.clone_from(own);
+            all.push(appended);
+        }
+        if !self.copies.is_empty() {
+            let deeds = self.copies.iter().map(|&(to, last)| Deed::Replicate {
+                leader,
+                to,
+                through: length(last),
+                is_answered: true,
+            });
+            let sentence = Sentence::Replicates {
+                copies: self.copies.clone(),
+                last: own.len() as u64,
+            };
+            all.push(passage(deeds.collect(), sentence, &self.logs_after));
+        }
+        all
+    }
+
+    /// Who wins the term, and with which votes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn election(&self) -> Sentence {
+        Sentence::Elected {
+            leader: self.leader,
+            term: self.term,
+            voters: self.voters.clone(),
+        }
     }
 
     /// The term. It may be more than one above that of the round before.

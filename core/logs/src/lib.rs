@@ -38,7 +38,7 @@ mod write;
 pub use answers::Answers;
 pub use candidate::{Candidate, Verdict};
 pub use committable::Committable;
-pub use deed::{Deed, Duty, Held, Passage};
+pub use deed::{Deed, Duty, Held, Passage, Sentence};
 pub use error::TableError;
 pub use example::{Example, Round};
 pub use history::{Effort, History, Possibility};

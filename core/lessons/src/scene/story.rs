@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use glassraft_base::NodeId;
 use glassraft_console::notation;
-use glassraft_logs::{Deed, Example, Passage, Round, Row, Table};
+use glassraft_logs::{Deed, Example, Passage, Round, Row, Sentence, Table};
 
 use super::parse::MAX_STEPS;
 use super::replay::{actions, batches, stand_line};
@@ -68,7 +68,7 @@ impl Beat {
         &self.restarted
     }
 
-    /// The indices of its passages, if the example has any.
+    /// The indices of its passages in the example.
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> Range<usize> {
@@ -95,23 +95,27 @@ impl Story {
                 .filter(|node| start.row(*node).is_some_and(Row::is_down))
                 .collect(),
         };
-        let rounds = example.rounds();
-        let told = rounds
+        let told = example
+            .passages()
             .iter()
             .enumerate()
-            .map(|(index, round)| teller.beats(index, round, index + 1 == rounds.len()));
-        let by_round: Vec<Vec<Beat>> = match example.passages() {
-            [] => told.collect(),
-            passages => passages
-                .iter()
-                .enumerate()
-                .map(|(index, passage)| vec![of_passage(example, index, passage)])
-                .collect(),
-        };
-        let beats = match by_round.iter().map(Vec::len).sum() {
+            .map(|(index, passage)| {
+                // Addresses and the JSON depend on the lines of a round, which are shorter than those of its deeds.
+                if example.is_told_by_rounds() {
+                    teller.beat(example, index, passage)
+                } else {
+                    of_passage(example, index, passage)
+                }
+            });
+        let all: Vec<Beat> = told.collect();
+        let beats = match all.len() {
             0 => vec![at_start(&start)],
-            1..=MAX_STEPS => by_round.concat(),
+            1..=MAX_STEPS => all,
             _ => {
+                let by_round =
+                    Vec::from_iter(all.chunk_by(|_, next| {
+                        matches!(next.kind, BeatKind::Append | BeatKind::Copies)
+                    }));
                 let groups = by_round.chunks(by_round.len().div_ceil(MAX_STEPS));
                 groups
                     .filter_map(|group| group.concat().into_iter().reduce(merged))
@@ -260,48 +264,44 @@ struct Teller {
 }
 
 impl Teller {
-    fn beats(&mut self, index: usize, round: &Round, is_last: bool) -> Vec<Beat> {
-        let (leader, term, first_index) = (round.leader(), round.term(), self.first_index);
-        let hidden = usize::try_from(first_index - 1).unwrap_or(usize::MAX);
-        let beat = |kind, deeds, logs: &[Vec<u64>]| {
-            let shown = logs
-                .iter()
-                .map(|log| notation::log(log.get(hidden..).unwrap_or_default()));
-            Beat {
-                kind,
-                rounds: index..index + 1,
-                passages: 0..0,
-                restarted: Vec::new(),
-                deeds,
-                checks: format!(
-                    "expect leader {leader} and term = {term}\n{}",
-                    expect_logs(shown, first_index)
-                ),
-            }
+    fn beat(&mut self, example: &Example, index: usize, passage: &Passage) -> Beat {
+        let (rounds, term) = (example.rounds(), passage.term);
+        let position = rounds.partition_point(|round| round.term() < term);
+        let round = &rounds[position];
+        let leader = round.leader();
+        let hidden = usize::try_from(self.first_index - 1).unwrap_or(usize::MAX);
+        let shown = passage
+            .nodes
+            .iter()
+            .map(|own| notation::log(own.log.get(hidden..).unwrap_or_default()));
+        let mut beat = Beat {
+            kind: BeatKind::Election,
+            rounds: position..position + 1,
+            passages: index..index + 1,
+            restarted: Vec::new(),
+            deeds: String::new(),
+            checks: format!(
+                "expect leader {leader} and term = {term}\n{}",
+                expect_logs(shown, self.first_index)
+            ),
         };
-        let (restarted, election) = self.election(round);
-        let mut beats = vec![Beat {
-            restarted,
-            ..beat(BeatKind::Election, election, round.logs_before())
-        }];
-        let own = &round.logs_after()[leader.index()];
-        if round.appends() > 0 {
-            let mut logs = round.logs_before().to_vec();
-            logs[leader.index()].clone_from(own);
-            let lines = batches(round.appends()).map(|count| format!("propose {leader} {count}\n"));
-            beats.push(beat(BeatKind::Append, lines.collect(), &logs));
-        }
-        if !round.copies().is_empty() {
-            let mut copies = beat(BeatKind::Copies, replication(round), round.logs_after());
-            let holders = receivers(round, own.len() as u64);
-            // Followers learn of a commit only from a further message, and the story would end without one.
-            if is_last && round.appends() > 0 && holders.len() >= round.logs_after().len() / 2 {
-                copies.deeds += &format!("replicate {leader} > {}\n", notation::nodes(&holders));
-                copies.checks += &format!("expect commit = {} on {leader}\n", own.len());
+        match passage.sentences[..] {
+            [Sentence::Appends { count, .. }] => {
+                let lines = batches(count).map(|batch| format!("propose {leader} {batch}\n"));
+                (beat.kind, beat.deeds) = (BeatKind::Append, lines.collect());
             }
-            beats.push(copies);
+            [Sentence::Replicates { last, .. }] => {
+                (beat.kind, beat.deeds) = (BeatKind::Copies, replication(round));
+                let (holders, is_last) = (receivers(round, last), position + 1 == rounds.len());
+                // Followers learn of a commit only from a further message, and the story would end without one.
+                if is_last && round.appends() > 0 && holders.len() >= passage.nodes.len() / 2 {
+                    beat.deeds += &format!("replicate {leader} > {}\n", notation::nodes(&holders));
+                    beat.checks += &format!("expect commit = {last} on {leader}\n");
+                }
+            }
+            _ => (beat.restarted, beat.deeds) = self.election(round),
         }
-        beats
+        beat
     }
 
     /// The nodes that restart, and the lines up to the end of the election.

@@ -119,7 +119,7 @@ pub(crate) fn completion(
         log.clone()
             .unwrap_or_else(|| before(best, term + 1).to_vec())
     };
-    let logs: Vec<Vec<u64>> = match history.and_then(|it| it.example.rounds.last()) {
+    let logs: Vec<Vec<u64>> = match history.and_then(|it| it.example.rounds().last()) {
         Some(round) => round.logs_after().to_vec(),
         None => state.logs.iter().zip(&state.terms).map(guess).collect(),
     };
@@ -475,11 +475,7 @@ impl<'a> Finder<'a> {
                 .map(Round::term)
                 .filter(|term| !self.shown.contains(term))
                 .collect(),
-            example: Example {
-                start,
-                rounds,
-                passages,
-            },
+            example: Example::new(start, rounds, passages),
         }
     }
 }

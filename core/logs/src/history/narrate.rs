@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use glassraft_base::{NodeId, Wording, wording};
 
 use super::cluster::Cluster;
-use crate::deed::{Deed, Duty, Held, Passage};
+use crate::deed::{Deed, Duty, Held, Passage, Sentence};
 use crate::membership::configuration_text;
 use crate::table::node;
 
@@ -34,24 +34,23 @@ pub(super) fn narrate(
         if sentences.is_empty() {
             continue;
         }
-        let (term, nodes) = (
-            cluster.nodes.iter().map(|own| own.term).max()?,
-            cluster.nodes.clone(),
-        );
+        let term = cluster.nodes.iter().map(|own| own.term).max()?;
+        let leads = |own: &Held| own.leads && !own.is_down && own.term == term;
+        let next = Passage {
+            term,
+            leader: cluster.nodes.iter().position(leads).map(node),
+            deeds: std::mem::take(&mut untold),
+            sentences: sentences.into_iter().map(Sentence::Worded).collect(),
+            nodes: cluster.nodes.clone(),
+        };
         match passages.last_mut() {
             Some(last)
-                if last.term == term && last.sentences.len() + sentences.len() <= MAX_SENTENCES =>
+                if last.term == term
+                    && last.sentences.len() + next.sentences.len() <= MAX_SENTENCES =>
             {
-                last.deeds.append(&mut untold);
-                last.sentences.extend(sentences);
-                last.nodes = nodes;
+                last.extend(next);
             }
-            _ => passages.push(Passage {
-                term,
-                deeds: std::mem::take(&mut untold),
-                sentences,
-                nodes,
-            }),
+            _ => passages.push(next),
         }
     }
     Some(passages)

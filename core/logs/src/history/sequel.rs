@@ -30,11 +30,7 @@ pub(crate) fn sequel(start: Table, rounds: Vec<Round>) -> Option<Example> {
         }
         passages = narrate(Cluster::loaded(&start), &play.deeds, true)?;
     }
-    Some(Example {
-        start,
-        rounds,
-        passages,
-    })
+    Some(Example::new(start, rounds, passages))
 }
 
 impl Sequel {

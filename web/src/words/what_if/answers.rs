@@ -1,7 +1,8 @@
-//! The answers about a table, and its headline.
+//! The report about a table as cards, and its headline.
 
 use glassraft_core::base::{Configuration, NodeId, Wording};
-use glassraft_core::logs::{Candidate, Cell, Fate, Possibility, Verdict};
+use glassraft_core::logs::{Cell, Fate, Verdict};
+use glassraft_lessons::what_if::{Chance, Course, Prospect, Reach};
 
 use crate::model::{Answered, Asked, TableDraft, TableTopic, members_label};
 use crate::texts::{Argument, Phrase, list, phrase, told, what_if};
@@ -40,8 +41,7 @@ impl Card {
         let mut card = Self::pointless(topic.id(), topic, question.into());
         match topic {
             TableTopic::Reach => card.tell_reach(answered),
-            // A table that only a wrong change of members reaches still has its candidates.
-            TableTopic::Leaders if answered.answers.candidates().is_empty() => {}
+            TableTopic::Leaders if answered.report.prospects.is_empty() => {}
             TableTopic::Leaders => card.tell_leaders(answered),
             TableTopic::Survival => card.tell_survival(answered),
         }
@@ -67,25 +67,22 @@ impl Card {
     }
 
     fn tell_reach(&mut self, answered: &Answered) {
-        (self.answer, self.notes) = match answered.answers.possible() {
-            Possibility::Yes(history) => {
-                let (elections, unshown) =
-                    (history.example().rounds().len(), history.unshown_terms());
+        (self.answer, self.notes) = match &answered.report.reach {
+            Reach::Yes {
+                elections,
+                unshown_terms: unshown,
+            } => {
                 self.examples
                     .push((what_if::show_how().to_owned(), Asked::History));
                 let note = (!unshown.is_empty()).then(|| {
                     let terms = list(unshown.iter().map(u64::to_string));
                     phrase!(what_if::Unshown, count = unshown.len(), terms)
                 });
-                // A count of rounds would omit the elections that nobody wins.
-                let answer = if history.example().passages().is_empty() {
-                    what_if::reached(elections)
-                } else {
-                    what_if::reached_exactly().into()
-                };
+                let answer =
+                    elections.map_or_else(|| what_if::reached_exactly().into(), what_if::reached);
                 (answer, Vec::from_iter(note))
             }
-            Possibility::No(violation) => {
+            Reach::No(violation) => {
                 let rule = violation.property();
                 let answer = phrase!(
                     what_if::Violated,
@@ -95,10 +92,10 @@ impl Card {
                 let notes = vec![told(violation.wording()).into(), told(&rule.rule()).into()];
                 (answer, notes)
             }
-            Possibility::Undecided { .. } => (what_if::no_history().into(), Vec::new()),
+            Reach::Undecided => (what_if::no_history().into(), Vec::new()),
         };
-        self.notes.extend(notes_of(&answered.answers.caveats()));
-        let assumptions = answered.answers.assumptions().iter();
+        self.notes.extend(notes_of(&answered.report.caveats));
+        let assumptions = answered.report.assumptions.iter();
         let facts = assumptions.map(|assumed| Phrase::from(told(assumed)));
         self.notes
             .extend(facts.reduce(Phrase::then).map(what_if::assumed));
@@ -111,41 +108,35 @@ impl Card {
             Some(perhaps) if sure.is_empty() => (perhaps, Vec::new()),
             _ => (winners(&sure), Vec::from_iter(perhaps)),
         };
-        self.notes.extend(notes_of(answered.answers.elections()));
+        self.notes.extend(notes_of(&answered.report.elections));
         let example = |node: NodeId| (node.to_string(), Asked::Leader(node));
         self.examples = sure.into_iter().map(example).collect();
     }
 
     fn tell_survival(&mut self, answered: &Answered) {
-        let Some(survival) = answered.answers.survival() else {
+        let Some(survivors) = &answered.report.survivors else {
             return;
         };
-        self.answer =
-            if survival.is_exact() || survival.safe_prefix() >= answered.table.first_index() {
-                safe_entries(answered, survival.safe_prefix())
-            } else {
-                what_if::none_known().into()
-            };
-        self.notes = notes_of(&survival.caveats());
+        self.answer = if survivors.is_open {
+            what_if::none_known().into()
+        } else {
+            safe_entries(answered, survivors.safe_prefix)
+        };
+        self.notes = notes_of(&survivors.caveats);
         let example = |cell| (what_if::show_how().to_owned(), Asked::Survival(cell));
         self.examples.extend(answered.last_safe().map(example));
     }
 
     /// `None` unless the table names a leader, and all logs or its matchIndex.
     fn of_commit(answered: &Answered) -> Option<Self> {
-        let found = answered.answers.committable()?;
-        let leader = answered.table.row(found.leader)?;
-        let has_match_index = answered
-            .table
-            .nodes()
-            .any(|peer| leader.match_index(peer).is_some());
+        let found = answered.report.commit.as_ref()?;
         Some(Self {
             answer: safe_entries(answered, found.index.unwrap_or(0)),
-            notes: notes_of(found.reason().as_slice()),
+            notes: notes_of(found.reason.as_slice()),
             ..Self::pointless(
                 Self::COMMIT,
                 TableTopic::Survival,
-                if has_match_index {
+                if found.has_match_index {
                     what_if::commit_known(found.leader)
                 } else {
                     what_if::commit(found.leader)
@@ -163,23 +154,20 @@ impl Card {
     }
 
     fn of_ranking(answered: &Answered) -> Option<Self> {
+        let ranking = answered.report.ranking.as_ref()?;
         Some(Self {
-            answer: answered.table.ranking_line().into(),
-            ..Self::of_notes(
-                Self::RANKING,
-                what_if::ranking(),
-                &answered.table.ranking_reasons(),
-            )?
+            answer: ranking.line.clone().into(),
+            ..Self::of_notes(Self::RANKING, what_if::ranking(), &ranking.reasons)?
         })
     }
 
     fn of_repairs(answered: &Answered) -> Option<Self> {
-        let question = what_if::repair(answered.repairs.first()?.leader());
-        let mut notes = repair::paragraphs(answered);
-        if answered
-            .repairs
+        let repairs = &answered.report.repairs;
+        let question = what_if::repair(repairs.first()?.plain.leader());
+        let mut notes = Vec::from_iter(repairs.iter().map(repair::paragraph));
+        if repairs
             .iter()
-            .any(|repair| repair.snapshot_story().is_none())
+            .any(|it| !matches!(it.course, Course::Snapshot(_)))
         {
             notes.push(what_if::probes().into());
         }
@@ -211,7 +199,7 @@ impl Card {
 }
 
 /// Sentences of the core, in the user's language.
-pub(super) fn notes_of(sentences: &[Wording]) -> Vec<Phrase> {
+fn notes_of(sentences: &[Wording]) -> Vec<Phrase> {
     sentences
         .iter()
         .map(|sentence| told(sentence).into())
@@ -224,40 +212,35 @@ pub(crate) fn cards(draft: &TableDraft) -> Vec<Card> {
     let cell = draft.asked.or_else(|| draft.focus()).and_then(Asked::cell);
     let entry = cell.and_then(|cell| Card::of_entry(answered, cell));
     let [reach, mut leaders, survival] = TableTopic::ALL.map(|topic| Card::of(answered, topic));
-    let answers = &answered.answers;
-    if let Some(Asked::Leader(node)) = draft.asked {
-        let reason = answers
-            .candidates()
-            .get(node.index())
-            .and_then(Candidate::reason);
-        leaders.notes.extend(notes_of(reason.as_slice()));
+    let report = &answered.report;
+    if let Some(Asked::Leader(node)) = draft.asked
+        && let Some(prospect) = report.prospects.get(node.index())
+    {
+        leaders.notes.extend(notes_of(prospect.reason.as_slice()));
     }
     let further = [
         Card::of_ranking(answered),
         Card::of_notes(
             Card::ACKNOWLEDGEMENTS,
             what_if::acknowledgements(),
-            answers.acknowledgements(),
+            &report.acknowledgements,
         ),
         Card::of_notes(
             Card::APPLICATIONS,
             what_if::applications(),
-            answers.applications(),
+            &report.applications,
         ),
+        Card::of_commit(answered),
+        Card::of_repairs(answered),
     ];
     let uncovered = further
         .into_iter()
         .flatten()
         .filter(|_| draft.covered.is_empty());
-    let of_leader = [Card::of_commit(answered), Card::of_repairs(answered)]
-        .into_iter()
-        .flatten()
-        .filter(|_| draft.covered.is_empty() && !answered.is_impossible());
     [reach, leaders, survival]
         .into_iter()
         .chain(entry)
         .chain(uncovered)
-        .chain(of_leader)
         .collect()
 }
 
@@ -294,10 +277,10 @@ pub(crate) fn headline(answered: &Answered, asked: Option<Asked>) -> Phrase {
             .map(|can_win| phrase!(what_if::CanWin, node, verdict = verdict_name(can_win))),
         Asked::Loss(cell) | Asked::Survival(cell) => entry_headline(answered, cell),
     };
-    told.unwrap_or_else(|| match answered.answers.possible() {
-        Possibility::Yes(_) => what_if::possible(),
-        Possibility::No(_) => what_if::impossible(),
-        Possibility::Undecided { .. } => what_if::no_history().into(),
+    told.unwrap_or_else(|| match &answered.report.reach {
+        Reach::Yes { .. } => what_if::possible(),
+        Reach::No(_) => what_if::impossible(),
+        Reach::Undecided => what_if::no_history().into(),
     })
 }
 
@@ -318,16 +301,15 @@ fn entry_headline(answered: &Answered, cell: Cell) -> Option<Phrase> {
 
 /// With configurations, a fate can be undecided although all logs are known.
 fn open_fate(answered: &Answered, fate: Fate) -> Option<Phrase> {
-    let are_known = answered.table.rows().iter().all(|row| row.log().is_some());
-    (fate == Fate::Unknown && are_known).then(|| what_if::open_fate().into())
+    (fate == Fate::Unknown && answered.report.are_logs_known).then(|| what_if::open_fate().into())
 }
 
 /// The votes that a node can get in each part of its configuration.
-fn majorities(candidate: &Candidate, own: &Configuration) -> Phrase {
-    if !candidate.may_stand() {
+fn majorities(prospect: &Prospect, own: &Configuration) -> Phrase {
+    let Some(all) = &prospect.majorities else {
         return what_if::outside(members_label(own));
-    }
-    what_if::majorities(list(candidate.majorities().iter().map(|majority| {
+    };
+    what_if::majorities(list(all.iter().map(|majority| {
         let part = Configuration {
             voters: majority.members.clone(),
             ..Configuration::default()
@@ -343,22 +325,20 @@ fn majorities(candidate: &Candidate, own: &Configuration) -> Phrase {
 
 /// Who would vote for a node.
 pub(crate) fn beside_row(answered: &Answered, node: NodeId) -> Option<Phrase> {
-    let candidate = answered.answers.candidates().get(node.index())?;
-    let voters = || list(candidate.voters().iter().copied());
-    Some(match (candidate.can_win(), candidate.voters()) {
-        _ if answered.table.row(node)?.is_down() => what_if::down().into(),
-        (Verdict::Unknown, _) => what_if::open_voters().into(),
-        _ if answered.table.has_membership() => {
-            majorities(candidate, &answered.table.configuration_of(node)?)
+    let prospect = answered.report.prospects.get(node.index())?;
+    let voters = || list(prospect.voters.iter().copied());
+    Some(match (prospect.chance, &prospect.voters[..]) {
+        (Chance::Down, _) => what_if::down().into(),
+        (Chance::Open, _) => what_if::open_voters().into(),
+        _ if prospect.reason.is_some() => {
+            majorities(prospect, &answered.table.configuration_of(node)?)
         }
-        (Verdict::Yes, []) => Phrase::default(),
-        (Verdict::Yes, _) => what_if::voters(voters()),
+        (Chance::Wins, []) => Phrase::default(),
+        (Chance::Wins, _) => what_if::voters(voters()),
         // A node with an unknown log might vote for it, too.
-        (Verdict::No, _) if answered.table.rows().iter().any(|row| row.log().is_none()) => {
-            Phrase::default()
-        }
-        (Verdict::No, []) => what_if::no_voters().into(),
-        (Verdict::No, _) => what_if::few_voters(voters()),
+        (Chance::Loses, _) if !answered.report.are_logs_known => Phrase::default(),
+        (Chance::Loses, []) => what_if::no_voters().into(),
+        (Chance::Loses, _) => what_if::few_voters(voters()),
     })
 }
 

@@ -1,14 +1,14 @@
 //! Lessons about a table, as Markdown in the user's language: an example on real nodes, and the questions for a class.
 
 use glassraft_core::logs::Example;
-use glassraft_core::scene::{self, Beat, BeatKind};
+use glassraft_core::scene::{self, Beat};
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, manual_start};
 
 use crate::model::{Answered, Asked, TableTopic};
 use crate::texts::{Phrase, list, plan, what_if};
 
-use super::answers::{Card, headline, notes_of};
-use super::story::{Phase, ending, phases, restarts, sentences, title};
+use super::answers::{Card, headline};
+use super::story::{paragraph, sentence, title};
 use super::vote::choices;
 
 /// The longest example that follows a vote, in steps. A lecture has no time for more.
@@ -21,9 +21,7 @@ const MAX_TOLD_ELECTIONS: usize = 5;
 pub(crate) fn example_lesson(answered: &Answered, asked: Asked, example: &Example) -> String {
     let story = scene::Story::of(example);
     let title = title(answered, asked).text();
-    story.lesson(&title, "", |beat| {
-        caption(answered, &story, beat, asked, example)
-    })
+    story.lesson(&title, "", |beat| caption(answered, beat, asked, example))
 }
 
 /// The lesson with a question for each topic, after which real nodes prove the most telling answer.
@@ -59,7 +57,7 @@ pub(crate) fn vote_lesson(answered: &Answered, topics: &[TableTopic]) -> String 
     if let Some((story, asked, example)) = &proof {
         let heading = title(answered, *asked).text();
         for beat in story.beats() {
-            let (_, text) = caption(answered, story, beat, *asked, example);
+            let (_, text) = caption(answered, beat, *asked, example);
             lesson.step(&heading, &text, &beat.lines());
         }
     }
@@ -91,7 +89,7 @@ fn ask(lesson: &mut LessonWriter, answered: &Answered, topic: TableTopic) {
                 .example(Asked::History)
                 .filter(|example| example.rounds().len() <= MAX_TOLD_ELECTIONS);
             let rounds = history.iter().flat_map(|example| example.rounds().iter());
-            let elections = rounds.flat_map(|round| sentences(round, Phase::Election));
+            let elections = rounds.map(|round| sentence(&round.election()));
             elections.chain(card.notes).fold(card.answer, Phrase::then)
         }
         TableTopic::Leaders if answered.table.has_membership() => {
@@ -112,49 +110,8 @@ fn ask(lesson: &mut LessonWriter, answered: &Answered, topic: TableTopic) {
 }
 
 /// The heading and the text of a step.
-fn caption(
-    answered: &Answered,
-    story: &scene::Story,
-    beat: &Beat,
-    asked: Asked,
-    example: &Example,
-) -> (String, String) {
-    if let passages @ [.., last] = &example.passages()[beat.passages()] {
-        let all = passages
-            .iter()
-            .flat_map(|passage| notes_of(&passage.sentences));
-        return (
-            what_if::round(list([last.term.to_string()])).text(),
-            all.reduce(Phrase::then).unwrap_or_default().text(),
-        );
-    }
-    let rounds = &example.rounds()[beat.rounds()];
-    let is_told = |phase: &Phase| match beat.kind() {
-        BeatKind::Election => *phase == Phase::Election,
-        BeatKind::Append => *phase == Phase::Append,
-        BeatKind::Copies => *phase == Phase::Replication,
-        BeatKind::Start | BeatKind::Rounds => true,
-    };
-    let mut restarted = beat.restarted().to_vec();
-    if story.beats().first() == Some(beat) {
-        restarted.extend(answered.restarted(asked));
-    }
-    let told = rounds.iter().flat_map(|round| {
-        phases(round)
-            .filter(is_told)
-            .flat_map(move |phase| sentences(round, phase))
-    });
-    let is_last = story
-        .beats()
-        .last()
-        .is_some_and(|last| std::ptr::eq(last, beat));
-    let all = restarts(&restarted)
-        .into_iter()
-        .chain(told)
-        .chain(ending(asked).filter(|_| is_last).map(Phrase::from));
-    let terms = list(rounds.iter().map(|round| round.term().to_string()));
-    (
-        what_if::round(terms).text(),
-        all.reduce(Phrase::then).unwrap_or_default().text(),
-    )
+fn caption(answered: &Answered, beat: &Beat, asked: Asked, example: &Example) -> (String, String) {
+    let said = answered.caption(asked, example, beat);
+    let heading = what_if::round(list(said.terms.iter().map(u64::to_string)));
+    (heading.text(), paragraph(&said.sentences).text())
 }

@@ -2,6 +2,7 @@
 
 use glassraft_core::scene::Repair;
 use glassraft_lessons::scene::writer::LessonWriter;
+use glassraft_lessons::what_if::{Course, Repaired};
 
 use crate::model::Answered;
 use crate::texts::{Phrase, list, phrase, told, what_if};
@@ -22,31 +23,27 @@ fn outcome(repair: &Repair) -> Phrase {
     )
 }
 
-/// A paragraph for each follower, with the course of its nextIndex for both ways of backing up.
-pub(super) fn paragraphs(answered: &Answered) -> Vec<Phrase> {
-    let both = answered.repairs.iter().zip(&answered.fast_repairs);
-    let paragraph = |(plain, fast): (&Repair, &Repair)| {
-        if plain.refused().is_empty() || plain.snapshot_story().is_some() {
-            return outcome(plain);
-        }
-        if plain.next_indexes() == fast.next_indexes() {
-            return outcome(plain).then(what_if::backs_up_alike(plain.next_indexes()));
-        }
-        outcome(plain).then(phrase!(
-            what_if::BacksUp,
-            plain = plain.next_indexes(),
-            fast = fast.next_indexes()
-        ))
-    };
-    both.map(paragraph).collect()
+/// The paragraph for a follower, with the course of its nextIndex for both ways of backing up.
+pub(super) fn paragraph(repaired: &Repaired) -> Phrase {
+    let said = outcome(&repaired.plain);
+    let [plain, fast] = [&repaired.plain, &repaired.fast].map(Repair::next_indexes);
+    match repaired.course {
+        Course::Snapshot(_) | Course::Accepts => said,
+        Course::BacksUpAlike => said.then(what_if::backs_up_alike(plain)),
+        Course::BacksUp => said.then(phrase!(what_if::BacksUp, plain, fast)),
+    }
 }
 
 /// The lesson with a step for each follower; `None` if there is nothing to repair.
 pub(crate) fn repair_lesson(answered: &Answered, has_fast_back_up: bool) -> Option<String> {
-    let (repairs, settings) = if has_fast_back_up {
-        (&answered.fast_repairs, "manual on fast-back-up on")
+    let both = answered.report.repairs.iter();
+    let (repairs, settings): (Vec<&Repair>, _) = if has_fast_back_up {
+        (
+            both.map(|it| &it.fast).collect(),
+            "manual on fast-back-up on",
+        )
     } else {
-        (&answered.repairs, "manual on")
+        (both.map(|it| &it.plain).collect(), "manual on")
     };
     let title = what_if::repair(repairs.first()?.leader()).text();
     let table = answered.table.to_string();

@@ -6,6 +6,7 @@ mod examples;
 mod notations;
 mod oracle;
 mod reading;
+mod report;
 mod settings;
 mod whole_paper;
 mod whole_runs;

@@ -92,12 +92,18 @@ impl Server {
         Ok(next)
     }
 
+    /// Lets a leader begin a change, unless it must not.
+    pub(crate) fn change_members(&mut self, change: &MemberChange, host: &mut Host<'_>) {
+        if let Ok(next) = self.next_configuration(change) {
+            self.raft
+                .reach(&[SwitchDirectly, ChangeBeforeOwnCommit, OverlapChanges]);
+            self.append_configuration(&next, host);
+            self.conclude(host);
+        }
+    }
+
     /// Appends a configuration to a leader's log, where it counts at once.
-    pub(crate) fn append_configuration(
-        &mut self,
-        configuration: &Configuration,
-        host: &mut Host<'_>,
-    ) {
+    fn append_configuration(&mut self, configuration: &Configuration, host: &mut Host<'_>) {
         self.replication
             .non_voters
             .retain(|node| !configuration.is_voter(*node));
@@ -121,6 +127,7 @@ impl Server {
         {
             self.note(Ruling::JointCommitted, host);
             self.append_configuration(&of_members(latest.voters.clone()), host);
+            self.raft.reach(&[LeaveJointEarly]);
             // The new members alone may already have confirmed a query.
             self.answer_queries(host);
         }
@@ -136,6 +143,7 @@ impl Server {
 
     fn resign(&mut self, host: &mut Host<'_>) {
         self.note(Ruling::Resigned, host);
+        self.raft.reach(&[ResignBeforeCommit]);
         self.raft.resign();
         self.settle(host);
         self.reset_timer(host);

@@ -390,10 +390,7 @@ pub(crate) fn execute(world: &mut World<PaperRaft>, node: NodeId, order: Order) 
 fn change_members(world: &mut World<PaperRaft>, node: NodeId, change: &MemberChange) {
     let (member, mut host) = world.member_and_host(node);
     member.step(&mut host, |server, host| {
-        if let Ok(next) = server.next_configuration(change) {
-            server.append_configuration(&next, host);
-            server.conclude(host);
-        }
+        server.change_members(change, host);
     });
 }
 

@@ -6,7 +6,7 @@ use glassraft_base::{NodeContents as _, NodeId};
 use glassraft_world::Ruling;
 
 use crate::changes::RuleChange::{
-    CountEarlierHeartbeats, ReadBeforeOwnCommit, ReadWithoutConfirmation,
+    self, CountEarlierHeartbeats, ReadBeforeOwnCommit, ReadWithoutConfirmation,
 };
 use crate::client::{Answer, ClientRequest};
 use crate::configuration::has_majority;
@@ -17,6 +17,13 @@ use crate::store::{Command, Response};
 
 /// The maximum number of queries that wait at a leader. The oldest makes room, and its client tries again.
 const MAX_QUERIES: usize = 256;
+
+/// The changes that remove a safeguard.
+const CHANGES: [RuleChange; 3] = [
+    ReadBeforeOwnCommit,
+    ReadWithoutConfirmation,
+    CountEarlierHeartbeats,
+];
 
 impl Server {
     /// The first safeguard: a new leader knows which entries are committed only once it has committed one itself.
@@ -40,13 +47,8 @@ impl Server {
             return false;
         };
         // Whoever removes a safeguard means to read without the log.
-        let changes = [
-            ReadBeforeOwnCommit,
-            ReadWithoutConfirmation,
-            CountEarlierHeartbeats,
-        ];
         let skips_log = self.machine.settings.read_index()
-            || changes.into_iter().any(|change| self.breaks(change));
+            || CHANGES.into_iter().any(|change| self.breaks(change));
         if !skips_log || !self.is_leader() {
             return false;
         }
@@ -70,7 +72,7 @@ impl Server {
             round: self.round,
             state,
         });
-        self.note(Ruling::QueryReceived, host);
+        self.note_query(Ruling::QueryReceived, host);
         self.report_contents(host);
         let last_term = self.raft.log().term_at(self.raft.last_index());
         if !self.knows_commit_index() && last_term != Some(self.raft.term()) {
@@ -84,6 +86,12 @@ impl Server {
         self.settle(host);
         self.answer_queries(host);
         true
+    }
+
+    fn note_query(&mut self, ruling: Ruling, host: &mut Host<'_>) {
+        self.note(ruling, host);
+        self.raft.reach(&CHANGES);
+        self.raft.reach_majorities();
     }
 
     fn read_index(&self) -> Option<u64> {
@@ -100,7 +108,7 @@ impl Server {
             }
         }
         if is_news {
-            self.note(Ruling::QueryConfirmed, host);
+            self.note_query(Ruling::QueryConfirmed, host);
         }
     }
 
@@ -113,7 +121,7 @@ impl Server {
                 .is_some_and(|index| index <= self.last_applied);
             if is_applied && self.is_confirmed(state) {
                 let response = Response::Value(self.store.value(&state.key).map(Rc::from));
-                self.note(Ruling::QueryAnswered, host);
+                self.note_query(Ruling::QueryAnswered, host);
                 self.answer(query.program, query.serial, Answer::Applied(response), host);
             } else {
                 self.queries.push(query);

@@ -133,6 +133,7 @@ impl Server {
         changes::before_start(&mut log, &machine);
         let was_interrupted = recover(&mut log);
         let mut server = Self::new(machine, log);
+        server.raft.reach(changes::AT_START);
         server.raft.after_start(&server.machine.members);
         let Reported { term, vote, .. } = server.reported;
         host.emit(NodeEvent::Started {
@@ -153,6 +154,7 @@ impl Server {
         server.report_contents(host);
         server.reset_timer(host);
         server.apply_committed(host);
+        server.note_reached(host);
         server
     }
 
@@ -186,6 +188,8 @@ impl Server {
 
     /// Stops the node without warning. The oldest `synced` of its pending writes are durable.
     pub(crate) fn crash(mut self, synced: usize, host: &mut Host<'_>) -> (Machine, Log) {
+        self.raft.reach(changes::AT_CRASH);
+        self.note_reached(host);
         self.machine.store = self.store_after_crash();
         self.machine.executed = self.executed_after_crash();
         let mut log = self.raft.into_log();
@@ -251,6 +255,7 @@ impl Server {
 
     /// Marks the end of what the node has done in response to one input.
     pub(crate) fn end_step(&mut self, host: &mut Host<'_>) {
+        self.note_reached(host);
         self.report_status(host);
         if self.is_leader() {
             host.end_leader_step(self.shown_progress());
@@ -525,6 +530,7 @@ impl Server {
 
     fn apply_through(&mut self, last: u64, host: &mut Host<'_>) {
         if self.reported_commit != self.raft.commit_index() {
+            changes::on_commit(&mut self.raft, &self.machine, self.reported_commit);
             self.reported_commit = self.raft.commit_index();
             let index = self.reported_commit;
             host.emit(NodeEvent::Committed { index });

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use glassraft_world::{ActionError, NodeEvent, RestoredState, Ruling, ensure_valid};
 
-use crate::changes::RuleChange::{SkipSnapshotState, SnapshotUncommitted};
+use crate::changes::RuleChange::{ShortenBeforeSaving, SkipSnapshotState, SnapshotUncommitted};
 use crate::log::{Shortening, Snapshot};
 use crate::server::{Host, Server};
 
@@ -51,9 +51,11 @@ impl Server {
     }
 
     pub(crate) fn take_snapshot(&mut self, through: u64, host: &mut Host<'_>) {
-        if let Some(snapshot) = self.snapshot_through(through)
-            && self.save(&snapshot, Shortening::Prefix, host)
-        {
+        let Some(snapshot) = self.snapshot_through(through) else {
+            return;
+        };
+        self.raft.reach_own_snapshot();
+        if self.save(&snapshot, Shortening::Prefix, host) {
             self.note(Ruling::SnapshotTaken, host);
             self.continue_after(&snapshot, Shortening::Prefix, host);
         }
@@ -114,6 +116,7 @@ impl Server {
         shortening: Shortening,
         host: &mut Host<'_>,
     ) -> bool {
+        self.raft.reach(&[ShortenBeforeSaving]);
         self.has_crashed = std::mem::take(&mut self.machine.crashes_in_snapshot);
         if self.has_crashed {
             let (saved, shortened) = self.first_write(snapshot, shortening);
@@ -129,7 +132,7 @@ impl Server {
     /// Replaces the state machine by that of a snapshot.
     pub(crate) fn restore(&mut self, snapshot: &Snapshot, host: &mut Host<'_>) {
         self.last_applied = snapshot.index;
-        if !self.breaks(SkipSnapshotState) {
+        if !self.raft.reaches(SkipSnapshotState) {
             self.store = snapshot.store.clone();
         }
         // The event carries the snapshot's configuration, but the log may have a later one.

@@ -163,8 +163,9 @@ impl<S: Parts> Environment<S> {
             self.mark_raft_step(node);
             self.attach_notes();
         } else if !self.notes.is_empty() {
-            // They would count as messages of the step whose event takes the notes.
-            self.notes.retain(|note| !matches!(note, Note::Waiting(_)));
+            // They would count as part of the step whose event takes the notes.
+            self.notes
+                .retain(|note| !matches!(note, Note::Waiting(_) | Note::Reached(_)));
         }
     }
 

@@ -26,6 +26,9 @@ pub enum Note {
     },
     /// A node of the paper's Raft has followed a rule of sections 6 to 8.
     Ruled(NodeId, Ruling),
+    /// The node of this step has come to a rule that the user has changed. The world does not know the changes of the
+    /// paper's Raft, so this is a position in their list.
+    Reached(usize),
 }
 
 /// What a node has done by a rule of sections 6 to 8 of the paper.

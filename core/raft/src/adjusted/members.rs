@@ -46,7 +46,7 @@ impl Adjusted {
         let Some(first) = written.first() else {
             return;
         };
-        self.before_overwriting(first.index());
+        self.before_overwriting(first.index(), written);
         let kept = self
             .configurations
             .partition_point(|(index, _)| *index < first.index());

@@ -64,6 +64,8 @@ pub(crate) struct Adjusted {
     counted: Rc<Configuration>,
     /// A copy of the changed rules in the settings.
     pub(crate) broken: RuleChanges,
+    /// Those that the node has come to in its present step. No decision depends on them, so a search ignores them.
+    pub(crate) reached: RuleChanges,
     pub(crate) leftovers: Leftovers,
     /// The number of pending disk writes, and how many of them at the end only save a snapshot.
     pending_writes: usize,
@@ -100,6 +102,7 @@ impl Adjusted {
             configurations,
             counted: Rc::new(Configuration::of_first(machine.nodes)),
             broken: machine.settings.broken(),
+            reached: RuleChanges::default(),
             leftovers: Leftovers::default(),
             pending_writes: 0,
             pending_snapshots: 0,
@@ -344,6 +347,7 @@ impl Adjusted {
             ..Message::default()
         };
         self.step(MessageType::MsgPropose, proposal);
+        self.after_proposal();
     }
 
     /// A leader's AppendEntries for a follower, with at most `max_entries` from nextIndex on, or

@@ -122,6 +122,9 @@ impl Server {
         proposal: Option<&Proposal>,
         host: &mut Host<'_>,
     ) {
+        if !self.is_leader() {
+            self.raft.reach(&[ApplyUncommitted]);
+        }
         let (settings, origin) = (
             self.machine.settings,
             proposal.and_then(|it| it.origin.as_ref()),

@@ -5,13 +5,31 @@ use raft::eraftpb::HardState;
 use glassraft_world::raft_log::{CrashRollback, Entries};
 
 use super::RuleChange::{
-    AcknowledgeUnsynced, DeleteBeforeWriting, ForgetLastEntry, ForgetLog, ForgetTerm, ForgetVote,
-    KeepCommitIndex, SaveVoteBeforeTerm, TermFromLog, VoteUnsynced,
+    self, AcknowledgeUnsynced, ApplyTwice, DeleteBeforeWriting, ForgetLastEntry, ForgetLog,
+    ForgetTerm, ForgetVote, KeepCommitIndex, KeepLastApplied, SaveVoteBeforeTerm, TermFromLog,
+    VoteUnsynced,
 };
 use crate::log::Log;
 use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
 use crate::settings::Settings;
+
+/// The changes that a node comes to when it crashes.
+pub(crate) const AT_CRASH: &[RuleChange] = &[
+    DeleteBeforeWriting,
+    ForgetVote,
+    ForgetTerm,
+    ForgetLog,
+    ForgetLastEntry,
+    KeepCommitIndex,
+    TermFromLog,
+    SaveVoteBeforeTerm,
+    KeepLastApplied,
+    ApplyTwice,
+];
+
+/// All but the first of them also decide what it starts with.
+pub(crate) const AT_START: &[RuleChange] = AT_CRASH.split_at(1).1;
 
 /// Whether a message leaves without waiting for the disk.
 pub(crate) fn skips_disk(rpc: &Rpc, settings: Settings) -> bool {

@@ -3,11 +3,11 @@
 use glassraft_base::{NodeId, Role};
 
 use super::RuleChange::{
-    ClaimCurrentTerm, ClearVoteAsLeader, CountDuplicateVotes, CountRefusals, FixedTimeout,
-    ForgetTerm, KeepCountedVotes, LowerTerm, NoHeartbeats, NoSelfVote, RefuseRepeatedRequest,
-    ShortTimeout, SkipOwnVotedFor, StandInSameTerm, StandOnce, TermFromLog, VoteByLastTerm,
-    VoteByTermAndLength, VoteForAnyLog, VoteForBetterLogOnly, VoteForLongestLog, VoteTwice,
-    WinWithFewerVotes,
+    self, ClaimCurrentTerm, ClearVoteAsLeader, CountDuplicateVotes, CountOldVotes, CountRefusals,
+    FixedTimeout, ForgetTerm, KeepCountedVotes, KeepTimerOnVote, LowerTerm, NoHeartbeats,
+    NoSelfVote, RefuseRepeatedRequest, ShortTimeout, SkipOwnVotedFor, StandInSameTerm, StandOnce,
+    TermFromLog, VoteByLastTerm, VoteByTermAndLength, VoteForAnyLog, VoteForBetterLogOnly,
+    VoteForLongestLog, VoteTwice, VoteUnsynced, WinWithFewerVotes,
 };
 use super::leader;
 use crate::adjusted::{Adjusted, Decision};
@@ -15,6 +15,9 @@ use crate::configuration::voter_sets;
 use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
 use crate::settings::{Setting, Settings};
+
+/// The changes that a node comes to when its election timer expires.
+pub(crate) const AT_TIMEOUT: &[RuleChange] = &[ShortTimeout, FixedTimeout];
 
 /// The settings as the timer of a node in this role obeys them.
 pub(crate) fn timer_settings(settings: Settings, role: Role) -> Settings {
@@ -62,8 +65,10 @@ pub(crate) fn election_timeout(drawn: u32, machine: &Machine) -> u32 {
 
 /// [`Adjusted::start_election`].
 pub(crate) fn start_election(raft: &mut Adjusted, settings: Settings) -> Option<Rpc> {
+    raft.reach(&[StandOnce, ClaimCurrentTerm]);
+    raft.reach_last_term();
     // A node that is alone wins once it has written its new term, so it needs one.
-    if settings.breaks(StandInSameTerm) && raft.term() > 0 && !raft.is_alone() {
+    if raft.reaches(StandInSameTerm) && raft.term() > 0 && !raft.is_alone() {
         raft.set_term(raft.term() - 1);
     }
     let keeps_votes = settings.breaks(KeepCountedVotes) && raft.role() == Role::Candidate;
@@ -78,13 +83,13 @@ pub(crate) fn start_election(raft: &mut Adjusted, settings: Settings) -> Option<
             *last_log_term = 0;
         }
     }
-    if settings.breaks(NoSelfVote) {
+    if raft.reaches(NoSelfVote) {
         raft.forget_votes();
     }
     for voter in kept.into_iter().flatten() {
         raft.count_vote(voter);
     }
-    if settings.breaks(SkipOwnVotedFor) {
+    if raft.reaches(SkipOwnVotedFor) {
         raft.set_vote(None);
     }
     request
@@ -102,12 +107,23 @@ pub(super) fn on_request_vote(
     mut rpc: Rpc,
     settings: Settings,
 ) -> Decision {
-    if settings.breaks(ClearVoteAsLeader) && raft.role() == Role::Leader {
+    if raft.role() == Role::Leader && raft.reaches(ClearVoteAsLeader) {
         raft.follow_in(rpc.term);
         raft.set_vote(None);
     }
     let vote = raft.vote();
-    let mut is_refused = settings.breaks(RefuseRepeatedRequest) && vote == Some(from);
+    let mut is_refused = vote == Some(from) && raft.reaches(RefuseRepeatedRequest);
+    let votes_again = vote.is_some() && raft.reaches(VoteTwice) && raft.role() == Role::Follower;
+    if votes_again || vote.is_none_or(|candidate| candidate == from) {
+        raft.reach(&[
+            VoteForAnyLog,
+            VoteForLongestLog,
+            VoteByLastTerm,
+            VoteForBetterLogOnly,
+            VoteByTermAndLength,
+        ]);
+    }
+    raft.reach_last_term();
     if let Body::RequestVote {
         last_log_index,
         last_log_term,
@@ -121,11 +137,15 @@ pub(super) fn on_request_vote(
     if is_refused {
         return raft.refuse(Body::Vote { is_granted: false });
     }
-    if settings.breaks(VoteTwice) && raft.role() == Role::Follower {
+    if votes_again {
         raft.set_vote(None);
     }
     let decision = raft.receive(from, rpc, settings);
     raft.set_vote(raft.vote().or(vote));
+    if let Some(Body::Vote { is_granted: true }) = decision.reply.as_ref().map(|reply| &reply.body)
+    {
+        raft.reach(&[KeepTimerOnVote, VoteUnsynced]);
+    }
     decision
 }
 
@@ -162,6 +182,17 @@ pub(super) fn on_vote(
     mut rpc: Rpc,
 ) -> Decision {
     let settings = machine.settings;
+    if raft.role() == Role::Candidate {
+        raft.reach(&[
+            NoSelfVote,
+            WinWithFewerVotes,
+            CountOldVotes,
+            CountDuplicateVotes,
+            CountRefusals,
+            KeepCountedVotes,
+        ]);
+        raft.reach_majorities();
+    }
     if settings.breaks(CountRefusals) {
         rpc.body = Body::Vote { is_granted: true };
     }

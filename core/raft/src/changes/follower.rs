@@ -6,11 +6,11 @@ use glassraft_base::{NodeId, Role};
 use glassraft_world::raft_log::LogEntry;
 
 use super::RuleChange::{
-    AcknowledgeWholeLog, AppendAgain, AppendAtEnd, AppendCompactedAgain, ClearVoteAsCandidate,
-    ClearVoteOnHeartbeat, CommitOnRejection, CommitToEndOfLog, DeleteBeforeWriting,
-    IgnoreNewLeader, KeepTail, KeepTimerOnRejection, LowerCommitIndex, MatchFromRejection,
-    SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit, TruncateAlways,
-    TruncateNever,
+    AcknowledgeUnsynced, AcknowledgeWholeLog, AppendAgain, AppendAtEnd, AppendCompactedAgain,
+    ClearVoteAsCandidate, ClearVoteOnHeartbeat, CommitOnRejection, CommitToEndOfLog,
+    DeleteBeforeWriting, IgnoreNewLeader, KeepTail, KeepTimerOnRejection, LowerCommitIndex,
+    MatchFromRejection, SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit,
+    TruncateAlways, TruncateNever,
 };
 use super::levers::renumber;
 use crate::adjusted::{Adjusted, Decision};
@@ -28,7 +28,7 @@ pub(super) fn on_append_entries(
     let is_deaf = match raft.role() {
         Role::Follower => false,
         Role::Leader => true,
-        _ => settings.breaks(IgnoreNewLeader),
+        _ => raft.reaches(IgnoreNewLeader),
     };
     let (
         false,
@@ -43,10 +43,16 @@ pub(super) fn on_append_entries(
         return Some(Decision::default());
     };
     let (leaders_end, leaders_commit) = (*prev_log_index + entries.len() as u64, *leader_commit);
+    let (leaders_previous, commit_index) = (*prev_log_index, raft.commit_index());
+    raft.reach(&[SkipPrevLogTerm, SkipLogCheck, AppendAtEnd]);
+    if entries.is_empty() {
+        raft.reach(&[SkipHeartbeatCheck]);
+    }
+    let compacted = raft.log().first() - 1;
+    let appends_again = *prev_log_index < compacted && raft.reaches(AppendCompactedAgain);
     let log = raft.log();
-    let compacted = log.first() - 1;
     if *prev_log_index < compacted {
-        if settings.breaks(AppendCompactedAgain) {
+        if appends_again {
             renumber(entries, compacted + 1);
         }
         entries.retain(|entry| entry.index > compacted);
@@ -71,38 +77,55 @@ pub(super) fn on_append_entries(
     } else {
         ClearVoteOnHeartbeat
     };
-    if settings.breaks(clearing) {
+    if raft.vote().is_some() && raft.reaches(clearing) {
         raft.set_vote(None);
     }
     let mut decision = raft.receive(from, rpc, settings);
     let known = match decision.reply.as_mut().map(|reply| &mut reply.body) {
         Some(Body::Accepted { last_index, .. }) => {
+            reach_acceptance(raft, leaders_previous, leaders_end);
             change_end_of_log(raft, previous, sent, settings);
-            *last_index = if settings.breaks(AcknowledgeWholeLog) {
+            *last_index = if raft.reaches(AcknowledgeWholeLog) {
                 raft.last_index()
             } else {
                 leaders_end
             };
-            if settings.breaks(LowerCommitIndex) {
-                // The crate needs the entries after commitIndex.
-                raft.set_commit_index(raft.commit_index().min(leaders_commit.max(compacted)));
+            // The crate needs the entries after commitIndex.
+            let lowered = leaders_commit.max(compacted);
+            if lowered < raft.commit_index() && raft.reaches(LowerCommitIndex) {
+                raft.set_commit_index(lowered);
+            }
+            if leaders_commit > commit_index {
+                raft.reach(&[TakeLeaderCommit, CommitToEndOfLog]);
             }
             commit_after_success(leaders_commit, raft.last_index(), settings)
         }
-        _ if settings.breaks(CommitOnRejection) => leaders_commit.min(raft.last_index()),
-        _ => 0,
+        _ => Some(leaders_commit.min(raft.last_index()))
+            .filter(|index| *index > commit_index && raft.reaches(CommitOnRejection))
+            .unwrap_or(0),
     };
     raft.set_commit_index(raft.commit_index().max(known));
     if let Some(Body::Rejected { conflict, .. }) =
         decision.reply.as_mut().map(|reply| &mut reply.body)
     {
-        decision.resets_timer &= !settings.breaks(KeepTimerOnRejection);
-        if settings.breaks(MatchFromRejection) {
+        decision.resets_timer &= !raft.reaches(KeepTimerOnRejection);
+        if raft.reaches(MatchFromRejection) {
             let last_index = raft.last_index();
             *conflict = Some(Conflict::TooShort { last_index });
         }
     }
     Some(decision)
+}
+
+/// The node has accepted the entries after `previous` and up to `end`, but has not written them yet.
+fn reach_acceptance(raft: &mut Adjusted, previous: u64, end: u64) {
+    raft.reach(&[TruncateAlways]);
+    if previous < end {
+        raft.reach(&[TruncateNever, KeepTail, AppendAgain, AcknowledgeUnsynced]);
+    }
+    if previous < raft.log().last() {
+        raft.reach(&[DeleteBeforeWriting]);
+    }
 }
 
 fn skips_check(log: &Log, prev_log_index: u64, entries: &[Entry], settings: Settings) -> bool {

@@ -3,11 +3,11 @@
 use glassraft_base::{NodeId, Role};
 
 use super::RuleChange::{
-    AcknowledgeWholeLog, BackUpAgain, CommitByCounting, CommitMostFrequent,
-    CommitWithFewerReplicas, CountRemovedLeader, IgnoreSnapshotReply, KeepMatchIndex,
-    KeepNextIndex, LowerMatchIndex, MatchEndAfterSnapshot, MatchFromNextIndex, MatchFromRejection,
-    MatchIndexFromEnd, MatchOwnLastIndex, NeverBackUp, NextIndexFromStart, NoHeartbeats,
-    SendWithHeartbeats, StopAtOlderTerm, WaitForAllReplicas,
+    AcknowledgeWholeLog, AnswerByIndex, AnswerEarly, BackUpAgain, CommitByCounting,
+    CommitMostFrequent, CommitWithFewerReplicas, CountRemovedLeader, IgnoreSnapshotReply,
+    KeepMatchIndex, KeepNextIndex, LowerMatchIndex, MatchEndAfterSnapshot, MatchFromNextIndex,
+    MatchFromRejection, MatchIndexFromEnd, MatchOwnLastIndex, NeverBackUp, NextIndexFromStart,
+    NoHeartbeats, SendWithHeartbeats, StopAtOlderTerm, WaitForAllReplicas,
 };
 use crate::adjusted::{Adjusted, Decision};
 use crate::configuration::voter_sets;
@@ -18,6 +18,13 @@ use crate::settings::{Setting, Settings};
 
 /// Initialises nextIndex and matchIndex for a node that has won with a log of this length.
 pub(super) fn take_office(raft: &mut Adjusted, machine: &Machine, last_index: u64) {
+    raft.reach(&[
+        NoHeartbeats,
+        NextIndexFromStart,
+        MatchIndexFromEnd,
+        KeepMatchIndex,
+        KeepNextIndex,
+    ]);
     let breaks = |change| machine.settings.breaks(change);
     let assumed = if breaks(NextIndexFromStart) {
         0
@@ -71,6 +78,13 @@ pub(super) fn would_send_beyond_log(raft: &Adjusted, machine: &Machine) -> bool 
         && all.any(|progress| progress.next_index() > raft.last_index() + 1)
 }
 
+impl Adjusted {
+    /// A leader has appended an entry, so it decides when to send it and when to respond.
+    pub(crate) fn after_proposal(&mut self) {
+        self.reach(&[SendWithHeartbeats, AnswerEarly, AnswerByIndex]);
+    }
+}
+
 /// The occasion and the settings by which a leader decides whether to send.
 pub(crate) fn sending(occasion: Occasion, settings: Settings) -> (Occasion, Settings) {
     let silent = settings.with(Setting::Sending(false));
@@ -95,6 +109,19 @@ pub(super) fn on_reply(
     let Some(progress) = raft.progress(from) else {
         return Decision::default();
     };
+    raft.reach(match rpc.body {
+        Body::Accepted { .. } => &[
+            MatchOwnLastIndex,
+            MatchFromNextIndex,
+            LowerMatchIndex,
+            AcknowledgeWholeLog,
+        ],
+        Body::Installed {
+            is_refused: false, ..
+        } => &[MatchEndAfterSnapshot, IgnoreSnapshotReply],
+        Body::Rejected { .. } => &[NeverBackUp, BackUpAgain, MatchFromRejection],
+        _ => &[],
+    });
     match &mut rpc.body {
         Body::Accepted { last_index, .. } if settings.breaks(MatchOwnLastIndex) => {
             *last_index = raft.last_index();
@@ -141,6 +168,9 @@ pub(super) fn on_reply(
         _ => {}
     }
     let decision = raft.receive(from, rpc, settings);
+    if match_index(raft, from) > progress.match_index() {
+        reach_counting(raft, machine);
+    }
     commit(raft, machine, commit_index);
     decision
 }
@@ -152,10 +182,41 @@ pub(crate) fn on_synced(
     writes: usize,
     is_lie: bool,
 ) -> u64 {
-    let commit_index = raft.commit_index();
+    let (commit_index, matched) = (raft.commit_index(), match_index(raft, machine.node));
     let through = raft.on_synced(writes, is_lie);
+    if match_index(raft, machine.node) > matched {
+        reach_counting(raft, machine);
+    }
     commit(raft, machine, commit_index);
     through
+}
+
+fn match_index(raft: &Adjusted, node: NodeId) -> u64 {
+    raft.progress(node)
+        .map_or(0, |progress| progress.match_index())
+}
+
+/// A leader counts the replicas of its entries.
+fn reach_counting(raft: &mut Adjusted, machine: &Machine) {
+    raft.reach(&[
+        CommitWithFewerReplicas,
+        WaitForAllReplicas,
+        StopAtOlderTerm,
+        CommitMostFrequent,
+    ]);
+    raft.reach_majorities();
+    if !raft.configuration().is_voter(machine.node) {
+        raft.reach(&[CountRemovedLeader]);
+    }
+}
+
+/// A node is about to report that its commitIndex is no longer what it was `before`.
+pub(crate) fn on_commit(raft: &mut Adjusted, machine: &Machine, before: u64) {
+    raft.reach_committed_configuration(before);
+    if raft.role() == Role::Leader {
+        raft.reach(&[CommitByCounting]);
+        reach_counting(raft, machine);
+    }
 }
 
 /// If a rule for commits is changed, decides again how far a leader's commitIndex has risen from what it was `before`.

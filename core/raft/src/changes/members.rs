@@ -3,13 +3,14 @@
 use std::rc::Rc;
 
 use glassraft_base::Configuration;
+use glassraft_world::raft_log::LogEntry;
 
 use super::RuleChange::{
     CountNewMembersOnly, CountOldMembersOnly, ForgetConfiguration, KeepOverwrittenConfiguration,
     UseCommittedConfiguration,
 };
 use crate::adjusted::Adjusted;
-use crate::configuration::{is_joint, of_members};
+use crate::configuration::{configuration_of, is_joint, of_members};
 
 impl Adjusted {
     /// The index up to which the configurations in the log take effect.
@@ -33,9 +34,32 @@ impl Adjusted {
         }
     }
 
+    /// The node asks whether it has a majority.
+    pub(crate) fn reach_majorities(&mut self) {
+        if is_joint(self.configuration()) {
+            self.reach(&[CountOldMembersOnly, CountNewMembersOnly]);
+        }
+    }
+
+    /// The node's commitIndex has moved from what it was `before`, perhaps past a configuration.
+    pub(super) fn reach_committed_configuration(&mut self, before: u64) {
+        if self.configuration_at(before) != self.configuration_at(self.commit_index()) {
+            self.reach(&[UseCommittedConfiguration]);
+        }
+    }
+
     /// The entries from an index on are about to be overwritten.
-    pub(crate) fn before_overwriting(&mut self, first: u64) {
-        if self.broken.contains(KeepOverwrittenConfiguration) {
+    pub(crate) fn before_overwriting(&mut self, first: u64, written: &[LogEntry]) {
+        if self.broken.contains(UseCommittedConfiguration)
+            && written
+                .iter()
+                .any(|entry| configuration_of(entry).is_some())
+        {
+            self.reach(&[UseCommittedConfiguration]);
+        }
+        if self.configurations.iter().any(|(index, _)| *index >= first)
+            && self.reaches(KeepOverwrittenConfiguration)
+        {
             for (index, _) in &mut self.configurations {
                 *index = (first - 1).min(*index);
             }
@@ -44,7 +68,8 @@ impl Adjusted {
 
     /// The node has read the configurations on its disk.
     pub(crate) fn after_start(&mut self, initial: &Rc<Configuration>) {
-        if self.broken.contains(ForgetConfiguration) {
+        self.reach(&[UseCommittedConfiguration]);
+        if self.reaches(ForgetConfiguration) {
             self.configurations = vec![(0, Rc::clone(initial))];
             self.use_latest_configuration();
         }

@@ -4,9 +4,10 @@ use glassraft_base::{NodeId, Role};
 use glassraft_world::NodeEvent;
 
 use super::RuleChange::{
-    AcceptOldLeader, CountOldAcknowledgements, CountOldVotes, IgnoreTermInReply, KeepLeading,
-    KeepTimerOnVote, KeepVoteInNewTerm, LeadInNewTerm, LowerTerm, ResetTimerOnAnyMessage,
-    ResetTimerOnOldLeader, ResetTimerOnRefusedVote, SnapshotFromOldLeader, VoteInOldTerm,
+    AcceptOldLeader, CountOldAcknowledgements, CountOldVotes, HearRemovedNodes, IgnoreTermInReply,
+    KeepLeading, KeepTimerOnVote, KeepVoteInNewTerm, LeadInNewTerm, LowerTerm,
+    ResetTimerOnAnyMessage, ResetTimerOnOldLeader, ResetTimerOnRefusedVote, SnapshotFromOldLeader,
+    VoteInOldTerm,
 };
 use super::{election, follower, leader};
 use crate::adjusted::{Adjusted, Decision};
@@ -28,7 +29,10 @@ impl Server {
         }
         let settings = self.machine.settings;
         let asks_for_vote = matches!(rpc.body, Body::RequestVote { .. });
-        let commit_index = self.raft.commit_index();
+        if asks_for_vote && !self.raft.configuration().is_voter(from) {
+            self.raft.reach(&[HearRemovedNodes]);
+        }
+        let (commit_index, had_led) = (self.raft.commit_index(), self.is_leader());
         let is_from_old_leader =
             matches!(rpc.body, Body::AppendEntries { .. }) && rpc.term < self.raft.term();
         // A leader can step down for this message, or resign after it.
@@ -44,11 +48,21 @@ impl Server {
             self.get_stuck(commit_index, host);
             return Decision::default();
         };
-        let resets_timer = settings.breaks(ResetTimerOnAnyMessage) && from != self.machine.node
-            || settings.breaks(ResetTimerOnRefusedVote) && asks_for_vote
-            || settings.breaks(ResetTimerOnOldLeader) && is_from_old_leader;
         decision.resets_timer &= !(settings.breaks(KeepTimerOnVote) && asks_for_vote);
-        decision.resets_timer |= resets_timer && !self.is_leader();
+        // A deposed leader starts its timer in any case.
+        let is_extra_reset = !decision.resets_timer && !had_led && self.can_move_timer();
+        for (change, applies) in [
+            (ResetTimerOnAnyMessage, from != self.machine.node),
+            (ResetTimerOnRefusedVote, asks_for_vote),
+            (ResetTimerOnOldLeader, is_from_old_leader),
+        ] {
+            if applies && settings.breaks(change) && !self.is_leader() {
+                decision.resets_timer = true;
+                if is_extra_reset {
+                    self.raft.reach(&[change]);
+                }
+            }
+        }
         decision
     }
 
@@ -69,7 +83,7 @@ impl Server {
 /// `None` if the log would have a gap.
 fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -> Option<Decision> {
     let settings = machine.settings;
-    if rpc.term > raft.term() && !on_higher_term(raft, &rpc, settings) {
+    if rpc.term > raft.term() && !on_higher_term(raft, &rpc) {
         return Some(Decision::default());
     }
     if rpc.term < raft.term() {
@@ -82,10 +96,17 @@ fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -
                     ..
                 }
         );
-        if settings.breaks(LowerTerm) && is_refusal {
+        if is_refusal && raft.reaches(LowerTerm) {
             raft.follow_in(rpc.term);
             return Some(Decision::default());
         }
+        raft.reach(match rpc.body {
+            Body::AppendEntries { .. } => &[AcceptOldLeader],
+            Body::RequestVote { .. } => &[VoteInOldTerm],
+            Body::InstallSnapshot(_) => &[SnapshotFromOldLeader],
+            Body::Accepted { .. } if raft.role() == Role::Leader => &[CountOldAcknowledgements],
+            _ => &[],
+        });
         if !passes_for_current(&rpc.body, raft.role(), settings) {
             return Some(raft.receive(from, rpc, settings));
         }
@@ -103,23 +124,23 @@ fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -
 }
 
 /// Deals with the term of a message. Returns whether the node goes on to handle the message itself.
-fn on_higher_term(raft: &mut Adjusted, rpc: &Rpc, settings: Settings) -> bool {
+fn on_higher_term(raft: &mut Adjusted, rpc: &Rpc) -> bool {
     let leads = raft.role() == Role::Leader;
     let is_request = matches!(
         rpc.body,
         Body::RequestVote { .. } | Body::AppendEntries { .. } | Body::InstallSnapshot(_)
     );
-    if leads && settings.breaks(KeepLeading) || !is_request && settings.breaks(IgnoreTermInReply) {
+    if leads && raft.reaches(KeepLeading) || !is_request && raft.reaches(IgnoreTermInReply) {
         return false;
     }
-    if leads && settings.breaks(LeadInNewTerm) {
+    if leads && raft.reaches(LeadInNewTerm) {
         raft.set_term(rpc.term);
         // Such a rejection says nothing about the follower's log.
         return !matches!(rpc.body, Body::Rejected { .. });
     }
     let vote = raft.vote();
     raft.follow_in(rpc.term);
-    if settings.breaks(KeepVoteInNewTerm) {
+    if vote.is_some() && raft.reaches(KeepVoteInNewTerm) {
         raft.set_vote(vote);
     }
     true

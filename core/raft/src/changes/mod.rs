@@ -11,6 +11,7 @@
 //! - `disk.rs`: what a node forgets or keeps when it crashes;
 //! - `clients.rs`: the changes of the state machine and of responses;
 //! - `members.rs`, `snapshots.rs`: the changes of sections 6 and 7;
+//! - `notes.rs`: how a node reports the changes that it comes to;
 //! - `leftovers.rs`: the votes and indexes that a node keeps for too long;
 //! - `levers.rs`: what the changes do to the fields of the raft crate.
 
@@ -24,16 +25,17 @@ mod levers;
 mod list;
 mod members;
 mod messages;
+mod notes;
 mod reports;
 mod set;
 mod snapshots;
 
-pub(crate) use disk::{before_start, lose_in_crash, skips_disk};
+pub(crate) use disk::{AT_CRASH, AT_START, before_start, lose_in_crash, skips_disk};
 pub(crate) use election::{
-    changes_timer, election_timeout, may_time_out, may_win_alone, reuses_terms, start_election,
-    timer_settings,
+    AT_TIMEOUT, changes_timer, election_timeout, may_time_out, may_win_alone, reuses_terms,
+    start_election, timer_settings,
 };
-pub(crate) use leader::{commit, on_synced, sending};
+pub(crate) use leader::{commit, on_commit, on_synced, sending};
 pub use leftovers::Leftovers;
 pub use list::{PaperRule, RuleChange};
 pub(crate) use messages::passes_for_current;

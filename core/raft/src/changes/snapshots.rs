@@ -8,8 +8,8 @@ use glassraft_world::raft_log::{CrashRollback, LogEntry};
 use super::Memory;
 use super::RuleChange::{
     ConflictInSnapshot, DiscardLogOnSnapshot, ForgetLastIncludedTerm, InstallOldSnapshot,
-    KeepLogOnSnapshot, KeepTailOnSnapshot, ShortenBeforeSaving, SnapshotWithCurrentTerm,
-    SnapshotWithoutConfiguration, SnapshotWithoutSessions,
+    KeepLogOnSnapshot, KeepTailOnSnapshot, ShortenBeforeSaving, SnapshotUncommitted,
+    SnapshotWithCurrentTerm, SnapshotWithoutConfiguration, SnapshotWithoutSessions,
 };
 use crate::adjusted::{Adjusted, Decision};
 use crate::log::{Log, Shortening, Snapshot};
@@ -20,6 +20,23 @@ impl Adjusted {
     /// Whether the node takes its last term to be 0 in elections.
     pub(crate) fn has_lost_last_term(&self) -> bool {
         self.broken.contains(ForgetLastIncludedTerm) && self.log().entries().is_empty()
+    }
+
+    /// The node looks up its last term for an election.
+    pub(super) fn reach_last_term(&mut self) {
+        if self.has_lost_last_term() && self.log().snapshot_index() > 0 {
+            self.reach(&[ForgetLastIncludedTerm]);
+        }
+    }
+
+    /// The node takes a snapshot of its own.
+    pub(crate) fn reach_own_snapshot(&mut self) {
+        self.reach(&[
+            SnapshotWithoutSessions,
+            SnapshotWithoutConfiguration,
+            SnapshotWithCurrentTerm,
+            SnapshotUncommitted,
+        ]);
     }
 }
 
@@ -64,24 +81,31 @@ impl Server {
         host: &mut Host<'_>,
     ) -> bool {
         let log = self.raft.log();
+        let (saved, first, last) = (log.snapshot_index(), log.first(), log.last());
+        if saved >= first {
+            // The fate was decided by a log that the previous snapshot should have replaced.
+            self.raft.reach(&[KeepLogOnSnapshot]);
+        }
         match fate {
-            None if self.breaks(InstallOldSnapshot) && snapshot.index < log.snapshot_index() => {
+            None if snapshot.index < saved && self.raft.reaches(InstallOldSnapshot) => {
                 self.rewind_to(snapshot, host);
             }
             // The node crashes before it gets to its log.
             _ if self.machine.crashes_in_snapshot => return false,
-            Some(Shortening::Prefix) if self.breaks(DiscardLogOnSnapshot) => {
+            Some(Shortening::Prefix) if self.raft.reaches(DiscardLogOnSnapshot) => {
                 self.rewind_to(snapshot, host);
             }
-            Some(Shortening::All) if self.breaks(KeepLogOnSnapshot) => {
+            Some(Shortening::All) if self.raft.reaches(KeepLogOnSnapshot) => {
                 self.raft.save_snapshot(snapshot, Shortening::Nothing);
                 self.start_write(host);
                 self.report_compaction(host);
             }
             Some(Shortening::All)
-                if self.breaks(KeepTailOnSnapshot) && log.last() > snapshot.index =>
+                if last > snapshot.index && self.raft.reaches(KeepTailOnSnapshot) =>
             {
-                let later = log
+                let later = self
+                    .raft
+                    .log()
                     .entries()
                     .iter()
                     .filter(|entry| entry.index() > snapshot.index);
@@ -106,9 +130,9 @@ impl Server {
         };
         let is_heard =
             rpc.term > self.raft.term() || rpc.term == self.raft.term() && !self.is_leader();
-        if !self.breaks(ConflictInSnapshot)
-            || !is_heard
+        if !is_heard
             || prev_log_index + 1 >= self.raft.log().first()
+            || !self.raft.reaches(ConflictInSnapshot)
         {
             return None;
         }

@@ -194,12 +194,7 @@ impl Stepper {
 
 impl Commands {
     fn give(&self, input: &Input, server: &mut Server, host: &mut Host<'_>) {
-        let mut change_members = |change| {
-            if let Ok(next) = server.next_configuration(&change) {
-                server.append_configuration(&next, host);
-                server.conclude(host);
-            }
-        };
+        let mut change_members = |change| server.change_members(&change, host);
         match *input {
             Input::Reconfigure(voters) => change_members(MemberChange::Joint(voters.nodes())),
             Input::AddMember(node) => change_members(MemberChange::Add(node)),

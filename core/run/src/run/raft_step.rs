@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::events::{is_hand_made, is_notable, is_of_raft};
 use crate::{Frame, NodeFrame};
 use glassraft_base::{Micros, NodeId, Role, TimerKind};
-use glassraft_raft::RuleChanges;
+use glassraft_raft::{RuleChange, RuleChanges};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, Note, PeerProgress, RaftMessage,
@@ -76,6 +76,9 @@ pub struct RaftStep {
     pub waiting: Vec<RaftMessage>,
     /// The changes to the paper's Raft that were in force.
     pub changes: RuleChanges,
+    /// Those of them whose rules the node has come to, even if the correct rule would have had the same result.
+    #[doc(hidden)]
+    pub reached: RuleChanges,
     /// What a node of the paper's Raft has decided by sections 6 to 8.
     #[doc(hidden)]
     pub rulings: Vec<Ruling>,
@@ -157,6 +160,7 @@ impl OpenStep {
             sent: self.sent(),
             waiting: self.waiting(),
             changes: after.raft_settings().broken(),
+            reached: self.reached(),
             rulings: self.rulings(),
             written: self.written(),
             before: self.before,
@@ -204,6 +208,16 @@ impl OpenStep {
             }
         }
         sent
+    }
+
+    fn reached(&self) -> RuleChanges {
+        let notes = self.events.iter().flat_map(Event::notes);
+        notes
+            .filter_map(|note| match note {
+                Note::Reached(position) => RuleChange::ALL.get(*position).copied(),
+                _ => None,
+            })
+            .collect()
     }
 
     fn rulings(&self) -> Vec<Ruling> {

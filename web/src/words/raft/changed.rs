@@ -11,13 +11,12 @@ use glassraft_world::Ruling;
 use crate::texts::{Phrase, changes, phrase, raft_rules, told};
 use crate::words::paper::configuration;
 
-use super::reached::reached;
 use super::reasoning::{Check, Note, Reasoning, change, entries, vote_of};
 use super::rule::Rule;
 
 /// `None` if no change has had a say in the step.
 pub(super) fn explain(step: &RaftStep, title: &Phrase) -> Option<Reasoning> {
-    let changed = reached(step);
+    let changed = step.reached;
     let rule = changed.iter().find_map(Rule::of_change)?;
     let descriptions = changed
         .iter()

@@ -9,7 +9,7 @@
 //! - `step`: what a step begins with, and the comparison of terms that every message passes;
 //! - `follower`, `election` and `leader`: the rules of each role;
 //! - `members`, `snapshots` and `queries`: sections 6 to 8 in the paper's Raft;
-//! - `changed` and `reached`: steps in which a node comes to a rule that the user has changed;
+//! - `changed`: steps in which a node comes to a rule that the user has changed;
 //! - `state`: crashes, starts, applied entries and configurations;
 //! - `stop`: the caption and the rule of a stop in a write or an election.
 
@@ -19,7 +19,6 @@ mod follower;
 mod leader;
 mod members;
 mod queries;
-mod reached;
 mod reasoning;
 mod rule;
 mod snapshots;

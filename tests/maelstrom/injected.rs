@@ -254,6 +254,14 @@ fn a_final_read_that_proves_nothing_is_no_pass() {
         }
     });
     assert!(verdict(&unread).starts_with("undecided: no final read at"));
+    let lacks_read = |store: &SharedStore| {
+        let checks = store.observer.programs().expect("these are programs");
+        checks
+            .undecided()
+            .into_keys()
+            .any(|promise| checks.lacks_final_read(promise))
+    };
+    assert!(lacks_read(&unread));
     for (workload, nothing) in [("g-set", json!([])), ("g-counter", json!(0))] {
         let mut store = SharedStore::new(workload, 1);
         store.line(&format!("clients 3 workload {workload} rate 50/s"));
@@ -262,6 +270,34 @@ fn a_final_read_that_proves_nothing_is_no_pass() {
         store.line("clients finish");
         store.serve(11_000_000, |reply| reply["value"] = nothing.clone());
         assert!(verdict(&store).starts_with("undecided: a final read lacks"));
+        assert!(!lacks_read(&store));
+    }
+}
+
+/// A busy computer excuses only the second, whatever the text of the program's error says.
+#[test]
+fn a_malformed_reply_is_told_from_a_failed_request() {
+    for (is_malformed, in_final_reads) in
+        [(true, true), (true, false), (false, true), (false, false)]
+    {
+        let store = play("g-counter", 1, |reply, is_final| {
+            if reply["type"] != "read_ok" || is_final != in_final_reads {
+                return;
+            }
+            reply.as_object_mut().unwrap().remove("value");
+            if !is_malformed {
+                reject(reply, &Value::Null);
+                reply["text"] = "malformed reply".into();
+            }
+        });
+        let (promise, event) = store.observer.first_violation().expect("the reads fail");
+        let checks = store.observer.programs().expect("these are programs");
+        assert_eq!(
+            (promise, checks.is_malformed(event)),
+            (Promise::Availability, is_malformed),
+            "{}",
+            verdict(&store)
+        );
     }
 }
 

@@ -137,24 +137,25 @@ impl ProgramPlayer {
         let observer = self.player.observer();
         let (promise, event) = observer.first_violation()?;
         let evidence = without_events(&self.evidence()?);
-        Some(
-            if promise == Promise::Availability && !evidence.contains("malformed reply") {
-                let requests = &self.symptoms.requests;
-                self.weigh(
-                    &evidence,
-                    requests.excuse_for_test(|span| self.delay_in(span)),
-                )
-            } else if observer
-                .programs()
-                .is_some_and(|checks| checks.is_only_late(event))
-            {
-                let run = self.player.run();
-                let at = run.trace().get(event).map_or(run.now(), |found| found.at);
-                self.weigh(&evidence, self.delay_before(at, RECOVERY_US))
-            } else {
-                Failure::certain(self.with_clue(&evidence))
-            },
-        )
+        let is_malformed = observer
+            .programs()
+            .is_some_and(|checks| checks.is_malformed(event));
+        Some(if promise == Promise::Availability && !is_malformed {
+            let requests = &self.symptoms.requests;
+            self.weigh(
+                &evidence,
+                requests.excuse_for_test(|span| self.delay_in(span)),
+            )
+        } else if observer
+            .programs()
+            .is_some_and(|checks| checks.is_only_late(event))
+        {
+            let run = self.player.run();
+            let at = run.trace().get(event).map_or(run.now(), |found| found.at);
+            self.weigh(&evidence, self.delay_before(at, RECOVERY_US))
+        } else {
+            Failure::certain(self.with_clue(&evidence))
+        })
     }
 
     /// What it means that a console line of the scene has just failed.
@@ -218,7 +219,7 @@ impl ProgramPlayer {
         }
         undecided.retain(|promise, _| observer.verdict(*promise).is_held());
         let reason = if let Some((promise, why)) = undecided.pop_first() {
-            if why.starts_with("no final read") && self.load.is_self_inflicted() {
+            if checks.lacks_final_read(promise) && self.load.is_self_inflicted() {
                 return Some(self.weigh(&why, None));
             }
             format!("{} is undecided, because {why}", promise.name())

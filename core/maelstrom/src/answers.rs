@@ -11,8 +11,8 @@ use std::ops::RangeInclusive;
 
 use serde_json::{Deserializer, Value};
 
-use glassraft_base::Micros;
 use glassraft_base::text::tenths;
+use glassraft_base::{Micros, NodeId};
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{Event, EventId, EventKind, Exercise, NodeEvent, Outcome, Workload};
 
@@ -142,6 +142,8 @@ pub(super) struct AnswerChecker {
     has_unknown_offers: bool,
     /// Why promises could not be checked completely.
     pub(super) undecided: BTreeMap<Promise, String>,
+    /// Those of them for which the reason is that a node has answered no final read.
+    pub(super) unread: Vec<Promise>,
     /// The first violation that consists only of an update that has not arrived yet.
     pub(super) late: Option<EventId>,
 }
@@ -267,12 +269,21 @@ impl AnswerChecker {
     }
 
     /// Leaves the promises undecided that are judged by reads.
-    pub(super) fn give_up_reads(&mut self, reason: &str) {
+    fn give_up_reads(&mut self, reason: &str) {
         for promise in [self.list_promise(), Promise::ExactCounter] {
             if self.judges(promise) {
                 self.give_up(promise, reason);
             }
         }
+    }
+
+    /// Does so because all final reads at a node have failed. A promise that is already undecided keeps its reason.
+    pub(super) fn miss_final_read(&mut self, node: NodeId) {
+        let earlier = self.undecided.clone();
+        self.give_up_reads(&format!("no final read at {node} has succeeded"));
+        let promises = self.undecided.keys();
+        self.unread
+            .extend(promises.filter(|promise| !earlier.contains_key(promise)));
     }
 
     fn reach_limit(&mut self, promise: Promise) {

@@ -59,15 +59,33 @@ pub(super) enum Step<'a> {
 }
 
 /// Why a test has had too few answers, if it has.
-pub(super) struct Shortfall(pub(super) Option<String>);
+pub(super) struct Shortfall(pub(super) Option<Failure>);
+
+/// The evidence of a request that has failed.
+#[derive(Clone, Debug)]
+pub(super) struct Failure {
+    pub(super) evidence: String,
+    /// Whether a reply came, but lacked what the client had asked for.
+    pub(super) is_malformed: bool,
+}
+
+impl Failure {
+    /// The same failure, with some words before its evidence.
+    fn after(&self, words: &str) -> Self {
+        Self {
+            evidence: format!("{words} {}", self.evidence),
+            ..*self
+        }
+    }
+}
 
 /// The requests of one type.
 #[derive(Clone, Debug, Default)]
 struct Tally {
     all: u64,
     succeeded: u64,
-    /// The first that has failed, in words.
-    failure: Option<String>,
+    /// The first that has failed.
+    failure: Option<Failure>,
 }
 
 /// Follows the clients.
@@ -80,7 +98,7 @@ pub(super) struct Operations {
     /// The requests of the present test, by whether they are final, and by type.
     tallies: BTreeMap<(bool, String), Tally>,
     /// A final read that was answered without its content.
-    empty_read: Option<String>,
+    empty_read: Option<Failure>,
     availability_ppm: u32,
     /// Whether each node that was asked for a final read has answered one.
     final_reads: BTreeMap<NodeId, bool>,
@@ -162,12 +180,17 @@ impl Operations {
         if !asked.is_of_workload {
             return;
         }
-        let words = || {
+        let is_malformed = answer.text.starts_with(MALFORMED);
+        let failure = || {
             let (node, kind, event) = (asked.node, asked.kind(), asked.event.0);
-            format!(
+            let evidence = format!(
                 "{kind} at {node} (event {event}): {}",
                 shorten(answer.text, MAX_CHARS)
-            )
+            );
+            Failure {
+                evidence,
+                is_malformed,
+            }
         };
         let tally = self
             .tallies
@@ -177,13 +200,13 @@ impl Operations {
         if answer.outcome == Outcome::Done {
             tally.succeeded += 1;
         } else {
-            tally.failure.get_or_insert_with(words);
+            tally.failure.get_or_insert_with(failure);
         }
         if asked.is_final {
             *self.final_reads.entry(asked.node).or_default() |= answer.outcome == Outcome::Done;
         }
-        if asked.is_final && answer.text.starts_with(MALFORMED) {
-            self.empty_read.get_or_insert_with(words);
+        if asked.is_final && is_malformed {
+            self.empty_read.get_or_insert_with(failure);
         }
     }
 
@@ -208,18 +231,16 @@ impl Operations {
     }
 
     /// Maelstrom wants a success of each type of request, whatever its option `--availability` says.
-    fn shortfall(&self) -> Option<String> {
+    fn shortfall(&self) -> Option<Failure> {
         if let Some(read) = &self.empty_read {
-            return Some(format!("the final {read}"));
+            return Some(read.after("the final"));
         }
         // A `cas` rightly fails whenever another client was faster.
         let mut tallies = self.tallies.iter().filter(|((_, kind), _)| kind != "cas");
         if let Some(((is_final, kind), tally)) = tallies.find(|(_, tally)| tally.succeeded == 0) {
             let which = if *is_final { "final " } else { "" };
-            return Some(format!(
-                "no {which}{kind} has succeeded; the first was {}",
-                tally.failure.as_ref()?
-            ));
+            let words = format!("no {which}{kind} has succeeded; the first was");
+            return Some(tally.failure.as_ref()?.after(&words));
         }
         let sum = |of: fn(&Tally) -> u64| self.tallies.values().map(of).sum::<u64>();
         let (all, succeeded) = (sum(|tally| tally.all), sum(|tally| tally.succeeded));
@@ -228,11 +249,7 @@ impl Operations {
             .values()
             .find_map(|tally| tally.failure.as_ref())?;
         let is_short = succeeded * 1_000_000 < all * u64::from(self.availability_ppm);
-        is_short.then(|| {
-            format!(
-                "{} of {all} requests failed, including {failure}",
-                all - succeeded
-            )
-        })
+        let failed = all - succeeded;
+        is_short.then(|| failure.after(&format!("{failed} of {all} requests failed, including")))
     }
 }

@@ -37,6 +37,8 @@ pub struct ProgramChecker {
     pub transactions: Transactions,
     pub figures: Figures,
     judged: BTreeSet<Promise>,
+    /// The first violation of availability whose evidence is a malformed reply.
+    malformed: Option<EventId>,
 }
 
 /// The log of a node.
@@ -194,6 +196,21 @@ impl ProgramChecker {
         [self.answers.late, self.kafka.late].contains(&Some(violation))
     }
 
+    /// Whether the first violation of [`Promise::Availability`], at this event, is due to a malformed reply, which no
+    /// busy computer can cause.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_malformed(&self, violation: EventId) -> bool {
+        self.malformed == Some(violation)
+    }
+
+    /// Whether a promise is [undecided](Self::undecided) because a node has answered no final read.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lacks_final_read(&self, promise: Promise) -> bool {
+        self.answers.unread.contains(&promise)
+    }
+
     /// Passes what clients do to the checks of answers.
     fn judge_operations(&mut self, event: &Event, reporter: &mut Reporter<'_>) {
         let had_workers = self.operations.has_workers();
@@ -230,11 +247,15 @@ impl ProgramChecker {
             self.judged.insert(Promise::Availability);
             self.transactions.analyse(reporter);
             if let Some(node) = self.operations.unread_node() {
-                self.answers
-                    .give_up_reads(&format!("no final read at {node} has succeeded"));
+                self.answers.miss_final_read(node);
             }
             match shortfall.0 {
-                Some(evidence) => reporter.violation(Promise::Availability, evidence),
+                Some(failure) => {
+                    if failure.is_malformed {
+                        self.malformed.get_or_insert(reporter.event);
+                    }
+                    reporter.violation(Promise::Availability, failure.evidence);
+                }
                 None => self.kafka.finish(reporter),
             }
         }

@@ -5,10 +5,13 @@ use glassraft_core::harm::{Comparison, Harm, Script};
 use glassraft_core::promises::Promise;
 use glassraft_core::share::TableStart;
 use glassraft_core::systems::raft::{RuleChange, RuleChanges};
-use glassraft_lessons::harm::conditions;
+use glassraft_lessons::harm::{conditions, has_task};
+use glassraft_lessons::search::question_about;
 use glassraft_sample::sample;
 use glassraft_tests::hardships::{trials, worse_than};
 use glassraft_tests::harmful::{is_fair_start, shows, smaller, violated};
+
+const RUNS: &str = include_str!("../../core/lessons/src/harm/runs.txt");
 
 fn harmful() -> impl Iterator<Item = (RuleChange, Harm, Script)> {
     let all = RuleChange::ALL.iter().copied();
@@ -23,9 +26,8 @@ fn script(table: &str, steps: &[&str]) -> Script {
 /// A misspelt name or verdict would otherwise pass for harmless.
 #[test]
 fn each_change_has_a_verdict_and_each_harmful_one_a_script() {
-    let runs = include_str!("../../core/lessons/src/harm/runs.txt");
     for &change in RuleChange::ALL {
-        let is_harmless = runs.lines().any(|line| line == format!("{change}: none"));
+        let is_harmless = RUNS.lines().any(|line| line == format!("{change}: none"));
         assert_eq!(Harm::of(change) == Harm::NotFound, is_harmless, "{change}");
         assert_eq!(Script::of(change).is_none(), is_harmless, "{change}");
         let sentences = match Harm::of(change) {
@@ -38,6 +40,34 @@ fn each_change_has_a_verdict_and_each_harmful_one_a_script() {
             sentences,
             "{change} in conditions.rs"
         );
+    }
+}
+
+/// A misspelt or misplaced fact would otherwise be ignored.
+#[test]
+fn each_fact_beside_a_change_takes_effect() {
+    for section in RUNS.split("\n\n") {
+        let mut headings = section.lines().filter_map(|line| line.split_once(": "));
+        let named = headings.find_map(|(name, _)| RuleChange::from_name(name));
+        for fact in section.lines().filter_map(|line| line.strip_prefix("* ")) {
+            let change = named.expect("a fact belongs to a change");
+            let asked = question_about(change);
+            let start = match fact.split_once(": ").unwrap_or((fact, "")) {
+                ("no task", _) => {
+                    assert!(!has_task(change), "{change}");
+                    continue;
+                }
+                ("head start", "") => "1 - -".parse().unwrap(),
+                ("distant", "") => Script::of(change).unwrap().start().clone(),
+                ("distant", details) => {
+                    let (terms, entries) = (asked.bounds.terms, asked.bounds.entries);
+                    let bounds = format!("{terms} terms and {entries} entries from ");
+                    details.strip_prefix(&bounds).expect(fact).parse().unwrap()
+                }
+                _ => panic!("{change} has an unknown fact: {fact}"),
+            };
+            assert_eq!(asked.table, Some(start), "{change}");
+        }
     }
 }
 

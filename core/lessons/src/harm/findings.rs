@@ -1,4 +1,4 @@
-//! The verdicts and the scripts of `runs.txt`.
+//! The verdicts, the scripts and the further facts of `runs.txt`.
 
 use std::fmt;
 
@@ -9,6 +9,9 @@ use glassraft_world::promises::Promise;
 use super::script::Script;
 
 const RUNS: &str = include_str!("runs.txt");
+
+/// How a line with a [`Fact`] begins.
+const STAR: &str = "* ";
 
 /// The worst that a change is known to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,13 +58,39 @@ impl Script {
     /// The shortest script that we found for the harm of a change; `None` if no harm was found.
     #[must_use]
     pub fn of(change: RuleChange) -> Option<Self> {
-        let mut lines = section(change).skip(1);
+        let mut lines = section(change)
+            .skip(1)
+            .filter(|line| !line.starts_with(STAR));
         let start = lines.next()?.strip_prefix("logs: ")?.parse().ok()?;
         let write = matches!(Harm::of(change), Harm::Progress | Harm::Time).then_some(Self::WRITE);
         Some(Self::new(
             start,
             lines.chain(write).map(str::to_owned).collect(),
         ))
+    }
+}
+
+/// What else can be recorded about a change. The heading of `runs.txt` explains each.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Fact {
+    NoTask,
+    Distant,
+    HeadStart,
+}
+
+impl Fact {
+    /// The details of this fact, which may be empty; `None` if it does not hold for the change.
+    pub(crate) fn about(self, change: RuleChange) -> Option<&'static str> {
+        let wanted = match self {
+            Self::NoTask => "no task",
+            Self::Distant => "distant",
+            Self::HeadStart => "head start",
+        };
+        section(change).find_map(|line| {
+            let fact = line.strip_prefix(STAR)?;
+            let (name, details) = fact.split_once(": ").unwrap_or((fact, ""));
+            (name == wanted).then_some(details)
+        })
     }
 }
 

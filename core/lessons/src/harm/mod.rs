@@ -14,9 +14,12 @@ mod conditions;
 mod findings;
 mod script;
 mod searched;
+mod tasks;
 
 pub use comparison::Comparison;
 pub use conditions::conditions;
+pub(crate) use findings::Fact;
 pub use findings::Harm;
 pub use script::{PlayedScript, Script, ScriptStep};
 pub use searched::Searched;
+pub use tasks::has_task;

@@ -5,6 +5,8 @@ use glassraft_explore::{Bounds, Question, needs_reconfiguration, needs_snapshot,
 use glassraft_logs::Table;
 use glassraft_raft::{RuleChange, RuleChanges};
 
+use super::findings::Fact;
+
 const FIGURES: &str = include_str!("searched.txt");
 
 /// A complete search that found no violation with a change.
@@ -13,7 +15,7 @@ pub struct Searched {
     change: RuleChange,
     /// The number of states within [`Self::bounds`].
     pub states: u64,
-    /// Their number within much smaller bounds, by which a quick test notices that the model has changed.
+    /// Their total in a few much smaller searches, by which a quick test notices that the model has changed.
     pub fingerprint: u64,
 }
 
@@ -99,5 +101,5 @@ impl Searched {
 }
 
 fn needs_head_start(change: RuleChange) -> bool {
-    change == RuleChange::VoteForBetterLogOnly
+    Fact::HeadStart.about(change).is_some()
 }

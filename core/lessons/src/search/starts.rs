@@ -4,7 +4,7 @@ use glassraft_explore::{Bounds, Question};
 use glassraft_logs::Table;
 use glassraft_raft::{RuleChange, RuleChanges};
 
-use crate::harm::{Script, Searched};
+use crate::harm::{Fact, Script, Searched};
 
 /// The question with which a user can check the verdict on a change.
 #[must_use]
@@ -12,44 +12,17 @@ pub fn question_about(change: RuleChange) -> Question {
     let changes = RuleChanges::default().with(change);
     let usual = Question::new(None, changes, None).bounds;
     let bounds = Searched::of(change).map_or(usual, |_| Searched::bounds(change));
-    let distant = is_distant(change).then(|| around_known_run(change));
-    distant
-        .flatten()
+    Fact::Distant
+        .about(change)
+        .and_then(|_| around_known_run(change))
         .unwrap_or_else(|| Searched::question(changes, bounds))
-}
-
-/// Whether a change does its harm too many steps away from new nodes for a quick search.
-fn is_distant(change: RuleChange) -> bool {
-    own_start(change).is_some()
-        || matches!(
-            change,
-            RuleChange::KeepTail
-                | RuleChange::KeepTailOnSnapshot
-                | RuleChange::CommitMostFrequent
-                | RuleChange::UseCommittedConfiguration
-        )
 }
 
 /// A table with a highest term and a longest log, if a change's script is long or has a hand-made message.
 fn own_start(change: RuleChange) -> Option<(&'static str, u64, u64)> {
-    Some(match change {
-        RuleChange::CountOldAcknowledgements | RuleChange::KeepMatchIndex => {
-            ("11 11 2; n1 leads term 3", 6, 2)
-        }
-        RuleChange::DiscardLogOnSnapshot
-        | RuleChange::InstallOldSnapshot
-        | RuleChange::ConflictInSnapshot => (
-            "11 11 -; n1 leads term 1; n1 n2 commit 2; n2 nextIndex 1",
-            2,
-            2,
-        ),
-        RuleChange::KeepOverwrittenConfiguration => (
-            "11 12 12 12; entry 2 of term 1 removes n4; n2 leads term 2; n2 commit 2; n1 nextIndex 2",
-            3,
-            3,
-        ),
-        _ => return None,
-    })
+    let (terms, rest) = Fact::Distant.about(change)?.split_once(" terms and ")?;
+    let (entries, table) = rest.split_once(" entries from ")?;
+    Some((table, terms.parse().ok()?, entries.parse().ok()?))
 }
 
 /// The table of a run in which a change does its harm, with bounds that just include that run.

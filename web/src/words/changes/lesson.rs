@@ -6,6 +6,7 @@ use glassraft_core::logs::Table;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::systems::raft::RuleChange;
 use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_lessons::harm::has_task;
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer};
 
 use crate::texts::{Argument, Phrase, Piece, changes, list, plan, series};
@@ -79,32 +80,6 @@ pub(crate) fn vote_lesson(change: RuleChange) -> String {
         add_steps(&mut lesson, change, story);
     }
     lesson.finish()
-}
-
-/// Whether the change can violate a property or stop progress, which is all that a judge can see in one run. A task about
-/// progress allows neither manual sending nor other settings, because they can stop correct nodes too.
-pub(crate) fn has_task(change: RuleChange) -> bool {
-    let is_fair = |script: Script| {
-        let mut lines = script.steps().iter().flat_map(|step| Script::lines(step));
-        !lines.any(|line| {
-            line.starts_with("replicate")
-                || line.starts_with("set") && !line.starts_with("set manual")
-        })
-    };
-    match Harm::of(change) {
-        Harm::Safety(_) => true,
-        // On the slow links that these two need, a single write can time out at correct nodes as well.
-        Harm::Progress
-            if matches!(
-                change,
-                RuleChange::BackUpAgain | RuleChange::KeepTimerOnVote
-            ) =>
-        {
-            false
-        }
-        Harm::Progress => Script::of(change).is_some_and(is_fair),
-        _ => false,
-    }
 }
 
 pub(crate) fn harm_task(change: RuleChange) -> Option<String> {

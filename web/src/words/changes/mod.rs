@@ -4,7 +4,8 @@ mod lesson;
 mod story;
 mod verdict;
 
-pub(crate) use lesson::{expect_logs, harm_lesson, harm_task, has_task, vote_lesson};
+pub(crate) use glassraft_lessons::harm::has_task;
+pub(crate) use lesson::{expect_logs, harm_lesson, harm_task, vote_lesson};
 pub(crate) use story::{HarmStory, Outcome};
 pub(crate) use verdict::{
     about, client_rule, conditions, damage, description, label, projects, rule_of, safety, size,

@@ -16,7 +16,9 @@
 //! and renders again only when that part changes.
 
 mod browser;
+// These tests render private components. As a crate of their own, they would compile the app a second time.
 #[cfg(all(test, not(target_family = "wasm")))]
+#[path = "../../tests/claims/mod.rs"]
 mod claims;
 mod formats;
 mod model;

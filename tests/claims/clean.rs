@@ -181,7 +181,7 @@ fn luminance(colour: &str) -> f64 {
 fn each_of_eight_terms_has_its_own_readable_colour_in_both_themes() {
     let colours = |name: &str| {
         between(
-            include_str!("../../style/base.css"),
+            include_str!("../../web/style/base.css"),
             &format!("{name}: light-dark("),
             ')',
         )
@@ -191,7 +191,7 @@ fn each_of_eight_terms_has_its_own_readable_colour_in_both_themes() {
     let mut used: BTreeSet<&str> = colours("--term-0").collect();
     for term in 9..=16 {
         let rule = format!("\n.term-{} .box {{ fill: var(", term % 8);
-        let fills = colours(between(include_str!("../../style/figures.css"), &rule, ')'));
+        let fills = colours(between(include_str!("../../web/style/figures.css"), &rule, ')'));
         for (fill, ink) in fills.zip(colours("--on-term")) {
             let ratio = (luminance(fill) + 0.05) / (luminance(ink) + 0.05);
             assert!(

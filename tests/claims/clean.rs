@@ -191,7 +191,11 @@ fn each_of_eight_terms_has_its_own_readable_colour_in_both_themes() {
     let mut used: BTreeSet<&str> = colours("--term-0").collect();
     for term in 9..=16 {
         let rule = format!("\n.term-{} .box {{ fill: var(", term % 8);
-        let fills = colours(between(include_str!("../../web/style/figures.css"), &rule, ')'));
+        let fills = colours(between(
+            include_str!("../../web/style/figures.css"),
+            &rule,
+            ')',
+        ));
         for (fill, ink) in fills.zip(colours("--on-term")) {
             let ratio = (luminance(fill) + 0.05) / (luminance(ink) + 0.05);
             assert!(

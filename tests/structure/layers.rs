@@ -16,10 +16,8 @@
 use super::sources::{Mention, Module, ModulePath, Sources};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The layers of `web/`, lowest first.
-pub(crate) const WEB: &[&str] = &[
-    "model", "formats", "browser", "texts", "words", "storage", "session", "ui", "claims",
-];
+/// The layers of `web/` that are modules, lowest first.
+pub(crate) const WEB: &[&str] = &["browser", "storage", "session", "ui", "claims"];
 
 /// The maximum number of re-exports between an import and its item.
 const MAX_HOPS: usize = 16;

@@ -1,6 +1,7 @@
 //! Rules about the project's own files.
 //!
 //! - [`layers`]: a module of `web/` uses only lower layers, and no crate has a circle;
+//! - [`app_layers`]: the crates in `web/layers/` need no browser, and have no unused message or function;
 //! - [`manifests`]: a crate of `core/` depends only on lower ones;
 //! - [`documents`]: paths in documents exist;
 //! - [`features`]: a plain `cargo test` needs only Rust, and what it builds is used again;
@@ -12,6 +13,7 @@
 //! Each rule is a function from sources to complaints. The tests beside it show that it finds
 //! violations.
 
+mod app_layers;
 mod documents;
 mod features;
 mod items;
@@ -55,6 +57,14 @@ fn a_layer_of_the_page_uses_only_lower_ones() {
 }
 
 #[test]
+fn the_lower_layers_of_the_page_need_no_browser_and_have_nothing_unused() {
+    let sources = Sources::tracked();
+    expect_none(&app_layers::browser_dependencies(&sources));
+    expect_none(&app_layers::unused_messages(&sources));
+    expect_none(&app_layers::unused_functions(&sources));
+}
+
+#[test]
 fn the_page_has_no_circle() {
     for folder in [
         "web",
@@ -62,6 +72,10 @@ fn the_page_has_no_circle() {
         "web/class-protocol",
         "web/documents",
         "web/languages",
+        "web/layers/formats",
+        "web/layers/model",
+        "web/layers/texts",
+        "web/layers/words",
         "web/sources",
         "web/traces",
     ] {

@@ -1,6 +1,6 @@
 //! The page: a live cluster in one browser tab.
 //!
-//! The modules are layers; each imports only lower ones:
+//! Each layer imports only lower ones. Those that need no browser are crates in `web/layers/`, and the others are modules:
 //!
 //! - `ui`: the components, one folder per panel;
 //! - `session`: the run, its branches and its console, and the store that drives them;
@@ -20,14 +20,14 @@ mod browser;
 #[cfg(all(test, not(target_family = "wasm")))]
 #[path = "../../tests/claims/mod.rs"]
 mod claims;
-mod formats;
-mod model;
 mod session;
 mod storage;
-mod texts;
 mod ui;
-mod words;
 
+use glassraft_formats as formats;
+use glassraft_model as model;
+use glassraft_texts as texts;
+use glassraft_words as words;
 use gloo::utils::document;
 
 use session::{SessionCommand, Store};

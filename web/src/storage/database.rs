@@ -34,10 +34,10 @@ impl Database {
     /// their errors the operation runs once more on a new one.
     async fn with_connection<T>(
         &self,
-        operation: impl AsyncFn(&Connection) -> Result<T, StorageError>,
+        operation: impl AsyncFn(&Connection) -> Result<T, Failure>,
     ) -> Result<T, StorageError> {
         let connection = Rc::clone(&self.0.borrow());
-        let result = operation(&connection).await;
+        let result = operation(&connection).await.map_err(|failure| failure.0);
         if !matches!(result, Err(StorageError::Browser(_) | StorageError::Full)) {
             return result;
         }
@@ -47,7 +47,7 @@ impl Database {
         connection.close();
         let opened = Rc::new(opened);
         self.0.replace(Rc::clone(&opened));
-        operation(&opened).await
+        operation(&opened).await.map_err(|failure| failure.0)
     }
 
     /// All summaries, newest first.
@@ -136,28 +136,31 @@ async fn connect() -> Result<Connection, StorageError> {
     request.await.map_err(|_| StorageError::Unavailable)
 }
 
-fn begin_write(connection: &Connection) -> Result<Transaction, StorageError> {
+fn begin_write(connection: &Connection) -> Result<Transaction, Failure> {
     let stores = [SUMMARIES, TEXTS];
     Ok(connection.transaction(&stores, TransactionMode::ReadWrite)?)
 }
 
 /// Commits a transaction that writes.
-async fn commit(transaction: Transaction) -> Result<(), StorageError> {
+async fn commit(transaction: Transaction) -> Result<(), Failure> {
     match transaction.commit()?.await? {
         TransactionResult::Committed => Ok(()),
         // A transaction that aborts without an error has exceeded the quota.
-        TransactionResult::Aborted => Err(StorageError::Full),
+        TransactionResult::Aborted => Err(Failure(StorageError::Full)),
     }
 }
 
-impl From<idb::Error> for StorageError {
+/// Why an operation has failed. Unlike [`StorageError`], it knows the errors of the browser's database.
+struct Failure(StorageError);
+
+impl From<idb::Error> for Failure {
     fn from(error: idb::Error) -> Self {
-        match error {
+        Self(match error {
             idb::Error::DomException(exception) if exception.name() == "QuotaExceededError" => {
-                Self::Full
+                StorageError::Full
             }
-            idb::Error::DomException(exception) => Self::Browser(exception.message()),
-            error => Self::Browser(error.to_string()),
-        }
+            idb::Error::DomException(exception) => StorageError::Browser(exception.message()),
+            error => StorageError::Browser(error.to_string()),
+        })
     }
 }

@@ -129,7 +129,7 @@ fn message_line(message: Option<&SessionMessage>, actions: &SessionActions) -> H
     };
     let has_failed = matches!(message, Some(SessionMessage::Failed(_)));
     let text = message.map(|message| {
-        html! { <p data-testid="session-told" class={classes!(has_failed.then_some("problem"))}>{ words::sessions::message(message).text() }</p> }
+        html! { <p data-testid="session-told" class={classes!(has_failed.then_some("problem"))}>{ words::sessions::message(message, rows::when).text() }</p> }
     });
     html! { <div class="session-message" role="status">{ text }{ button }</div> }
 }

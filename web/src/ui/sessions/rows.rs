@@ -3,9 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::model::{MAX_SESSION_NAME_CHARS, SessionSummary};
+use crate::browser;
+use crate::model::{MAX_SESSION_NAME_CHARS, SavedAt, SessionSummary};
 use crate::texts::{self, phrase};
-use crate::words;
 
 use super::actions::SessionActions;
 
@@ -15,7 +15,7 @@ pub(super) fn row(
     actions: &SessionActions,
     renaming: Option<&String>,
 ) -> Html {
-    let saved_at = words::sessions::when(summary.saved_at);
+    let saved_at = when(summary.saved_at);
     let title = summary.name.as_ref().unwrap_or(&saved_at);
     let button = |test_id: &'static str,
                   label: &'static str,
@@ -92,4 +92,8 @@ pub(super) fn typed_name(event: &Event) -> Option<String> {
     let input = event.target_dyn_into::<HtmlInputElement>()?;
     let name = input.value().trim().to_owned();
     (!name.is_empty()).then_some(name)
+}
+
+pub(super) fn when(saved_at: SavedAt) -> String {
+    browser::format_date(texts::sessions::language(), saved_at.0)
 }

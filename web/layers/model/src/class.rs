@@ -1,0 +1,15 @@
+//! A class that votes with its phones: what the process that serves the page reports, and what it is told.
+
+use glassraft_class_protocol as protocol;
+
+pub use protocol::{ClassReport, PhoneQuestion, VotePhase};
+
+/// The page knows all languages and all kinds of pieces as constants.
+type Tag = &'static str;
+
+pub type ClassOrder = protocol::ClassOrder<Tag>;
+pub type PhoneResult = protocol::PhoneResult<Tag>;
+pub type PhoneScreen = protocol::PhoneScreen<Tag>;
+pub type PhoneTexts = protocol::PhoneTexts<Tag>;
+pub type PhoneTranslation = protocol::PhoneTranslation<Tag>;
+pub type Pieces = protocol::Pieces<Tag>;

@@ -1,0 +1,75 @@
+//! Plain types that several layers of the page share: what can be opened, chosen and reported.
+//!
+//! They hold no state of the cluster and call no function of the browser, so every layer may use
+//! them.
+
+mod assignment;
+mod class;
+mod condition;
+mod exercise;
+mod figure;
+mod file_error;
+mod form;
+mod form_field;
+mod hand_made;
+mod inspection;
+mod lecture;
+mod members;
+mod menu;
+mod mistake;
+mod node;
+mod notice;
+mod page;
+mod path;
+mod picture;
+mod plan;
+mod progress;
+mod progress_file;
+mod query;
+mod question_figure;
+mod quiz;
+mod saved_session;
+mod screen;
+mod settings;
+mod table_draft;
+mod table_figure;
+mod task;
+mod video;
+
+pub use assignment::{Author, OpenAssignment};
+pub use class::{
+    ClassOrder, ClassReport, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, PhoneTranslation,
+    Pieces, VotePhase,
+};
+pub use condition::{ConditionPreset, UntilResult};
+pub use exercise::{Exercise, PracticeLink};
+pub use figure::{Figure, FigureEntry, FigureRow, Ring, state_of};
+pub use file_error::{FileError, MAX_FILE_MIB};
+pub use form::{FormSubject, InputError};
+pub use form_field::FormField;
+pub use glassraft_explanation::sequence::as_shown;
+pub use hand_made::{Call, HandMade, is_made_up};
+pub use inspection::Inspection;
+pub use lecture::{Draft, DraftError, Prompt, WhatIf};
+pub use members::members_label;
+pub use menu::{MembershipChange, MenuAction, MenuTarget};
+pub use mistake::Mistake;
+pub use node::{DisplayState, MessageFlag};
+pub use notice::{CommandError, Notice};
+pub use page::{ExportFormat, PageDialog, PageView, Tab};
+pub use path::{Item, Topic, parsed};
+pub use picture::{PictureChoice, next_picture, pictures_of};
+pub use plan::{Plan, Punctuality, Talk};
+pub use progress::{Advance, Day, Place, Progress};
+pub use progress_file::ProgressFile;
+pub use query::{Query, Searched};
+pub use quiz::{Question, Quiz, QuizAnswer, QuizKind, shuffle_answers};
+pub use saved_session::{
+    MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SavedAt, SessionList,
+    SessionMessage, SessionSummary, SessionToOpen, StorageError,
+};
+pub use screen::{Destination, Screen};
+pub use settings::{Speed, Theme, Voice};
+pub use table_draft::{Answered, Asked, FIRST_TABLE, TableDraft, TableTopic};
+pub use task::{TaskOwner, TaskToOpen};
+pub use video::{StepName, VideoFormat, VideoSubject};

@@ -1,0 +1,105 @@
+//! The ways to get a rule wrong, in the paper's Raft and in etcd.
+
+use glassraft_core::base::BrokenRule;
+use glassraft_core::harm::Harm;
+use glassraft_core::promises::Promise;
+use glassraft_core::systems::raft::RuleChange;
+use glassraft_core::world::SystemKind;
+use glassraft_raft::Report;
+
+use super::path::Item;
+
+/// What an address has before the name of a mistake.
+const IN_ADDRESS: &str = "change=";
+
+/// A mistake that both systems can make has the same name in both, and counts as a change to the paper's Raft.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mistake {
+    Paper(RuleChange),
+    EtcdOnly(BrokenRule),
+}
+
+impl From<RuleChange> for Mistake {
+    fn from(change: RuleChange) -> Self {
+        Self::Paper(change)
+    }
+}
+
+impl Mistake {
+    /// The one with which the feature is introduced.
+    pub const FIRST: Self = Self::Paper(RuleChange::VoteForLongestLog);
+
+    pub fn all() -> impl Iterator<Item = Self> {
+        let of_etcd = BrokenRule::ALL.into_iter();
+        let others = of_etcd.filter(|rule| RuleChange::from_name(rule.name()).is_none());
+        let changes = RuleChange::ALL.iter().copied();
+        changes.map(Self::Paper).chain(others.map(Self::EtcdOnly))
+    }
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Paper(change) => change.name(),
+            Self::EtcdOnly(rule) => rule.name(),
+        }
+    }
+
+    pub fn in_paper(self) -> Option<RuleChange> {
+        RuleChange::from_name(self.name())
+    }
+
+    pub fn in_etcd(self) -> Option<BrokenRule> {
+        BrokenRule::from_name(self.name())
+    }
+
+    /// The public reports of projects that have made it.
+    pub fn reports(self) -> &'static [Report] {
+        match self {
+            Self::Paper(change) => change.reports(),
+            Self::EtcdOnly(_) => &[],
+        }
+    }
+
+    /// Whether the nodes of a system can make it.
+    pub fn is_of(self, system: SystemKind) -> bool {
+        match system {
+            SystemKind::Raft => self.in_paper().is_some(),
+            SystemKind::Etcd => self.in_etcd().is_some(),
+            _ => false,
+        }
+    }
+
+    /// The system on which its harm is shown.
+    pub fn system(self) -> SystemKind {
+        match self {
+            Self::Paper(_) => SystemKind::Raft,
+            Self::EtcdOnly(_) => SystemKind::Etcd,
+        }
+    }
+
+    /// The lesson in which etcd makes it.
+    pub fn etcd_lesson(self) -> Option<Item> {
+        Item::lesson(&format!("break-{}", self.name()))
+    }
+
+    pub fn harm(self) -> Harm {
+        match self {
+            Self::Paper(change) => Harm::of(change),
+            Self::EtcdOnly(rule) => Harm::Safety(match rule {
+                BrokenRule::ChangeAtOnce => Promise::StateMachineSafety,
+                BrokenRule::DropWatchEvent => Promise::ReliableWatch,
+                BrokenRule::ForgetLeases => Promise::LeaseLifetime,
+                _ => Promise::Linearizability,
+            }),
+        }
+    }
+
+    pub fn to_fragment(self) -> String {
+        format!("{IN_ADDRESS}{}", self.name())
+    }
+
+    /// `None` unless the fragment names a mistake that exists.
+    pub fn from_fragment(fragment: &str) -> Option<Self> {
+        let name = fragment.strip_prefix(IN_ADDRESS)?.split('&').next()?;
+        Self::all().find(|mistake| mistake.name().eq_ignore_ascii_case(name))
+    }
+}

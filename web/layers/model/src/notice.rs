@@ -1,0 +1,137 @@
+//! Notices for the user, and why a command fails.
+
+use glassraft_core::practice::PracticeError;
+use glassraft_core::promises::Promise;
+use glassraft_core::scene::SceneError;
+use glassraft_core::share::{LinkError, ReadError, StartError};
+use glassraft_core::trace::{BranchError, BranchId, FollowError, ReplayError};
+use glassraft_core::world::{ActionError, EventId, SetupError};
+
+use super::file_error::FileError;
+use super::saved_session::{SavedAt, StorageError};
+use super::task::TaskToOpen;
+
+/// A message to the user above the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Notice {
+    /// The address of the opened page holds no valid run; a new run started.
+    BadLink(LinkError),
+    /// The address changed to one without a valid run; the current run continues.
+    IgnoredLink(LinkError),
+    /// The address names no practice question; another one is shown.
+    UnknownQuestion(PracticeError),
+    /// The texts of the wanted language could not be loaded.
+    LanguageMissing,
+    /// The typed seed is invalid.
+    BadSeed(StartError),
+    /// The opened file holds no run.
+    BadFile(ReadError),
+    /// The opened file gives no text.
+    UnreadableFile(FileError),
+    /// An action in the past has started a branch.
+    BranchStarted {
+        name: String,
+        parent: (BranchId, String),
+        /// Whether the parent is the cluster of a process, on which the user may not act.
+        only_watches: bool,
+    },
+    /// The run was paused, because this event broke a promise.
+    PromiseBroken {
+        promise: Promise,
+        at: EventId,
+        evidence: String,
+    },
+    /// A lesson or a task has replaced a run that the user had changed.
+    RunReplaced,
+    /// The user has left this task after trying something.
+    TaskLeft(TaskToOpen),
+    /// The progress in a file was added to that in this browser.
+    ProgressLoaded,
+    /// An attempt at a task in an assignment does not fit in a link.
+    AttemptTooLong,
+    /// The connection to the process that runs the cluster was lost.
+    Disconnected,
+    /// The connection to the process that counts the votes of a class was lost.
+    ClassDisconnected,
+    /// The browser did not open the speaker's window.
+    WindowBlocked,
+    /// The process that runs the cluster refuses a request.
+    Refused(String),
+    /// A command failed.
+    CommandFailed(CommandError),
+    /// The last session, saved at this time, was restored.
+    Restored(SavedAt),
+    /// An earlier version recorded the opened run, and it can take another course now.
+    OlderRun,
+    /// The last session cannot be restored.
+    RestoreFailed(StorageError),
+    /// The current session cannot be saved.
+    SaveFailed(StorageError),
+}
+
+impl Notice {
+    /// Whether it says that something has failed.
+    pub fn is_problem(&self) -> bool {
+        !matches!(
+            self,
+            Self::Restored(_)
+                | Self::OlderRun
+                | Self::RunReplaced
+                | Self::ProgressLoaded
+                | Self::TaskLeft(_)
+                | Self::BranchStarted { .. }
+                | Self::PromiseBroken { .. }
+        )
+    }
+}
+
+/// Why a command to the session fails.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CommandError {
+    /// The setup of a run is invalid.
+    Setup(SetupError),
+    /// An action is not possible now.
+    Action(ActionError),
+    /// An operation on branches is not possible.
+    Branch(BranchError),
+    /// A replay does not reach its target.
+    Run(ReplayError),
+    /// A typed line is invalid, for this reason.
+    Line(String),
+    /// A saved session cannot be restored.
+    SavedSession(BranchError),
+    /// The address of the page lets its users only watch.
+    OnlyWatches,
+    /// The programs of students run only in the present, so a node in the past cannot respond.
+    NoPrograms,
+    /// A scene cannot be read or played.
+    Scene(SceneError),
+    /// The file of a lecture has a mistake.
+    Lecture(SceneError),
+    /// A task cannot be read or prepared, or a run does not begin as it does.
+    Task(SceneError),
+    /// An assignment cannot be read, for this reason.
+    Assignment(String),
+    /// A file with a student's progress cannot be read, for this reason.
+    Progress(String),
+    /// The page does not have the same run as the process that it follows.
+    Diverged(FollowError),
+}
+
+impl From<SetupError> for CommandError {
+    fn from(error: SetupError) -> Self {
+        Self::Setup(error)
+    }
+}
+
+impl From<BranchError> for CommandError {
+    fn from(error: BranchError) -> Self {
+        Self::Branch(error)
+    }
+}
+
+impl From<ActionError> for CommandError {
+    fn from(error: ActionError) -> Self {
+        Self::Action(error)
+    }
+}

@@ -1,0 +1,299 @@
+//! The path: the built-in lessons and tasks by topic, in the order in which a student meets them.
+
+use glassraft_core::scene::{BuiltInScene, Scene, SceneSource, built_in_scenes};
+use glassraft_core::task::{BuiltInTask, Task, TaskSource, built_in_tasks};
+
+/// Lessons and tasks that belong together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Topic {
+    Writes,
+    Elections,
+    Failures,
+    /// The figures of the Raft paper, and how etcd differs from it.
+    Figures,
+    Clients,
+    Operations,
+    /// Redis, ZooKeeper and Consul.
+    Systems,
+    /// Nodes that break a rule.
+    Rules,
+}
+
+impl Topic {
+    /// The topics of the path, in their order.
+    pub const PATH: [Self; 6] = [
+        Self::Writes,
+        Self::Elections,
+        Self::Failures,
+        Self::Figures,
+        Self::Clients,
+        Self::Operations,
+    ];
+
+    /// The topics beside the path.
+    pub const ASIDE: [Self; 2] = [Self::Systems, Self::Rules];
+
+    /// The name in texts and tests.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Writes => "writes",
+            Self::Elections => "elections",
+            Self::Failures => "failures",
+            Self::Figures => "figures",
+            Self::Clients => "clients",
+            Self::Operations => "operations",
+            Self::Systems => "systems",
+            Self::Rules => "rules",
+        }
+    }
+
+    /// Its lessons, and then its tasks.
+    pub fn items(self) -> impl Iterator<Item = Item> {
+        let lessons = self.lessons().iter().filter_map(|name| Item::lesson(name));
+        lessons.chain(self.tasks().iter().filter_map(|name| Item::task(name)))
+    }
+
+    fn lessons(self) -> &'static [&'static str] {
+        match self {
+            Self::Writes => &[
+                "one-value-then-five-copies",
+                "parts-of-a-cluster",
+                "a-write-becomes-durable",
+                "a-slow-follower",
+            ],
+            Self::Elections => &[
+                "an-election",
+                "a-split-vote",
+                "why-a-majority",
+                "three-four-five-nodes",
+                "which-log-is-newer",
+                "a-node-asks-first",
+            ],
+            Self::Failures => &[
+                "the-leader-dies",
+                "minority-cannot-write",
+                "what-is-lost-when-a-leader-dies",
+                "an-entry-is-overwritten",
+                "a-log-is-repaired",
+                "counting-copies-is-not-enough",
+            ],
+            Self::Figures => &[
+                "figure-6",
+                "figure-7",
+                "figure-8",
+                "figure-10",
+                "figure-11",
+                "the-bug-of-2015",
+                "figure-12",
+                "etcd-and-the-paper",
+            ],
+            Self::Clients => &[
+                "a-stale-read",
+                "read-only-queries",
+                "a-timeout-is-not-a-no",
+                "a-read-settles-nothing",
+                "a-watch-survives-a-crash",
+                "a-lock-outlives-its-holder",
+                "a-fencing-token",
+                "two-transactions-race",
+            ],
+            Self::Operations => &[
+                "a-node-joins",
+                "a-rolling-upgrade",
+                "a-stalled-disk",
+                "the-majority-is-lost",
+                "what-kubernetes-keeps",
+                "kubernetes-without-a-majority",
+            ],
+            Self::Systems => &[
+                "ok-then-a-crash",
+                "cut-off-with-a-client",
+                "a-leader-returns",
+                "who-reads-the-new-value",
+                "a-paused-lock-holder",
+                "a-watch-and-a-crash",
+                "which-system",
+                "redis-wait-is-no-promise",
+                "redis-an-old-primary-returns",
+                "zookeeper-a-session-expires",
+                "zookeeper-an-old-read",
+                "consul-a-service-fails",
+                "consul-three-kinds-of-reads",
+            ],
+            Self::Rules => &[
+                "break-forget-vote",
+                "break-acknowledge-unsynced",
+                "break-answer-early",
+                "break-commit-by-counting",
+                "break-read-locally",
+                "break-read-by-lease",
+                "break-change-at-once",
+                "break-apply-twice",
+                "break-drop-watch-event",
+                "break-forget-leases",
+            ],
+        }
+    }
+
+    fn tasks(self) -> &'static [&'static str] {
+        match self {
+            Self::Writes => &[
+                "three-are-enough",
+                "two-miss-a-write",
+                "n5-catches-up",
+                "lights-out",
+            ],
+            Self::Elections => &[
+                "a-new-leader",
+                "a-crown-for-n5",
+                "a-term-without-a-leader",
+                "two-leaders",
+                "a-follower-topples-n1",
+                "only-n5-can-win",
+            ],
+            Self::Failures => &["two-crashes", "gone-from-the-log", "three-leaders"],
+            Self::Figures => &["three-copies-and-lost"],
+            Self::Clients => &[
+                "an-old-answer",
+                "one-read-fails",
+                "an-error-yet-written",
+                "written-twice",
+                "a-lease-that-lasts",
+            ],
+            Self::Operations => &[
+                "a-sixth-node",
+                "each-crashes-once",
+                "a-disk-is-lost",
+                "two-are-a-majority",
+                "two-nodes-are-left",
+            ],
+            Self::Systems => &[
+                "redis-loses-a-write",
+                "redis-has-two-primaries",
+                "redis-forgets-everything",
+                "zookeeper-reads-the-past",
+                "zookeeper-takes-a-lock-away",
+                "consul-trusts-an-old-leader",
+            ],
+            Self::Rules => &[],
+        }
+    }
+}
+
+/// A lesson or a task that comes with the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Item {
+    Lesson(&'static BuiltInScene),
+    Task(&'static BuiltInTask),
+}
+
+impl Item {
+    pub fn lesson(name: &str) -> Option<Self> {
+        lesson_named(name).map(Self::Lesson)
+    }
+
+    pub fn task(name: &str) -> Option<Self> {
+        let task = built_in_tasks().find(|task| task.name == name);
+        task.map(Self::Task)
+    }
+
+    /// All items of the path, in their order.
+    pub fn path() -> impl Iterator<Item = Self> {
+        Topic::PATH.into_iter().flat_map(Topic::items)
+    }
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Lesson(lesson) => lesson.name,
+            Self::Task(task) => task.name,
+        }
+    }
+
+    /// `None` for a scene of the user.
+    pub fn of_scene(source: &SceneSource) -> Option<Self> {
+        match source {
+            SceneSource::BuiltIn(lesson) => Some(Self::Lesson(lesson)),
+            SceneSource::Text(_) => None,
+        }
+    }
+
+    /// `None` for a task of the user.
+    pub fn of_task(source: &TaskSource) -> Option<Self> {
+        match source {
+            TaskSource::BuiltIn(task) => Some(Self::Task(task)),
+            TaskSource::Text(_) => None,
+        }
+    }
+
+    /// The path of its file without the ending, which its translations have, too.
+    pub fn path_in_docs(self) -> String {
+        let folder = if self.is_task() { "tasks" } else { "scenes" };
+        format!("{folder}/{}", self.name())
+    }
+
+    pub fn english_title(self) -> String {
+        let title = match self {
+            Self::Lesson(lesson) => Scene::parse(lesson.source).map(|it| it.title().to_owned()),
+            Self::Task(task) => Task::parse(task.source).map(|it| it.title().to_owned()),
+        };
+        title.expect("what comes with the page is valid")
+    }
+
+    pub fn is_task(self) -> bool {
+        matches!(self, Self::Task(_))
+    }
+
+    pub fn topic(self) -> Option<Topic> {
+        let mut topics = Topic::PATH.into_iter().chain(Topic::ASIDE);
+        topics.find(|topic| topic.items().any(|item| item == self))
+    }
+
+    /// The items after this one: on the path, or in its topic beside the path.
+    pub fn following(self) -> impl Iterator<Item = Self> {
+        let topics = match self.topic() {
+            Some(topic) if Topic::ASIDE.contains(&topic) => vec![topic],
+            _ => Topic::PATH.to_vec(),
+        };
+        let items = topics.into_iter().flat_map(Topic::items);
+        items.skip_while(move |item| *item != self).skip(1)
+    }
+}
+
+pub(super) fn lesson_named(name: &str) -> Option<&'static BuiltInScene> {
+    built_in_scenes().find(|scene| scene.name == name)
+}
+
+/// Reads a lesson that comes with the page.
+pub fn parsed(lesson: &BuiltInScene) -> Scene {
+    Scene::parse(lesson.source).expect("what comes with the page is valid")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_lesson_and_each_task_is_in_one_topic() {
+        let topics = || Topic::PATH.into_iter().chain(Topic::ASIDE);
+        let sorted = |mut names: Vec<&'static str>| {
+            names.sort_unstable();
+            names
+        };
+        assert_eq!(
+            sorted(topics().flat_map(Topic::lessons).copied().collect()),
+            sorted(built_in_scenes().map(|scene| scene.name).collect()),
+        );
+        assert_eq!(
+            sorted(topics().flat_map(Topic::tasks).copied().collect()),
+            sorted(built_in_tasks().map(|task| task.name).collect()),
+        );
+    }
+
+    #[test]
+    fn the_path_leads_through_all_its_topics_and_to_no_other() {
+        let first = Item::path().next().unwrap();
+        assert!(first.following().eq(Item::path().skip(1)));
+        let broken = Item::lesson("break-forget-vote").unwrap();
+        assert!(broken.following().eq(Topic::Rules.items().skip(1)));
+    }
+}

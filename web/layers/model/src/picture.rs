@@ -1,0 +1,105 @@
+//! Which of the three views shows the run: the one that the user has chosen, or else that of the lesson.
+
+use glassraft_core::scene::Picture;
+use glassraft_core::share::link;
+use glassraft_core::world::SystemKind;
+
+/// What the user and the lesson want to see.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PictureChoice {
+    chosen: Option<Picture>,
+    /// The view of the open lesson or task at its current pause.
+    scripted: Option<Picture>,
+}
+
+impl PictureChoice {
+    /// `None` leaves the choice to the lesson.
+    pub fn choose(&mut self, picture: Option<Picture>) {
+        self.chosen = picture;
+    }
+
+    /// The user's own choice.
+    pub fn chosen(self) -> Option<Picture> {
+        self.chosen
+    }
+
+    /// Follows the lesson, which overrides the user's choice whenever it changes the view. When the lesson ends, its
+    /// view stays.
+    pub fn follow(&mut self, scripted: Option<Picture>) {
+        match (self.scripted, scripted) {
+            (Some(before), Some(now)) if before != now => self.chosen = None,
+            (Some(before), None) => self.chosen = self.chosen.or(Some(before)),
+            _ => {}
+        }
+        self.scripted = scripted;
+    }
+
+    /// Forgets the lesson of a run that was replaced.
+    pub fn forget_lesson(&mut self) {
+        self.scripted = None;
+    }
+
+    /// The view to show for a system.
+    pub fn shown(self, system: SystemKind) -> Picture {
+        let wanted = self.chosen.or(self.scripted);
+        wanted.filter(|it| it.can_show(system)).unwrap_or_default()
+    }
+
+    /// Adds the view to a fragment, unless the fragment opens in it anyway.
+    pub fn add_to(self, fragment: &str, system: SystemKind) -> String {
+        let shown = self.shown(system);
+        if shown == self.scripted.unwrap_or_default() {
+            fragment.to_owned()
+        } else {
+            link::with_picture(fragment, shown.name())
+        }
+    }
+}
+
+/// The views that a system has.
+pub fn pictures_of(system: SystemKind) -> impl Iterator<Item = Picture> + Clone {
+    Picture::ALL
+        .iter()
+        .copied()
+        .filter(move |it| it.can_show(system))
+}
+
+/// The view that follows this one, in a circle.
+pub fn next_picture(picture: Picture, system: SystemKind) -> Picture {
+    let mut later = pictures_of(system).skip_while(|it| *it != picture);
+    later.nth(1).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const ETCD: SystemKind = SystemKind::Etcd;
+
+    #[test]
+    fn a_choice_holds_until_the_lesson_changes_the_view() {
+        let mut choice = PictureChoice::default();
+        choice.choose(Some(Picture::Sequence));
+        for _pause in 0..2 {
+            choice.follow(Some(Picture::Cluster));
+            assert_eq!(choice.shown(ETCD), Picture::Sequence);
+        }
+        choice.follow(Some(Picture::Logs));
+        assert_eq!(choice.shown(ETCD), Picture::Logs);
+        assert_eq!(choice.add_to("scene=a", ETCD), "scene=a");
+        choice.follow(None);
+        assert_eq!(choice.add_to("seed=7", ETCD), "seed=7&picture=logs");
+    }
+
+    #[test]
+    fn a_system_without_a_raft_log_has_no_logs_view() {
+        let mut choice = PictureChoice::default();
+        choice.choose(Some(Picture::Logs));
+        assert_eq!(choice.shown(SystemKind::Redis), Picture::Cluster);
+        assert_eq!(
+            next_picture(Picture::Cluster, SystemKind::Redis),
+            Picture::Sequence
+        );
+        assert_eq!(next_picture(Picture::Sequence, ETCD), Picture::Cluster);
+    }
+}

@@ -1,0 +1,146 @@
+//! Questions of several lessons, asked one after the other.
+
+use glassraft_core::scene::{BuiltInScene, PlayedQuestion, Text};
+use rand::SeedableRng as _;
+use rand::seq::SliceRandom as _;
+use rand_pcg::Pcg32;
+
+/// The maximum number of questions in a quiz.
+const MAX_QUESTIONS: usize = 12;
+
+/// The question at a step of a lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Question {
+    pub lesson: &'static BuiltInScene,
+    /// The index of the step.
+    pub step: usize,
+}
+
+/// Which questions a quiz asks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QuizKind {
+    /// Those that were answered wrongly on an earlier day.
+    Again,
+    /// Some of all that the student has seen.
+    Test,
+}
+
+/// How a question of a quiz was answered.
+#[derive(Clone, Debug, PartialEq)]
+pub struct QuizAnswer {
+    pub question: Question,
+    pub is_right: bool,
+    /// The sentence to remember of its lesson.
+    pub remember: Option<Text>,
+}
+
+/// A quiz that is under way, or its result.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Quiz {
+    pub kind: QuizKind,
+    pub questions: Vec<Question>,
+    /// The index of the question that is shown; `None` once the quiz is over.
+    pub present: Option<usize>,
+    /// One for each of the first questions.
+    pub answers: Vec<QuizAnswer>,
+}
+
+impl Quiz {
+    /// Mixes questions. A lesson has a second one only if all lessons have had their turn. `None` without questions.
+    pub fn new(kind: QuizKind, mut all: Vec<Question>, seed: u64) -> Option<Self> {
+        all.shuffle(&mut Pcg32::seed_from_u64(seed));
+        let turn = |index: usize| {
+            let is_same_lesson = |other: &&Question| other.lesson == all[index].lesson;
+            all[..index].iter().filter(is_same_lesson).count()
+        };
+        let mut order: Vec<usize> = (0..all.len()).collect();
+        order.sort_by_cached_key(|index| turn(*index));
+        order.truncate(MAX_QUESTIONS);
+        (!order.is_empty()).then(|| Self {
+            kind,
+            questions: order.into_iter().map(|index| all[index]).collect(),
+            present: Some(0),
+            answers: Vec::new(),
+        })
+    }
+
+    /// The question that is shown.
+    pub fn question(&self) -> Option<Question> {
+        self.questions.get(self.present?).copied()
+    }
+
+    /// The answer to the question that is shown.
+    pub fn answer(&self) -> Option<&QuizAnswer> {
+        self.answers.get(self.present?)
+    }
+}
+
+/// Puts the answers into a random order, so that remembering the letter of the right one does not help.
+pub fn shuffle_answers(question: &mut PlayedQuestion, seed: u64) {
+    let mut order: Vec<usize> = (0..question.answers.len()).collect();
+    order.shuffle(&mut Pcg32::seed_from_u64(seed));
+    let PlayedQuestion {
+        answers,
+        reasons,
+        right,
+        ..
+    } = question;
+    (*answers, *reasons) = order
+        .iter()
+        .map(|&from| (answers[from].clone(), reasons[from].clone()))
+        .unzip();
+    *right = order.iter().take_while(|&from| from != right).count();
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use glassraft_core::scene::{Scene, ScenePlayer, built_in_scenes};
+
+    use super::*;
+
+    #[test]
+    fn a_dozen_questions_come_from_as_many_lessons_as_possible() {
+        let of_lessons = |count| -> Vec<Question> {
+            let questions = |lesson| (0..3).map(move |step| Question { lesson, step });
+            built_in_scenes().take(count).flat_map(questions).collect()
+        };
+        for seed in 0..20 {
+            for (lessons, questions) in [(1, 3), (5, 12), (12, 12)] {
+                let quiz = Quiz::new(QuizKind::Test, of_lessons(lessons), seed).unwrap();
+                assert_eq!(quiz.questions.len(), questions, "seed {seed}");
+                let first = &quiz.questions[..lessons];
+                let is_asked = |lesson| first.iter().any(|question| question.lesson == lesson);
+                assert!(built_in_scenes().take(lessons).all(is_asked), "seed {seed}");
+            }
+        }
+        assert_eq!(Quiz::new(QuizKind::Test, Vec::new(), 0), None);
+    }
+
+    #[test]
+    fn shuffled_answers_take_every_order_and_keep_their_reasons() {
+        let source = "---\ntitle: T\n---\n\n## Head\n\n```console\nexpect time >= 0s\n```\n\n\
+                      Which?\n\n- [ ] a\n  > not a\n- [x] b\n- [ ] c\n  > not c\n";
+        let mut player = ScenePlayer::new(Scene::parse(source).unwrap()).unwrap();
+        while !player.advance(|| false).unwrap() {}
+        let asked = player.into_played().1.steps.remove(0).question.unwrap();
+        let mut orders = BTreeSet::new();
+        for seed in 0..100 {
+            let mut question = asked.clone();
+            shuffle_answers(&mut question, seed);
+            let answers: Vec<String> = question.answers.iter().map(Text::to_string).collect();
+            assert_eq!(answers[question.right], "b", "seed {seed}");
+            for (answer, reason) in answers.iter().zip(&question.reasons) {
+                let expected = (answer != "b").then(|| format!("not {answer}"));
+                assert_eq!(
+                    reason.as_ref().map(Text::to_string),
+                    expected,
+                    "seed {seed}"
+                );
+            }
+            orders.insert(answers);
+        }
+        assert_eq!(orders.len(), 6);
+    }
+}

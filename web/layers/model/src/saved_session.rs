@@ -1,0 +1,172 @@
+//! Sessions in the browser's database, as lists and messages show them.
+
+use std::rc::Rc;
+
+use glassraft_core::share::{self, ReadError, SessionError, scenario};
+use serde::{Deserialize, Serialize};
+
+use super::Speed;
+use super::file_error::FileError;
+use super::task::{TaskOwner, TaskToOpen};
+
+/// The maximum number of sessions with a name.
+pub const MAX_NAMED: usize = 50;
+
+/// The maximum number of runs without a name; the oldest is deleted first.
+pub const MAX_UNNAMED: usize = 8;
+
+/// The maximum size of a session: that of a file, so that each can be exported.
+pub const MAX_BYTES: usize = scenario::MAX_FILE_BYTES;
+
+/// The maximum length of a session's name.
+pub const MAX_SESSION_NAME_CHARS: usize = 40;
+
+/// When a session was saved, in ms since the Unix epoch.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct SavedAt(pub u64);
+
+/// A saved session in a list. Its field names are stored in the database, so they must not change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SessionSummary {
+    /// Its key in the database.
+    pub id: String,
+    /// The name that the user gave it; `None` if it was saved automatically.
+    pub name: Option<String>,
+    /// When it was saved.
+    pub saved_at: SavedAt,
+    /// The number of nodes at the start of its run.
+    pub nodes: u64,
+    /// The number of events in its active branch.
+    pub events: u64,
+    /// The number of branches.
+    pub branches: u64,
+    /// The number of user actions in its active branch.
+    pub actions: u64,
+    /// How many of them the page has taken itself, before the user did anything.
+    #[serde(default)]
+    pub prepared: u64,
+    /// The fragment of the page's address.
+    pub fragment: String,
+    /// Whose run it is, if the fragment names a task.
+    #[serde(default)]
+    pub task_owner: TaskOwner,
+    /// Whether it was playing.
+    pub playing: bool,
+    /// The playback speed, by its name.
+    pub speed: String,
+}
+
+impl SessionSummary {
+    /// The summary of a session that was saved at this time, still without id and name.
+    pub fn new(session: &share::Session, saved_at: SavedAt) -> Self {
+        let active = session.branches.active_branch();
+        Self {
+            saved_at,
+            nodes: u64::from(session.branches.setup.nodes),
+            events: active.map_or(0, |active| active.branch.head.events),
+            branches: session.branches.branches.len() as u64,
+            actions: active.map_or(0, |active| active.actions.len() as u64),
+            ..Self::default()
+        }
+    }
+
+    /// Whether the user did anything in it. If not, it may be overwritten.
+    pub fn has_changes(&self) -> bool {
+        self.actions > self.prepared || self.branches > 1
+    }
+
+    /// The task that was open.
+    pub fn task(&self) -> Option<TaskToOpen> {
+        TaskToOpen::of(&self.fragment, self.task_owner)
+    }
+
+    /// The playback speed; `None` if this version does not know it.
+    pub fn speed(&self) -> Option<Speed> {
+        let mut speeds = Speed::ALL.into_iter();
+        speeds.find(|speed| speed.name() == self.speed)
+    }
+}
+
+/// All saved sessions.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SessionList {
+    /// Newest first.
+    pub sessions: Vec<SessionSummary>,
+    /// The number of entries that cannot be read. They stay in the database.
+    pub damaged: usize,
+}
+
+/// A saved session that is to be opened.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SessionToOpen {
+    /// Its content.
+    pub session: share::Session,
+    /// The id under which it is saved from now on; `None` for a new one.
+    pub id: Option<String>,
+    /// Whether it plays.
+    pub playing: bool,
+    /// The playback speed; `None` for the current one.
+    pub speed: Option<Speed>,
+    /// How many of its first actions are the page's own.
+    pub prepared: u64,
+    pub task: Option<TaskToOpen>,
+}
+
+impl From<share::Session> for SessionToOpen {
+    /// A session from a file becomes a new one. It plays unless the file names a moment.
+    fn from(session: share::Session) -> Self {
+        Self {
+            playing: session.shown.is_none(),
+            session,
+            id: None,
+            speed: None,
+            prepared: 0,
+            task: None,
+        }
+    }
+}
+
+/// The outcome of the last operation in the dialog of saved sessions.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SessionMessage {
+    /// The session was saved under this name.
+    Saved(String),
+    /// A session was imported under this name.
+    Imported(String),
+    /// A session of this name exists, and can be replaced.
+    Exists(SessionSummary),
+    /// A session was deleted. Its text is kept for an undo.
+    Deleted(SessionSummary, Rc<str>),
+    /// The operation failed.
+    Failed(StorageError),
+}
+
+/// Why a session cannot be saved or read. What the database holds stays unchanged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum StorageError {
+    /// The browser has no database for this page: a private window, or blocked storage.
+    Unavailable,
+    /// The browser's storage quota is used up.
+    Full,
+    /// The session has this many bytes, more than [`MAX_BYTES`].
+    TooLarge(usize),
+    /// The session exceeds a limit of session files.
+    ExceedsLimits(SessionError),
+    /// There are [`MAX_NAMED`] sessions already.
+    TooMany,
+    /// Another session has this name.
+    NameTaken(String),
+    /// The session was deleted meanwhile.
+    NotFound,
+    /// The saved text is no valid session.
+    Damaged(SessionError),
+    /// The saved value is not a text.
+    NotText,
+    /// The imported file holds no session.
+    File(ReadError),
+    /// The imported file gives no text.
+    Unreadable(FileError),
+    /// Any other error of the database, in its own words.
+    Browser(String),
+}

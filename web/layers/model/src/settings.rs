@@ -1,0 +1,116 @@
+//! Settings of the user: speed, theme, voice.
+
+/// How long a message flies while the run plays. Time passes faster while nothing happens.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Speed {
+    /// 8 s: slow enough to talk while a message is under way.
+    Slowest,
+    /// 4 s.
+    Slow,
+    /// 2 s.
+    #[default]
+    Middle,
+    /// 0.8 s.
+    Fast,
+    /// 0.3 s.
+    Fastest,
+    /// As fast as the machine allows.
+    Max,
+}
+
+impl Speed {
+    /// From slow to fast.
+    pub const ALL: [Self; 6] = [
+        Self::Slowest,
+        Self::Slow,
+        Self::Middle,
+        Self::Fast,
+        Self::Fastest,
+        Self::Max,
+    ];
+
+    /// The flight of a message, in ms; `None` for the maximum.
+    pub fn flight_ms(self) -> Option<f64> {
+        match self {
+            Self::Slowest => Some(8_000.0),
+            Self::Slow => Some(4_000.0),
+            Self::Middle => Some(2_000.0),
+            Self::Fast => Some(800.0),
+            Self::Fastest => Some(300.0),
+            Self::Max => None,
+        }
+    }
+
+    /// The name in saved sessions. The numbers are left from a time when a speed was a factor.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Slowest => "speed-0.0625",
+            Self::Slow => "speed-0.25",
+            Self::Middle => "speed-1",
+            Self::Fast => "speed-2",
+            Self::Fastest => "speed-4",
+            Self::Max => "speed-max",
+        }
+    }
+
+    /// Its place in [`Self::ALL`].
+    pub fn place(self) -> usize {
+        let place = Self::ALL.iter().position(|speed| *speed == self);
+        place.unwrap_or(0)
+    }
+
+    /// The speed `steps` faster (or slower, if negative), within the range.
+    pub fn shifted(self, steps: isize) -> Self {
+        let shifted = self.place().saturating_add_signed(steps);
+        Self::ALL[shifted.min(Self::ALL.len() - 1)]
+    }
+}
+
+/// The colour theme.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Theme {
+    /// The system's preference.
+    #[default]
+    Auto,
+    /// Light.
+    Light,
+    /// Dark.
+    Dark,
+}
+
+impl Theme {
+    /// In the order of the page.
+    pub const ALL: [Self; 3] = [Self::Auto, Self::Light, Self::Dark];
+
+    /// The name in the document and in local storage.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Auto => "auto",
+            Self::Light => "light",
+            Self::Dark => "dark",
+        }
+    }
+}
+
+/// The voice of the narration.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Voice {
+    /// The terms of Raft and etcd.
+    #[default]
+    Technical,
+    /// The story of a library with a head librarian, assistants, cards and a catalog.
+    Library,
+}
+
+impl Voice {
+    /// In the order of the page.
+    pub const ALL: [Self; 2] = [Self::Technical, Self::Library];
+
+    /// The name in local storage.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Technical => "technical",
+            Self::Library => "library",
+        }
+    }
+}

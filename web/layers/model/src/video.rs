@@ -1,0 +1,95 @@
+//! What a video or a handout is about, and how a video is saved.
+
+use glassraft_core::base::{Micros, NodeId};
+
+/// The part of a run that is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum VideoSubject {
+    /// The last write that began.
+    Write,
+    /// The last election that began.
+    Election,
+    /// The last seconds.
+    Recent,
+    /// The scene that is open.
+    Lesson,
+}
+
+impl VideoSubject {
+    /// In the order of the page.
+    pub const ALL: [Self; 4] = [Self::Write, Self::Election, Self::Recent, Self::Lesson];
+
+    /// The name in files, and for tests.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Write => "write",
+            Self::Election => "election",
+            Self::Recent => "seconds",
+            Self::Lesson => "lesson",
+        }
+    }
+}
+
+/// What has happened at a moment at which a video stands still.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepName {
+    /// The leader has the write.
+    Logged,
+    /// This many nodes have it, and no majority.
+    Copies(usize),
+    /// This many nodes have it, and they are a majority.
+    Majority(usize),
+    Committed,
+    /// This many catalogs have its result.
+    Applied(usize),
+    /// Its client has heard no OK.
+    Failed,
+    /// What leads to an election, or interrupts a write.
+    Fault,
+    Asks(NodeId),
+    Votes(NodeId),
+    Refuses(NodeId),
+    Leads(NodeId),
+    /// Any other moment.
+    Time(Micros),
+    /// A pause in the step of a lesson with this index.
+    Lesson(usize),
+    /// The question of the step before, which the next one answers.
+    Question,
+    /// The sentence with which a lesson ends.
+    Remember,
+}
+
+/// The kind of a video's file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum VideoFormat {
+    Gif,
+    Mp4,
+    WebM,
+    /// A PNG picture of each step, in one archive.
+    Pictures,
+}
+
+impl VideoFormat {
+    /// In the order of the page.
+    pub const ALL: [Self; 4] = [Self::Gif, Self::Mp4, Self::WebM, Self::Pictures];
+
+    /// The end of the file's name.
+    pub fn extension(self) -> &'static str {
+        match self {
+            Self::Gif => "gif",
+            Self::Mp4 => "mp4",
+            Self::WebM => "webm",
+            Self::Pictures => "zip",
+        }
+    }
+
+    pub fn media_type(self) -> &'static str {
+        match self {
+            Self::Gif => "image/gif",
+            Self::Mp4 => "video/mp4",
+            Self::WebM => "video/webm",
+            Self::Pictures => "application/zip",
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! How the cluster is.
+
+use glassraft_core::base::NodeId;
+use glassraft_core::narration::{Sentence, Situation};
+use glassraft_core::world::{Action, SystemKind};
+
+use crate::model::Voice;
+use crate::servers;
+use crate::shared::value;
+use crate::texts::{Phrase, elections, phrase, situations};
+
+/// The sentence of a moment at which nothing happens.
+pub(super) fn quiet(voice: Voice, situation: &Situation) -> Phrase {
+    match *situation {
+        Situation::Same {
+            leader,
+            up: 1,
+            of: 1,
+            ..
+        } => situations::only_node(voice, leader),
+        Situation::Same {
+            leader,
+            up,
+            of,
+            is_empty,
+        } => {
+            let catalogs = match (up, is_empty) {
+                (1, true) => situations::only_catalog_is_empty(voice).into(),
+                (1, false) => situations::no_other_node(voice).into(),
+                (_, true) if up == of => situations::all_are_empty(voice, up),
+                (_, true) => situations::running_are_empty(voice, up),
+                (_, false) if up == of => situations::all_are_same(voice, up),
+                (_, false) => situations::running_are_same(voice, up),
+            };
+            situations::leads(voice, leader).then(catalogs)
+        }
+        Situation::NoLeader => situations::no_leader(voice).into(),
+        _ => addition(voice, situation, None).unwrap_or_default(),
+    }
+}
+
+/// What a sentence leaves open about the rest of the cluster. `has_pre_vote` is whether nodes ask before an election.
+pub fn after(
+    system: SystemKind,
+    sentence: &Sentence,
+    situation: &Situation,
+    has_pre_vote: bool,
+) -> Option<Phrase> {
+    // What is wrong is told in the terms of Raft in either voice.
+    let voice = Voice::Technical;
+    let about = match sentence {
+        Sentence::SteppedDown {
+            was_followed: true, ..
+        } if system == SystemKind::Etcd && !has_pre_vote => {
+            return Some(elections::pre_vote_prevents(voice));
+        }
+        Sentence::Crashed { node, .. } | Sentence::Halted { node, .. } => Some(*node),
+        Sentence::Acted { action } => match &**action {
+            Action::Pause { node } => Some(*node),
+            Action::Partition { .. } | Action::Heal => None,
+            _ => return None,
+        },
+        Sentence::SteppedDown { .. } | Sentence::LostQuorum { .. }
+            if matches!(situation, Situation::NoMajority { .. }) =>
+        {
+            None
+        }
+        _ => return None,
+    };
+    match system {
+        SystemKind::Etcd => addition(voice, situation, about),
+        _ => servers::addition(system, situation),
+    }
+}
+
+/// A sentence about what is wrong. `about` is the node of the sentence before.
+fn addition(voice: Voice, situation: &Situation, about: Option<NodeId>) -> Option<Phrase> {
+    Some(match situation {
+        Situation::NoMajority { up, all_vote } => {
+            let running = if *all_vote {
+                phrase!(situations::NodesRun, voice, all = up.of, count = up.count)
+            } else {
+                phrase!(situations::VotersRun, voice, all = up.of, count = up.count)
+            };
+            running.then(situations::no_commit(voice))
+        }
+        Situation::PausedLeader { leader } => situations::paused_leader(voice, *leader),
+        Situation::Unheard { leader } => situations::unheard_leader(voice, *leader),
+        Situation::OldLeader { old, new } => {
+            phrase!(situations::OldLeader, voice, old = *old, new = *new)
+        }
+        Situation::Behind { nodes, value: old } => match (&nodes[..], old) {
+            ([node], Some(old)) if about == Some(*node) => {
+                situations::its_catalog_has(voice, value(old))
+            }
+            ([node], None) if about == Some(*node) => situations::its_catalog_lacks(voice).into(),
+            ([node], Some(old)) => phrase!(
+                situations::CatalogHas,
+                voice,
+                node = *node,
+                value = value(old)
+            ),
+            ([node], None) => situations::catalog_lacks(voice, *node),
+            (nodes, Some(old)) => phrase!(
+                situations::CatalogsHave,
+                voice,
+                count = nodes.len(),
+                value = value(old)
+            ),
+            (nodes, None) => situations::catalogs_lack(voice, nodes.len()),
+        },
+        Situation::NoLeader | Situation::Same { .. } => return None,
+    })
+}

@@ -48,16 +48,7 @@ impl Server {
         }
     }
 
-    /// Whether a reset can move the moment at which the election timer expires.
-    pub(crate) fn can_move_timer(&self) -> bool {
-        let timer = &self.timer;
-        let is_drawn = timer
-            .timeout
-            .is_some_and(|(term, _)| term == self.raft.term());
-        self.timer_runs() && (timer.elapsed > 0 || timer.deadline.is_some() || !is_drawn)
-    }
-
-    fn timer_runs(&self) -> bool {
+    pub(crate) fn timer_runs(&self) -> bool {
         let settings = changes::timer_settings(self.machine.settings, self.raft.role());
         if self.is_leader() {
             settings.sending()

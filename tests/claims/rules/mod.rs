@@ -279,6 +279,22 @@ fn each_step_of_a_node_that_breaks_a_rule_is_explained() {
     verdicts.conclude("Broken rules");
 }
 
+/// The changes that no step of the next test has to report.
+const UNREACHED: [RuleChange; 10] = [
+    // These act between the steps of Raft, or in the state machine.
+    RuleChange::NoDuplicateFilter,
+    RuleChange::FilterOnArrival,
+    RuleChange::ReadLocally,
+    RuleChange::ReadAtLeader,
+    RuleChange::StandOnlyAsMember,
+    RuleChange::NumberAtLeader,
+    RuleChange::ForgetSessions,
+    // No step of these runs comes to them.
+    RuleChange::IgnoreNewLeader,
+    RuleChange::LowerCommitIndex,
+    RuleChange::IgnoreSnapshotReply,
+];
+
 /// A step that no change is said to have touched must hold by Figure 2, so a change cannot go untold.
 #[test]
 fn each_step_of_a_node_with_a_changed_rule_is_explained() {
@@ -299,7 +315,12 @@ fn each_step_of_a_node_with_a_changed_rule_is_explained() {
         );
     }
     verdicts.conclude("Changed rules");
-    assert!(verdicts.changes.iter().count() > 40, "{}", verdicts.changes);
+    for change in all.iter().filter(|it| !UNREACHED.contains(it)) {
+        assert!(
+            verdicts.changes.contains(*change),
+            "no node has reported {change}"
+        );
+    }
 }
 
 #[test]

@@ -50,7 +50,7 @@ impl Server {
         };
         decision.resets_timer &= !(settings.breaks(KeepTimerOnVote) && asks_for_vote);
         // A deposed leader starts its timer in any case.
-        let is_extra_reset = !decision.resets_timer && !had_led && self.can_move_timer();
+        let is_extra_reset = !decision.resets_timer && !had_led && self.timer_runs();
         for (change, applies) in [
             (ResetTimerOnAnyMessage, from != self.machine.node),
             (ResetTimerOnRefusedVote, asks_for_vote),

@@ -10,8 +10,8 @@ use glassraft_explore::{Bounds, Budget, Ending, Question, Search, unseen, untime
 use glassraft_lessons::harm::Searched;
 use glassraft_sample::{is_full, report, sample};
 
-/// The bounds of [`Searched::fingerprint`] for a change to Figure 2.
-const FINGERPRINT: Bounds = Bounds {
+/// The bounds for two changes to Figure 2.
+const PAIRS: Bounds = Bounds {
     terms: 2,
     ..Searched::BOUNDS
 };
@@ -65,22 +65,69 @@ fn safe_states(changes: &[RuleChange], bounds: Bounds) -> u64 {
     outcome.states
 }
 
+/// The [`Searched::fingerprint`] of nodes with these changes, for a large search within these bounds. One search that
+/// told all changes apart would take seconds, so each of these is large in only some respects.
+fn fingerprint(changes: &[RuleChange], large: Bounds) -> u64 {
+    let searches: &[_] = if large.reconfigurations > 0 {
+        &[(2, 2, 2, 0, None), (3, 1, 1, 0, None)]
+    } else if large.snapshots > 0 {
+        &[(2, 2, 2, 1, None), (3, 1, 2, 0, None)]
+    } else {
+        &[
+            (3, 2, 1, 0, None),
+            (2, 2, 2, 1, None),
+            (2, 3, 1, 0, None),
+            // New nodes need many steps before a shorter log is more up-to-date than a longer one.
+            (3, 3, 2, 0, Some("11 2 2")),
+        ]
+    };
+    let counts = searches
+        .iter()
+        .map(|&(nodes, terms, entries, messages, table)| {
+            let bounds = Bounds {
+                nodes,
+                terms,
+                entries,
+                messages,
+                ..large
+            };
+            let mut question = Searched::question(changes.iter().copied().collect(), bounds);
+            if let Some(logs) = table {
+                question.table = Some(logs.parse().unwrap());
+            }
+            let outcome = Search::new(&question, Budget::default()).unwrap().finish();
+            assert_eq!(outcome.ending, Ending::Exhausted, "{changes:?}, {bounds}");
+            outcome.states
+        });
+    counts.sum()
+}
+
+/// A change that had ceased to act would otherwise keep its figures. Only one that has as many states as correct Raft in the
+/// large search too, as changes of timing do, may share its fingerprint.
+#[test]
+fn the_fingerprints_tell_the_changes_from_correct_raft() {
+    let (safe, usual) = (safe_changes(), fingerprint(&[], Searched::BOUNDS));
+    for change in safe.iter() {
+        let (known, bounds) = (Searched::of(change).unwrap(), Searched::bounds(change));
+        let correct = if bounds == Searched::BOUNDS {
+            usual
+        } else {
+            fingerprint(&[], bounds)
+        };
+        let is_invisible = untimed(safe)
+            .iter()
+            .any(|other| Searched::of(other).unwrap().states == known.states);
+        assert_eq!(known.fingerprint == correct, is_invisible, "{change}");
+    }
+}
+
 /// The large search is repeated in a full run, and for a new or changed fingerprint when the figures are renewed.
 #[test]
 fn the_numbers_of_states_are_those_of_a_search() {
     let safe = safe_changes();
     let correct = LazyCell::new(|| safe_states(&[], Searched::BOUNDS));
-    let correct_fingerprint = LazyCell::new(|| safe_states(&[], FINGERPRINT));
-    let small = |change| {
-        let bounds = Searched::bounds(change);
-        safe_states(
-            &[change],
-            Bounds {
-                terms: bounds.terms - 1,
-                ..bounds
-            },
-        )
-    };
+    let correct_fingerprint = LazyCell::new(|| fingerprint(&[], Searched::BOUNDS));
+    let small = |change| fingerprint(&[change], Searched::bounds(change));
     let large = |change, fingerprint| match Searched::of(change) {
         Some(known) if known.fingerprint == fingerprint && !is_full() => known.states,
         _ if untimed(safe).contains(change) && Searched::bounds(change) == Searched::BOUNDS => {
@@ -106,7 +153,7 @@ fn the_numbers_of_states_are_those_of_a_search() {
             "{change}\n{HEADING}"
         );
     }
-    for change in sample(2, safe.iter()) {
+    for change in safe.iter() {
         let (known, fingerprint) = (Searched::of(change).unwrap(), small(change));
         assert_eq!(known.fingerprint, fingerprint, "{change}\n{HEADING}");
         if is_full() {
@@ -139,12 +186,12 @@ fn two_safe_changes_are_safe_together() {
                     reconfigurations,
                     snapshots,
                     messages: 0,
-                    ..FINGERPRINT
+                    ..PAIRS
                 },
             );
             continue;
         }
-        safe_states(&pair, FINGERPRINT);
+        safe_states(&pair, PAIRS);
         // The search for this change begins with an entry, and needs room for a new one.
         let entries =
             FIGURE_8.entries + u64::from(pair.contains(&RuleChange::VoteForBetterLogOnly));

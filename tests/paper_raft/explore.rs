@@ -123,10 +123,25 @@ fn known_violations_are_rediscovered() {
     }
 }
 
+/// Each of these needs more than 10,000 states even from its table, so a normal run may only play its script.
+const SLOW_FROM_TABLE: [RuleChange; 9] = [
+    RuleChange::MatchFromNextIndex,
+    RuleChange::CountOldAcknowledgements,
+    RuleChange::UseCommittedConfiguration,
+    RuleChange::KeepOverwrittenConfiguration,
+    RuleChange::ChangeBeforeOwnCommit,
+    RuleChange::OverlapChanges,
+    RuleChange::SnapshotWithoutConfiguration,
+    RuleChange::CommitMostFrequent,
+    RuleChange::KeepMatchIndex,
+];
+
 /// From the table of each known run, the search finds a violation of the very property that the verdict names.
 #[test]
 fn the_property_of_each_verdict_is_violated_from_its_table() {
-    for (change, property) in sample(8, unsafe_changes()) {
+    let (slow, quick): (Vec<_>, Vec<_>) =
+        unsafe_changes().partition(|(change, _)| SLOW_FROM_TABLE.contains(change));
+    for (change, property) in quick.into_iter().chain(sample(1, slow)) {
         let mut asked = around_known_run(change).unwrap();
         asked.goal = Goal::read(&format!("{} is violated", property.name())).ok();
         asked.bounds.messages = 2;

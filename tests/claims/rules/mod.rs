@@ -32,6 +32,7 @@ use glassraft_core::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
 use glassraft_core::systems::raft::{RuleChange, RuleChanges};
 use glassraft_core::trace::{Frame, RaftStepTracker, Run};
 use glassraft_core::world::{EventId, MessageKind, SystemKind};
+use glassraft_sample::sample_with;
 
 use crate::session::Store;
 use crate::ui::headline;
@@ -171,7 +172,9 @@ fn each_step_of_etcd_is_explained_and_each_rule_is_met() {
 #[test]
 fn each_step_of_further_random_runs_is_explained() {
     let mut verdicts = Verdicts::default();
-    for seed in sampled_seeds(3, 12..100) {
+    // The sentences of these two seeds were once too long.
+    let own = || sample_with(&[41, 75], 3, 12..100);
+    for seed in super::given_seeds().map_or_else(own, Vec::from_iter) {
         for system in [SystemKind::Etcd, SystemKind::Consul, SystemKind::Raft] {
             verdicts.judge_run(
                 &runs::soaked(system, seed, None),

@@ -135,7 +135,10 @@ impl Lab {
 
     /// The line and the rule of each departure.
     pub(super) fn departures(&self) -> Vec<(usize, &'static str)> {
-        let verdict = super::judge(&self.text());
+        let verdict = read(self.text().as_bytes(), &[])
+            .expect("the trace is valid")
+            .tests[0]
+            .judge();
         let found = verdict.departures.iter();
         found.map(|of| (of.line as usize, of.rule.name())).collect()
     }

@@ -2,7 +2,7 @@
 
 use glassraft_diagnosis::{Rule, Test, is_trace};
 use glassraft_sample::{sample, seed, shuffled};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::by_hand::{Lab, read};
 

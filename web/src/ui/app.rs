@@ -17,6 +17,7 @@ use crate::texts;
 use crate::ui::assignment::AssignmentPage;
 use crate::ui::changes::{AllChanges, ChangeAlone, ChangePage};
 use crate::ui::class::{ForPhones, Join};
+use crate::ui::dated;
 use crate::ui::drawer::Drawer;
 use crate::ui::exam::ExamPage;
 use crate::ui::explore::ExplorePage;
@@ -36,7 +37,6 @@ use crate::ui::trace::TracePage;
 use crate::ui::views::is_mesh;
 use crate::ui::what_if::{AnswersPanel, TableEditor, TableWithAnswers};
 use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
-use crate::words;
 
 use super::attached::Attached;
 use super::embedded::Embedded;
@@ -284,7 +284,7 @@ fn NoticeBar() -> Html {
         };
         html! {
             <div class="notice" role="alert">
-                <p data-testid="notice">{ phrase_html(&words::notice(&notice)) }</p>
+                <p data-testid="notice">{ phrase_html(&dated::notice(&notice)) }</p>
                 if let Some((test_id, label, command)) = offer { <button type="button" data-testid={test_id} onclick={store.on_click(command)}>{ label }</button> }
                 <button type="button" onclick={store.on_click(SessionCommand::DismissNotice)}>{ texts::common::dismiss() }</button>
             </div>

@@ -17,6 +17,7 @@ mod branches;
 mod changes;
 mod class;
 mod console;
+mod dated;
 mod drawer;
 mod embedded;
 mod entries;

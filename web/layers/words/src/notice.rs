@@ -1,11 +1,12 @@
 //! Notices above the page.
 
-use crate::model::{CommandError, FileError, MAX_FILE_MIB, Notice};
+use crate::model::{CommandError, FileError, MAX_FILE_MIB, Notice, SavedAt};
 use crate::promises;
-use crate::sessions::{error as storage_error, when};
+use crate::sessions::error as storage_error;
 use crate::texts::{self, Phrase, phrase};
 
-pub fn notice(notice: &Notice) -> Phrase {
+/// `when` formats a date, which only the browser can do.
+pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
     match notice {
         Notice::BadLink(error) => texts::notice::bad_link(error.to_string()),
         Notice::IgnoredLink(error) => texts::notice::ignored_link(error.to_string()),

@@ -14,6 +14,7 @@ use crate::model::{
 };
 use crate::session::use_store;
 use crate::texts::{self, phrase};
+use crate::ui::dated::when;
 use crate::ui::widgets::{Button, Dialog, FileButton, OnFile, callback};
 use crate::words;
 
@@ -129,7 +130,7 @@ fn message_line(message: Option<&SessionMessage>, actions: &SessionActions) -> H
     };
     let has_failed = matches!(message, Some(SessionMessage::Failed(_)));
     let text = message.map(|message| {
-        html! { <p data-testid="session-told" class={classes!(has_failed.then_some("problem"))}>{ words::sessions::message(message, rows::when).text() }</p> }
+        html! { <p data-testid="session-told" class={classes!(has_failed.then_some("problem"))}>{ words::sessions::message(message, when).text() }</p> }
     });
     html! { <div class="session-message" role="status">{ text }{ button }</div> }
 }

@@ -3,9 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::browser;
-use crate::model::{MAX_SESSION_NAME_CHARS, SavedAt, SessionSummary};
+use crate::model::{MAX_SESSION_NAME_CHARS, SessionSummary};
 use crate::texts::{self, phrase};
+use crate::ui::dated::when;
 
 use super::actions::SessionActions;
 
@@ -92,8 +92,4 @@ pub(super) fn typed_name(event: &Event) -> Option<String> {
     let input = event.target_dyn_into::<HtmlInputElement>()?;
     let name = input.value().trim().to_owned();
     (!name.is_empty()).then_some(name)
-}
-
-pub(super) fn when(saved_at: SavedAt) -> String {
-    browser::format_date(texts::sessions::language(), saved_at.0)
 }

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use crate::model::{FileError, Item, Notice};
 use crate::texts;
+use crate::ui::dated;
 use crate::ui::widgets::{FileButton, OnFile, PtrEq, Select};
-use crate::words;
 
 use super::marks::Marks;
 use super::roster::RosterInput;
@@ -41,7 +41,7 @@ pub(crate) fn Homework() -> Html {
                 <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()} accept=".md,text/markdown" on_file={open_task} />
             </RosterInput>
             if let Some(error) = *problem {
-                <p class="problem" role="alert">{ words::notice(&Notice::UnreadableFile(error)).text() }</p>
+                <p class="problem" role="alert">{ dated::notice(&Notice::UnreadableFile(error)).text() }</p>
             }
             if let Some(roster) = (*class).clone().map(PtrEq) { <Marks {roster} task={(*task).clone()} /> }
         </div>

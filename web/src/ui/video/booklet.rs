@@ -12,6 +12,7 @@ use crate::browser;
 use crate::model::{CommandError, Item, Notice, Plan};
 use crate::session::{Store, Studio, use_store};
 use crate::texts;
+use crate::ui::dated;
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::slide::SlideTexts;
 use crate::ui::widgets::{PtrEq, phrase_html};
@@ -75,7 +76,7 @@ async fn print(store: &Store, part: Part) -> Result<Printed, String> {
 }
 
 async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
-    let told = |error| words::notice(&Notice::CommandFailed(error)).text();
+    let told = |error| dated::notice(&Notice::CommandFailed(error)).text();
     let staged = Staging::of(part).map_err(|error| told(CommandError::Lecture(error)))?;
     let Some(staging) = staged else {
         return Ok(Callback::from(|_| Html::default()));

@@ -10,11 +10,11 @@ use crate::model::Notice;
 use crate::session::{Shot, Store, Studio, View};
 use crate::texts;
 use crate::texts::Phrase;
+use crate::ui::dated;
 use crate::ui::headline::headline;
 use crate::ui::rules::{DecidingRule, has_rule_line};
 use crate::ui::views::{BarePicture, DisplayKind, text_em};
 use crate::ui::widgets::px;
-use crate::words;
 
 use super::lines::{LEADING, Span, fit};
 
@@ -66,7 +66,7 @@ pub(super) fn video_size(width: u16) -> (u16, u16) {
 impl Picture {
     pub(super) async fn draw(studio: &Studio, shot: &Shot, look: Look) -> Result<Self, JsValue> {
         let store = studio.show(shot).map_err(|error| {
-            let notice = words::notice(&Notice::CommandFailed(error));
+            let notice = dated::notice(&Notice::CommandFailed(error));
             JsValue::from(notice.text())
         })?;
         let view = store.view();

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::model::{Notice, VideoSubject};
 use crate::session::{SessionCommand, Studio, Video, use_store};
 use crate::texts::{Phrase, video};
+use crate::ui::dated;
 use crate::ui::widgets::PtrEq;
 use crate::words;
 
@@ -35,7 +36,7 @@ pub(super) fn use_studio() -> Result<PtrEq<Studio>, String> {
             match Studio::open(&store, &is_wanted).await {
                 Ok(Some(opened)) => set.set(Ok(PtrEq(Rc::new(opened)))),
                 Ok(None) => {}
-                Err(error) => set.set(Err(words::notice(&Notice::CommandFailed(error)).text())),
+                Err(error) => set.set(Err(dated::notice(&Notice::CommandFailed(error)).text())),
             }
         });
         move || is_open.set(false)

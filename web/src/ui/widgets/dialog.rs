@@ -6,7 +6,7 @@ use crate::browser::{is_closed_by_user, use_modal};
 use crate::model::Notice;
 use crate::session::use_view;
 use crate::texts;
-use crate::words;
+use crate::ui::dated;
 
 use super::button::Button;
 use super::phrase::phrase_html;
@@ -45,7 +45,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
     });
     let title_id = format!("{}-title", props.test_id);
     let alert = notice.map(|notice: std::rc::Rc<Notice>| {
-        html! { <p class="problem" role="alert">{ phrase_html(&words::notice(&notice)) }</p> }
+        html! { <p class="problem" role="alert">{ phrase_html(&dated::notice(&notice)) }</p> }
     });
     html! {
         <dialog ref={dialog} {onclose}

@@ -13,10 +13,10 @@ use glassraft_core::world::{
 };
 
 use crate::model::{Figure, Voice};
+use crate::promises;
 use crate::raft::{Rule, entries, explain};
 use crate::texts::{Phrase, Piece, changes, duration, events, list, phrase, raft_rules, what_if};
 use crate::what_if::StoryPanel;
-use crate::{self, promises};
 
 use super::verdict::{client_rule, damage, description, rule_of};
 
@@ -276,7 +276,7 @@ impl Told<'_> {
             }
             _ => {
                 let action = Rc::clone(action);
-                words::sentence(
+                crate::sentence(
                     Voice::Technical,
                     SystemKind::Raft,
                     &Sentence::Acted { action },

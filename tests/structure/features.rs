@@ -7,8 +7,19 @@ use serde_json::Value;
 
 use super::sources::root;
 
-/// Each library that `cargo test` compiles with these options, as its package and its features.
-fn libraries(options: &[&str]) -> BTreeSet<(String, String)> {
+/// How cargo compiles a package.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Compilation {
+    package: String,
+    features: String,
+    /// Whether this use is by a macro or a build script, whose features cargo resolves separately.
+    is_for_build: bool,
+    /// Whether programs contain it, in which case it gets their link-time settings.
+    is_linked: bool,
+}
+
+/// What `cargo test` compiles with these options.
+fn compilations(options: &[&str]) -> BTreeSet<Compilation> {
     // The graph is an unstable feature. This call builds nothing, so no build script sees the variable.
     let output = Command::new(env!("CARGO"))
         .args(["test", "--locked", "-Zunstable-options", "--unit-graph"])
@@ -19,30 +30,54 @@ fn libraries(options: &[&str]) -> BTreeSet<(String, String)> {
         .expect("cargo starts");
     let graph: Value = serde_json::from_slice(&output.stdout)
         .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)));
-    let units = graph["units"].as_array().expect("a graph has units");
-    let described = |unit: &Value| (unit["pkg_id"].to_string(), unit["features"].to_string());
-    units.iter().map(described).collect()
+    let mut uses = BTreeSet::new();
+    for index in graph["roots"].as_array().expect("a graph has roots") {
+        visit(&graph["units"], index, false, &mut uses);
+    }
+    let described = |&(index, is_for_build): &(usize, bool)| Compilation {
+        package: graph["units"][index]["pkg_id"].to_string(),
+        features: graph["units"][index]["features"].to_string(),
+        is_for_build,
+        is_linked: uses.contains(&(index, false)),
+    };
+    let is_library =
+        |(index, _): &&(usize, bool)| graph["units"][index]["target"]["kind"][0] != "custom-build";
+    uses.iter().filter(is_library).map(described).collect()
+}
+
+/// Adds a unit and all its dependencies to `uses`, each with whether a macro or a build script leads to it.
+fn visit(units: &Value, number: &Value, is_below_build: bool, uses: &mut BTreeSet<(usize, bool)>) {
+    let index: usize = serde_json::from_value(number.clone()).expect("it is an index");
+    let kind = &units[index]["target"]["kind"][0];
+    let is_for_build = is_below_build || kind == "proc-macro" || kind == "custom-build";
+    if uses.insert((index, is_for_build)) {
+        for used in units[index]["dependencies"]
+            .as_array()
+            .into_iter()
+            .flatten()
+        {
+            visit(units, &used["index"], is_for_build, uses);
+        }
+    }
 }
 
 #[test]
 fn the_workspace_reuses_what_cargo_test_has_built() {
-    let whole = libraries(&["--workspace"]);
-    for (package, features) in libraries(&[]) {
-        let same = whole.iter().filter(|(other, _)| *other == package);
-        let wanted = Vec::from_iter(same.map(|(_, theirs)| theirs));
+    let whole = compilations(&["--workspace"]);
+    for plain in compilations(&[]) {
+        let same = Vec::from_iter(whole.iter().filter(|other| other.package == plain.package));
         assert!(
-            wanted.contains(&&features),
-            "{package} has {features} in `cargo test`, but {wanted:?} in the workspace; \
-             add the difference to tests/features/Cargo.toml"
+            same.contains(&&plain),
+            "`cargo test` has {plain:#?}, but the workspace {same:#?}; add the difference to tests/features/Cargo.toml"
         );
     }
 }
 
 #[test]
 fn cargo_test_needs_no_compiler_for_protobuf_or_c() {
-    let (plain, whole) = (libraries(&[]), libraries(&["--workspace"]));
+    let (plain, whole) = (compilations(&[]), compilations(&["--workspace"]));
     for caller in ["#prost-build@", "#cc@"] {
-        let is_caller = |(package, _): &(String, String)| package.contains(caller);
+        let is_caller = |compiled: &Compilation| compiled.package.contains(caller);
         assert!(whole.iter().any(is_caller), "{caller} has another name");
         assert!(!plain.iter().any(is_caller), "`cargo test` builds {caller}");
     }

@@ -41,11 +41,12 @@ pub(crate) fn play_on(
 
 #[test]
 fn every_step_of_every_scene_holds_for_any_seed() {
+    let sampled = glassraft_sample::sample(4, CHECKED_SEEDS);
     std::thread::scope(|threads| {
         for scene in built_in_scenes() {
             threads.spawn(|| {
                 let parsed = Scene::parse(scene.source).expect("the scene is valid");
-                let seeds = || [None].into_iter().chain(CHECKED_SEEDS.map(Some));
+                let seeds = || [None].into_iter().chain(sampled.iter().copied().map(Some));
                 let systems = parsed.system_kinds().iter();
                 for (system, seed) in systems.flat_map(|system| seeds().map(|seed| (*system, seed)))
                 {

@@ -27,7 +27,10 @@ const SKIPPED_BY_PYTHON: [&str; 1] = ["tests/integration/test_auth.py::test_auth
 const SKIPPED_BY_RUST: [&str; 1] = ["test_auth"];
 
 /// Runs the tests of the clients side by side, because most of them wait for time to pass.
-pub(crate) fn test(tools: &Tools) -> Result<()> {
+pub(crate) fn test(tools: &Tools, is_full: bool) -> Result<()> {
+    if !is_full {
+        say("only --full runs the own test suites of aetcd, etcd3 and etcd-client");
+    }
     programs::build(&["glassraft", conformance::PROGRAM])?;
     // The examples of `docs/test-suites.md` need the program on the search path.
     let path = with_path(
@@ -39,10 +42,12 @@ pub(crate) fn test(tools: &Tools) -> Result<()> {
         // This suite takes longest, so it begins at once, and the fixtures do not wait for it.
         let clientv3 = scope.spawn(clientv3::test);
         let others = python::clients().and_then(|python| {
-            shorter_suites(tools, &python)?;
+            shorter_suites(tools, &python, is_full)?;
             // One of these tests allows a lease one second and the client two milliseconds, so it must not compete
             // with the compilers of the other suites.
-            etcd3_for_javascript::test()?;
+            if is_full {
+                etcd3_for_javascript::test()?;
+            }
             fixtures::test(&python, &path)
         });
         others.and(clientv3.join().expect("a suite does not panic"))
@@ -51,17 +56,22 @@ pub(crate) fn test(tools: &Tools) -> Result<()> {
 }
 
 /// Runs the suites of the clients for Python and Rust, and the steps that all clients have in common.
-fn shorter_suites(tools: &Tools, python: &Path) -> Result<()> {
+fn shorter_suites(tools: &Tools, python: &Path, is_full: bool) -> Result<()> {
     thread::scope(|scope| {
-        let suites = [
-            scope.spawn(|| aetcd(python)),
+        let mut suites = vec![
             scope.spawn(|| etcd3gw(python)),
-            scope.spawn(etcd_client),
-            scope.spawn(|| etcd3::test(python)),
             scope.spawn(|| steps::test(tools, python)),
         ];
-        let results = suites.map(|suite| suite.join().expect("a suite does not panic"));
-        results.into_iter().collect()
+        if is_full {
+            suites.extend([
+                scope.spawn(|| aetcd(python)),
+                scope.spawn(etcd_client),
+                scope.spawn(|| etcd3::test(python)),
+            ]);
+        }
+        suites
+            .into_iter()
+            .try_for_each(|suite| suite.join().expect("a suite does not panic"))
     })
 }
 

@@ -28,6 +28,8 @@ Builds, tests and measures Glassraft. The commands are:
                          --rest  Run only those remaining steps.
                          --full  Check every case where a test usually takes a sample.
                          --seed  Seed the samples with N instead of the usual, fixed seed.
+                         --after-cargo-test
+                                 Leave out the tests that a plain `cargo test` runs.
                          With NAME, run only the tests whose names contain it.
   api [--record]         Compare the Rust API of glassraft-core with the released one.
                          --record adds new items to tests/api/released.txt, after which

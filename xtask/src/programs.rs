@@ -1,11 +1,13 @@
 //! The native tests and programs, compiled once for all steps of `cargo xtask test`.
 //!
 //! Cargo chooses the features of dependencies by the packages that it is asked for, and each other choice compiles
-//! the core again. So every command here asks for the same: the whole workspace with its tests.
+//! the core again. So every command here asks for the same: the whole workspace with its tests. `tests/features/` gives
+//! a plain `cargo test` the same features.
 
-use crate::run::{cargo, check};
+use crate::run::{cargo, check, output};
 use crate::setup::protoc;
-use anyhow::Result;
+use anyhow::{Context as _, Result};
+use serde_json::Value;
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -16,6 +18,20 @@ pub(crate) const ANY_TEST: [&str; 2] = ["--test", "golden"];
 /// `cargo test` for some tests of the workspace, or for all.
 pub(crate) fn test() -> Result<Command> {
     workspace("test")
+}
+
+/// The names of the packages that a plain `cargo test` covers.
+pub(crate) fn default_members() -> Result<Vec<String>> {
+    let printed = output(cargo().args(["metadata", "--format-version=1", "--no-deps"]));
+    let metadata: Value = serde_json::from_str(&printed.context("`cargo metadata' failed")?)?;
+    let list = |key: &'static str| metadata[key].as_array().context(key);
+    let defaults = list("workspace_default_members")?;
+    let chosen = list("packages")?
+        .iter()
+        .filter(|package| defaults.contains(&package["id"]));
+    Ok(chosen
+        .filter_map(|package| Some(package["name"].as_str()?.to_owned()))
+        .collect())
 }
 
 /// Builds programs of the workspace into one folder.

@@ -15,8 +15,8 @@ use std::cell::Cell;
 use choice::Choice;
 use steps::{Cases, Input, Step, WASM_TESTS};
 
-/// The first of the steps that leave processors idle. The work of later steps begins beside it.
-const FIRST_TO_WAIT: &str = "interop";
+/// The first steps that leave processors idle. The builds for later steps begin beside whichever of them runs first.
+const FIRST_TO_WAIT: [&str; 2] = ["native", "interop"];
 
 pub(crate) fn chore(args: Parser) -> Result<()> {
     let time = Stopwatch::start();
@@ -32,11 +32,11 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
             steps.len()
         ));
         let step_time = Stopwatch::start();
-        if *name == FIRST_TO_WAIT {
-            head_starts.extend(start_builds(&choice)?);
-            if choice.has("soak") {
-                soak.set(Some(Soak::start(cases.seed, cases.is_full)?));
-            }
+        if FIRST_TO_WAIT.contains(name) && head_starts.is_empty() {
+            head_starts = start_builds(&choice)?;
+        }
+        if *name == "interop" && choice.has("soak") {
+            soak.set(Some(Soak::start(cases.seed, cases.is_full)?));
         }
         let result = set_up(step.tools).and_then(|tools| {
             (step.run)(&Input {

@@ -15,6 +15,7 @@ impl Choice {
     pub(super) fn parse(mut args: Parser) -> Result<Self> {
         let all = || BASIC.iter().chain(&FURTHER);
         let (mut is_full, mut seed) = (glassraft_sample::is_full(), None);
+        let mut follows_cargo_test = false;
         let (mut wanted, mut grouped) = (Vec::new(), Vec::new());
         // lexopt hides the `--` between steps and names, so read the raw arguments.
         let mut raw = args.raw_args()?;
@@ -23,6 +24,7 @@ impl Choice {
                 "--all" => grouped.extend(all()),
                 "--rest" => grouped.extend(&FURTHER),
                 "--full" => is_full = true,
+                "--after-cargo-test" => follows_cargo_test = true,
                 "--seed" => {
                     let number = raw.next().and_then(|value| value.parse().ok());
                     seed = Some(
@@ -53,6 +55,7 @@ impl Choice {
         let cases = Cases {
             names,
             is_full,
+            follows_cargo_test,
             seed: seed.unwrap_or_else(glassraft_sample::seed),
         };
         Ok(Self {
@@ -88,6 +91,13 @@ mod tests {
         assert_eq!(chosen(""), ["fmt", "clippy", "native", "api"]);
         assert_eq!(chosen("--rest"), names(&parse("").unwrap().left_out));
         assert_eq!(chosen("--all"), [chosen(""), chosen("--rest")].concat());
+    }
+
+    #[test]
+    fn following_cargo_test_leaves_out_no_step() {
+        let following = parse("--all --after-cargo-test").unwrap();
+        assert!(following.cases.follows_cargo_test && following.left_out.is_empty());
+        assert!(!parse("--all").unwrap().cases.follows_cargo_test);
     }
 
     #[test]

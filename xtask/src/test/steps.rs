@@ -27,6 +27,8 @@ pub(super) struct Cases {
     pub(super) names: Vec<String>,
     /// Whether the tests that usually take a sample of their cases check all of them.
     pub(super) is_full: bool,
+    /// Whether a plain `cargo test` has just run, so that its tests need no repeating.
+    pub(super) follows_cargo_test: bool,
     /// The seed of the samples.
     pub(super) seed: u32,
 }
@@ -101,7 +103,7 @@ pub(super) static FURTHER: [Step; 13] = [
         name: "clients",
         what: "the test suites of etcd clients, against a simulated cluster",
         tools: &[Python, Node, Etcd],
-        run: |input| clients::test(&input.tools),
+        run: |input| clients::test(&input.tools, input.cases.is_full),
     },
     Step {
         name: "clippy-wasm",
@@ -252,7 +254,13 @@ fn doc(_: &Input<'_>) -> Result<()> {
 }
 
 fn native(input: &Input<'_>) -> Result<()> {
-    check(&mut tests(input, &[])?)
+    let tested = if input.cases.follows_cargo_test {
+        programs::default_members()?
+    } else {
+        Vec::new()
+    };
+    let others = Vec::from_iter(tested.iter().flat_map(|name| ["--exclude", name]));
+    check(&mut tests(input, &others)?)
 }
 
 fn interop(input: &Input<'_>) -> Result<()> {
@@ -280,8 +288,14 @@ fn conformance(input: &Input<'_>) -> Result<()> {
         input.tools.on_path(&mut compare);
         compare
     };
-    check(&mut compare())?;
-    check(compare().args(["--grpc", "--programs", "60", "--seed", "2"]))?;
+    // Any twenty programs in a row include each kind of program.
+    let (direct, by_grpc) = if input.cases.is_full {
+        ("200", "60")
+    } else {
+        ("40", "20")
+    };
+    check(compare().args(["--programs", direct]))?;
+    check(compare().args(["--grpc", "--programs", by_grpc, "--seed", "2"]))?;
     check(compare().args(["--lines", "100"]))
 }
 
@@ -318,6 +332,7 @@ fn tests(input: &Input<'_>, which: &[&str]) -> Result<Command> {
         names,
         is_full,
         seed,
+        ..
     } = input.cases;
     let mut tests = programs::test()?;
     input.tools.on_path(&mut tests);

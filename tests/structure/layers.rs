@@ -141,7 +141,14 @@ fn route(modules: &Modules, from: &ModulePath, mention: &Mention) -> Vec<ModuleP
     {
         let (module, item) = split(modules, &place);
         next = origin(modules, &module, &item);
+        let is_imported = item
+            .first()
+            .is_some_and(|name| modules[&module].imports.contains_key(name));
         passed.push(module);
+        if is_imported && next.is_none() {
+            // The item belongs to another crate, and the user's parents merely pass it on.
+            passed.retain(|through| !from.starts_with(through));
+        }
     }
     passed
 }
@@ -312,6 +319,19 @@ mod tests {
         assert_eq!(
             in_world(parent, "pub struct A;", "use super::World;"),
             [""; 0]
+        );
+    }
+
+    #[test]
+    fn another_crate_that_the_parent_passes_on_makes_no_circle() {
+        let parent = "mod first; use other as lower; pub struct World(first::A);";
+        assert_eq!(
+            in_world(parent, "use super::lower::B; pub struct A;", ""),
+            [""; 0]
+        );
+        assert_eq!(
+            in_world(parent, "use super::World; pub struct A;", "").len(),
+            1
         );
     }
 

@@ -1,6 +1,7 @@
 //! axe-core searches the page for barriers.
 
 use anyhow::{Context as _, Result, ensure};
+use glassraft_sample::{is_full, report};
 use serde_json::json;
 
 use crate::page::{Page, WINDOW, with_page};
@@ -15,7 +16,7 @@ const SCRIPT: &str = "GLASSRAFT_AXE";
 const FINDINGS: &str = r"
     const ending = document.getAnimations().filter(it => it.effect.getComputedTiming().endTime < Infinity);
     ending.forEach(it => it.finish());
-    const { violations } = await axe.run({ resultTypes: ['violations'], preload: false });
+    const { violations } = await axe.run({ resultTypes: ['violations'], preload: false, ...arguments[0] });
     return violations.flatMap(rule => rule.nodes.map(it => `${rule.id}: ${it.target}: ${it.failureSummary}`));";
 
 impl Page {
@@ -28,12 +29,18 @@ impl Page {
             let script = std::fs::read_to_string(file).context("reading axe-core")?;
             self.session().run(&script, &[])?;
         }
-        for scheme in ["dark", "light"] {
+        // The themes differ only in their colours, so only a full run repeats the other rules.
+        let in_dark = if is_full() {
+            json!({})
+        } else {
+            json!({ "runOnly": ["color-contrast", "link-in-text-block"] })
+        };
+        for (scheme, options) in [("dark", in_dark), ("light", json!({}))] {
             let media =
                 json!({ "features": [{ "name": "prefers-color-scheme", "value": scheme }] });
             self.session()
                 .developer_tools("Emulation.setEmulatedMedia", &media)?;
-            let found = self.session().run(FINDINGS, &[])?;
+            let found = self.session().run(FINDINGS, &[options])?;
             ensure!(
                 found == json!([]),
                 "axe-core finds, in {scheme} colours: {found:#}"
@@ -43,13 +50,16 @@ impl Page {
     }
 }
 
-/// Checks the page on a phone, in a low window, and in the usual one.
-fn check_everywhere(page: &Page) -> Result<()> {
-    for view in [PHONE, LOW[0], WINDOW] {
+/// Checks the page on a phone, in a low window, and in the usual one. Outside a full run, these take turns.
+fn check_everywhere(page: &Page, turn: usize) -> Result<()> {
+    let views = [PHONE, LOW[0], WINDOW];
+    let count = if is_full() { views.len() } else { 1 };
+    for view in views.into_iter().cycle().skip(turn).take(count) {
+        report(&format!("checks its screen {turn} at {}", view.name));
         resize(page, view)?;
         page.check_accessibility().context(view.name)?;
     }
-    Ok(())
+    resize(page, WINDOW)
 }
 
 #[test]
@@ -58,10 +68,10 @@ fn axe_finds_nothing_in_any_tab() -> Result<()> {
         page.leader_after(0)?;
         page.command(1, "etcdctl put /shelf/4 dune")?;
         crate::pause(page)?;
-        check_everywhere(page).context("the console")?;
-        for tab in ["lab", "tables", "streams", "events", "time"] {
+        check_everywhere(page, 0).context("the console")?;
+        for (turn, tab) in (1..).zip(["lab", "tables", "streams", "events", "time"]) {
             page.show_tab(&format!("tab-{tab}"))?;
-            check_everywhere(page).context(tab)?;
+            check_everywhere(page, turn).context(tab)?;
         }
         Ok(())
     })
@@ -71,14 +81,14 @@ fn axe_finds_nothing_in_any_tab() -> Result<()> {
 fn axe_finds_nothing_in_a_scene() -> Result<()> {
     with_page("axe-scene", "#scene=the-leader-dies&pause=5", |page| {
         wait_for_pause(page, 5)?;
-        check_everywhere(page).context("at a question")?;
+        check_everywhere(page, 0).context("at a question")?;
         page.click("answer-1")?;
         skip_to(page, 6)?;
-        check_everywhere(page).context("at the end")?;
+        check_everywhere(page, 1).context("at the end")?;
         page.open("#scene=ok-then-a-crash")?;
         wait_for_lanes(page)?;
         page.click("show-verdicts")?;
-        check_everywhere(page).context("side by side")
+        check_everywhere(page, 2).context("side by side")
     })
 }
 

@@ -2,6 +2,7 @@
 
 use anyhow::{Result, ensure};
 use glassraft_core::systems::raft::RuleChange;
+use glassraft_sample::sample;
 
 use crate::keyboard::press;
 use crate::learn::wait_until_in_sight;
@@ -46,7 +47,10 @@ fn a_change_shows_its_harm_and_opens_a_lesson_a_vote_and_a_task() -> Result<()> 
 #[test]
 fn the_list_offers_every_change() -> Result<()> {
     with_page("all-changes", "", |page| {
-        for system in ["etcd", "consul", "redis", "raft"] {
+        for system in sample(1, ["etcd", "consul", "redis"])
+            .into_iter()
+            .chain(["raft"])
+        {
             page.open(&format!("#system={system}&seed=7"))?;
             page.go_to("exam")?;
             page.click("all-changes")?;

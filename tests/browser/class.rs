@@ -23,7 +23,10 @@ impl Phone {
     }
 
     fn open_in(language: &str, driver: &Driver, address: &str) -> Result<Self> {
-        let session = Session::open(&driver.url(), &capabilities(&Programs::find()?.chrome))?;
+        let session = Session::open(
+            &driver.url(),
+            &capabilities(&Programs::find()?.without_interface().chrome),
+        )?;
         prefer(&session, language)?;
         session.go(address)?;
         Ok(Self(session))

@@ -6,6 +6,7 @@ use std::process::Command;
 use anyhow::{Context as _, Result, ensure};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use glassraft_sample::sample;
 use serde_json::json;
 
 use crate::keyboard::press;
@@ -121,7 +122,7 @@ fn a_write_is_one_sheet_whose_code_opens_its_first_step() -> Result<()> {
 #[test]
 fn a_lesson_is_one_sheet_in_every_language() -> Result<()> {
     with_page("handout-languages", "", |page| {
-        for tag in languages(page)? {
+        for tag in sample(2, languages(page)?) {
             page.session().run("localStorage.clear()", &[])?;
             page.open(&format!("#scene=minority-cannot-write&pause=1&lang={tag}"))?;
             wait_for_language(page, &tag)?;

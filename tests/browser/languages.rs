@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::keyboard::{press, wait_for_focus};
 use crate::one_file;
-use crate::page::{Page, with_page, with_page_at};
+use crate::page::{Page, dist, with_kept_page, with_page, with_page_at};
 use crate::scenes::wait_for_pause;
 use crate::share::IS_KEPT;
 
@@ -169,7 +169,7 @@ fn a_task_keeps_its_hints_in_another_language() -> Result<()> {
 
 #[test]
 fn a_language_that_was_used_is_there_without_a_network() -> Result<()> {
-    with_page("language-offline", "#seed=7&lang=de", |page| {
+    with_kept_page(&dist(), "language-offline", "#seed=7&lang=de", |page| {
         page.wait_for("the page to be kept", IS_KEPT)?;
         let kept = "(await (await caches.open((await caches.keys())[0])).keys()).filter(it => it.url.includes('texts-'))";
         page.wait_for("only German to be kept", &format!("{kept}.length === 1"))?;

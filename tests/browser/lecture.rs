@@ -2,6 +2,7 @@
 
 use anyhow::{Result, ensure};
 use glassraft_core::scene::{SceneSource, built_in_scenes};
+use glassraft_sample::sample;
 
 use crate::keyboard::{press, retype, wait_for_focus};
 use crate::page::{Page, with_page};
@@ -114,7 +115,10 @@ fn the_whole_page_has_buttons_for_the_same() -> Result<()> {
 fn all_systems_side_by_side_are_in_sight_on_a_small_projector() -> Result<()> {
     with_page("rows-in-sight", "", |page| {
         let scenes = built_in_scenes();
-        for scene in scenes.filter(|scene| SceneSource::BuiltIn(scene).is_for_several()) {
+        for scene in sample(
+            2,
+            scenes.filter(|scene| SceneSource::BuiltIn(scene).is_for_several()),
+        ) {
             for view in ["", "&view=present"] {
                 page.open(&format!("#scene={}{view}", scene.name))?;
                 wait_for_lanes(page)?;

@@ -17,18 +17,12 @@ const ENTER: &str = "\u{E007}";
 /// until the page is scrolled.
 pub(crate) const WINDOW: View = VIEWS[2];
 
-/// A test needs no 60 pictures a second, and drawing them is most of what the browser does. Each frame is still one of
-/// the browser's own, which comes later.
-const FEWER_FRAMES: &str = "{
-    const request = window.requestAnimationFrame.bind(window);
-    const cancel = window.cancelAnimationFrame.bind(window);
-    const frames = new Map();
-    window.requestAnimationFrame = draw => {
-        const id = setTimeout(() => frames.set(id, request(time => { frames.delete(id); draw(time); })), 64);
-        return id;
-    };
-    window.cancelAnimationFrame = id => { clearTimeout(id); cancel(frames.get(id)); frames.delete(id); };
-}";
+/// Saves the browser most of its painting, and the test most of its waiting.
+const FEWER_FRAMES: &str = concat!("(() => {", include_str!("frames.js"), "})()");
+
+/// The service worker would copy the whole app for every test, so only [`with_kept_page`] lets it start.
+const NO_OFFLINE_COPY: &str =
+    "if (navigator.serviceWorker) navigator.serviceWorker.register = async () => {}";
 
 /// The state of a node, as shown by the page.
 #[derive(Clone, Debug, PartialEq)]
@@ -59,7 +53,10 @@ pub(crate) fn with_page(
     fragment: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    with_page_in(&dist(), test, fragment, body)
+    run(Some(&dist()), test, |page| {
+        page.open(fragment)?;
+        body(page)
+    })
 }
 
 /// The folder of the built page.
@@ -79,14 +76,15 @@ pub(crate) fn with_page_at(
     })
 }
 
-/// The same as [`with_page`], with the page in another folder.
-pub(crate) fn with_page_in(
+/// The same as [`with_page`], with the page in any folder, and the browser keeps it for use without a network.
+pub(crate) fn with_kept_page(
     folder: &Path,
     test: &str,
     fragment: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
     run(Some(folder), test, |page| {
+        page.before_each_page("delete navigator.serviceWorker?.register")?;
         page.open(fragment)?;
         body(page)
     })
@@ -94,10 +92,11 @@ pub(crate) fn with_page_in(
 
 fn run(folder: Option<&Path>, test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Result<()> {
     let page = Page {
-        browser: Browser::open_shared(&Programs::find()?, folder)?,
+        browser: Browser::open_shared(&Programs::find()?.without_interface(), folder)?,
     };
     let result = page
         .before_each_page(FEWER_FRAMES)
+        .and_then(|()| page.before_each_page(NO_OFFLINE_COPY))
         .and_then(|()| page.session().set_view(WINDOW))
         .and_then(|()| body(&page))
         .and_then(|()| page.check_browser_console());
@@ -447,7 +446,17 @@ impl Page {
 
     /// Runs a command in the console of a node, and waits for its result.
     pub(crate) fn command(&self, node: u64, line: &str) -> Result<Entry> {
-        self.submit(node, line, || self.session().type_into(INPUT, line))
+        self.submit(node, line, || {
+            // Typing it key by key would paint the page for each letter.
+            self.session().run(
+                "document.querySelector(arguments[0]).focus()",
+                &[json!(INPUT)],
+            )?;
+            let text = json!({ "text": line });
+            self.session()
+                .developer_tools("Input.insertText", &text)
+                .map(drop)
+        })
     }
 
     /// Like [`Page::command`], for very long lines. The line is the value of a JavaScript

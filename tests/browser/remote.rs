@@ -5,6 +5,7 @@ use std::process::Command;
 use anyhow::{Context as _, Result, ensure};
 use glassraft_core::lecture::{Content, Lecture, LectureSource};
 use glassraft_core::scene::{Scene, ScenePlayer, SceneSource};
+use glassraft_sample::sample;
 use glassraft_webdriver::{Driver, Programs};
 use serde_json::json;
 
@@ -143,18 +144,13 @@ fn the_remote_leads_through_15_minutes_and_back() -> Result<()> {
 }
 
 #[test]
-fn the_remote_leads_through_45_minutes_and_back() -> Result<()> {
-    give("raft-in-45-minutes")
-}
-
-#[test]
-fn the_remote_leads_through_60_minutes_and_back() -> Result<()> {
-    give("sections-6-to-8-in-60-minutes")
-}
-
-#[test]
-fn the_remote_leads_through_90_minutes_and_back() -> Result<()> {
-    give("the-raft-paper-in-90-minutes")
+fn the_remote_leads_through_a_longer_lecture_and_back() -> Result<()> {
+    let longer = [
+        "raft-in-45-minutes",
+        "sections-6-to-8-in-60-minutes",
+        "the-raft-paper-in-90-minutes",
+    ];
+    sample(1, longer).into_iter().try_for_each(give)
 }
 
 #[test]

@@ -86,11 +86,12 @@ fn create_fork(page: &Page) -> Result<PageState> {
         "two branches",
         "document.querySelectorAll('[data-testid=\"branch\"] option').length === 2",
     )?;
-    for _ in 0..20 {
-        page.click("step")?;
-    }
-    for _ in 0..7 {
-        page.click("step-back")?;
+    // These steps only prepare the state, so the page need not be painted after each.
+    let repeat = "for (let step = 0; step < arguments[1]; step++) document.querySelector(`[data-testid=${arguments[0]}]`).click()";
+    for (button, steps) in [("step", 20), ("step-back", 7)] {
+        let before = page.event()?;
+        page.session().run(repeat, &[button.into(), steps.into()])?;
+        wait_until_event(page, &format!("!== {before}"))?;
     }
     page_state(page)
 }

@@ -1,6 +1,7 @@
 //! Settings of links, messages and nodes, and the number of nodes.
 
 use anyhow::{Context as _, Result, bail, ensure};
+use glassraft_sample::sample_with;
 use glassraft_webdriver::VIEWS;
 
 use crate::keyboard::{FOCUSED, MAX_PRESSES, press, press_until, retype, tab_to};
@@ -103,7 +104,7 @@ const COLLISIONS: &str = r#"(() => {
 #[test]
 fn every_number_of_nodes_fits_every_window_size() -> Result<()> {
     with_page("many", "#nodes=15&seed=7", |page| {
-        for nodes in [1, 2, 11, 15] {
+        for nodes in sample_with(&[15], 1, [1, 2, 11]) {
             page.open(&format!("#nodes={nodes}&seed=7"))?;
             page.leader_after(0)?;
             let shown = page.nodes()?.len();

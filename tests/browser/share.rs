@@ -7,7 +7,7 @@ use serde_json::Value;
 use std::fs;
 use std::path::Path;
 
-use crate::page::{Page, dist, with_page, with_page_in};
+use crate::page::{Page, dist, with_kept_page, with_page};
 use crate::{pause, wait_until_event, wait_until_playing};
 
 /// Keeps the files that the page saves in `window.saved`, and what it copies in `window.copied`.
@@ -179,7 +179,7 @@ fn an_embedded_scene_has_its_text() -> Result<()> {
 
 #[test]
 fn the_page_opens_without_a_network_after_one_visit() -> Result<()> {
-    with_page("offline", "#nodes=5&seed=7", |page| {
+    with_kept_page(&dist(), "offline", "#nodes=5&seed=7", |page| {
         let first = page.leader_after(0)?;
         page.wait_for("the page to be kept", IS_KEPT)?;
         page.stop_server();
@@ -203,7 +203,7 @@ fn a_new_version_replaces_the_one_that_is_kept() -> Result<()> {
             fs::copy(file.path(), folder.join(file.file_name()))?;
         }
     }
-    let result = with_page_in(&folder, "version", "#nodes=5&seed=7", |page| {
+    let result = with_kept_page(&folder, "version", "#nodes=5&seed=7", |page| {
         page.wait_for("the page to be kept", IS_KEPT)?;
         let (old, new) = rename_icon(&folder)?;
         page.reload()?;

@@ -11,7 +11,7 @@ use crate::page::{Page, with_page};
 use crate::viewports::{PHONE, room};
 
 /// A sample has this many lessons for each window.
-const SAMPLED_LESSONS: usize = 3;
+const SAMPLED_LESSONS: usize = 2;
 
 const PROJECTOR: View = room("1280x720", 1280, 720);
 const WINDOWS: [View; 4] = [

@@ -6,7 +6,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 /// These keep the browser headless, usable as root in a container, and off the network.
-const FLAGS: [&str; 11] = [
+const FLAGS: [&str; 12] = [
     "--headless=new",
     "--no-sandbox",
     "--disable-gpu",
@@ -18,6 +18,8 @@ const FLAGS: [&str; 11] = [
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
+    // A test calls few of the app's functions, so the others need not be checked whenever the page loads.
+    "--js-flags=--wasm-lazy-validation",
     // Even without a screen, the browser prepares web pages for the suggestions of its address bar, and a process for
     // the next tab. They cost more than the rest of its start. A browser ignores the features that it does not know.
     "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
@@ -40,6 +42,10 @@ const MAC_CHROMES: [&str; 2] = [
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
 ];
 
+/// Debian's Chromium, and the same version without tabs and bars.
+const DEBIAN_CHROMIUM: &str = "/usr/bin/chromium";
+const DEBIAN_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
+
 /// The two programs that a browser test needs.
 #[derive(Clone, Debug)]
 pub struct Programs {
@@ -58,6 +64,18 @@ impl Programs {
             chromedriver: Self::find_chromedriver()
                 .context("no ChromeDriver: `cargo xtask setup --tests`")?,
         })
+    }
+
+    /// Takes Chromium's headless shell if that is installed beside it and `CHROME` names no browser. It has the same
+    /// engine, and opens pages a third faster.
+    #[must_use]
+    pub fn without_interface(mut self) -> Self {
+        let is_default =
+            env::var_os("CHROME").is_none() && self.chrome == Path::new(DEBIAN_CHROMIUM);
+        if is_default && Path::new(DEBIAN_SHELL).is_file() {
+            self.chrome = DEBIAN_SHELL.into();
+        }
+        self
     }
 
     /// Chromium or Chrome, if there is one.

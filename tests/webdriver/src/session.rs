@@ -106,15 +106,22 @@ impl Session {
     }
 
     /// Evaluates an expression until it is neither null nor false, for at most [`POLL_IN_PAGE`]. Returns its last value.
+    /// A page that has a function `hurryUntil` is asked to speed up meanwhile.
     fn poll(&self, expression: &str) -> Result<Value> {
         let (interval_ms, limit_ms) = (POLL_INTERVAL.as_millis(), POLL_IN_PAGE.as_millis());
         let script = format!(
             "const check = async () => ({expression});
-            for (let polledMs = 0; ; polledMs += {interval_ms}) {{
-                const polled = await check().then(value => ({{ value }}), error => ({{ thrown: String(error) }}));
-                if (polled.thrown || (polled.value ?? false) !== false || polledMs >= {limit_ms}) return polled;
+            let polled;
+            const isMet = async () => {{
+                polled = await check().then(value => ({{ value }}), error => ({{ thrown: String(error) }}));
+                return polled.thrown || (polled.value ?? false) !== false;
+            }};
+            for (let polledMs = 0; !await isMet() && polledMs < {limit_ms}; polledMs += {interval_ms}) {{
+                const wasMet = await window.hurryUntil?.(isMet);
                 await new Promise(next => setTimeout(next, {interval_ms}));
-            }}"
+                if (wasMet) break;
+            }}
+            return polled;"
         );
         // A navigation interrupts the script. Any other failure happens again.
         let Ok(mut polled) = self.run(&script, &[]) else {

@@ -7,12 +7,12 @@ use glassraft_webdriver::Programs;
 /// Finds Chromium and its driver, or installs them where that is possible.
 pub(crate) fn find_or_install(cache: &Cache, missing: &mut Missing) -> Result<Option<Programs>> {
     if !is_there() {
-        let packages = if debian::is_ubuntu() {
-            ["chromium-browser", "chromium-chromedriver"]
+        let packages: &[&str] = if debian::is_ubuntu() {
+            &["chromium-browser", "chromium-chromedriver"]
         } else {
-            ["chromium", "chromium-driver"]
+            &["chromium", "chromium-driver", "chromium-headless-shell"]
         };
-        debian::install(cache, &packages, "half a minute to 3 minutes")?;
+        debian::install(cache, packages, "half a minute to 3 minutes")?;
     }
     if Programs::find_chrome().is_none() {
         missing.add(

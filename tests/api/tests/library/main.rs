@@ -1,8 +1,14 @@
 //! Follows docs/library.md as a user would, in a package outside the workspace.
+//!
+//! Such a package compiles the whole core again, which only a full run waits for. Otherwise cargo resolves its manifest,
+//! and its programs are linked with the core that the other tests have compiled.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use glassraft_sample::{is_full, report};
+use serde_json::Value;
 use tempfile::TempDir;
 
 const PAGE: &str = include_str!("../../../../docs/library.md");
@@ -29,7 +35,7 @@ const DEPRECATED: [&str; 12] = [
 /// A package with the manifest of the page.
 struct Package(TempDir);
 
-/// What `cargo run` has printed.
+/// What a program and its compiler have printed.
 struct Printed {
     output: String,
     warnings: String,
@@ -50,24 +56,63 @@ impl Package {
     /// Makes a program the package's `main.rs`, and runs it successfully.
     fn run(&self, program: &str, arguments: &[&str]) -> Printed {
         fs::write(self.0.path().join("src/main.rs"), program).unwrap();
+        if is_full() {
+            return printed(self.cargo("run").arg("--").args(arguments));
+        }
+        let (core, file) = (compiled_core(), self.0.path().join("program"));
+        let mut rustc = Command::new("rustc");
+        rustc
+            .current_dir(root())
+            .arg("--edition=2024")
+            .arg(self.0.path().join("src/main.rs"));
+        rustc.arg(format!("--extern=glassraft_core={}", core.display()));
+        rustc.arg("-L").arg(core.parent().unwrap());
+        let Printed { warnings, .. } = printed(rustc.arg("-o").arg(&file));
+        let Printed { output, .. } = printed(Command::new(file).args(arguments));
+        Printed { output, warnings }
+    }
+
+    fn cargo(&self, subcommand: &str) -> Command {
         // The target folder and the settings of the workspace let cargo reuse the dependencies that have the same
         // features there, and keep the rest for the next time.
         let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().unwrap();
-        let result = Command::new(env!("CARGO"))
-            .args(["run", "--offline", "--color=never", "--"])
-            .args(arguments)
+        let mut cargo = Command::new(env!("CARGO"));
+        cargo
+            .args([subcommand, "--offline", "--color=never"])
             .current_dir(self.0.path())
             .env("CARGO_TARGET_DIR", target)
             .env("CARGO_PROFILE_DEV_DEBUG", "false")
             .env("CARGO_PROFILE_DEV_LTO", "off")
-            .env("CARGO_INCREMENTAL", "0")
-            .output()
-            .unwrap();
-        let warnings = String::from_utf8(result.stderr).unwrap();
-        assert!(result.status.success(), "{warnings}");
-        let output = String::from_utf8(result.stdout).unwrap();
-        Printed { output, warnings }
+            .env("CARGO_INCREMENTAL", "0");
+        cargo
     }
+}
+
+/// Runs a command successfully.
+fn printed(command: &mut Command) -> Printed {
+    let result = command.output().unwrap();
+    let warnings = String::from_utf8(result.stderr).unwrap();
+    assert!(result.status.success(), "{warnings}");
+    let output = String::from_utf8(result.stdout).unwrap();
+    Printed { output, warnings }
+}
+
+/// The file of `glassraft-core` as `cargo test` compiles it.
+fn compiled_core() -> PathBuf {
+    let mut build = Command::new(env!("CARGO"));
+    build.args([
+        "test",
+        "--locked",
+        "--no-run",
+        "--test=golden",
+        "--message-format=json",
+    ]);
+    let Printed { output, .. } = printed(build.current_dir(root()));
+    let mut messages = output
+        .lines()
+        .map(|line| serde_json::from_str::<Value>(line).unwrap());
+    let core = messages.rfind(|message| message["target"]["name"] == "glassraft_core");
+    core.unwrap()["filenames"][0].as_str().unwrap().into()
 }
 
 fn root() -> PathBuf {
@@ -84,6 +129,9 @@ fn code_block(language: &str) -> &'static str {
 /// This is a single test, because the programs take turns in one package, for which the library is compiled once.
 #[test]
 fn programs_outside_the_workspace_build_and_run() {
+    if !is_full() {
+        report("uses the core as the workspace has compiled it");
+    }
     let package = Package::new();
     the_first_program_prints_what_the_page_says(&package);
     one_example_inspects_the_link_of_the_other(&package);
@@ -91,8 +139,16 @@ fn programs_outside_the_workspace_build_and_run() {
 }
 
 fn the_first_program_prints_what_the_page_says(package: &Package) {
-    let Printed { output, warnings } = package.run(code_block("rust"), &[]);
+    let Printed { output, .. } = package.run(code_block("rust"), &[]);
     assert_eq!(output, code_block("text"));
+    let Printed {
+        output: tree,
+        warnings,
+    } = printed(&mut package.cargo("tree"));
+    assert!(
+        tree.contains("glassraft-core") && !tree.contains("protobuf-build"),
+        "{tree}"
+    );
     // Cargo only warns of a patch that does not apply, and then looks for a protobuf compiler, which may be installed.
     assert!(!warnings.contains("was not used"), "{warnings}");
 }

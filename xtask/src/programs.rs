@@ -2,7 +2,7 @@
 //!
 //! Cargo chooses the features of dependencies by the packages that it is asked for, and each other choice compiles
 //! the core again. So every command here asks for the same: the whole workspace with its tests. `tests/features/` gives
-//! a plain `cargo test` the same features.
+//! a plain `cargo test` the same features, and leaving its packages out changes none.
 
 use crate::run::{cargo, check, output};
 use crate::setup::protoc;

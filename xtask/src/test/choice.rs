@@ -40,6 +40,11 @@ impl Choice {
                 },
             }
         }
+        if follows_cargo_test && (is_full != glassraft_sample::is_full() || seed.is_some()) {
+            bail!(
+                "--after-cargo-test cannot be combined with --full or --seed, whose cases `cargo test` has not checked"
+            );
+        }
         let names = raw
             .skip(1)
             .map(lexopt::ValueExt::string)
@@ -97,6 +102,7 @@ mod tests {
     fn following_cargo_test_leaves_out_no_step() {
         let following = parse("--all --after-cargo-test").unwrap();
         assert!(following.cases.follows_cargo_test && following.left_out.is_empty());
+        assert!(parse("--after-cargo-test --seed 3").is_err());
         assert!(!parse("--all").unwrap().cases.follows_cargo_test);
     }
 

@@ -1,4 +1,4 @@
-//! Which of the [`texts`](crate::texts) tells what has happened, and what a thing is called.
+//! Which of the [`texts`] tells what has happened, and what a thing is called.
 
 mod actions;
 pub mod backup;

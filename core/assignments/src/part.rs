@@ -2,9 +2,10 @@
 
 use std::fmt;
 
-use crate::review::Dialect;
 use glassraft_lessons::task::{Task, TaskSource};
 use glassraft_practice::{Kind, Question, QuestionId};
+
+use crate::review::Dialect;
 
 /// A number of points, in hundredths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

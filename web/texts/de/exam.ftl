@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on real Raft nodes.
-headline = Finde die Antwort und spiele sie dann auf echten Raft-Knoten ab.
+# headline = Work out the answer, and then play it on simulated nodes.
+headline = Finde die Antwort und spiele sie dann auf simulierten Knoten ab.
 
 # tables = Work out a table of logs
 tables = Eine Log-Tabelle untersuchen

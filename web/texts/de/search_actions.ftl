@@ -211,8 +211,8 @@ learn-about = Zeigt den ganzen Kurs und deinen Fortschritt.
 # exam = Exam practice
 exam = Klausurtraining
 
-# exam-about = Work out the answer, and then play it on real Raft nodes.
-exam-about = Finde die Antwort und spiele sie dann auf echten Raft-Knoten ab.
+# exam-about = Work out the answer, and then play it on simulated nodes.
+exam-about = Finde die Antwort und spiele sie dann auf simulierten Knoten ab.
 
 # teach = Teach
 teach = Lehren

@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on real Raft nodes.
-headline = Deduce la respuesta y luego reprodúcela en nodos Raft reales.
+# headline = Work out the answer, and then play it on simulated nodes.
+headline = Deduce la respuesta y luego reprodúcela en nodos simulados.
 
 # tables = Work out a table of logs
 tables = Analizar una tabla de logs

@@ -211,8 +211,8 @@ learn-about = Muestra todo el curso y tu progreso.
 # exam = Exam practice
 exam = Preparar examen
 
-# exam-about = Work out the answer, and then play it on real Raft nodes.
-exam-about = Deduce la respuesta y luego reprodúcela en nodos Raft reales.
+# exam-about = Work out the answer, and then play it on simulated nodes.
+exam-about = Deduce la respuesta y luego reprodúcela en nodos simulados.
 
 # teach = Teach
 teach = Enseñar

@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on real Raft nodes.
-headline = Trouvez la réponse, puis jouez-la sur de vrais nœuds Raft.
+# headline = Work out the answer, and then play it on simulated nodes.
+headline = Trouvez la réponse, puis jouez-la sur des nœuds simulés.
 
 # tables = Work out a table of logs
 tables = Analyser un tableau de journaux

@@ -211,8 +211,8 @@ learn-about = Montre tout le cours et votre progression.
 # exam = Exam practice
 exam = Révisions
 
-# exam-about = Work out the answer, and then play it on real Raft nodes.
-exam-about = Trouvez la réponse, puis jouez-la sur de vrais nœuds Raft.
+# exam-about = Work out the answer, and then play it on simulated nodes.
+exam-about = Trouvez la réponse, puis jouez-la sur des nœuds simulés.
 
 # teach = Teach
 teach = Enseigner

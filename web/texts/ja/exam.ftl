@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on real Raft nodes.
-headline = 答えを考えてから、実際のRaftノードで再生しましょう。
+# headline = Work out the answer, and then play it on simulated nodes.
+headline = 答えを考えてから、シミュレーションのノードで再生しましょう。
 
 # tables = Work out a table of logs
 tables = ログの表を解く

@@ -211,8 +211,8 @@ learn-about = コース全体と進捗を表示します。
 # exam = Exam practice
 exam = 試験対策
 
-# exam-about = Work out the answer, and then play it on real Raft nodes.
-exam-about = 答えを考えてから、実際のRaftノードで再生しましょう。
+# exam-about = Work out the answer, and then play it on simulated nodes.
+exam-about = 答えを考えてから、シミュレーションのノードで再生しましょう。
 
 # teach = Teach
 teach = 教える

@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on real Raft nodes.
-headline = Descubra a resposta e depois reproduza-a em nós Raft reais.
+# headline = Work out the answer, and then play it on simulated nodes.
+headline = Descubra a resposta e depois reproduza-a em nós simulados.
 
 # tables = Work out a table of logs
 tables = Analisar uma tabela de logs

@@ -211,8 +211,8 @@ learn-about = Mostra o curso inteiro e seu progresso.
 # exam = Exam practice
 exam = Treino de prova
 
-# exam-about = Work out the answer, and then play it on real Raft nodes.
-exam-about = Descubra a resposta e depois reproduza-a em nós Raft reais.
+# exam-about = Work out the answer, and then play it on simulated nodes.
+exam-about = Descubra a resposta e depois reproduza-a em nós simulados.
 
 # teach = Teach
 teach = Ensinar

@@ -211,8 +211,8 @@ learn-about = 查看全部课程和你的进度。
 # exam = Exam practice
 exam = 备考练习
 
-# exam-about = Work out the answer, and then play it on real Raft nodes.
-exam-about = 先推出答案，再到真实的 Raft 节点上演示。
+# exam-about = Work out the answer, and then play it on simulated nodes.
+exam-about = 先推出答案，再到模拟节点上演示。
 
 # teach = Teach
 teach = 教学

@@ -53,6 +53,24 @@ fn looking_up_the_end_of_a_lesson_does_not_finish_it() -> Result<()> {
     })
 }
 
+/// Both keys arrive within one task, so the app has no chance to draw between them.
+#[test]
+fn the_shortcut_opens_the_search_again_right_after_escape() -> Result<()> {
+    with_page("search-again", "#nodes=3&seed=7", |page| {
+        search(page, "quorum")?;
+        let both = "const dialog = document.querySelector('[data-testid=search-dialog]');
+            const closed = new Promise(done => dialog.addEventListener('close', done));
+            dialog.dispatchEvent(new Event('cancel'));
+            dialog.close();
+            document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', ctrlKey: true, bubbles: true }));
+            await closed;";
+        page.session().run(both, &[])?;
+        let is_open = "!!document.querySelector('dialog[open][data-open=true] [data-testid=search-input]:focus')";
+        page.wait_for("the search to be open again", is_open)
+            .map(drop)
+    })
+}
+
 #[test]
 fn a_question_in_the_console_is_answered_without_a_network() -> Result<()> {
     with_kept_page(&dist(), "search-offline", "#nodes=3&seed=7", |page| {

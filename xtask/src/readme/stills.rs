@@ -44,7 +44,7 @@ const HELPERS: &str = "
     await until('body:not(:has(#start))');";
 
 /// Each picture's file in `docs/`, its address, and the steps from there.
-const SCREENS: [(&str, &str, &str); 13] = [
+const SCREENS: [(&str, &str, &str); 17] = [
     ("logs-view", "#scene=a-log-is-repaired&pause=3", "await until('[data-answered=true]')"),
     ("pictures/first-cluster", "#nodes=5&seed=7",
         "await elect(); await click('try-put'); await settle()"),
@@ -63,6 +63,16 @@ const SCREENS: [(&str, &str, &str); 13] = [
         find('app').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
         await until('[data-testid=trace-diagram]')"),
     ("pictures/experiments", "#experiment=failover", "await until('[data-done=true]')"),
+    ("pictures/explore", "#explore&break=forget-vote", "await click('explore-start'); await until('[data-testid=storyboard]')"),
+    ("pictures/hand-ins", "#teach",
+        "await click('check-homework');
+        const dataTransfer = new DataTransfer();
+        const rows = ['Name;Link', 'Student 1;#task=two-crashes', 'Student 2;#task=a-new-leader'];
+        dataTransfer.items.add(new File([rows.join('\\n')], 'responses.csv'));
+        find('homework-dialog').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+        await until('[data-testid=marks]')"),
+    ("pictures/publishing", "#nodes=5&seed=7&at=493.2850000&view=embed", ""),
+    ("pictures/questions", "#nodes=5&seed=7", "await elect(); await click('try-put'); await settle(); await click('more-questions')"),
     ("pictures/homework", "#task=two-crashes", ""),
     ("pictures/learning", "#learn", ""),
     ("pictures/practice", "#practice=vote1-48213", ""),

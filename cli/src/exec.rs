@@ -42,8 +42,7 @@ The commands are the same as in the app's console, and `help' lists them all. Fo
 A command that does not end by itself, such as `etcdctl watch', is stopped unless its line ends with `&'.
 
 The exit status is 1 if a checked property was violated, and 2 if an option or the file is invalid. Otherwise it is \
-0, even if a command failed, unless you add --strict. As in a shell, a line has the status of its last command, so \
-join commands with `&&' if each must succeed.";
+0, even if a command failed, unless you add --strict. To let a command fail even then, write `|| true' after it.";
 
 pub(crate) fn command() -> Command {
     subcommand("exec", "Run console commands on a new cluster", DESCRIPTION)
@@ -67,7 +66,7 @@ pub(crate) fn command() -> Command {
                 .help(format!(
                     "Use this random seed, a whole number below 2^64. The default is {DEFAULT_SEED}."
                 )),
-            Strict::option("1 if any line failed, and 3 if a property could not be decided"),
+            Strict::option("1 if a command failed, and 3 if a property could not be decided"),
         ])
         .after_help(NOTES)
 }
@@ -146,43 +145,32 @@ pub(crate) fn exec(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     }
     let mut lines = Lines::open(matches.get_one::<OsString>("file").map(Path::new))?;
     let mut console = start(matches)?;
-    let mut first_failure = None;
+    let mut unreadable = None;
     while let Some(line) = lines.next()? {
-        let ended = match line {
-            Ok(line) => console.run_line_with_status(&line),
-            Err(BadLine { shown, error }) => Some((
-                format!("$ {shown}\nbash: the line cannot be read: {error}\n[exit 2]\n"),
-                2,
-            )),
-        };
-        let (printed, status) = ended.unwrap_or_default();
-        write!(output, "{printed}");
-        if status != 0 {
-            first_failure.get_or_insert(printed);
+        match line {
+            Ok(line) => write!(output, "{}", console.run_line(&line).unwrap_or_default()),
+            Err(BadLine { shown, error }) => {
+                writeln!(
+                    output,
+                    "$ {shown}\nbash: the line cannot be read: {error}\n[exit 2]"
+                );
+                if console.first_failure().is_none() {
+                    unreadable.get_or_insert(shown);
+                }
+            }
         }
         if !output.flush()? {
             break;
         }
     }
-    let rest = console.finish().unwrap_or_default();
-    write!(output, "{rest}");
+    write!(output, "{}", console.finish().unwrap_or_default());
     output.flush()?;
-    if rest
-        .lines()
-        .any(|line| line.starts_with("[exit ") && line != "[exit 0]")
-    {
-        first_failure.get_or_insert(rest);
-    }
     let status = promises::report(console.observer());
     if status != ExitCode::SUCCESS || !matches.get_flag("strict") {
         return Ok(status);
     }
-    if let Some(printed) = first_failure {
-        let typed = printed.lines().next().unwrap_or_default();
-        eprintln!(
-            "glassraft: the first line that failed is `{}'",
-            typed.trim_start_matches("$ ")
-        );
+    if let Some(line) = unreadable.as_deref().or(console.first_failure()) {
+        eprintln!("glassraft: the first line that failed is `{line}'");
         return Ok(ExitCode::FAILURE);
     }
     Ok(Strict::Undecided

@@ -46,6 +46,35 @@ fn run(folder: &StandIn, line: &str) -> Output {
 }
 
 #[test]
+fn strict_notices_each_failure_that_the_script_does_not_handle() {
+    let folder = folder();
+    for (script, status) in [
+        ("expect no leader; echo x", 1),
+        ("expect no leader && echo x; echo y", 1),
+        ("expect no leader; clear", 1),
+        ("expect no leader; expect no leader || true", 1),
+        ("expect no leader &", 1),
+        ("until no leader within 1s &\nsleep 2", 1),
+        ("expect no leader || true; echo x", 0),
+        ("expect no leader && echo x || echo y; echo z", 0),
+        (
+            "sh -c 'expect no leader; true'; echo $(expect no leader; true)",
+            0,
+        ),
+        ("kill leader; retry 20 etcdctl put k v; echo x", 0),
+        ("etcdctl watch k &\nkill %1", 0),
+        ("etcdctl lock k &\nsleep 1\nkill %1\nsleep 1", 0),
+    ] {
+        folder.write("script.txt", format!("{script}\necho end\n"));
+        let ended = run(&folder, "exec script.txt --strict");
+        assert_eq!(ended.status.code(), Some(status), "{script}: {ended:?}");
+        let named = format!("failed is `{}'", script.lines().next().unwrap());
+        let said = String::from_utf8_lossy(&ended.stderr);
+        assert_eq!(said.contains(&named), status == 1, "{script}: {said}");
+    }
+}
+
+#[test]
 fn strict_changes_the_status_but_not_the_output() {
     let folder = folder();
     for (line, status) in [

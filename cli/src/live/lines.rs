@@ -64,6 +64,7 @@ impl Lines {
         // As in a shell, a job that goes on has the status 0.
         let exit = ended.and_then(|entry| entry.exit);
         self.result.add("", exit.unwrap_or(0));
+        self.result.has_failed |= console.has_failed(self.running);
         for (job, added) in &mut self.jobs {
             let output = console.entry(*job).map_or(&[][..], |entry| &entry.output);
             let lines = output.iter().skip(*added);

@@ -357,6 +357,7 @@ fn a_line_that_fails_can_be_an_http_error() {
     assert_eq!(status("/lab", "kill n9"), 200);
     assert_eq!(status("/lab?strict=yes", "kill n9"), 422);
     assert_eq!(status("/lab?strict=yes", "kill n9\nuntil leader"), 422);
+    assert_eq!(status("/lab?strict=yes", "kill n9; until leader"), 422);
     assert_eq!(status("/lab?strict=yes", "until leader"), 200);
     assert_eq!(status("/lab?node=n1&strict=yes", "etcdctl get"), 422);
     for yes in ["strict", "strict=true", "strict=1"] {

@@ -30,6 +30,7 @@ pub struct BlockingConsole {
     reader: CommandReader,
     /// The host in the prompt of the command that is being read.
     host: Option<String>,
+    first_failure: Option<String>,
 }
 
 impl BlockingConsole {
@@ -58,6 +59,7 @@ impl BlockingConsole {
             console: Console::with_limits(OutputLimits::PROGRAM),
             jobs: BTreeMap::new(),
             host: None,
+            first_failure: None,
         }
     }
 
@@ -106,6 +108,13 @@ impl BlockingConsole {
         Some(self.execute(&command))
     }
 
+    /// The first line with a failure that no `||` has handled, even if it came before a `;` or in the background.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn first_failure(&self) -> Option<&str> {
+        self.first_failure.as_deref()
+    }
+
     /// Ends the input. Returns the output of an incomplete command.
     pub fn finish(&mut self) -> Option<String> {
         let commands = self.reader.finish();
@@ -135,6 +144,10 @@ impl BlockingConsole {
             self.wait_for(id, &mut text)
         };
         self.append_job_output(&mut text);
+        if exit != 0 || self.console.has_failed(id) {
+            let line = command.text.lines().next().unwrap_or_default();
+            self.first_failure.get_or_insert_with(|| line.to_owned());
+        }
         text.push_str(&format!("[exit {exit}]\n"));
         (text, exit)
     }
@@ -176,6 +189,9 @@ impl BlockingConsole {
             };
             append(text, &entry.output[*returned..]);
             *returned = entry.output.len();
+            if console.has_failed(*id) {
+                self.first_failure.get_or_insert_with(|| entry.line.clone());
+            }
             entry.is_running()
         });
     }

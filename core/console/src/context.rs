@@ -24,6 +24,8 @@ pub(crate) const MAX_NESTED: u32 = 32;
 pub(crate) enum Request {
     /// One command of a line has ended. The next one must see its effects on jobs and checks, as on a line of its own.
     Continue,
+    /// A command has failed before a `;`, so the status of the line will not show it.
+    NoteFailure,
     /// A note from the console itself, which no pipe receives.
     Print(Vec<OutputLine>),
     Clear,

@@ -1,7 +1,7 @@
 //! The lines typed at a console, with their output.
 
 use std::borrow::Cow;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
@@ -127,6 +127,8 @@ impl ConsoleEntry {
 pub(crate) struct Entries {
     /// Ascending by [`ConsoleEntry::id`].
     entries: VecDeque<Rc<ConsoleEntry>>,
+    /// The entries with a failure that no `||` has handled.
+    failed: BTreeSet<EntryId>,
     next_id: u64,
     /// How many jobs were started so far.
     jobs: u32,
@@ -202,6 +204,21 @@ impl Entries {
         if let Some(entry) = self.get_mut(id) {
             entry.job = Some(job);
         }
+    }
+
+    /// Notes that a command of an entry has failed, and forgets this of the entries that are gone.
+    pub(crate) fn note_failure(&mut self, id: EntryId) {
+        let is_kept = |failed: &EntryId| {
+            self.entries
+                .binary_search_by_key(failed, |entry| entry.id)
+                .is_ok()
+        };
+        self.failed.retain(is_kept);
+        self.failed.insert(id);
+    }
+
+    pub(crate) fn has_failed(&self, id: EntryId) -> bool {
+        self.failed.contains(&id)
     }
 
     /// Notes whether the command of an entry is paused.

@@ -81,6 +81,7 @@ struct RunningCommand {
     entry: EntryId,
     place: Place,
     is_prompt_chosen: bool,
+    is_told_to_end: bool,
     process: Box<dyn Process>,
 }
 
@@ -162,6 +163,14 @@ impl Console {
     #[must_use]
     pub fn entry(&self, id: EntryId) -> Option<&Rc<ConsoleEntry>> {
         self.state.entries.get(id)
+    }
+
+    /// Whether this line has a failure that no `||` has handled. Unlike its exit status, this counts one before a `;`, and
+    /// does not count how a command ends after a signal.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_failed(&self, id: EntryId) -> bool {
+        self.state.entries.has_failed(id)
     }
 
     /// The lines typed before, oldest first, without adjacent duplicates.
@@ -246,11 +255,17 @@ impl Console {
         let started = self.start(run, id, &place, line);
         self.serve_requests(run, id);
         match started {
-            Started::Ended(output) => self.state.entries.finish(id, output),
+            Started::Ended(output) => {
+                if output.exit != 0 {
+                    self.state.entries.note_failure(id);
+                }
+                self.state.entries.finish(id, output);
+            }
             Started::Waiting(process) => self.running.push(RunningCommand {
                 entry: id,
                 place,
                 is_prompt_chosen: !self.state.lacks_prompt,
+                is_told_to_end: false,
                 process,
             }),
             Started::Clear => self.state.entries.clear(Some(id)),
@@ -310,6 +325,7 @@ impl Console {
         for request in std::mem::take(&mut self.state.requests) {
             match request {
                 Request::Continue => {}
+                Request::NoteFailure => self.state.entries.note_failure(id),
                 Request::Print(lines) => self.state.entries.print(id, lines),
                 Request::Clear => self.state.entries.clear(None),
                 Request::Signal(targets, signal) => {
@@ -342,7 +358,10 @@ impl Console {
             let mut context = self.state.context(run, &command.place, None);
             context.is_prompt_chosen = command.is_prompt_chosen;
             let ended = command.process.poll(&mut context, &mut printed);
-            if ended.is_some() {
+            if let Some(output) = &ended {
+                if output.exit != 0 && !command.is_told_to_end {
+                    self.state.entries.note_failure(id);
+                }
                 self.running.remove(index);
             } else {
                 index += 1;
@@ -468,6 +487,7 @@ impl Console {
             self.state.entries.pause(id, pause);
             return;
         }
+        command.is_told_to_end = true;
         if !command.process.signal(&mut context, signal) {
             self.running.remove(index);
             let output = CommandOutput::silent(signal.exit_status());

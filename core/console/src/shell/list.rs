@@ -19,6 +19,7 @@ use super::variables::Variables;
 /// Starts a typed line.
 pub(crate) fn start_line(context: &mut CommandContext<'_>, line: Line, start: Start) -> Started {
     let mut list = List::new(line.commands, None, start);
+    list.is_typed_line = true;
     list.status = context.entries.last_status();
     // A single command needs no list around it, which would be polled after every step of the world.
     if let [only] = &*list.commands.make_contiguous()
@@ -52,6 +53,8 @@ pub(super) struct List {
     /// `$?`.
     status: i32,
     commands_have_run: bool,
+    /// Unlike the script of `sh -c` or a substitution, whose caller sees only its last status.
+    is_typed_line: bool,
 }
 
 impl List {
@@ -65,6 +68,7 @@ impl List {
             substitution_status: 0,
             status: 0,
             commands_have_run: false,
+            is_typed_line: false,
         }
     }
 
@@ -155,7 +159,7 @@ impl List {
     }
 
     /// Notes the end of a command or a substitution.
-    fn ended(&mut self, context: &CommandContext<'_>, exit: i32) {
+    fn ended(&mut self, context: &mut CommandContext<'_>, exit: i32) {
         self.running = None;
         let was_substitution = !self.outputs.is_empty();
         if exit == NOT_FOUND && (was_substitution || context.is_piped) {
@@ -176,6 +180,10 @@ impl List {
             next.runs == skipped || exit == NOT_FOUND && next.runs != Runs::Always
         }) {
             self.commands.pop_front();
+        }
+        let next = self.commands.front();
+        if exit != 0 && self.is_typed_line && next.is_some_and(|it| it.runs == Runs::Always) {
+            context.requests.push(Request::NoteFailure);
         }
     }
 }

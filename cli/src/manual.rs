@@ -55,11 +55,27 @@ pub(crate) fn manual(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         return list::print(&Vec::from_iter(items), matches);
     }
     let typed = values::<String>(matches, "page").join(" ");
-    let (path, text) = find(&typed)?;
     if matches.get_flag("print") {
-        return output::print(&without_marks(text));
+        return output::print(&without_marks(find(&typed)?.1));
     }
-    let (port, opens) = (value(matches, "port"), !matches.get_flag("no-open"));
+    serve(&typed, value(matches, "port"), !matches.get_flag("no-open"))
+}
+
+/// The part of a search result's address that names a page of the manual, if it is one.
+pub(crate) fn page_in(address: &str) -> Option<&str> {
+    let path = address
+        .split('#')
+        .next()
+        .filter(|it| it.ends_with(".html"))?;
+    // A link to a run has parameters, whatever its host calls the folder.
+    path.rfind("manual/")
+        .map(|at| &address[at..])
+        .filter(|page| !page.contains('='))
+}
+
+/// Serves the app and opens a page of its manual, until the process is interrupted.
+pub(crate) fn serve(typed: &str, port: Option<u16>, opens: bool) -> anyhow::Result<ExitCode> {
+    let (path, _) = find(typed)?;
     let class = Class::new(Listen::default());
     server::run(async || page::serve(&class, port, (&path, Router::new()), opens).await)
 }

@@ -25,7 +25,7 @@ use crate::backup::Content;
 use crate::built_in::{self, Names};
 use crate::class::{Class, Listen};
 use crate::token::random_token;
-use crate::{backup, input, lecture_file, list, live, page, server};
+use crate::{backup, input, lecture_file, list, live, manual, page, server};
 
 /// The longest link that the browser is started with. Windows has no room for a longer command.
 const MAX_LINK_CHARS: usize = 32_000;
@@ -95,6 +95,11 @@ pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let keys_only = matches.get_flag("keys-only");
     let source: OsString = value(matches, "source")
         .context("FILE is missing; name the file or link that you want to open")?;
+    if let Some(address) = source.to_str().and_then(manual::page_in)
+        && built_in::is_no_file(&source)
+    {
+        return manual::serve(address, port, opens);
+    }
     let delivery = read(&source, keys_only)?;
     let (fragment, routes) = match delivery {
         Delivery::Pieces(recording) => {

@@ -1,5 +1,6 @@
 //! `glassraft search`: the app's search, in a terminal.
 
+use std::io::{IsTerminal as _, stdout};
 use std::process::ExitCode;
 
 use anyhow::{Context as _, anyhow, ensure};
@@ -16,7 +17,7 @@ use crate::output::{self, wrapped};
 const DESCRIPTION: &str = "\
 Finds the lessons, tasks, experiments, rule changes, terms, sections of the manual and actions of the app that answer a \
 question. The results are those of the search in the app, and each has an address there, which you can pass in quotes to \
-`glassraft open', or to `glassraft manual' if it is a page of the manual.";
+`glassraft open'.";
 
 const PARTIAL: &str =
     "The closest result fits only some of your words, so it may not answer you.\n";
@@ -46,7 +47,8 @@ pub(crate) fn command() -> Command {
 /// # Errors
 /// The words are missing, or the app lacks the language.
 pub(crate) fn search(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
-    let query = values::<String>(matches, "words").join(" ");
+    let words = values::<String>(matches, "words");
+    let query = Vec::from_iter(words.iter().map(|word| word.trim_start())).join(" ");
     ensure!(
         !query.trim().is_empty(),
         "WORDS is missing; ask a question such as `what is split brain'"
@@ -73,6 +75,15 @@ pub(crate) fn search(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         let caveat = results[0].is_partial.then(|| PARTIAL.to_owned());
         Vec::from_iter(caveat.into_iter().chain(results.iter().map(described))).join("\n")
     })?;
+    if let Some(first) = results
+        .first()
+        .filter(|_| !wants_json(matches) && stdout().is_terminal())
+    {
+        output::print(&format!(
+            "\nTo see the first result, run: glassraft open '{}'\n",
+            first.address
+        ))?;
+    }
     Ok(Strict::Failed.when(results.is_empty()).status(matches))
 }
 

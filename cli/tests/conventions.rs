@@ -255,6 +255,8 @@ fn app_port_always_means_the_app() {
         "open --no-open #timing=160+190",
         "open --no-open #experiment=failover",
         "manual --no-open",
+        "open --no-open manual/glossary.html#raft-and-etcd",
+        "open --no-open http://localhost/raft/manual/raft.html",
         "live --exit-on-eof --node-port 0",
     ] {
         let errors = text(&run(&folder(), &format!("{line} --app-port {port}")).stderr);

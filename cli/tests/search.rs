@@ -32,10 +32,37 @@ fn it_says_so_if_nothing_fits() {
 }
 
 #[test]
+fn a_question_can_contain_the_flags_of_other_programs() {
+    for (question, address) in [
+        (
+            &["what", "does", "--force-new-cluster", "do"][..],
+            "manual/operating",
+        ),
+        (&["--force-new-cluster"], "manual/operating"),
+        (
+            &["--- FAIL: TestBackup3B (31.20s)"],
+            "manual/debugging-a-lab",
+        ),
+    ] {
+        let result = output(
+            &[&["search"], question, &["--format", "json"]].concat(),
+            b"",
+        );
+        let printed: Value = serde_json::from_slice(&result.stdout).unwrap();
+        assert_eq!(printed["query"], question.join(" "));
+        assert!(
+            printed["results"].to_string().contains(address),
+            "{printed:#}"
+        );
+    }
+}
+
+#[test]
 fn missing_words_and_an_unknown_language_are_errors() {
     for (words, reason) in [
         (["search", " ", "--lang=de"], "WORDS is missing"),
         (["search", "vote", "--lang=xx"], "de, en"),
+        (["search", "vote", "--fromat=json"], "--format"),
     ] {
         let result = output(&words, b"");
         assert_eq!(result.status.code(), Some(2));

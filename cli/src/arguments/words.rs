@@ -1,8 +1,9 @@
-//! Requests for help or for a list, which take effect whatever follows them.
+//! Prepares the words for clap: requests for help or for a list take effect whatever follows them, and some operands look like options.
 
 use std::ffi::OsString;
 
 use clap::Command;
+use glassraft_core::stdio::nearest;
 
 /// The switches that only print something.
 const PRINTING_SWITCHES: [&str; 4] = ["-h", "--help", "--version", "--list"];
@@ -30,6 +31,9 @@ pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Ve
     let command = subcommand(0).unwrap_or(program);
     if command.get_name() == "logs" {
         words.iter_mut().for_each(protect_empty_log);
+    }
+    if command.get_name() == "search" {
+        protect_pasted_flags(command, &mut words[1..]);
     }
     let mut rest = words.iter().map(|word| word.to_string_lossy()).enumerate();
     while let Some((at, mut word)) = rest.next().filter(|(_, word)| word != "--") {
@@ -68,6 +72,26 @@ fn protect_empty_log(word: &mut OsString) {
     if rest.is_some_and(|rest| rest.starts_with(|next: char| next != '-' && !next.is_alphabetic()))
     {
         *word = format!(" {}", word.display()).into();
+    }
+}
+
+/// Does the same for another program's flag within a question, and for a quoted message such as `--- FAIL: …`. A word that
+/// may be a mistyped option of our own remains an error.
+fn protect_pasted_flags(command: &Command, words: &mut [OsString]) {
+    let options = command.get_arguments().filter_map(clap::Arg::get_long);
+    let own = Vec::from_iter(options.chain(["help"]));
+    let is_question = words.len() > 1;
+    for word in words.iter_mut().take_while(|word| *word != "--") {
+        let text = word.to_string_lossy();
+        let name = text
+            .trim_start_matches('-')
+            .split('=')
+            .next()
+            .unwrap_or_default();
+        let is_own = name == "h" || nearest(name, own.iter().copied()).is_some();
+        if text.starts_with('-') && !is_own && (is_question || name.contains([' ', '-'])) {
+            *word = format!(" {text}").into();
+        }
     }
 }
 

@@ -56,6 +56,20 @@ struct Word {
     concept: Concept,
 }
 
+/// Whoever pastes the name of a Go test, such as `TestBackup3B`, is debugging a lab rather than asking about backups.
+fn without_test_names(query: &str) -> String {
+    let is_name = |word: &str| {
+        let rest = word
+            .trim_start_matches(|sign: char| !sign.is_alphabetic())
+            .strip_prefix("Test");
+        rest.is_some_and(|name| name.starts_with(char::is_uppercase))
+    };
+    let parts = query.split_inclusive(char::is_whitespace);
+    parts
+        .map(|word| if is_name(word) { "lab test " } else { word })
+        .collect()
+}
+
 pub(crate) struct Reader<'a> {
     /// English comes first.
     pub(crate) languages: &'a [Language],
@@ -76,7 +90,9 @@ impl Reader<'_> {
         let text = self
             .languages
             .iter()
-            .fold(start, |rest, language| language.without_ignored_han(&rest));
+            .fold(without_test_names(&start), |rest, language| {
+                language.without_ignored_han(&rest)
+            });
         let typed: Vec<_> = words(&text)
             .into_iter()
             .flat_map(|word| self.parts(word))

@@ -67,7 +67,8 @@ const SCREENS: [(&str, &str, &str); 17] = [
     ("pictures/hand-ins", "#teach",
         "await click('check-homework');
         const dataTransfer = new DataTransfer();
-        const rows = ['Name;Link', 'Student 1;#task=two-crashes', 'Student 2;#task=a-new-leader'];
+        const run = '1.OdCYdOJiZ2AV5tAvzkjNSdM3YUkpzUtlSc3NTQQowe__WQYwEGYDEhMYFzECKcAYgAQTCxMrKxMTIxMjMwMjIwMA';
+        const rows = ['Name;Link', `Student 1;#task=two-crashes&run=${run}`, 'Student 2;#task=two-crashes'];
         dataTransfer.items.add(new File([rows.join('\\n')], 'responses.csv'));
         find('homework-dialog').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
         await until('[data-testid=marks]')"),

@@ -67,8 +67,11 @@ const SCREENS: [(&str, &str, &str); 17] = [
     ("pictures/hand-ins", "#teach",
         "await click('check-homework');
         const dataTransfer = new DataTransfer();
-        const run = '1.OdCYdOJiZ2AV5tAvzkjNSdM3YUkpzUtlSc3NTQQowe__WQYwEGYDEhMYFzECKcAYgAQTCxMrKxMTIxMjMwMjIwMA';
-        const rows = ['Name;Link', `Student 1;#task=two-crashes&run=${run}`, 'Student 2;#task=two-crashes'];
+        // This task only asks for a write, so the picture gives away no built-in solution.
+        const task = '#task=1.bA2MhFWOQQrCMBBF93OKD64riDtBQXDhAQS3icloQ2NTM5NKb29aQXD7_-PxmqYhDRp5hyPuIYvinYMy9cmz7LClphJ0nTdYjDYWXhM\
+            ZY1zqJUWm0muIiGw953knWq1wYhckjIxHsnFWL1JIcY7Zy58gdd9XcNhj81OcQ68VvEwDw7A67zRiKForbma9INd2QqjBKXfsiY54lZTLE60Vi\
+            KbMvt4V_QA';
+        const rows = ['Name;Link', `Student 1;${task}&run=1.tVjIbOJiZGRkZuTj0C_OSM1J0zdhSSnNSwVoT5hEEWAMjAwMAA`, `Student 2;${task}`];
         dataTransfer.items.add(new File([rows.join('\\n')], 'responses.csv'));
         find('homework-dialog').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
         await until('[data-testid=marks]')"),

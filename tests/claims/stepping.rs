@@ -1,10 +1,12 @@
 //! One click and then only steps show a whole write.
 
 use glassraft_core::base::NodeId;
+use glassraft_core::console::BlockingConsole;
 use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::trace::{Run, StepKind};
-use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, SystemKind};
+use glassraft_core::trace::{Recording, Run, StepKind};
+use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, Setup, SystemKind};
 use glassraft_explanation::stop::next_stop;
+use glassraft_sample::sample_with;
 
 use crate::session::Store;
 use crate::ui::{headline, views::meter_of};
@@ -114,28 +116,27 @@ fn each_acknowledgement_has_a_stop_and_the_meter_is_green_from_the_deciding_one(
     }
 }
 
+/// Checks the caption of each stop after this many events.
+fn check_stops(recording: &Recording, mut events: u64, case: &str, findings: &mut Findings) {
+    let store = Store::still(Run::replay(recording).expect("it was recorded"));
+    while let Ok(Some(id)) =
+        store.query(|session| next_stop(session.run(), StepKind::Change.into(), events))
+    {
+        events = id.0 + 1;
+        store.show_still(events);
+        if store.view().stop().is_some() {
+            check_shown(&store, &[], &format!("{case}, event {}", id.0), findings);
+        }
+    }
+}
+
 #[test]
 fn the_captions_of_stops_are_true_in_runs_with_faults() {
     let mut findings = Findings::default();
     for system in [SystemKind::Etcd, SystemKind::Raft, SystemKind::Consul] {
         for seed in sampled_seeds(2, 0..12) {
             let recording = soak(seed, SoakOptions::of_system(system, 3_000)).recording;
-            let store = Store::still(Run::replay(&recording).expect("it was recorded"));
-            let mut events = 0;
-            while let Ok(Some(id)) =
-                store.query(|session| next_stop(session.run(), StepKind::Change.into(), events))
-            {
-                events = id.0 + 1;
-                store.show_still(events);
-                if store.view().stop().is_some() {
-                    check_shown(
-                        &store,
-                        &[],
-                        &format!("{system:?} {seed}, event {}", id.0),
-                        &mut findings,
-                    );
-                }
-            }
+            check_stops(&recording, 0, &format!("{system:?} {seed}"), &mut findings);
         }
     }
     assert!(
@@ -144,4 +145,43 @@ fn the_captions_of_stops_are_true_in_runs_with_faults() {
             .contains("{node}'s acknowledgement arrives.")
     );
     conclude("Stops", findings);
+}
+
+/// A full disk halts a node in the very step in which it has appended an entry, voted or won an election.
+#[test]
+fn the_captions_of_stops_are_true_when_a_node_halts_midway() {
+    let mut findings = Findings::default();
+    let delays_ms = sample_with(&[None], 1, (1..400).step_by(30).map(Some));
+    for (system, client) in [
+        (SystemKind::Etcd, "etcdctl"),
+        (SystemKind::Raft, "kv"),
+        (SystemKind::Consul, "consul kv"),
+    ] {
+        let [write, read] = ["put a 2", "get a"].map(|request| format!("{client} {request} &"));
+        let cases = [1, 3].into_iter().flat_map(|nodes| {
+            [&write, &read, "campaign n1", "campaign n2"].map(|line| (nodes, line))
+        });
+        for (nodes, line) in cases {
+            for delay_ms in &delays_ms {
+                let setup = Setup {
+                    nodes,
+                    ..Setup::of_system(system)
+                };
+                let mut console = BlockingConsole::new(setup, 7).expect("the setup is valid");
+                console.run_line(&format!("{client} put a 1"));
+                let first = console.run().trace().len();
+                let script = match delay_ms {
+                    None => format!("disk all full\n{line}"),
+                    Some(ms) => format!("{line}\nrun {ms}ms\ndisk all full"),
+                };
+                for typed in script.lines().chain(["run 3s"]) {
+                    console.run_line(typed);
+                }
+                let case = format!("{system:?}, {nodes} nodes, {script:?}");
+                check_stops(console.run().recording(), first, &case, &mut findings);
+            }
+        }
+    }
+    assert!(findings.claims.iter().any(|claim| claim.contains("full")));
+    conclude("Halting nodes", findings);
 }

@@ -67,7 +67,7 @@ impl Change<'_> {
                             ..
                         },
                         _,
-                    ) => command.starts_with("get "),
+                    ) => command.starts_with("get ") && self.leads(),
                     _ => false,
                 };
                 [told]
@@ -89,12 +89,17 @@ impl Change<'_> {
         }
     }
 
+    /// The last entry that the node has appended in this step, unless it has halted and thereby lost it again.
+    fn newest(&self) -> Option<&LogEntry> {
+        let last = self.is.entry(self.is.last_index());
+        last.filter(|entry| entry.index() > self.was.last_index())
+    }
+
     /// The only member that the last entry of etcd's log adds, promotes or removes.
     fn concerned_member(&self) -> Option<Highlight> {
         let (_, proposed) = self
-            .is
-            .entry(self.is.last_index())
-            .filter(|last| last.as_command().is_none() && last.index() > self.was.last_index())?
+            .newest()
+            .filter(|last| last.as_command().is_none())?
             .conf_change()?;
         let [only] = &proposed.changes[..] else {
             return None;
@@ -113,8 +118,7 @@ impl Change<'_> {
     /// Whether a leader of the paper's Raft appends a write for the second time, although it was typed only once.
     fn is_repetition(&self) -> bool {
         let last = self
-            .is
-            .entry(self.is.last_index())
+            .newest()
             .filter(|entry| Subject::of_entry(entry).value().is_some());
         let Some(command) = last
             .and_then(LogEntry::as_command)

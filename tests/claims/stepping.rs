@@ -134,7 +134,9 @@ fn check_stops(recording: &Recording, mut events: u64, case: &str, findings: &mu
 fn the_captions_of_stops_are_true_in_runs_with_faults() {
     let mut findings = Findings::default();
     for system in [SystemKind::Etcd, SystemKind::Raft, SystemKind::Consul] {
-        for seed in sampled_seeds(2, 0..12) {
+        // In this run, a leader halts as it appends a read.
+        let rare = (system == SystemKind::Raft).then_some(7);
+        for seed in sampled_seeds(2, 0..12).into_iter().chain(rare) {
             let recording = soak(seed, SoakOptions::of_system(system, 3_000)).recording;
             check_stops(&recording, 0, &format!("{system:?} {seed}"), &mut findings);
         }

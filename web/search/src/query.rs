@@ -62,7 +62,7 @@ fn without_test_names(query: &str) -> String {
         let rest = word
             .trim_start_matches(|sign: char| !sign.is_alphabetic())
             .strip_prefix("Test");
-        rest.is_some_and(|name| name.starts_with(char::is_uppercase))
+        rest.is_some_and(|name| name.starts_with(char::is_uppercase) && !name.starts_with("AndSet"))
     };
     let parts = query.split_inclusive(char::is_whitespace);
     parts

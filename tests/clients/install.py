@@ -27,11 +27,12 @@ def pip(*arguments):
     subprocess.run([*PIP, *arguments], check=True)
 
 
-pip("install", "--quiet", "--target", "packages", *CLIENTS, *TESTS)
-pip("install", "--quiet", "--target", "packages-of-etcd3", *ETCD3, *TESTS)
+# The tests import few of these modules, and Python compiles those when it needs them.
+pip("install", "--quiet", "--no-compile", "--target", "packages", *CLIENTS, *TESTS)
+pip("install", "--quiet", "--no-compile", "--target", "packages-of-etcd3", *ETCD3, *TESTS)
 
-# Only the source archives have the tests.
-pip("download", "--quiet", "--no-deps", "--no-binary", ":all:", "--dest", ".", CLIENTS[0], ETCD3[0])
+# Only the source archives have the tests. With `:all:`, pip would also build their build tools from source.
+pip("download", "--quiet", "--no-deps", "--no-binary", "aetcd,etcd3", "--dest", ".", CLIENTS[0], ETCD3[0])
 for archive in list(pathlib.Path().glob("*.tar.gz")):
     with tarfile.open(archive) as files:
         # The Python of Debian 12 has no filters.

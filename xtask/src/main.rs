@@ -19,6 +19,7 @@ mod programs;
 mod progress;
 mod readme;
 mod run;
+mod rustdoc;
 mod screenshots;
 mod serve;
 mod setup;
@@ -34,7 +35,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    match dispatch(Parser::from_env()) {
+    match rustdoc::stand_in().unwrap_or_else(|| dispatch(Parser::from_env())) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             ui::fail(&error);

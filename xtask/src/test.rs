@@ -21,10 +21,10 @@ const FIRST_TO_WAIT: [&str; 2] = ["native", "interop"];
 pub(crate) fn chore(args: Parser) -> Result<()> {
     let time = Stopwatch::start();
     let choice = Choice::parse(args)?;
-    let Choice { steps, cases, .. } = &choice;
+    let (steps, cases) = (choice.schedule(), &choice.cases);
     let (soak, mut head_starts) = (Cell::new(None), Vec::new());
     let mut done: Vec<(&str, Elapsed)> = Vec::new();
-    for (number, step) in (1..).zip(steps) {
+    for (number, step) in (1..).zip(&steps) {
         let Step { name, what, .. } = step;
         println!();
         say(format_args!(

@@ -70,6 +70,17 @@ impl Choice {
         })
     }
 
+    /// The steps in the order in which they run. The end of the app's build keeps only one processor busy, so clippy is
+    /// saved for that time.
+    pub(super) fn schedule(&self) -> Vec<&'static Step> {
+        let mut steps = self.steps.clone();
+        let place = |name| steps.iter().position(|step| step.name == name);
+        if let [Some(native), Some(wasm), Some(_)] = ["clippy", "clippy-wasm", "build"].map(place) {
+            steps[native..wasm].rotate_left(1);
+        }
+        steps
+    }
+
     pub(super) fn has(&self, name: &str) -> bool {
         self.steps.iter().any(|step| step.name == name)
     }
@@ -110,6 +121,16 @@ mod tests {
     fn steps_are_chosen_by_name_and_kept_in_order() {
         assert_eq!(chosen("wasm fmt"), ["fmt", "wasm"]);
         assert!(parse("frob").is_err());
+    }
+
+    #[test]
+    fn clippy_waits_only_if_the_app_is_built() {
+        let scheduled = |line| names(&parse(line).unwrap().schedule());
+        assert_eq!(scheduled(""), chosen(""));
+        assert_eq!(
+            scheduled("fmt clippy native clients clippy-wasm build"),
+            ["fmt", "native", "clients", "clippy", "clippy-wasm", "build"]
+        );
     }
 
     #[test]

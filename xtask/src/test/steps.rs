@@ -6,7 +6,7 @@ use crate::setup::Tool::{
 };
 use crate::setup::{self, Tools};
 use crate::soak::Soak;
-use crate::{api, book, build, clients, conformance, page, programs, wasm};
+use crate::{api, book, build, clients, conformance, page, programs, rustdoc, wasm};
 use anyhow::{Context, Result, ensure};
 use glassraft_webdriver::{Driver, SHARED_DRIVER};
 use std::cell::Cell;
@@ -56,7 +56,7 @@ pub(super) static BASIC: [Step; 4] = [
         run: |_| {
             NATIVE_TARGETS
                 .iter()
-                .try_for_each(|targets| check(&mut clippy(targets)?))
+                .try_for_each(|targets| check_beside_the_app(&clippy(targets)?))
         },
     },
     Step {
@@ -250,7 +250,7 @@ fn doc(_: &Input<'_>) -> Result<()> {
     // With the examples, dependencies get the features of the tests, so what clippy has compiled is used again.
     doc.args(["--lib", "--examples"]);
     doc.args(DOCUMENTED_PROGRAMS.map(|name| format!("--bin={name}")));
-    check_beside_the_app(doc.env("RUSTDOCFLAGS", "-D warnings"))
+    check_beside_the_app(rustdoc::only_check(&mut doc).env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 fn native(input: &Input<'_>) -> Result<()> {

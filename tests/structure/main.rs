@@ -77,6 +77,8 @@ fn the_page_has_no_circle() {
         "web/layers/texts",
         "web/layers/words",
         "web/manual",
+        "web/search",
+        "web/search/corpus",
         "web/sources",
         "web/traces",
     ] {

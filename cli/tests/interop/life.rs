@@ -73,6 +73,26 @@ impl Both {
         }
     }
 
+    /// `etcdctl` sends its deadline along with the request, so a real server may report it before the client does.
+    /// In the console, the client always comes first.
+    fn expect_timeout(&mut self, line: &str) {
+        const BY_CLIENT: &str = "Error: context deadline exceeded";
+        const BY_SERVER: [&str; 2] = [
+            "Error: etcdserver: request timed out",
+            "Error: etcdserver: request timed out, possibly due to connection lost",
+        ];
+        let [real, simulated] = self.run(line).map(|(has_succeeded, text)| {
+            assert!(!has_succeeded, "{line}\n{text}");
+            text
+        });
+        let prints = |text: &str, error: &str| text.lines().any(|it| it == error);
+        assert!(prints(&simulated, BY_CLIENT), "{line}\n{simulated}");
+        assert!(
+            prints(&real, BY_CLIENT) || BY_SERVER.iter().any(|error| prints(&real, error)),
+            "{line}\n{real}"
+        );
+    }
+
     fn start(&mut self, member: &Member, flags: &str) {
         let line = etcd(member, flags);
         let server = self
@@ -195,11 +215,7 @@ fn the_life_of_a_cluster_has_the_outcomes_of_a_real_one() {
     both.expect(&etcdctl(oak, "snapshot save b.db"), true, "saved");
     let ids = both.fields(oak, "get colour", &["ClusterID", "MemberID"]);
     both.stop(elm);
-    both.expect(
-        &etcdctl(oak, "put colour grey --command-timeout 200ms"),
-        false,
-        "deadline exceeded",
-    );
+    both.expect_timeout(&etcdctl(oak, "put colour grey --command-timeout 200ms"));
     both.stop(oak);
     both.start(oak, "--data-dir oak.new --force-new-cluster");
     both.compare(oak);

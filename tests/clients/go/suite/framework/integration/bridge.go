@@ -48,7 +48,9 @@ func (b *Bridge) connect(client net.Conn, node string) {
 func forward(to, from net.Conn) {
 	defer to.Close()
 	defer from.Close()
-	_, _ = io.Copy(to, from)
+	// Between bare sockets, Go would copy through pipes that it closes after some later garbage collection, and etcd's
+	// tests would report the goroutine that does so as a leak.
+	_, _ = io.Copy(struct{ io.Writer }{to}, struct{ io.Reader }{from})
 }
 
 // DropConnections ends all connections. Clients can connect again.

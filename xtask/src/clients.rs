@@ -148,7 +148,8 @@ impl Drop for Cluster {
 fn run(name: &str, suite: &mut Command) -> Result<()> {
     let time = Stopwatch::start();
     let log = folder()?.join(format!("{name}.log"));
-    check_long(suite, name, &log)?;
+    check_long(suite, name, &log)
+        .with_context(|| format!("the whole output is in {}", log.display()))?;
     let text = fs::read_to_string(&log)?;
     let has_passed = |line: &&str| line.contains(" passed") && !line.contains(" 0 passed");
     // Mocha writes `passing'.

@@ -134,6 +134,26 @@ fn a_lost_write_is_explained() -> Result<()> {
     explained
 }
 
+/// The guide's first node prints only a report to standard error, which the page must not deny.
+#[test]
+fn an_empty_list_of_output_allows_for_reports() -> Result<()> {
+    let command = concat!(
+        "python3 '",
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../docs/programs/node.py'"
+    );
+    let live = LiveProcess::start(program()?, &["--nodes", "3", "--program", command])?;
+    with_page_at(&live.act, "only-reports", |page| {
+        page.show_tab("tab-tables")?;
+        let echo = page.command(1, "echo hello")?;
+        ensure!(echo.exit == 0, "{echo:?}");
+        page.wait_for(
+            "a sentence that excepts the reports",
+            "document.querySelector('[data-testid=program-output] p')?.textContent.includes('not counting reports')",
+        ).map(drop)
+    })
+}
+
 /// A node that answers `init`, and sends something to a node that the test has not started.
 const STRAY: &str = r#"
 import json, sys

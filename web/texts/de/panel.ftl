@@ -128,8 +128,8 @@ hide-lines = Zeilen ausblenden mit …
 # all-hidden = The filter hides every line near this moment.
 all-hidden = Der Filter blendet alle Zeilen um diesen Moment aus.
 
-# nothing-printed = Your program has not printed anything to standard error.
-nothing-printed = Dein Programm hat nichts auf die Fehlerausgabe geschrieben.
+# nothing-printed = Your program has printed nothing here recently, not counting reports of its state.
+nothing-printed = Von Zustandsmeldungen abgesehen hat dein Programm hier zuletzt nichts ausgegeben.
 
 # printed-times = ×{ GROUPED($count) }
 printed-times = ×{ GROUPED($count) }

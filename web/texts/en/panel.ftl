@@ -63,6 +63,6 @@ standard-error = Standard error
 # The placeholder of a filter, which takes several strings separated by commas.
 hide-lines = hide lines containing…
 all-hidden = The filter hides every line near this moment.
-nothing-printed = Your program has not printed anything to standard error.
+nothing-printed = Your program has printed nothing here recently, not counting reports of its state.
 printed-times = ×{ GROUPED($count) }
 printed-times-hint = printed several times in a row, most recently at the time shown

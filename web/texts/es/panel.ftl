@@ -128,8 +128,8 @@ hide-lines = ocultar líneas con…
 # all-hidden = The filter hides every line near this moment.
 all-hidden = El filtro oculta todas las líneas cercanas a este momento.
 
-# nothing-printed = Your program has not printed anything to standard error.
-nothing-printed = Tu programa no ha escrito nada en la salida de error.
+# nothing-printed = Your program has printed nothing here recently, not counting reports of its state.
+nothing-printed = Tu programa no ha escrito nada aquí recientemente, sin contar los informes de su estado.
 
 # printed-times = ×{ GROUPED($count) }
 printed-times = ×{ GROUPED($count) }

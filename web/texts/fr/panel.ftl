@@ -128,8 +128,8 @@ hide-lines = masquer les lignes contenant…
 # all-hidden = The filter hides every line near this moment.
 all-hidden = Le filtre masque toutes les lignes proches de ce moment.
 
-# nothing-printed = Your program has not printed anything to standard error.
-nothing-printed = Votre programme n’a rien écrit sur la sortie d’erreur.
+# nothing-printed = Your program has printed nothing here recently, not counting reports of its state.
+nothing-printed = Votre programme n’a rien écrit ici récemment, hormis d’éventuels rapports d’état.
 
 # printed-times = ×{ GROUPED($count) }
 printed-times = ×{ GROUPED($count) }

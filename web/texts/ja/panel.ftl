@@ -128,8 +128,8 @@ hide-lines = この語を含む行を隠す…
 # all-hidden = The filter hides every line near this moment.
 all-hidden = この時点の前後の行は、すべてフィルターで隠れています。
 
-# nothing-printed = Your program has not printed anything to standard error.
-nothing-printed = プログラムは標準エラー出力に何も出力していません。
+# nothing-printed = Your program has printed nothing here recently, not counting reports of its state.
+nothing-printed = 状態の報告を除き、プログラムは最近ここに何も出力していません。
 
 # printed-times = ×{ GROUPED($count) }
 printed-times = ×{ GROUPED($count) }

@@ -128,8 +128,8 @@ hide-lines = ocultar linhas com…
 # all-hidden = The filter hides every line near this moment.
 all-hidden = O filtro oculta todas as linhas próximas deste momento.
 
-# nothing-printed = Your program has not printed anything to standard error.
-nothing-printed = Seu programa não imprimiu nada na saída de erro.
+# nothing-printed = Your program has printed nothing here recently, not counting reports of its state.
+nothing-printed = Seu programa não imprimiu nada aqui recentemente, sem contar os relatórios de estado.
 
 # printed-times = ×{ GROUPED($count) }
 printed-times = ×{ GROUPED($count) }

@@ -128,8 +128,8 @@ hide-lines = 隐藏含以下内容的行…
 # all-hidden = The filter hides every line near this moment.
 all-hidden = 此刻前后的所有行都被筛选条件隐藏了。
 
-# nothing-printed = Your program has not printed anything to standard error.
-nothing-printed = 你的程序还没有向标准错误输出任何内容。
+# nothing-printed = Your program has printed nothing here recently, not counting reports of its state.
+nothing-printed = 除状态报告外，你的程序最近没有在这里输出任何内容。
 
 # printed-times = ×{ GROUPED($count) }
 printed-times = ×{ GROUPED($count) }

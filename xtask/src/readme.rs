@@ -1,5 +1,7 @@
 //! `cargo xtask readme`: the pictures of the README and the manual, recorded from the real app.
 
+mod screens;
+mod server;
 mod stills;
 
 use crate::page;
@@ -10,6 +12,7 @@ use anyhow::{Context as _, Result, ensure};
 use glassraft_webdriver::{Browser, Session, VIEWS, View};
 use lexopt::{Arg, Parser, ValueExt as _};
 use serde_json::json;
+use server::Server;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -67,11 +70,15 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         );
     }
     let is_wanted = |name: &str| names.is_empty() || names.iter().any(|it| it == name);
-    let tools = set_up(&[Tool::WasmTarget, Tool::Chromium, Tool::Readers])?;
+    let wanted = Vec::from_iter(stills.iter().filter(|it| is_wanted(it.name())));
+    let servers = Vec::from_iter(wanted.iter().filter_map(|it| it.server()));
+    let mut needed = vec![Tool::WasmTarget, Tool::Chromium, Tool::Readers];
+    needed.extend(servers.contains(&Server::Etcd).then_some(Tool::Etcd));
+    let tools = set_up(&needed)?;
     if builds {
         page::build_if_stale()?;
     }
-    if builds && is_wanted(stills::CLASS) {
+    if builds && !servers.is_empty() {
         check(cargo().args(["build", "--locked", "--package", "glassraft"]))?;
     }
     let browser = Browser::open(tools.programs()?, &page::dist())?;
@@ -82,9 +89,9 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         &browser.session,
         "localStorage.clear(); sessionStorage.clear()",
     )?;
-    for still in stills.iter().filter(|it| is_wanted(it.name())) {
+    for still in wanted {
         still
-            .record(&browser)
+            .record(&browser, &tools)
             .with_context(|| format!("recording {}", still.name()))?;
     }
     if is_wanted(ANIMATION) {

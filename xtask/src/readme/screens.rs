@@ -1,0 +1,86 @@
+//! How the app is brought into the state that each still picture shows.
+
+/// The functions that the steps of a picture can call. `example` types the first console block of the picture's guide,
+/// or the given number of its lines.
+pub(super) const FUNCTIONS: &str = "
+    const [trace, guide] = arguments;
+    const find = id => document.querySelector(`[data-testid=${id}]`);
+    const until = async selector => { while (!document.querySelector(selector)) await tick(100); };
+    const play = async frames => { for (let frame = 0; frame < frames; frame++) await tick(100); };
+    const click = async id => { await until(`[data-testid=${id}]`); find(id).click(); await play(2); };
+    const press = async (key, times = 1) => {
+        for (let time = 0; time < times; time++) {
+            document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+            await play(3);
+        }
+    };
+    const settle = async () => { await press('+', 3); await play(20); await press('-', 3); };
+    const elect = async () => { while (!document.querySelector('[data-role=leader]')) await settle(); await settle(); };
+    const type = async line => {
+        const entries = () => document.querySelectorAll('[data-testid=console-entry]').length;
+        const before = entries();
+        await press('/');
+        document.execCommand('insertText', false, line);
+        await play(1);
+        find('console-input').dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }));
+        while (entries() === before) await tick(100);
+        if (document.querySelector('[data-testid=console-entry]:not([data-exit=\"0\"])')) throw new Error(`failed: ${line}`);
+    };
+    const example = async lines => {
+        await press('+', 3);
+        for (const line of guide.match(/```console\\n(.*?)\\n```/s)[1].split('\\n', lines)) await type(line.replace(/ +#.*/, ''));
+        await press('-', 3);
+    };
+    await until('body:not(:has(#start))');";
+
+/// Each picture's file in `docs/`, its address, and the steps from there.
+pub(super) const SCREENS: &[(&str, &str, &str)] = &[
+    ("logs-view", "#scene=a-log-is-repaired&pause=3", "await until('[data-answered=true]')"),
+    ("pictures/first-cluster", "#nodes=5&seed=7",
+        "await elect(); await click('try-put'); await settle()"),
+    ("pictures/page", "#nodes=5&seed=7",
+        "await elect(); await press(' '); await click('try-put');
+        while (!document.querySelector('.headline').textContent.includes('commits')) await press('ArrowRight')"),
+    ("pictures/lecture", "#nodes=5&seed=3",
+        "await elect(); await click('try-put'); await settle(); await click('present'); await press('l');
+        await until('[data-role=candidate]'); await press('ArrowRight', 2)"),
+    ("pictures/class", "&pause=2",
+        "await until('[data-testid=join][data-phones=\"24\"]'); await press('PageDown');
+        await until('[data-answered=\"17\"]')"),
+    ("pictures/debugging-a-lab", "#trace",
+        "const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([trace], 'trace.jsonl'));
+        find('app').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+        await until('[data-testid=trace-diagram]')"),
+    ("pictures/experiments", "#experiment=failover", "await until('[data-done=true]')"),
+    ("pictures/explore", "#explore&break=forget-vote", "await click('explore-start'); await until('[data-testid=storyboard]')"),
+    ("pictures/hand-ins", "#teach",
+        "await click('check-homework');
+        const dataTransfer = new DataTransfer();
+        // This task only asks for a write, so the picture gives away no built-in solution.
+        const task = '#task=1.bA2MhFWOQQrCMBBF93OKD64riDtBQXDhAQS3icloQ2NTM5NKb29aQXD7_-PxmqYhDRp5hyPuIYvinYMy9cmz7LClphJ0nTdYjDYWXhM\
+            ZY1zqJUWm0muIiGw953knWq1wYhckjIxHsnFWL1JIcY7Zy58gdd9XcNhj81OcQ68VvEwDw7A67zRiKForbma9INd2QqjBKXfsiY54lZTLE60Vi\
+            KbMvt4V_QA';
+        const rows = ['Name;Link', `Student 1;${task}&run=1.tVjIbOJiZGRkZuTj0C_OSM1J0zdhSSnNSwVoT5hEEWAMjAwMAA`, `Student 2;${task}`];
+        dataTransfer.items.add(new File([rows.join('\\n')], 'responses.csv'));
+        find('homework-dialog').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+        await until('[data-testid=marks]')"),
+    ("pictures/publishing", "#nodes=5&seed=7&at=493.2850000&view=embed", ""),
+    ("pictures/questions", "#nodes=5&seed=7", "await elect(); await click('try-put'); await settle(); await click('more-questions')"),
+    ("pictures/homework", "#task=two-crashes", ""),
+    ("pictures/learning", "#learn", ""),
+    ("pictures/practice", "#practice=vote1-48213", ""),
+    ("pictures/rules", "#change=vote-for-longest-log", ""),
+    ("pictures/tables", "#logs=124+12+12+1+13", ""),
+    ("pictures/timing", "#timing=timeouts+160+190+240;+delay+15", ""),
+    ("pictures/operating", "#nodes=1&seed=7",
+        "await elect(); await click('try-put'); await settle(); await example(); await type('etcdctl get /shelf/4')"),
+    ("pictures/paper-raft", "#system=raft&nodes=5&seed=7", "await elect(); await example()"),
+    ("pictures/redis", "#system=redis&seed=7", "await elect(); await example(3)"),
+    ("pictures/zookeeper", "#system=zookeeper&seed=7", "await elect(); await example()"),
+    ("pictures/consul", "#system=consul&seed=7", "await elect(); await example()"),
+    ("pictures/timeouts", "#lesson=a-read-settles-nothing&pause=2", ""),
+    ("pictures/kubernetes", "#lesson=what-kubernetes-keeps&pause=1", ""),
+    ("pictures/live", "", "while (document.querySelectorAll('.column .value').length < 3) await tick(100)"),
+    ("pictures/your-own-nodes", "", "await until('[data-role=follower]'); await type('echo hello')"),
+];

@@ -191,11 +191,8 @@ const GO_MODULES: [&str; 2] = ["cli/recorder", "cli/tests/lab/src"];
 /// The variable that tells the harness how many tests to run at once.
 const THREADS: &str = "RUST_TEST_THREADS";
 
-/// These browser tests keep the processors busy encoding videos or replaying 18 MB, so no other browser runs beside them.
-const BUSY_TESTS: [&str; 2] = [
-    "video::all_formats_hold_the_same_video_of_the_told_length",
-    "live::a_large_saved_run_is_shown",
-];
+/// This browser test keeps the processors busy encoding videos, so no other browser runs beside it.
+const ENCODING_TEST: &str = "video::all_formats_hold_the_same_video_of_the_told_length";
 
 fn fmt(_: &Input<'_>) -> Result<()> {
     check(cargo().args(["fmt", "--all", "--check"]))
@@ -311,7 +308,7 @@ fn browser(input: &Input<'_>) -> Result<()> {
     page::build_if_stale()?;
     // Some tests open the page that this program serves.
     programs::build(&["glassraft"])?;
-    let mut busy = tests(input, &["--test", "browser"])?;
+    let mut encoding = tests(input, &["--test", "browser"])?;
     let mut tests = tests(input, &["--test", "browser"])?;
     if env::var_os(THREADS).is_none() {
         // A test waits for about a third of its time.
@@ -323,8 +320,7 @@ fn browser(input: &Input<'_>) -> Result<()> {
     let driver = Driver::start(&input.tools.programs()?.chromedriver)?;
     let run = |command: &mut Command| check(command.env(SHARED_DRIVER, driver.url()));
     let result = if input.cases.names.is_empty() {
-        tests.args(BUSY_TESTS.iter().flat_map(|name| ["--skip", name]));
-        run(busy.env(THREADS, "1").args(BUSY_TESTS)).and(run(&mut tests))
+        run(encoding.arg(ENCODING_TEST)).and(run(tests.args(["--skip", ENCODING_TEST])))
     } else {
         run(&mut tests)
     };

@@ -57,33 +57,7 @@ impl KeyValues {
         key: &[u8],
         max_chars: usize,
     ) -> Self {
-        let held: Vec<Held<'_>> = frame.nodes.iter().map(|node| node.held(key)).collect();
-        let (kind, name) = if frame.has_kubernetes() {
-            label_of_object(key, &held)
-        } else {
-            (None, label(key))
-        };
-        let texts = texts(&legible(frame, key, &held), max_chars);
-        let shown = texts.into_iter().zip(freshness(frame, system, &held));
-        let values = shown
-            .zip(&frame.nodes)
-            .map(|((text, freshness), node)| ShownValue {
-                is_absent: text.is_none(),
-                text: match text {
-                    Some(text) if !text.is_empty() => text,
-                    Some(_) => node
-                        .has_lock(key)
-                        .map_or(texts::views::empty(), words::views::locked)
-                        .to_owned(),
-                    None => words::views::absent(was_deleted(node, key)).to_owned(),
-                },
-                freshness,
-            });
-        Self {
-            name,
-            kind,
-            values: values.collect(),
-        }
+        WholeValues::of(frame, system, key).cut(max_chars)
     }
 
     /// The same, with values that are cut until letters of this size fit into `room`.
@@ -94,7 +68,8 @@ impl KeyValues {
         (room, font): (f64, f64),
         has_two_lines: bool,
     ) -> Self {
-        let cut = |chars| Self::of(frame, system, key, chars);
+        let whole = WholeValues::of(frame, system, key);
+        let cut = |chars| whole.cut(chars);
         let fits = |line: &str| bold_em(line.trim_end()) * font <= room;
         let in_line = letters(room, font);
         let can_be_broken = |row: &Self| {
@@ -135,6 +110,79 @@ impl KeyValues {
     }
 }
 
+/// The values of a key before they are cut. They can be megabytes long, so they are not compared again for each cut.
+struct WholeValues<'a> {
+    /// The row with the texts that stand for empty and absent values.
+    blank: KeyValues,
+    legible: Vec<Held<'a>>,
+    variants: Vec<usize>,
+}
+
+impl<'a> WholeValues<'a> {
+    fn of(frame: &'a Frame, system: SystemKind, key: &[u8]) -> Self {
+        let held: Vec<Held<'_>> = frame.nodes.iter().map(|node| node.held(key)).collect();
+        let (kind, name) = if frame.has_kubernetes() {
+            label_of_object(key, &held)
+        } else {
+            (None, label(key))
+        };
+        let shown = held.iter().zip(freshness(frame, system, &held));
+        let values = shown
+            .zip(&frame.nodes)
+            .map(|((value, freshness), node)| ShownValue {
+                is_absent: value.is_none(),
+                text: match value {
+                    Some(_) => node
+                        .has_lock(key)
+                        .map_or(texts::views::empty(), words::views::locked)
+                        .to_owned(),
+                    None => words::views::absent(was_deleted(node, key)).to_owned(),
+                },
+                freshness,
+            })
+            .collect();
+        let legible = legible(frame, key, &held);
+        Self {
+            blank: KeyValues { name, kind, values },
+            variants: variants(&legible),
+            legible,
+        }
+    }
+
+    /// The row with texts of at most `max_chars`. They are cut at their ends, but if they differ only there, at their
+    /// beginnings.
+    fn cut(&self, max_chars: usize) -> KeyValues {
+        let cut = |cut: fn(&[u8], usize) -> String| {
+            let text = |value: &Held<'_>| Some(cut(value.as_ref()?, max_chars));
+            self.legible.iter().map(text).collect::<Vec<_>>()
+        };
+        let mut texts = cut(beginning);
+        if variants(&texts) != self.variants {
+            texts = cut(ending);
+        }
+        let mut row = self.blank.clone();
+        for (value, text) in row.values.iter_mut().zip(texts) {
+            if let Some(text) = text.filter(|text| !text.is_empty()) {
+                value.text = text;
+            }
+        }
+        row
+    }
+}
+
+/// Numbers the distinct values in the order of their appearance, and returns the number of each value.
+fn variants<T: PartialEq>(values: &[T]) -> Vec<usize> {
+    let mut distinct = Vec::new();
+    let number = |value| {
+        let known = distinct.iter().position(|other| *other == value);
+        known.unwrap_or_else(|| {
+            distinct.push(value);
+            distinct.len() - 1
+        })
+    };
+    values.iter().map(number).collect()
+}
+
 /// “+ 2 keys”, or “+2” if that is too wide.
 pub(in crate::ui::views) fn more_keys(count: usize, room_em: f64) -> String {
     let whole = Some(words::views::more_keys(count, false));
@@ -173,12 +221,9 @@ fn legible<'a>(frame: &Frame, key: &[u8], held: &[Held<'a>]) -> Vec<Held<'a>> {
         .iter()
         .map(|value| words::kubernetes::known_fact(value.as_ref()?))
         .collect();
-    let nodes = || held.iter().zip(&facts);
-    let hides_difference = nodes().any(|(value, fact)| {
-        nodes().any(|(other, same)| {
-            value.is_some() && other.is_some() && same == fact && other != value
-        })
-    });
+    let present = held.iter().zip(&facts).filter(|(value, _)| value.is_some());
+    let (objects, their_facts): (Vec<_>, Vec<_>) = present.unzip();
+    let hides_difference = variants(&objects) != variants(&their_facts);
     let shown = frame
         .nodes
         .iter()
@@ -195,29 +240,9 @@ fn legible<'a>(frame: &Frame, key: &[u8], held: &[Held<'a>]) -> Vec<Held<'a>> {
     shown.collect()
 }
 
-/// The values as texts of at most `max_chars`. They are cut at their ends, but if they differ only there, at their
-/// beginnings.
-fn texts(held: &[Held<'_>], max_chars: usize) -> Vec<Option<String>> {
-    let cut = |cut: fn(&[u8], usize) -> String| {
-        let texts = held
-            .iter()
-            .map(|value| value.as_ref().map(|value| cut(value, max_chars)));
-        texts.collect::<Vec<_>>()
-    };
-    let starts = cut(beginning);
-    let hides_difference = held.iter().zip(&starts).any(|(value, text)| {
-        let mut others = held.iter().zip(&starts);
-        others.any(|(other, same)| same == text && other != value)
-    });
-    if hides_difference {
-        cut(ending)
-    } else {
-        starts
-    }
-}
-
 fn freshness(frame: &Frame, system: SystemKind, held: &[Held<'_>]) -> Vec<Freshness> {
-    let nodes = || frame.nodes.iter().zip(held);
+    let variants = variants(held);
+    let nodes = || frame.nodes.iter().zip(&variants);
     let running = || nodes().filter(|(node, _)| node.role().is_some());
     // An old primary of Redis loses its writes, however many it has, also once it knows the new epoch.
     let epoch = |node: &NodeFrame| {
@@ -231,7 +256,7 @@ fn freshness(frame: &Frame, system: SystemKind, held: &[Held<'_>]) -> Vec<Freshn
         .max_by_key(|(node, _)| (epoch(node), node.applied_index()))
         .map(|(_, value)| value);
     let differs = running().any(|(_, value)| Some(value) != newest);
-    let of = |(node, value): (&Rc<NodeFrame>, &Held<'_>)| {
+    let of = |(node, value): (&Rc<NodeFrame>, &usize)| {
         if !differs || node.role().is_none() {
             Freshness::Same
         } else if Some(value) == newest {
@@ -255,4 +280,33 @@ fn was_deleted(node: &NodeFrame, key: &[u8]) -> bool {
         matches!(subject, Subject::Delete(_) | Subject::Command(_)) && subject.value().is_none()
     };
     subjects.next().is_some_and(deletes) && subjects.any(|subject| subject.value().is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use super::variants;
+
+    #[test]
+    fn equal_values_have_the_same_number() {
+        assert_eq!(variants(&["b", "a", "b", "c", "a"]), [0, 1, 0, 2, 1]);
+    }
+
+    #[test]
+    fn nodes_that_agree_need_one_comparison_each() {
+        #[derive(Clone, Copy)]
+        struct Counted<'a>(&'a Cell<usize>);
+
+        impl PartialEq for Counted<'_> {
+            fn eq(&self, _: &Self) -> bool {
+                self.0.update(|count| count + 1);
+                true
+            }
+        }
+
+        let comparisons = Cell::new(0);
+        assert_eq!(variants(&[Counted(&comparisons); 15]), [0; 15]);
+        assert_eq!(comparisons.get(), 14);
+    }
 }

@@ -147,11 +147,16 @@ fn an_empty_list_of_output_allows_for_reports() -> Result<()> {
         page.show_tab("tab-tables")?;
         let echo = page.command(1, "echo hello")?;
         ensure!(echo.exit == 0, "{echo:?}");
-        page.wait_for(
-            "a sentence that excepts the reports",
-            "document.querySelector('[data-testid=program-output] p')?.textContent.includes('not counting reports')",
-        ).map(drop)
+        page.wait_for_text("program-output", "not counting reports")?;
+        // The filter is not the reason why this list is empty.
+        hide_lines(page, "n9")?;
+        page.wait_for_text("program-output", "not counting reports")
     })
+}
+
+fn hide_lines(page: &Page, text: &str) -> Result<()> {
+    page.session().type_into("[data-testid=hide-lines]", text)?;
+    page.two_frames()
 }
 
 /// A node that answers `init`, and sends something to a node that the test has not started.
@@ -182,7 +187,9 @@ fn a_message_to_nobody_ends_at_a_cross() -> Result<()> {
         let sentence = "document.querySelector('[data-testid=\"sentence\"]').textContent";
         let says =
             format!("/^n[123] sends gossip to n9, but there is no such node.$/.test({sentence})");
-        page.wait_for("the sentence", &says).map(drop)
+        page.wait_for("the sentence", &says)?;
+        hide_lines(page, "n9")?;
+        page.wait_for_text("program-output", "The filter hides every line")
     });
     let _left_behind = std::fs::remove_file(&file);
     shown

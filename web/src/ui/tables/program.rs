@@ -22,6 +22,7 @@ pub(crate) fn ProgramOutput() -> Html {
             .collect();
         store.query(|session| session.program_lines(&hidden))
     };
+    let has_printed = || store.query(|session| !session.program_lines(&[]).is_empty());
     let on_hide = callback(&hidden, |hidden, event: InputEvent| {
         hidden.set(event.target_unchecked_into::<HtmlInputElement>().value());
     });
@@ -43,7 +44,7 @@ pub(crate) fn ProgramOutput() -> Html {
                     value={(*hidden).clone()} oninput={on_hide} />
             </h3>
             if lines.is_empty() {
-                <p>{ if hidden.is_empty() { texts::panel::nothing_printed() } else { texts::panel::all_hidden() } }</p>
+                <p>{ if has_printed() { texts::panel::all_hidden() } else { texts::panel::nothing_printed() } }</p>
             } else {
                 <ol class="scroller" tabindex="0">{ for lines.iter().map(line) }</ol>
             }

@@ -14,7 +14,7 @@ heal = Netz reparieren
 note = Ziehe Knoten weg, um sie abzutrennen.
 
 # live-note = These actions also affect the cluster's real clients.
-live-note = Diese Aktionen treffen auch die echten Clients des Clusters.
+live-note = Das trifft auch echte Clients.
 
 # resume = Continue
 resume = Weiter

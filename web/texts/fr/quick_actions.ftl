@@ -14,7 +14,7 @@ heal = Rétablir le réseau
 note = Éloignez un nœud pour l’isoler.
 
 # live-note = These actions also affect the cluster's real clients.
-live-note = Ces actions touchent aussi les vrais clients du cluster.
+live-note = Cela touche aussi les vrais clients.
 
 # resume = Continue
 resume = Continuer

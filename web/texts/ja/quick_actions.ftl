@@ -14,7 +14,7 @@ heal = 通信を復旧
 note = ノードをドラッグして切り離せます。
 
 # live-note = These actions also affect the cluster's real clients.
-live-note = これらの操作は、クラスターの本物のクライアントにも影響します。
+live-note = 本物のクライアントにも影響します。
 
 # resume = Continue
 resume = 続ける

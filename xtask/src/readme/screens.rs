@@ -1,7 +1,6 @@
 //! How the app is brought into the state that each still picture shows.
 
-/// The functions that the steps of a picture can call. `example` types the first console block of the picture's guide,
-/// or the given number of its lines.
+/// The functions that the steps of a picture can call. `example` types the first console block of the picture's guide.
 pub(super) const FUNCTIONS: &str = "
     const [trace, guide] = arguments;
     const find = id => document.querySelector(`[data-testid=${id}]`);
@@ -26,9 +25,9 @@ pub(super) const FUNCTIONS: &str = "
         while (entries() === before) await tick(100);
         if (document.querySelector('[data-testid=console-entry]:not([data-exit=\"0\"])')) throw new Error(`failed: ${line}`);
     };
-    const example = async lines => {
+    const example = async () => {
         await press('+', 3);
-        for (const line of guide.match(/```console\\n(.*?)\\n```/s)[1].split('\\n', lines)) await type(line.replace(/ +#.*/, ''));
+        for (const line of guide.match(/```console\\n(.*?)\\n```/s)[1].split('\\n')) await type(line.replace(/ +#.*/, ''));
         await press('-', 3);
     };
     await until('body:not(:has(#start))');";
@@ -73,10 +72,9 @@ pub(super) const SCREENS: &[(&str, &str, &str)] = &[
     ("pictures/rules", "#change=vote-for-longest-log", ""),
     ("pictures/tables", "#logs=124+12+12+1+13", ""),
     ("pictures/timing", "#timing=timeouts+160+190+240;+delay+15", ""),
-    ("pictures/operating", "#nodes=1&seed=7",
-        "await elect(); await click('try-put'); await settle(); await example(); await type('etcdctl get /shelf/4')"),
+    ("pictures/operating", "#nodes=1&seed=7", "await elect(); await example()"),
     ("pictures/paper-raft", "#system=raft&nodes=5&seed=7", "await elect(); await example()"),
-    ("pictures/redis", "#system=redis&seed=7", "await elect(); await example(3)"),
+    ("pictures/redis", "#system=redis&seed=7", "await elect(); await example()"),
     ("pictures/zookeeper", "#system=zookeeper&seed=7", "await elect(); await example()"),
     ("pictures/consul", "#system=consul&seed=7", "await elect(); await example()"),
     ("pictures/timeouts", "#lesson=a-read-settles-nothing&pause=2", ""),

@@ -286,7 +286,30 @@ fn was_deleted(node: &NodeFrame, key: &[u8]) -> bool {
 mod tests {
     use std::cell::Cell;
 
-    use super::variants;
+    use glassraft_core::console::BlockingConsole;
+    use glassraft_core::world::{Setup, SystemKind};
+
+    use super::Freshness::{New, Old, Same};
+    use super::{KeyValues, variants};
+
+    #[test]
+    fn a_cut_keeps_the_end_at_which_the_values_differ() {
+        for (second, expected) in [
+            ("volume-1", [("volum…", Same), ("volum…", Same)]),
+            ("volume-2", [("…ume-1", Old), ("…ume-2", New)]),
+            ("chapter-1", [("volum…", Old), ("chapt…", New)]),
+        ] {
+            let mut console = BlockingConsole::new(Setup::of_system(SystemKind::Etcd), 7).unwrap();
+            console.run_line("until leader; etcdctl put /k volume-1; sleep 1");
+            console.run_line("partition n1 | n2 n3 n4 n5");
+            console.run_line("until leader with majority; sleep 1");
+            console.run_line(&format!("n2$ etcdctl put /k {second}"));
+            assert_eq!(console.first_failure(), None);
+            let row = KeyValues::of(console.run().frame(), SystemKind::Etcd, b"/k", 5);
+            let shown = [0, 1].map(|node| (&*row.values[node].text, row.values[node].freshness));
+            assert_eq!(shown, expected, "seed 7, {second}");
+        }
+    }
 
     #[test]
     fn equal_values_have_the_same_number() {

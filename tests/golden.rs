@@ -12,8 +12,9 @@ use glassraft_core::etcd_api::{CompactionRequest, Request, WatchCreateRequest};
 use glassraft_core::world::Action;
 use glassraft_tests::{Lab, create_watch, get, n, put, trace};
 
+// On the page's own thread, these tests would keep it from answering ChromeDriver, which gives up after 30 s.
 #[cfg(target_arch = "wasm32")]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
 const KILL_THE_LEADER: &str = include_str!("golden/kill-the-leader.trace");
 const WATCH_OVER_A_CRASH: &str = include_str!("golden/watch-over-a-crash.trace");

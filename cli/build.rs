@@ -1,52 +1,50 @@
 //! Puts the page into the program, and the words for the phones of a class.
 //!
-//! A release has the page inside: the prebuilt one in the folder `GLASSRAFT_PAGE`, or one that is built now, so that
-//! `cargo install` needs nothing but Rust. A debug build reads `dist/` when it runs, and so compiles quickly.
+//! A release has the page inside, so that `cargo install` needs nothing but Rust. It takes the one in the folder
+//! `GLASSRAFT_PAGE`, or one that this clone has built from the same sources, or else builds it now. A debug build reads the
+//! page of `cargo run` when it runs, and so compiles quickly.
 
 use std::collections::BTreeMap;
 use std::env;
-use std::error::Error;
 use std::fmt::Write as _;
 use std::fs;
-use std::io::{BufRead as _, BufReader, Write as _};
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::ExitCode;
 
-use serde_json::Value;
+use anyhow::{Context as _, Result, anyhow};
+use glassraft_hosting::{gzip, one_file};
+use glassraft_launcher::{App, Purpose};
 
-const TARGET: &str = "wasm32-unknown-unknown";
+fn main() -> ExitCode {
+    let Err(error) = embed() else {
+        return ExitCode::SUCCESS;
+    };
+    println!("cargo::error={}", format!("{error:#}").replace('\n', " "));
+    ExitCode::FAILURE
+}
 
-/// The cargo profile of the page. It is served on this machine, so a short build matters more than a small download.
-const PROFILE: &str = "embedded";
-
-/// What cargo and the user set for the program, and not for the page.
-const OUTER_SETTINGS: [&str; 6] = [
-    "CARGO_BUILD_TARGET",
-    "CARGO_ENCODED_RUSTFLAGS",
-    "RUSTC",
-    "RUSTC_WORKSPACE_WRAPPER",
-    "RUSTDOC",
-    "RUSTFLAGS",
-];
-
-type Result<T> = std::result::Result<T, Box<dyn Error>>;
-
-fn main() -> Result<()> {
-    let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("..");
+fn embed() -> Result<()> {
+    let package = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
+    let root = package.parent().context("this package is in no clone")?;
     let output = PathBuf::from(env::var("OUT_DIR")?);
+    // It ends in `PROFILE/build/PACKAGE/out`. Cargo has locked only the folder of that profile.
+    let target = output.ancestors().nth(4).context("OUT_DIR is too short")?;
+    let app = App {
+        root: root.to_owned(),
+        target: target.to_owned(),
+        purpose: Purpose::Run,
+        bundler: None,
+    };
     println!("cargo::rerun-if-env-changed=GLASSRAFT_PAGE");
     let code = if env::var("PROFILE")? == "release" {
         for source in glassraft_sources::SOURCES {
             println!("cargo::rerun-if-changed={}", root.join(source).display());
         }
-        let page = match env::var_os("GLASSRAFT_PAGE").filter(|given| !given.is_empty()) {
-            Some(given) => prebuilt_page(&root, Path::new(&given)),
-            None => build_page(&root, &output)?,
-        };
-        format!("Files::Inside({})", contents(&page)?)
+        format!("Files::Inside({})", contents(&page(&app)?, &output)?)
     } else {
         println!("cargo::rerun-if-changed=build.rs");
-        format!("Files::Folder({:?})", root.join("dist"))
+        format!("Files::Folder({:?})", app.folder())
     };
     fs::write(output.join("page.rs"), code)?;
     fs::write(output.join("manual.rs"), manual(&root.join("docs"))?)?;
@@ -93,19 +91,23 @@ fn phone_words() -> Result<String> {
     Ok(serde_json::to_string(&words)?.replace('<', "\\u003c"))
 }
 
-/// The files of a folder and of those within it, as a list in Rust.
-fn contents(page: &Path) -> Result<String> {
+/// Writes compressed copies of the page's files into a folder, and returns them as a list in Rust. The program can make
+/// the page in one file from the others.
+fn contents(page: &Path, output: &Path) -> Result<String> {
     let mut files = String::from("&[\n");
     let mut folders = vec![String::new()];
     while let Some(folder) = folders.pop() {
-        let entries = fs::read_dir(page.join(&folder));
-        for entry in entries.map_err(|error| format!("{}: {error}", page.display()))? {
-            let name = format!("{folder}{}", entry?.file_name().to_string_lossy());
-            let path = page.join(&name).canonicalize()?;
-            if path.is_dir() {
+        let copies = output.join("page").join(&folder);
+        fs::create_dir_all(&copies)?;
+        for entry in fs::read_dir(page.join(&folder)).with_context(|| page.display().to_string())? {
+            let file_name = entry?.file_name();
+            let name = format!("{folder}{}", file_name.to_string_lossy());
+            if page.join(&name).is_dir() {
                 folders.push(name + "/");
-            } else {
-                writeln!(files, "({name:?}, include_bytes!({path:?})),")?;
+            } else if name != one_file::NAME {
+                let copy = copies.join(file_name);
+                fs::write(&copy, gzip::compress(&fs::read(page.join(&name))?))?;
+                writeln!(files, "({name:?}, include_bytes!({copy:?})),")?;
             }
         }
     }
@@ -113,137 +115,44 @@ fn contents(page: &Path) -> Result<String> {
     Ok(files)
 }
 
-/// Returns the folder of a prebuilt page, or ends the build if that page does not belong to these sources.
-fn prebuilt_page(root: &Path, given: &Path) -> PathBuf {
+/// The folder of a page that belongs to these sources.
+fn page(app: &App) -> Result<PathBuf> {
+    if let Some(given) = env::var_os("GLASSRAFT_PAGE").filter(|given| !given.is_empty()) {
+        return prebuilt_page(&app.root, Path::new(&given));
+    }
+    let published = App {
+        purpose: Purpose::Publish,
+        ..app.clone()
+    };
+    // Trunk writes that folder, too, but without the app in one file, and perhaps for another address.
+    if published.is_current() && published.folder().join(one_file::NAME).is_file() {
+        return Ok(published.folder());
+    }
+    app.update(tell)?;
+    Ok(app.folder())
+}
+
+fn prebuilt_page(root: &Path, given: &Path) -> Result<PathBuf> {
     // This script runs in `cli/`, whereas people type a relative path in the root of the clone.
     let page = if given.join("index.html").is_file() {
         given.to_owned()
     } else {
         root.join(given)
     };
-    if let Err(error) = glassraft_sources::verify(root, &page) {
-        println!(
-            "cargo::error=cannot use GLASSRAFT_PAGE={}: {error}. Name a folder that `cargo xtask build` has made from \
-             the same sources, or unset the variable to build the app now.",
+    glassraft_sources::verify(root, &page).map_err(|error| {
+        anyhow!(
+            "cannot use GLASSRAFT_PAGE={}: {error}. Name a folder that `cargo xtask build` has made from the same \
+             sources, or unset the variable to build the app now.",
             given.display()
-        );
-        std::process::exit(1)
-    }
+        )
+    })?;
     println!("cargo::rerun-if-changed={}", page.display());
-    page
-}
-
-/// Builds the page, and returns its folder.
-fn build_page(root: &Path, output: &Path) -> Result<PathBuf> {
-    ensure_target()?;
-    tell("building the web app, which takes a few minutes");
-    // Not that of the program, which is locked now.
-    let target = output.join("target");
-    let page = output.join("page");
-    compile(root, &target)?;
-    let module = target.join(TARGET).join(PROFILE).join("glassraft-web.wasm");
-    cargo(root, &target)
-        .args(["run", "--package", "glassraft-bundler", "--"])
-        .args([&module, &page])
-        .run()?;
     Ok(page)
-}
-
-/// Compiles both modules of the page, and the bundler.
-fn compile(root: &Path, target: &Path) -> Result<()> {
-    let mut modules = cargo(root, target)
-        .args(["build", "--target", TARGET, "--profile", PROFILE])
-        .args(["--package", "glassraft-web"])
-        .args(["--package", "glassraft-documents-module"])
-        .args(["--message-format", "json-render-diagnostics"])
-        .stdout(Stdio::piped())
-        .spawn()?;
-    let mut bundler = None;
-    for line in BufReader::new(modules.stdout.take().ok_or("cargo has no output")?).lines() {
-        let message: Value = serde_json::from_str(&line?).unwrap_or_default();
-        // After the core comes the app's own crate, which leaves all processors but one idle for a long time.
-        if message["target"]["name"] == "glassraft_core" && bundler.is_none() {
-            let mut build = cargo(root, target);
-            bundler = Some(
-                build
-                    .args(["build", "--package", "glassraft-bundler"])
-                    .spawn()?,
-            );
-        }
-    }
-    for mut build in bundler.into_iter().chain([modules]) {
-        if !build.wait()?.success() {
-            return Err("the web app could not be compiled".into());
-        }
-    }
-    Ok(())
-}
-
-/// Adds the standard library for the page if it is missing. Rustup does that by itself only in some cases: not for
-/// `cargo install --git`, and not if another toolchain overrides `rust-toolchain.toml`.
-fn ensure_target() -> Result<()> {
-    if has_target()? {
-        return Ok(());
-    }
-    tell(&format!(
-        "installing the Rust target {TARGET}, which the web app needs"
-    ));
-    // Rustup passes on the toolchain of this build in the environment.
-    let added = Command::new("rustup").args(["target", "add", TARGET]).run();
-    if has_target()? {
-        return Ok(());
-    }
-    if let Err(error) = added {
-        eprintln!("rustup could not add the target: {error}");
-    }
-    let toolchain = env::var("RUSTUP_TOOLCHAIN").map(|name| format!(" --toolchain {name}"));
-    println!(
-        "cargo::error=the web app in this program needs the Rust target {TARGET}; install it with your system's \
-         package manager or with `rustup target add{} {TARGET}`, then try again",
-        toolchain.unwrap_or_default()
-    );
-    std::process::exit(1)
-}
-
-fn has_target() -> Result<bool> {
-    let rustc = env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
-    let library = Command::new(rustc)
-        .args(["--print", "target-libdir", "--target", TARGET])
-        .output()?;
-    Ok(Path::new(String::from_utf8(library.stdout)?.trim()).is_dir())
 }
 
 /// Tells who waits in front of a terminal what happens. Cargo shows what a script prints only if it fails.
 fn tell(what: &str) {
     if let Ok(mut terminal) = fs::OpenOptions::new().write(true).open("/dev/tty") {
         let _unread = writeln!(terminal, "\rglassraft: {what}");
-    }
-}
-
-/// Cargo without the settings of the build that runs this script.
-fn cargo(root: &Path, target: &Path) -> Command {
-    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    for name in OUTER_SETTINGS {
-        cargo.env_remove(name);
-    }
-    cargo.current_dir(root).env("CARGO_TARGET_DIR", target);
-    // Nothing here is built a second time.
-    cargo.env("CARGO_INCREMENTAL", "0").arg("--locked");
-    cargo
-}
-
-trait Run {
-    /// Runs a command to its end.
-    fn run(&mut self) -> Result<()>;
-}
-
-impl Run for Command {
-    fn run(&mut self) -> Result<()> {
-        let output = self.output()?;
-        if output.status.success() {
-            Ok(())
-        } else {
-            Err(format!("{self:?}\n{}", String::from_utf8_lossy(&output.stderr)).into())
-        }
     }
 }

@@ -16,26 +16,33 @@ jobs:
     with:
       usual: true
 
-  publish:
-    needs: test
-    if: github.event_name != 'pull_request'
+  # It runs beside the tests, and checks the size of the download, which they leave out.
+  build:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup toolchain install
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo xtask build --app-only
+      - run: cargo xtask book --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA"
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
+
+  publish:
+    needs: [test, build]
+    if: github.event_name != 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
     permissions:
       pages: write
       id-token: write
-      contents: read
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     # A newer version replaces one that is still waiting.
     concurrency: pages
     steps:
-      - uses: actions/checkout@v6
-      - run: cargo xtask build
-      - run: cargo xtask book --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA"
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
       - id: deployment
         uses: actions/deploy-pages@v5

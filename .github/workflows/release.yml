@@ -27,13 +27,28 @@ jobs:
           - os: windows-2025
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
-    timeout-minutes: 60
+    timeout-minutes: 90
     defaults:
       run:
         shell: bash
     steps:
       - uses: actions/checkout@v6
       - run: cargo xtask package
+      - name: Play a lesson with the programs of the archive and the wheel
+        run: |
+          mkdir -p target/unpacked/archive
+          for file in target/package/*; do
+            case "$file" in
+              *-app.*) ;;
+              *.tar.gz) tar -x -f "$file" -C target/unpacked/archive ;;
+              *.zip) unzip -q "$file" -d target/unpacked/archive ;;
+              *.whl) python3 -m pip install --target target/unpacked/wheel "$file" ;;
+            esac
+          done
+          for folder in archive wheel; do
+            program=$(find "target/unpacked/$folder" -type f -name glassraft -o -type f -name glassraft.exe)
+            "$program" lesson the-leader-dies
+          done
       # Each system packs the app, which is the same everywhere. The release needs it once.
       - if: runner.os != 'Linux'
         run: rm target/package/glassraft.html target/package/glassraft-*-app.*

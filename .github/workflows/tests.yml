@@ -17,6 +17,20 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together, these are all steps of `cargo xtask test --all`.
+        include:
+          - name: lints
+            steps: fmt clippy eslint go clippy-wasm doc book
+          - name: native
+            steps: native api library soak
+          - name: clients
+            steps: interop conformance clients
+          - name: browser
+            steps: build wasm browser
     runs-on: ubuntu-24.04
     # Here the tools that the tests need can be installed with apt.
     container:
@@ -35,18 +49,22 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      - run: apt-get update && apt-get install --yes --no-install-recommends default-jdk-headless maven
+      - if: matrix.name == 'clients' && !inputs.usual
+        run: apt-get update && apt-get install --yes --no-install-recommends default-jdk-headless maven
       # The tools that `cargo xtask` compiles.
       - uses: actions/cache@v5
         with:
           path: ~/.cache/glassraft/tools
-          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/**', 'tests/reference/**') }}
+          key: tools-${{ matrix.name }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/**', 'tests/reference/**') }}
+      # The compiled dependencies. The first command installs the toolchain, on which their key depends.
+      - run: rustup toolchain install
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ matrix.name }}-${{ inputs.usual && 'usual' || 'full' }}
       # The checkout has another owner than the container's user, and git refuses such folders.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - if: ${{ inputs.usual }}
-        run: .ci/run
+        run: .ci/run ${{ matrix.steps }} ${{ matrix.name == 'native' && '--after-cargo-test' || '' }}
       # A repeated run has the same number, and so the same seed.
       - if: ${{ !inputs.usual }}
-        run: cargo xtask test --all --full --seed "$((GITHUB_RUN_ID % 4294967296))"
-        env:
-          CARGO_INCREMENTAL: 0
+        run: .ci/run ${{ matrix.steps }} --full --seed "$((GITHUB_RUN_ID % 4294967296))"

@@ -18,9 +18,9 @@ pub struct Embedded {
 
 /// Where the files of the app are.
 pub enum Files {
-    /// In this program, with their names.
+    /// In this program, with their names, each in gzip.
     Inside(&'static [(&'static str, &'static [u8])]),
-    /// In a folder of the repository.
+    /// In a folder of the clone.
     Folder(&'static str),
 }
 

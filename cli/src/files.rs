@@ -1,43 +1,53 @@
 //! The files of the page, which this program serves.
 
-use std::borrow::Cow;
-use std::fs;
-use std::path::Path;
+use std::sync::OnceLock;
 
 use axum::Router;
-use axum::http::{StatusCode, Uri, header};
+use axum::body::Bytes;
+use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse as _, Redirect, Response};
 use axum::routing::{MethodRouter, get};
+use glassraft_hosting::files::{INDEX, cache_control, local_page, media_type, name_in};
+use glassraft_hosting::{Folder, gzip, one_file};
 
 use crate::embedded::{Embedded, Files};
 
 const NO_PAGE: &str = "\
-This debug build loads the app from dist/, where it has not been built yet. Run `cargo xtask build' to build it.\n";
+This debug build loads the app from the clone, where it has not been built yet. Run `cargo run' to build it.\n";
 
-/// The page itself.
-pub(crate) const INDEX: &str = "index.html";
+/// The variable that names another folder for a debug build, such as `dist/`.
+const OTHER_FOLDER: &str = "GLASSRAFT_DIST";
 
-fn read(name: &str) -> Option<Cow<'static, [u8]>> {
+/// A file in gzip.
+fn read_compressed(name: &str) -> Option<Bytes> {
+    static FOLDER: OnceLock<Folder> = OnceLock::new();
+    static ONE_FILE: OnceLock<Option<Bytes>> = OnceLock::new();
+    if name == one_file::NAME {
+        // It is seldom wanted, and would put a second copy of the app into the program.
+        let make = || {
+            let whole = one_file::make(|part| gzip::decompress(&read_compressed(part)?).ok());
+            Some(gzip::compress_quickly(whole.ok()?.as_bytes()).into())
+        };
+        return ONE_FILE.get_or_init(make).clone();
+    }
     match Embedded::get().files {
         Files::Inside(files) => {
             let (_, bytes) = files.iter().find(|(known, _)| *known == name)?;
-            Some(Cow::Borrowed(*bytes))
+            Some(Bytes::from_static(bytes))
         }
-        Files::Folder(_) if !is_inside(name) => None,
-        Files::Folder(folder) => fs::read(Path::new(folder).join(name)).ok().map(Cow::Owned),
+        Files::Folder(usual) => {
+            let path = || std::env::var_os(OTHER_FOLDER).unwrap_or_else(|| usual.into());
+            let folder = FOLDER.get_or_init(|| Folder::new(path().into()));
+            folder.read_compressed(name).map(Bytes::from_owner)
+        }
     }
-}
-
-/// Whether a path cannot lead out of the app's folder.
-fn is_inside(name: &str) -> bool {
-    let is_plain =
-        |part: &str| !part.is_empty() && !part.starts_with('.') && !part.contains(['\\', ':']);
-    name.split('/').all(is_plain)
 }
 
 /// The pages of the manual.
 pub(crate) fn manual() -> Router {
-    manual_through(get(async |uri: Uri| response(&name_in(&uri), "")))
+    manual_through(get(async |uri: Uri, wishes| {
+        response(&name_in(uri.path()), "", &wishes)
+    }))
 }
 
 /// Sends the requests for the manual to a handler.
@@ -49,12 +59,6 @@ pub(crate) fn manual_through<S: Clone + Send + Sync + 'static>(
         .route("/manual", get(async || Redirect::temporary("/manual/")))
         .route("/manual/", handler.clone())
         .route("/manual/{*name}", handler)
-}
-
-/// The file that an address asks for, which for a folder is its index.
-pub(crate) fn name_in(uri: &Uri) -> String {
-    let name = uri.path().trim_start_matches('/');
-    format!("{name}{}", if name.ends_with('/') { INDEX } else { "" })
 }
 
 /// Saved links name a separate page for Redis, ZooKeeper and Consul. Browsers keep the fragment of an address that has moved.
@@ -69,35 +73,37 @@ pub(crate) fn former_pages() -> Router {
     })
 }
 
-/// The response to a request for a file. `head` is added to the head of the page.
-pub(crate) fn response(name: &str, head: &str) -> Response {
-    match with_type(name, head) {
-        Some((kind, bytes)) => ([(header::CONTENT_TYPE, kind)], bytes).into_response(),
-        None if read(INDEX).is_none() => (StatusCode::NOT_FOUND, NO_PAGE).into_response(),
-        None => (StatusCode::NOT_FOUND, "Not Found\n").into_response(),
+/// The response to a request for a file, which has the headers `wishes`. `head` is added to the head of the page.
+pub(crate) fn response(name: &str, head: &str, wishes: &HeaderMap) -> Response {
+    let mut encodings = wishes.get_all(header::ACCEPT_ENCODING).iter();
+    let accepts_gzip = encodings.any(|value| value.to_str().is_ok_and(gzip::is_accepted));
+    let Some(body) = body(name, head, accepts_gzip) else {
+        let is_built = read_compressed(INDEX).is_some();
+        let text = if is_built { "Not Found\n" } else { NO_PAGE };
+        return (StatusCode::NOT_FOUND, text).into_response();
+    };
+    let mut headers = HeaderMap::new();
+    let mut add = |key, value| headers.insert(key, HeaderValue::from_static(value));
+    add(header::CONTENT_TYPE, media_type(name));
+    add(header::CACHE_CONTROL, cache_control(name));
+    add(header::VARY, "Accept-Encoding");
+    if accepts_gzip {
+        add(header::CONTENT_ENCODING, "gzip");
     }
+    (headers, body).into_response()
 }
 
-/// A file with its media type. `head` is added to the head of the page.
-pub(crate) fn with_type(name: &str, head: &str) -> Option<(&'static str, Cow<'static, [u8]>)> {
-    let bytes = read(name)?;
-    let kind = match name.rsplit_once('.').map_or("", |(_, extension)| extension) {
-        "html" => "text/html; charset=utf-8",
-        "css" => "text/css",
-        "js" => "text/javascript",
-        "json" => "application/json",
-        "wasm" => "application/wasm",
-        "png" => "image/png",
-        "gif" => "image/gif",
-        "svg" => "image/svg+xml",
-        _ => "application/octet-stream",
-    };
-    if name != INDEX {
-        return Some((kind, bytes));
+fn body(name: &str, head: &str, wants_gzip: bool) -> Option<Bytes> {
+    let stored = read_compressed(name)?;
+    if wants_gzip && name != INDEX {
+        return Some(stored);
     }
-    let html = String::from_utf8_lossy(&bytes)
-        .replacen("<head>", &format!("<head>{head}"), 1)
-        // Paths with a slash tell the page not to stay in the browser, as other programs use the same address.
-        .replace("data-js=\"./", "data-js=\"/");
-    Some((kind, html.into_bytes().into()))
+    let mut content = gzip::decompress(&stored).ok()?;
+    if name == INDEX {
+        content = local_page(&content, head);
+    }
+    if wants_gzip {
+        content = gzip::compress(&content);
+    }
+    Some(content.into())
 }

@@ -5,13 +5,16 @@ use std::process::ExitCode;
 
 use axum::Router;
 use axum::extract::Path;
+use axum::http::HeaderMap;
 use axum::routing::get;
 use clap::{Arg, ArgMatches};
+use glassraft_hosting::files::INDEX;
+use glassraft_hosting::local::PORT;
 
 use crate::arguments::{number, option, switch, value};
 use crate::class::{self, Class, Listen};
 use crate::files;
-use crate::server::{PAGE_PORT, accept, run, start};
+use crate::server::{accept, run, start};
 
 /// The options `--port` and `--no-open`.
 pub(crate) fn options() -> [Arg; 2] {
@@ -21,7 +24,7 @@ pub(crate) fn options() -> [Arg; 2] {
 /// An option for the port of the page.
 pub(crate) fn port_option(name: &'static str) -> Arg {
     option(name, "P").value_parser(number::<u16>).help(format!(
-        "Serve the app on this port. The default is {PAGE_PORT}, or any free port if that one is taken."
+        "Serve the app on this port. The default is {PORT}, or any free port if that one is taken."
     ))
 }
 
@@ -58,12 +61,12 @@ pub(crate) async fn serve(
     opens: bool,
 ) -> anyhow::Result<()> {
     let listener = start(port, fragment, opens)?;
-    let file = |name: &str| files::response(name, class::HEAD);
+    let file = |name: &str, wishes: &HeaderMap| files::response(name, class::HEAD, wishes);
     let page = Router::new()
-        .route("/", get(async move || file(files::INDEX)))
+        .route("/", get(async move |wishes| file(INDEX, &wishes)))
         .route(
             "/{name}",
-            get(async move |Path(name): Path<String>| file(&name)),
+            get(async move |Path(name): Path<String>, wishes| file(&name, &wishes)),
         )
         .merge(files::former_pages())
         .merge(files::manual())

@@ -74,7 +74,7 @@ fn presenting_needs_no_keyboard_and_keeps_the_size_of_the_picture() -> Result<()
 }
 
 #[test]
-fn the_menu_of_a_node_shows_all_its_items_in_small_windows() -> Result<()> {
+fn sweep_the_menu_of_a_node_shows_all_its_items_in_small_windows() -> Result<()> {
     with_page("whole-menu", WRITTEN, |page| {
         page.leader_after(0)?;
         for (width, height) in [(1280, 720), (844, 390), (360, 480)] {

@@ -362,8 +362,8 @@ fn all_votes() -> Result<Vec<Value>> {
 
 /// The second vote needs the most room. After a real one, the phone is handed the texts of all the others.
 #[test]
-fn a_low_phone_shows_all_answers_of_every_vote_and_the_projector_the_whole_question() -> Result<()>
-{
+fn sweep_a_low_phone_shows_all_answers_of_every_vote_and_the_projector_the_whole_question()
+-> Result<()> {
     let class = start(SCENE)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
     with_page_at(&format!("{}&pause=6", class.screen), "class-low", |page| {

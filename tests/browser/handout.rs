@@ -120,7 +120,7 @@ fn a_write_is_one_sheet_whose_code_opens_its_first_step() -> Result<()> {
 }
 
 #[test]
-fn a_lesson_is_one_sheet_in_every_language() -> Result<()> {
+fn sweep_a_lesson_is_one_sheet_in_every_language() -> Result<()> {
     with_page("handout-languages", "", |page| {
         for tag in sample(2, languages(page)?) {
             page.session().run("localStorage.clear()", &[])?;

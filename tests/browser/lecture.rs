@@ -117,7 +117,7 @@ fn the_whole_page_has_buttons_for_the_same() -> Result<()> {
 }
 
 #[test]
-fn all_systems_side_by_side_are_in_sight_on_a_small_projector() -> Result<()> {
+fn sweep_all_systems_side_by_side_are_in_sight_on_a_small_projector() -> Result<()> {
     with_page("rows-in-sight", "", |page| {
         let scenes = built_in_scenes();
         for scene in sample(

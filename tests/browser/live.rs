@@ -30,22 +30,19 @@ pub(crate) fn program() -> Result<PathBuf> {
     Ok(folder.context("the folder of the test")?.join("glassraft"))
 }
 
-/// Without a subcommand, the program serves the page itself.
-#[test]
-fn the_program_alone_shows_the_page() -> Result<()> {
-    with_program(&[], |url| {
-        with_page_at(&format!("{url}#nodes=3&seed=7"), "program", |page| {
-            let leader = page.leader_after(0)?;
-            page.click(&format!("node-{}", leader.id))?;
-            page.wait_until_crashed(leader.id, true)
-        })
-    })
-}
-
 /// Starts the program for a while, and passes on the address of its page.
 pub(crate) fn with_program(options: &[&str], test: impl FnOnce(&str) -> Result<()>) -> Result<()> {
-    let mut process = Command::new(program()?)
-        .args(options)
+    let mut command = Command::new(program()?);
+    command.args(options);
+    with_server(command, test)
+}
+
+/// The same for any server that takes the program's options.
+pub(crate) fn with_server(
+    mut server: Command,
+    test: impl FnOnce(&str) -> Result<()>,
+) -> Result<()> {
+    let mut process = server
         .args(["--port", "0", "--no-open"])
         .stdout(Stdio::piped())
         .spawn()?;

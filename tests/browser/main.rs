@@ -1,7 +1,8 @@
 //! Tests of the built page in a real browser, below a sub-path of a static host.
 //!
 //! The tests wait for conditions of the page, and never for a fixed time. Each has its own window and storage.
-//! They need `dist/` and a browser: `cargo xtask test browser`.
+//! They need a built page and a browser: `cargo xtask test browser`. A test whose name begins with `sweep_` repeats a check
+//! over lessons, languages or window sizes, and runs only with `--full` or when it is asked for by name.
 
 mod accessibility;
 mod asking;
@@ -45,6 +46,7 @@ mod rules;
 mod scenes;
 mod search;
 mod sequence;
+mod serving;
 mod sessions;
 mod settings;
 mod share;
@@ -237,7 +239,7 @@ fn a_new_run_is_a_clean_start() -> Result<()> {
 }
 
 #[test]
-fn every_cluster_size_elects_a_leader() -> Result<()> {
+fn sweep_every_cluster_size_elects_a_leader() -> Result<()> {
     with_page("nodes", "", |page| {
         for count in [3, 7, 9, 5] {
             page.choose_in_menu("run-menu", "nodes", &count.to_string())?;
@@ -310,7 +312,7 @@ fn an_invalid_command_gives_an_error_and_the_next_one_works() -> Result<()> {
 }
 
 #[test]
-fn the_page_fits_every_window_size() -> Result<()> {
+fn sweep_the_page_fits_every_window_size() -> Result<()> {
     with_page("views", "", |page| {
         for view in VIEWS {
             page.session().set_view(view)?;

@@ -5,6 +5,7 @@ use std::path::Path;
 use anyhow::{Context as _, Result, ensure};
 use glassraft_webdriver::Firefox;
 
+use crate::live::with_program;
 use crate::page::{LIMIT, dist, with_page_at};
 
 /// The address of the file.
@@ -38,6 +39,19 @@ fn the_page_opens_from_a_file() -> Result<()> {
         let note = page.text("link-note")?.unwrap_or_default();
         ensure!(note.contains("this computer"), "the note says: {note}");
         Ok(())
+    })
+}
+
+#[test]
+fn the_program_offers_the_file_too() -> Result<()> {
+    with_program(&[], |url| {
+        let file = format!("{url}glassraft.html#nodes=3&seed=7");
+        with_page_at(&file, "one-file-served", |page| {
+            page.leader_after(0)?;
+            let outside = "document.querySelectorAll('[src^=\".\"], [href^=\"./\"], [name=glassraft-manual]').length";
+            ensure!(page.session().eval(outside)? == 0);
+            Ok(())
+        })
     })
 }
 

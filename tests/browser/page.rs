@@ -59,9 +59,10 @@ pub(crate) fn with_page(
     })
 }
 
-/// The folder of the built page.
+/// The folder of the built page, which by default is that of `cargo run`.
 pub(crate) fn dist() -> PathBuf {
-    std::env::var_os("GLASSRAFT_DIST").map_or_else(|| repository().join("dist"), PathBuf::from)
+    std::env::var_os("GLASSRAFT_DIST")
+        .map_or_else(|| repository().join("target/app"), PathBuf::from)
 }
 
 /// The same as [`with_page`], for a page that another program serves.

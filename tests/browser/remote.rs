@@ -144,7 +144,7 @@ fn the_remote_leads_through_15_minutes_and_back() -> Result<()> {
 }
 
 #[test]
-fn the_remote_leads_through_a_longer_lecture_and_back() -> Result<()> {
+fn sweep_the_remote_leads_through_a_longer_lecture_and_back() -> Result<()> {
     let longer = [
         "raft-in-45-minutes",
         "sections-6-to-8-in-60-minutes",

@@ -102,7 +102,7 @@ const COLLISIONS: &str = r#"(() => {
 })()"#;
 
 #[test]
-fn every_number_of_nodes_fits_every_window_size() -> Result<()> {
+fn sweep_every_number_of_nodes_fits_every_window_size() -> Result<()> {
     with_page("many", "#nodes=15&seed=7", |page| {
         for nodes in sample_with(&[15], 1, [1, 2, 11]) {
             page.open(&format!("#nodes={nodes}&seed=7"))?;

@@ -22,7 +22,7 @@ fn check_small_windows(page: &Page) -> Result<()> {
 }
 
 #[test]
-fn the_picture_keeps_its_room_in_small_windows() -> Result<()> {
+fn sweep_the_picture_keeps_its_room_in_small_windows() -> Result<()> {
     with_page(
         "squeezed",
         "#system=raft&nodes=3&seed=7&picture=sequence",

@@ -84,7 +84,7 @@ fn the_console_leaves_the_buttons_of_a_task_free() -> Result<()> {
 }
 
 #[test]
-fn the_line_below_the_picture_fits_an_old_projector_in_every_language() -> Result<()> {
+fn sweep_the_line_below_the_picture_fits_an_old_projector_in_every_language() -> Result<()> {
     with_page("old-projector", "#nodes=5&seed=7", |page| {
         let fits = "(line => line && line.scrollWidth <= line.clientWidth && [...line.children].every(it => it.offsetHeight <= 44))
             (document.querySelector('[data-testid=try-put]')?.parentElement)";

@@ -177,18 +177,18 @@ fn check_scenes(first: usize) -> Result<()> {
 }
 
 #[test]
-fn every_pause_of_the_even_scenes_fits_the_room() -> Result<()> {
+fn sweep_every_pause_of_the_even_scenes_fits_the_room() -> Result<()> {
     check_scenes(0)
 }
 
 #[test]
-fn every_pause_of_the_odd_scenes_fits_the_room() -> Result<()> {
+fn sweep_every_pause_of_the_odd_scenes_fits_the_room() -> Result<()> {
     check_scenes(1)
 }
 
 /// Measures that miss a language or a size would pass the tests above, too.
 #[test]
-fn a_fault_is_found_in_just_its_language_and_size() -> Result<()> {
+fn sweep_a_fault_is_found_in_just_its_language_and_size() -> Result<()> {
     with_page("room-works", "#scene=an-election&pause=1", |page| {
         wait_for_pause(page, 1)?;
         let tags = languages(page)?;
@@ -227,7 +227,7 @@ fn open_side_by_side(page: &Page, address: &str, language: &str) -> Result<()> {
 
 /// The page may scroll down, but never sideways, and the verdicts can be asked for without a keyboard.
 #[test]
-fn systems_side_by_side_fit_a_low_window_and_a_phone() -> Result<()> {
+fn sweep_systems_side_by_side_fit_a_low_window_and_a_phone() -> Result<()> {
     with_page("room-systems", "", |page| {
         let mut found = Vec::new();
         let mut names = Vec::new();

@@ -31,7 +31,16 @@ fn compilations(options: &[&str]) -> BTreeSet<Compilation> {
     let graph: Value = serde_json::from_slice(&output.stdout)
         .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)));
     let mut uses = BTreeSet::new();
-    for index in graph["roots"].as_array().expect("a graph has roots") {
+    // The launcher's `flate2` keeps its own features, because those of the workspace would add a second compressor to the
+    // first `cargo run`. The core does not depend on it.
+    let is_launcher = |index: &&Value| {
+        let package = index
+            .as_u64()
+            .and_then(|at| graph["units"].get(usize::try_from(at).ok()?));
+        package.is_some_and(|unit| unit["pkg_id"].to_string().contains("#glassraft-launcher@"))
+    };
+    let roots = graph["roots"].as_array().expect("a graph has roots");
+    for index in roots.iter().filter(|index| !is_launcher(index)) {
         visit(&graph["units"], index, false, &mut uses);
     }
     let described = |&(index, is_for_build): &(usize, bool)| Compilation {

@@ -12,6 +12,7 @@ use crate::sizes;
 use crate::ui::say;
 use crate::wasm;
 use anyhow::{Result, bail};
+use glassraft_launcher::{Purpose, WASM};
 use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
@@ -129,7 +130,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
             say(what);
             if package != TESTS {
                 // The program has the page inside.
-                page::build_if_stale()?;
+                page::build_if_stale(Purpose::Publish)?;
             }
             let mut command = programs::cargo_for_tests()?;
             command.args(["bench", "--locked", "--package", package, "--bench", bench]);
@@ -147,7 +148,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         let mut tests = wasm::tests(&tools)?;
         check(
             tests
-                .args(["--profile", "web"])
+                .args(["--locked", "--target", WASM, "--profile", "web"])
                 .args(["--package", "glassraft-tests"])
                 .args(["--test", "wasm_benchmarks", "--", "--nocapture"]),
         )?;
@@ -157,7 +158,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     }
     if is_wanted("frames") {
         if url.is_none() {
-            page::build_if_stale()?;
+            page::build_if_stale(Purpose::Publish)?;
         }
         let browser = Browser::open_traced(tools.programs()?, &page::dist())?;
         let is_own_page = url.is_none();

@@ -1,25 +1,32 @@
 //! `cargo xtask build`: the page, ready for any static host, and the program that contains it.
 
-use crate::page::{self, Purpose};
-use crate::progress;
-use crate::run::cargo;
-use crate::setup::{Tool, set_up};
+use crate::page;
+use crate::run::{cargo, check};
 use crate::sizes;
 use crate::ui::{Stopwatch, say};
 use anyhow::Result;
-use lexopt::Parser;
+use glassraft_launcher::Purpose;
+use lexopt::{Arg, Parser};
 use std::path::PathBuf;
 
-pub(crate) fn chore(args: Parser) -> Result<()> {
-    crate::no_more(args)?;
-    set_up(&[Tool::WasmTarget])?;
+pub(crate) fn chore(mut args: Parser) -> Result<()> {
+    let mut wants_program = true;
+    while let Some(arg) = args.next()? {
+        match arg {
+            Arg::Long("app-only") => wants_program = false,
+            other => return Err(other.unexpected().into()),
+        }
+    }
     build_page()?;
-    build_program("release").map(drop)
+    if wants_program {
+        build_program("release")?;
+    }
+    Ok(())
 }
 
 /// Builds the page for a web host, and checks its size.
 pub(crate) fn build_page() -> Result<()> {
-    page::build(Purpose::Publish)?;
+    page::build(&page::app(Purpose::Publish))?;
     sizes::report(&page::dist())
 }
 
@@ -29,7 +36,7 @@ pub(crate) fn build_program(profile: &str) -> Result<PathBuf> {
     let mut program = cargo();
     program.args(["build", "--locked", "--package", "glassraft"]);
     program.args(["--profile", profile]);
-    progress::run(program.env("GLASSRAFT_PAGE", page::dist()), "the program")?;
+    check(program.env("GLASSRAFT_PAGE", page::dist()))?;
     let name = format!("glassraft{}", std::env::consts::EXE_SUFFIX);
     let file = crate::target().join(profile).join(name);
     say(format_args!(

@@ -20,17 +20,14 @@ use std::fs;
 use std::io::{BufRead as _, BufReader, Lines};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, Stdio};
-use std::thread;
+use std::thread::{self, ScopedJoinHandle};
 
 /// Tests that cannot pass. `docs/verification.md` has the reasons.
 const SKIPPED_BY_PYTHON: [&str; 1] = ["tests/integration/test_auth.py::test_auth"];
 const SKIPPED_BY_RUST: [&str; 1] = ["test_auth"];
 
-/// Runs the tests of the clients side by side, because most of them wait for time to pass.
+/// Tests the fixtures, and in a full run the clients, too.
 pub(crate) fn test(tools: &Tools, is_full: bool) -> Result<()> {
-    if !is_full {
-        say("only --full runs the own test suites of aetcd, etcd3 and etcd-client");
-    }
     programs::build(&["glassraft", conformance::PROGRAM])?;
     // The examples of `docs/test-suites.md` need the program on the search path.
     let path = with_path(
@@ -38,40 +35,37 @@ pub(crate) fn test(tools: &Tools, is_full: bool) -> Result<()> {
             .parent()
             .context("the path has no parent folder")?,
     )?;
-    thread::scope(|scope| {
-        // This suite takes longest, so it begins at once, and the fixtures do not wait for it.
-        let clientv3 = scope.spawn(clientv3::test);
-        let others = python::clients().and_then(|python| {
-            shorter_suites(tools, &python, is_full)?;
-            // One of these tests allows a lease one second and the client two milliseconds, so it must not compete
-            // with the compilers of the other suites.
-            if is_full {
-                etcd3_for_javascript::test()?;
-            }
-            fixtures::test(&python, &path)
-        });
-        others.and(clientv3.join().expect("a suite does not panic"))
-    })?;
+    let python = python::clients()?;
+    if is_full {
+        suites(tools, &python)?;
+    } else {
+        say(
+            "only --full runs the suites of etcd's clients, and compares programs that use them with a real etcd",
+        );
+    }
+    fixtures::test(&python, &path)?;
     example_in_rust(&path)
 }
 
-/// Runs the suites of the clients for Python and Rust, and the steps that all clients have in common.
-fn shorter_suites(tools: &Tools, python: &Path, is_full: bool) -> Result<()> {
+/// Runs the suites of the clients, and the steps that they have in common. They run side by side, because most of them wait
+/// for time to pass.
+fn suites(tools: &Tools, python: &Path) -> Result<()> {
+    let finish =
+        |suite: ScopedJoinHandle<'_, Result<()>>| suite.join().expect("a suite does not panic");
     thread::scope(|scope| {
-        let mut suites = vec![
+        let longest = scope.spawn(clientv3::test);
+        let shorter = [
             scope.spawn(|| etcd3gw(python)),
             scope.spawn(|| steps::test(tools, python)),
+            scope.spawn(|| aetcd(python)),
+            scope.spawn(etcd_client),
+            scope.spawn(|| etcd3::test(python)),
         ];
-        if is_full {
-            suites.extend([
-                scope.spawn(|| aetcd(python)),
-                scope.spawn(etcd_client),
-                scope.spawn(|| etcd3::test(python)),
-            ]);
-        }
-        suites
-            .into_iter()
-            .try_for_each(|suite| suite.join().expect("a suite does not panic"))
+        shorter.into_iter().try_for_each(finish)?;
+        // One of these tests allows a lease one second and the client two milliseconds, so it must not compete
+        // with the compilers of the other suites.
+        etcd3_for_javascript::test()?;
+        finish(longest)
     })
 }
 

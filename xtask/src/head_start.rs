@@ -15,6 +15,7 @@ impl HeadStart {
     /// Starts cargo. Its errors are dropped, because a later step reports them.
     pub(crate) fn start(arguments: &[&str]) -> Result<Self> {
         let mut build = patient_command(cargo_program());
+        glassraft_launcher::remove_native_settings(&mut build);
         build.args(arguments);
         build.stdin(Stdio::null());
         build.stdout(Stdio::null()).stderr(Stdio::null());

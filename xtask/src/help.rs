@@ -8,11 +8,11 @@ Builds, tests and measures Glassraft. The commands are:
   setup [--tests]        Install the Rust target that the app needs. With --tests, also
                          install the tools that the tests need.
   serve [--port N] [--open]
-                         Build the app, serve it on 127.0.0.1 (port 8080 by default) and
-                         rebuild it after every change. --open opens it in a browser.
-  build                  Build the app into dist/, ready for any static web host, along
-                         with the single-file version glassraft.html. Then build
-                         target/release/glassraft, which has the app embedded.
+                         Do what `cargo run` does, and rebuild the app after every change.
+                         Only --open opens it in a browser.
+  build [--app-only]     Build the app into dist/, ready for any static web host, along
+                         with the single-file version glassraft.html. Then, without
+                         --app-only, build target/release/glassraft with that app embedded.
   book [--repository URL]
                          Build only the manual into dist/manual/, and check its links. Those
                          to source files lead to URL, or by default to copies in the manual.
@@ -26,7 +26,9 @@ Builds, tests and measures Glassraft. The commands are:
                                  eslint go interop conformance clients clippy-wasm doc
                                  library build book wasm browser soak
                          --rest  Run only those remaining steps.
-                         --full  Check every case where a test usually takes a sample.
+                         --full  Check every case where a test usually takes a sample, use the
+                                 published build of the app, and add the browser's sweeps and
+                                 the suites of etcd's clients.
                          --seed  Seed the samples with N instead of the usual, fixed seed.
                          --after-cargo-test
                                  Leave out the tests that a plain `cargo test` runs.
@@ -48,7 +50,7 @@ Builds, tests and measures Glassraft. The commands are:
   readme [--no-build] [NAME …]
                          Record the pictures of the README and the manual, or the named
                          ones, from the app, in the font Inter, and save them in docs/.
-                         --no-build  Use dist/ and the debug build of the program as they are.
+                         --no-build  Use the app and the debug build of the program as they are.
   bench [PART …] [--url URL]
                          Measure the download size and run the benchmarks, both natively
                          and in the browser. `loading` times a first visit, and --url

@@ -6,6 +6,7 @@ use crate::setup::kubernetes::{self, Kubernetes};
 use crate::ui::{Stopwatch, say};
 use crate::{build, page, programs};
 use anyhow::{Context, Result, bail};
+use glassraft_launcher::Purpose;
 use lexopt::{Arg, Parser};
 use std::ffi::OsString;
 use std::fs::{self, File};
@@ -43,7 +44,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         programs::build(&["glassraft"])?;
         programs::file("glassraft")
     } else {
-        page::build_if_stale()?;
+        page::build_if_stale(Purpose::Publish)?;
         build::build_program("release")?
     };
     ctrlc::set_handler(|| INTERRUPTED.store(true, Ordering::Relaxed))?;

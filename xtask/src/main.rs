@@ -16,7 +16,6 @@ mod kubernetes;
 mod package;
 mod page;
 mod programs;
-mod progress;
 mod readme;
 mod run;
 mod rustdoc;

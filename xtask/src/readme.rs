@@ -9,6 +9,7 @@ use crate::run::{cargo, check};
 use crate::setup::{Tool, inter, set_up};
 use crate::ui::say;
 use anyhow::{Context as _, Result, ensure};
+use glassraft_launcher::Purpose;
 use glassraft_webdriver::{Browser, Session, VIEWS, View};
 use lexopt::{Arg, Parser, ValueExt as _};
 use serde_json::json;
@@ -76,12 +77,12 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     needed.extend(servers.contains(&Server::Etcd).then_some(Tool::Etcd));
     let tools = set_up(&needed)?;
     if builds {
-        page::build_if_stale()?;
+        page::build_if_stale(Purpose::Run)?;
     }
     if builds && !servers.is_empty() {
         check(cargo().args(["build", "--locked", "--package", "glassraft"]))?;
     }
-    let browser = Browser::open(tools.programs()?, &page::dist())?;
+    let browser = Browser::open(tools.programs()?, &page::app(Purpose::Run).folder())?;
     use_inter(&browser.session)?;
     before_each_page(&browser.session, CLOCK)?;
     // No picture may depend on those before it.

@@ -15,27 +15,16 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
 
 /// A command that runs in the root of this clone.
 pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
-    let mut command = Command::new(program);
+    let mut command = glassraft_launcher::command(program);
     command.current_dir(crate::root());
-    // Cargo describes this package in the environment. That would confuse another cargo.
-    for (name, _) in std::env::vars_os() {
-        if name.to_str().is_some_and(|name| {
-            name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")
-        }) {
-            command.env_remove(name);
-        }
-    }
     command
 }
 
 /// Like [`command`], for a program that only gets the processors that others leave idle.
 pub(crate) fn patient_command(program: impl AsRef<OsStr>) -> Command {
-    if !cfg!(unix) {
-        return command(program);
-    }
-    let mut nice = command("nice");
-    nice.args(["-n", "19"]).arg(program);
-    nice
+    let mut command = glassraft_launcher::patient_command(program);
+    command.current_dir(crate::root());
+    command
 }
 
 /// The same program with its arguments and variables, as a [`patient_command`].

@@ -4,6 +4,7 @@ use crate::page;
 use crate::setup::{Tool, set_up};
 use crate::ui::{Stopwatch, say};
 use anyhow::{Context, Result, bail};
+use glassraft_launcher::Purpose;
 use glassraft_webdriver::{Browser, Session, VIEWS, View};
 use lexopt::{Arg, Parser, ValueExt as _};
 use std::fs;
@@ -58,8 +59,7 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
     let browser = if options.url.is_some() {
         Browser::open_bare(tools.programs()?)?
     } else {
-        page::build_if_stale()?;
-        Browser::open(tools.programs()?, &page::dist())?
+        Browser::open(tools.programs()?, &page::build_if_stale(Purpose::Run)?)?
     };
     let url = match &options.url {
         Some(url) => format!("{url}{}", options.hash),

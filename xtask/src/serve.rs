@@ -1,13 +1,11 @@
-//! `cargo xtask serve`: serves the page on this machine, and builds it again when a source changes.
+//! `cargo xtask serve`: does what `cargo run` does, and builds the app again when a source changes.
 
-use crate::page::{self, Purpose};
-use crate::setup::{Tool, set_up};
-use crate::ui::{Stopwatch, fail, say};
-use anyhow::{Context, Result};
+use crate::page;
+use crate::ui::{fail, say};
+use anyhow::Result;
+use glassraft_launcher::{Purpose, launch};
 use glassraft_sources::last_change;
-use glassraft_webdriver::Server;
 use lexopt::{Arg, Parser, ValueExt as _};
-use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::thread;
 use std::time::Duration;
 
@@ -15,35 +13,17 @@ use std::time::Duration;
 const LOOK_INTERVAL: Duration = Duration::from_millis(500);
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
-    let mut port: u16 = 8080;
-    let mut open = false;
+    let (mut port, mut opens) = (None, false);
     while let Some(arg) = args.next()? {
         match arg {
-            Arg::Long("port") => port = args.value()?.parse()?,
-            Arg::Long("open") => open = true,
+            Arg::Long("port") => port = Some(args.value()?.parse()?),
+            Arg::Long("open") => opens = true,
             other => return Err(other.unexpected().into()),
         }
     }
-    let time = Stopwatch::start();
-    let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
-    // Checked now, before the minutes of a first build.
-    let listener = TcpListener::bind(address)
-        .with_context(|| format!("cannot listen on port {port} (choose another with --port)"))?;
-    drop(listener);
-    set_up(&[Tool::WasmTarget])?;
-    say("building the app (the first build takes a few minutes)");
     let mut built = last_change(&crate::root())?;
-    page::build(Purpose::Serve)?;
-    let server = Server::start_at(address, &Purpose::Serve.folder(), "/")?;
-    say(format_args!(
-        "the app is ready ({}): {}",
-        time.read(),
-        server.url()
-    ));
-    say("the app is rebuilt whenever a source file changes; press Ctrl-C to stop");
-    if open {
-        open::that_detached(server.url()).context("cannot open a browser")?;
-    }
+    launch(&page::app(Purpose::Develop), port, opens, |step| say(step))?;
+    say("the app is rebuilt whenever a source file changes");
     loop {
         thread::sleep(LOOK_INTERVAL);
         // An editor can replace a file while it is looked at.
@@ -52,8 +32,8 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         };
         if changed > built {
             built = changed;
-            match page::build(Purpose::Serve) {
-                Ok(()) => say("reload the app in your browser to see the changes"),
+            match page::build_if_stale(Purpose::Develop) {
+                Ok(_) => say("reload the app in your browser to see the changes"),
                 Err(error) => fail(&error),
             }
         }

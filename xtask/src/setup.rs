@@ -21,19 +21,15 @@ pub(crate) mod python;
 mod readers;
 mod wasm_bindgen;
 
-use crate::run::{check, command, output};
 use crate::ui::{Stopwatch, say};
 use anyhow::{Context, Result, bail};
 use glassraft_webdriver::Programs;
 use lexopt::{Arg, Parser};
 use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 pub(crate) use etcd::GO_BUILD_FAST;
-
-/// The target of the page.
-pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
 /// Something that a chore or a step of the tests needs beside Rust.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -160,7 +156,7 @@ pub(crate) fn set_up(needed: &[Tool]) -> Result<Tools> {
 fn find_or_install(tool: Tool, tools: &mut Tools, missing: &mut Missing) -> Result<()> {
     let cache = &cache::Cache::open()?;
     match tool {
-        Tool::WasmTarget => wasm_target(missing)?,
+        Tool::WasmTarget => glassraft_launcher::ensure_wasm_target(|step| say(step))?,
         Tool::WasmRunner => tools.wasm_bindgen = Some(wasm_bindgen::find_or_install(cache)?),
         Tool::Chromium => tools.programs = chromium::find_or_install(cache, missing)?,
         Tool::Firefox => firefox::find_or_install(cache, missing)?,
@@ -173,22 +169,6 @@ fn find_or_install(tool: Tool, tools: &mut Tools, missing: &mut Missing) -> Resu
         Tool::Etcd => tools.etcd = etcd::find_or_install(cache, missing)?,
     }
     Ok(())
-}
-
-fn wasm_target(missing: &mut Missing) -> Result<()> {
-    let library = output(command("rustc").args(["--print", "target-libdir", "--target", WASM]));
-    if library.is_some_and(|folder| Path::new(&folder).is_dir()) {
-        return Ok(());
-    }
-    if crate::run::which("rustup").is_none() {
-        missing.add(
-            &format!("the standard library of Rust for {WASM}"),
-            &format!("rustup target add {WASM}   (or your system's package of it)"),
-        );
-        return Ok(());
-    }
-    say(format_args!("adding the target {WASM} (some seconds)"));
-    check(command("rustup").args(["target", "add", WASM]))
 }
 
 /// The words for Linux, macOS or Windows.

@@ -1,9 +1,8 @@
 //! The size of the download.
 
 use anyhow::{Context, Result, ensure};
-use flate2::{Compression, write::GzEncoder};
+use glassraft_hosting::gzip::compress;
 use std::fs;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 /// The largest download of a visitor in English: all files of the page, compressed with gzip. At 10 Mbit/s, it takes
@@ -28,7 +27,7 @@ pub(crate) fn report(folder: &Path) -> Result<()> {
     println!("  {:>10} {:>10}", "bytes", "gzip");
     for file in files(folder)? {
         let content = fs::read(&file)?;
-        let (bytes, gzip) = (content.len(), gzip_bytes(&content)?);
+        let (bytes, gzip) = (content.len(), compress(&content).len());
         let name = file.strip_prefix(folder)?.display();
         println!("  {bytes:>10} {gzip:>10}  {name}");
         if name.to_string().starts_with(LANGUAGE) {
@@ -53,12 +52,6 @@ fn check(gzip: usize) -> Result<()> {
     Ok(())
 }
 
-fn gzip_bytes(content: &[u8]) -> Result<usize> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(content)?;
-    Ok(encoder.finish()?.len())
-}
-
 fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     let entries =
@@ -76,11 +69,6 @@ fn files(folder: &Path) -> Result<Vec<PathBuf>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn sizes_are_those_of_gzip() {
-        assert!(gzip_bytes(&[b'a'; 10_000]).unwrap() < 100);
-    }
 
     #[test]
     fn a_page_that_is_too_large_is_an_error() {

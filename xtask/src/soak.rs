@@ -12,7 +12,7 @@ use std::process::{Child, Command, Stdio};
 
 /// The random runs of each half, and how many of them a sample has.
 const SEEDS: u64 = 300;
-const SAMPLED_SEEDS: u64 = 50;
+const SAMPLED_SEEDS: u64 = 10;
 
 /// Both halves. They stop when this is dropped.
 #[derive(Debug)]

@@ -4,8 +4,7 @@ mod choice;
 mod steps;
 
 use crate::head_start::HeadStart;
-use crate::page::Purpose;
-use crate::setup::{Tool, WASM, set_up};
+use crate::setup::{Tool, set_up};
 use crate::soak::Soak;
 use crate::ui::{Elapsed, Stopwatch, say};
 use anyhow::Result;
@@ -13,7 +12,7 @@ use lexopt::Parser;
 use std::cell::Cell;
 
 use choice::Choice;
-use steps::{Cases, Input, Step, WASM_TESTS};
+use steps::{Cases, Input, Step, wasm_tests};
 
 /// The first steps that leave processors idle. The builds for later steps begin beside whichever of them runs first.
 const FIRST_TO_WAIT: [&str; 2] = ["native", "interop"];
@@ -63,12 +62,12 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
 
 /// Starts to compile what the chosen steps will need for wasm.
 fn start_builds(choice: &Choice) -> Result<Vec<HeadStart>> {
-    let mut builds = Vec::new();
+    let (mut builds, purpose) = (Vec::new(), choice.cases.purpose());
     if choice.has("build") {
-        builds.extend(Purpose::Publish.builds());
+        builds.extend(purpose.compilations());
     }
     if choice.has("wasm") {
-        builds.push([&["build", "--locked", "--target", WASM][..], &WASM_TESTS].concat());
+        builds.push([vec!["build"], wasm_tests(purpose)].concat());
     }
     if !builds.is_empty() {
         set_up(&[Tool::WasmTarget])?;
@@ -97,7 +96,8 @@ fn print_summary(done: &[(&str, Elapsed)], failed: Option<&str>, cases: &Cases) 
         ));
     } else {
         say(format_args!(
-            "long tests take a sample of their cases; --seed {seed} repeats it, and --full checks them all"
+            "long tests take a sample of their cases, which --seed {seed} repeats; --full checks them all, and adds \
+             the published app with its size, the browser's sweeps and the suites of etcd's clients"
         ));
     }
 }

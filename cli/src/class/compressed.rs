@@ -1,11 +1,8 @@
 //! Responses that phones download compressed, because many do so at once over one Wi-Fi.
 
-use std::io::Write as _;
-
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
-use flate2::Compression;
-use flate2::write::GzEncoder;
+use glassraft_hosting::gzip::compress;
 
 /// A file, compressed once for all phones.
 #[derive(Clone, Debug)]
@@ -16,11 +13,9 @@ pub(super) struct Compressed {
 
 impl Compressed {
     pub(super) fn new(kind: &'static str, bytes: &[u8]) -> Self {
-        let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-        let compressed = encoder.write_all(bytes).and_then(|()| encoder.finish());
         Self {
             kind,
-            bytes: compressed.expect("memory can be written to").into(),
+            bytes: compress(bytes).into(),
         }
     }
 }

@@ -1,9 +1,8 @@
 //! What phones get: a small page, its connection, the view as a picture, and after a vote the whole page with the
 //! run so far.
 
-use std::collections::HashMap;
 use std::net::SocketAddr;
-use std::sync::{Arc, LazyLock, Mutex};
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use axum::Router;
@@ -13,6 +12,7 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::middleware::map_response;
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
+use glassraft_hosting::files::{INDEX, name_in};
 use serde_json::{Map, Value};
 use tokio::net::TcpListener;
 use tokio::sync::watch;
@@ -24,7 +24,7 @@ use crate::server::{accept, foreign, is_foreign};
 
 use super::compressed::Compressed;
 use super::room::{MAX_PHONES, PhoneId, Room};
-use super::state::{Class, lock};
+use super::state::Class;
 
 /// The page of a phone, in one file, so that it is there after one request.
 static PAGE: LazyLock<Compressed> = LazyLock::new(|| {
@@ -66,8 +66,6 @@ struct Phones {
     class: Class,
     /// Fails when the class has ended.
     ended: watch::Receiver<()>,
-    /// The files of the whole page, by name.
-    files: Arc<Mutex<HashMap<String, Compressed>>>,
 }
 
 /// Lets phones connect to a class. Returns their address.
@@ -80,25 +78,20 @@ pub(crate) fn admit_phones(class: &Class) -> anyhow::Result<SocketAddr> {
 
 /// Serves phones until this is dropped.
 async fn serve(class: Class, listener: TcpListener, ended: watch::Receiver<()>) {
-    let files = Arc::default();
     let phones = Router::new()
         .route("/", get(async || PAGE.clone()))
         .route("/vote", get(connect))
         .route("/picture/{screen}", get(picture))
         .route(
             "/run",
-            get(async |state| explore(state, Path(files::INDEX.to_owned())).await),
+            get(async |state| explore(state, Path(INDEX.to_owned())).await),
         )
         .route("/{name}", get(explore))
         .merge(files::manual_through(get(async |state, uri: Uri| {
-            explore(state, Path(files::name_in(&uri))).await
+            explore(state, Path(name_in(uri.path()))).await
         })))
         .layer(map_response(without_keep_alive))
-        .with_state(Phones {
-            class,
-            ended,
-            files,
-        });
+        .with_state(Phones { class, ended });
     accept(&listener, |_| phones.clone()).await;
 }
 
@@ -135,15 +128,14 @@ async fn explore(State(phones): State<Phones>, Path(name): Path<String>) -> Resp
         )
             .into_response();
     }
-    if let Some(file) = lock(&phones.files).get(&name) {
-        return file.clone().into_response();
-    }
-    let Some((kind, bytes)) = files::with_type(&name, "") else {
-        return (StatusCode::NOT_FOUND, "Not Found\n").into_response();
-    };
-    let file = Compressed::new(kind, &bytes);
-    lock(&phones.files).insert(name, file.clone());
-    file.into_response()
+    // Many phones share one Wi-Fi, and none may make the program unpack the app for it.
+    let wishes =
+        HeaderMap::from_iter([(header::ACCEPT_ENCODING, HeaderValue::from_static("gzip"))]);
+    let mut file = files::response(&name, "", &wishes);
+    let exactly = HeaderValue::from_static("nosniff");
+    file.headers_mut()
+        .insert(header::X_CONTENT_TYPE_OPTIONS, exactly);
+    file
 }
 
 async fn connect(
@@ -164,9 +156,7 @@ async fn connect(
             .into_response();
     };
     let wanted = language(parts.next());
-    let Phones {
-        class, mut ended, ..
-    } = phones;
+    let Phones { class, mut ended } = phones;
     upgrade
         .max_message_size(MAX_MESSAGE_BYTES)
         .max_frame_size(MAX_MESSAGE_BYTES)

@@ -4,7 +4,7 @@ mod topics;
 
 use clap::{Arg, Command};
 
-use crate::server::PAGE_PORT;
+use glassraft_hosting::local::PORT;
 use topics::{GENERAL, GROUPS, Topic};
 
 /// The help is wrapped at the width of the terminal, but at no more than this many columns.
@@ -60,7 +60,7 @@ impl Topic {
         let (name, address) = (page_name(file), glassraft_manual::address(file));
         format!(
             "Manual:\n  glassraft manual {name}{anchor}\n  \
-             http://127.0.0.1:{PAGE_PORT}/manual/{address}{anchor} (while the app runs)\n"
+             http://127.0.0.1:{PORT}/manual/{address}{anchor} (while the app runs)\n"
         )
     }
 }

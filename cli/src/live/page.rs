@@ -16,6 +16,7 @@ use glassraft_core::base::NodeId;
 use glassraft_core::console::EntryId;
 use glassraft_core::share::{PackedLog, run_log};
 use glassraft_core::stdio::MAX_LINE_BYTES;
+use glassraft_hosting::files::INDEX;
 use serde_json::json;
 
 use super::cluster::{Cluster, LineResult};
@@ -66,11 +67,13 @@ pub(super) fn files(feed: Feed, token: &str, followed: Followed<'_>) -> Router {
     Router::new()
         .route(
             "/",
-            get(async move |uri: Uri| index(&uri, &token, &mark_of_index)),
+            get(async move |uri: Uri, wishes| index(&uri, &token, &mark_of_index, &wishes)),
         )
         .route(
             "/{name}",
-            get(async move |Path(name): Path<String>| files::response(&name, &mark)),
+            get(async move |Path(name): Path<String>, wishes| {
+                files::response(&name, &mark, &wishes)
+            }),
         )
         .route("/live", get(follow))
         .with_state(feed)
@@ -89,10 +92,10 @@ pub(super) fn lab(page: Page) -> Router {
 }
 
 /// The page, unless its address has a wrong token.
-fn index(uri: &Uri, token: &str, mark: &str) -> Response {
+fn index(uri: &Uri, token: &str, mark: &str, wishes: &HeaderMap) -> Response {
     let shown = uri.query().and_then(|query| query.strip_prefix("token="));
     if shown.is_none_or(|shown| shown == token) {
-        return files::response(files::INDEX, mark);
+        return files::response(INDEX, mark, wishes);
     }
     let text = "The token in this URL does not match the one that `glassraft live' printed.\n\
                 To watch the cluster without controlling it, remove the token from the URL.\n";

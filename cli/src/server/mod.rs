@@ -6,5 +6,5 @@ mod local;
 mod websites;
 
 pub(crate) use connections::{accept, accept_with};
-pub(crate) use local::{PAGE_PORT, run, start};
+pub(crate) use local::{run, start};
 pub(crate) use websites::{foreign, is_foreign};

@@ -99,9 +99,22 @@ fn measure(
     Ok(findings)
 }
 
+#[test]
+fn the_first_lesson_can_be_read_on_a_projector() -> Result<()> {
+    let lesson = built_in_scenes().find(|it| it.name == "an-election");
+    with_walked_page("legibility-first", |page| {
+        let findings = measure(page, &[lesson.context("the lesson")?], PROJECTOR, true)?;
+        ensure!(
+            findings.faults.is_empty() && !findings.smallest_px.is_empty(),
+            "{findings:#?}"
+        );
+        Ok(())
+    })
+}
+
 /// The sample deals the lessons out to the windows, so that each window gets different ones.
 #[test]
-fn every_text_of_a_lesson_can_be_read() -> Result<()> {
+fn sweep_every_text_of_a_lesson_can_be_read() -> Result<()> {
     let (all, seed) = (shuffled(built_in_scenes()), seed());
     let count = if is_full() {
         all.len()
@@ -137,7 +150,7 @@ fn every_text_of_a_lesson_can_be_read() -> Result<()> {
 
 /// A measure that overlooked a kind of fault, a pause or a view would pass the test above, too.
 #[test]
-fn a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
+fn sweep_a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
     let planted = [
         (1, "sequence", ".name { font-size: 10px }", "of 10.0 px"),
         (2, "logs", "[data-row='2'] { scale: 0.4 }", "has letters of"),

@@ -6,7 +6,7 @@ use crate::temporary::temporary_path;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value, json};
 use std::env;
-use std::fs;
+use std::fs::{self, File};
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{Ipv4Addr, TcpStream};
 use std::path::{Path, PathBuf};
@@ -55,11 +55,14 @@ impl Firefox {
         let profile = temporary_path("firefox");
         fs::create_dir_all(&profile)?;
         fs::write(profile.join("user.js"), SETTINGS)?;
+        let log = profile.join("errors.log");
         let mut process = Command::new(firefox)
             .args(["--headless", "--marionette", "--no-remote", "--profile"])
             .arg(&profile)
+            // As root, it refuses to start in a home that belongs to another user, as in GitHub's containers.
+            .env("HOME", &profile)
             .stdout(Stdio::null())
-            .stderr(Stdio::null())
+            .stderr(File::create(&log)?)
             .spawn()
             .with_context(|| format!("cannot start {}", firefox.display()))?;
         let connection = match connect(&profile) {
@@ -68,7 +71,8 @@ impl Firefox {
                 // Both fail only if the process has exited already.
                 let _ = process.kill();
                 let _ = process.wait();
-                return Err(error);
+                let said = fs::read_to_string(&log).unwrap_or_default();
+                return Err(error.context(format!("Firefox did not start, and said: {said}")));
             }
         };
         let mut window = Self {

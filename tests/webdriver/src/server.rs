@@ -1,96 +1,61 @@
-//! A minimal static file server for the built page.
+//! A stand-in for a static web host, with the built page below a sub-path.
 
 use anyhow::{Context, Result};
-use flate2::{Compression, write::GzEncoder};
+use glassraft_hosting::files::{media_type, name_in};
+use glassraft_hosting::{Folder, Request, Response, gzip, local};
 use std::collections::BTreeMap;
-use std::fs;
-use std::io::{BufRead, BufReader, Write};
-use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
-use std::path::{Component, Path, PathBuf};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::thread;
+use std::path::Path;
 
-/// Files that are sent with gzip, and what is sent for each.
-type Compressed = BTreeMap<PathBuf, Vec<u8>>;
-
-/// Serves a folder below a sub-path of `127.0.0.1` until it is stopped, or the process exits.
+/// Serves a folder below a sub-path of `127.0.0.1` until it is stopped, or the process exits. Browsers keep none of its
+/// files, so a stopped server is an outage.
 pub struct Server {
     url: String,
-    address: SocketAddr,
-    stopped: Arc<AtomicBool>,
+    server: glassraft_hosting::Server,
 }
 
 impl Server {
     /// Starts serving `folder` at `mount`, which starts and ends with a slash, on a free port.
-    pub fn start(folder: &Path, mount: &str) -> Result<Self> {
-        Self::start_at((Ipv4Addr::LOCALHOST, 0).into(), folder, mount)
-    }
-
-    /// The same, at this address.
-    pub fn start_at(at: SocketAddr, folder: &Path, mount: &str) -> Result<Self> {
-        Self::listen(at, folder, mount, Arc::default())
+    pub fn start(folder: &Path, mount: &'static str) -> Result<Self> {
+        Self::listen(open(folder)?, mount, BTreeMap::new())
     }
 
     /// Like [`Self::start`], but compresses the app's files as most web hosts do. It does so in advance, so that no
     /// response is delayed.
-    pub fn start_with_gzip(folder: &Path, mount: &str) -> Result<Self> {
-        let mut compressed = Compressed::new();
-        for entry in fs::read_dir(folder.canonicalize()?)? {
-            let file = entry?.path();
-            if file.is_file() {
-                let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-                encoder.write_all(&fs::read(&file)?)?;
-                compressed.insert(file, encoder.finish()?);
-            }
+    pub fn start_with_gzip(folder: &Path, mount: &'static str) -> Result<Self> {
+        let files = open(folder)?;
+        let mut compressed = BTreeMap::new();
+        for entry in folder.read_dir()? {
+            let name = entry?.file_name().to_string_lossy().into_owned();
+            compressed.extend(files.read(&name).map(|it| (name, gzip::compress(&it))));
         }
-        Self::listen(
-            (Ipv4Addr::LOCALHOST, 0).into(),
-            folder,
-            mount,
-            compressed.into(),
-        )
+        Self::listen(files, mount, compressed)
     }
 
     fn listen(
-        at: SocketAddr,
-        folder: &Path,
-        mount: &str,
-        compressed: Arc<Compressed>,
+        files: Folder,
+        mount: &'static str,
+        compressed: BTreeMap<String, Vec<u8>>,
     ) -> Result<Self> {
         assert!(mount.starts_with('/') && mount.ends_with('/'));
-        let folder = folder
-            .canonicalize()
-            .with_context(|| format!("nothing to serve in {}", folder.display()))?;
-        let listener = TcpListener::bind(at)?;
-        let address = listener.local_addr()?;
-        let url = format!("http://{address}{mount}");
-        let mount = mount.to_owned();
-        let stopped = Arc::new(AtomicBool::new(false));
-        let is_stopped = Arc::clone(&stopped);
-        thread::spawn(move || {
-            for stream in listener.incoming().flatten() {
-                if is_stopped.load(Ordering::Relaxed) {
-                    return;
-                }
-                let (folder, mount) = (folder.clone(), mount.clone());
-                let compressed = Arc::clone(&compressed);
-                // An error means that the browser closed the connection.
-                thread::spawn(move || respond(stream, &folder, &mount, &compressed).ok());
+        let find = move |request: &Request| {
+            let name = name_in(&format!("/{}", request.path.strip_prefix(mount)?));
+            if let Some(content) = compressed.get(&name).filter(|_| request.accepts_gzip) {
+                let file = Response::file(media_type(&name), content.as_slice());
+                return Some(file.with("Content-Encoding", "gzip"));
             }
-        });
-        Ok(Self {
-            url,
-            address,
-            stopped,
-        })
+            Some(Response::file(media_type(&name), files.read(&name)?))
+        };
+        let server = glassraft_hosting::Server::start(local::listen(Some(0))?, move |request| {
+            let response = find(request).unwrap_or_else(Response::not_found);
+            response.with("Cache-Control", "no-store")
+        })?;
+        let url = format!("http://{}{mount}", server.address());
+        Ok(Self { url, server })
     }
 
     /// Stops serving. Afterwards the system refuses connections, as if the host was down.
     pub fn stop(&self) {
-        self.stopped.store(true, Ordering::Relaxed);
-        // A connection wakes the thread, which then closes its listener.
-        while TcpStream::connect(self.address).is_ok() {}
+        self.server.stop();
     }
 
     /// The URL of the folder, with a slash at the end.
@@ -99,67 +64,10 @@ impl Server {
     }
 }
 
-fn respond(
-    mut stream: TcpStream,
-    folder: &Path,
-    mount: &str,
-    compressed: &Compressed,
-) -> Result<()> {
-    let mut request = BufReader::new(stream.try_clone()?);
-    let mut first = String::new();
-    request.read_line(&mut first)?;
-    let mut header = String::new();
-    while request.read_line(&mut header)? > 2 {
-        header.clear();
-    }
-    let target = first.split(' ').nth(1).unwrap_or_default();
-    let file = locate(target, folder, mount);
-    let packed = file.as_ref().and_then(|path| compressed.get(path));
-    let encoding = packed.map_or("", |_| "Content-Encoding: gzip\r\n");
-    let (status, kind, body) =
-        match file.and_then(|file| Some((media_type(&file), fs::read(file).ok()?))) {
-            Some((kind, body)) => ("200 OK", kind, packed.cloned().unwrap_or(body)),
-            None => ("404 Not Found", "text/plain", b"not found".to_vec()),
-        };
-    write!(
-        stream,
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n\
-         {encoding}Cache-Control: no-store\r\nConnection: close\r\n\r\n",
-        body.len()
-    )?;
-    stream.write_all(&body)?;
-    Ok(())
-}
-
-/// The file for a request, if it is below the mount and inside the folder.
-fn locate(target: &str, folder: &Path, mount: &str) -> Option<PathBuf> {
-    let path = target.split(['?', '#']).next()?;
-    let inside = Path::new(path.strip_prefix(mount)?);
-    let plain = |part| matches!(part, Component::Normal(_));
-    if !inside.components().all(plain) {
-        return None;
-    }
-    let file = folder.join(inside);
-    Some(if file.is_dir() {
-        file.join("index.html")
-    } else {
-        file
-    })
-}
-
-fn media_type(file: &Path) -> &'static str {
-    match file.extension().and_then(|extension| extension.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript; charset=utf-8",
-        Some("css") => "text/css; charset=utf-8",
-        Some("wasm") => "application/wasm",
-        Some("json" | "webmanifest") => "application/json",
-        Some("svg") => "image/svg+xml",
-        Some("png") => "image/png",
-        Some("ico") => "image/x-icon",
-        Some("woff2") => "font/woff2",
-        _ => "application/octet-stream",
-    }
+fn open(folder: &Path) -> Result<Folder> {
+    let path = folder.canonicalize();
+    let found = path.with_context(|| format!("nothing to serve in {}", folder.display()))?;
+    Ok(Folder::new(found))
 }
 
 #[cfg(test)]
@@ -167,24 +75,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_stopped_server_refuses_connections() {
-        let server = Server::start(Path::new("src"), "/").unwrap();
-        assert!(TcpStream::connect(server.address).is_ok());
+    fn only_files_below_the_mount_are_found_until_the_server_stops() {
+        let server = Server::start(Path::new("src"), "/a/b/").unwrap();
+        let origin = server.url().strip_suffix("/a/b/").unwrap();
+        let agent = crate::session::agent();
+        let status = |path| {
+            Some(
+                agent
+                    .get(format!("{origin}{path}"))
+                    .call()
+                    .ok()?
+                    .status()
+                    .as_u16(),
+            )
+        };
+        assert_eq!(status("/a/b/lib.rs?v=1"), Some(200));
+        for outside in ["/lib.rs", "/a/b/../Cargo.toml", "/a/b//etc/hosts"] {
+            assert_eq!(status(outside), Some(404), "{outside}");
+        }
         server.stop();
-        assert!(TcpStream::connect(server.address).is_err());
-    }
-
-    #[test]
-    fn only_files_below_the_mount_are_found() {
-        let found = |target| locate(target, Path::new("dist"), "/a/b/");
-        assert_eq!(found("/a/b/x.js?v=1"), Some(PathBuf::from("dist/x.js")));
-        assert_eq!(found("/x.js"), None);
-        assert_eq!(found("/a/b/../Cargo.toml"), None);
-        assert_eq!(found("/a/b//etc/hosts"), None);
-    }
-
-    #[test]
-    fn wasm_has_the_media_type_for_streaming_compilation() {
-        assert_eq!(media_type(Path::new("a.wasm")), "application/wasm");
+        assert_eq!(status("/a/b/lib.rs"), None);
     }
 }

@@ -6,8 +6,8 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
 use serde_json::Value;
-use wasm_bindgen_cli_support::Bindgen;
 
+use crate::bindings;
 use crate::files::rename_by_content;
 
 /// The name of its crate, and of the compiled file.
@@ -15,9 +15,7 @@ pub(crate) const CRATE: &str = "glassraft_documents_module";
 
 /// Writes the module and its script into the page's folder. Returns the page with an element that names both.
 pub(crate) fn add(html: &str, base: &str, folder: &Path, compiled: &Path) -> Result<String> {
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(compiled).out_name("documents");
-    bindgen.web(true)?.typescript(false).generate(folder)?;
+    bindings::generate(compiled, "documents", folder)?;
     let script = rename_by_content(folder, "documents.js")?;
     let module = rename_by_content(folder, "documents_bg.wasm")?;
     let element = format!(

@@ -3,12 +3,12 @@
 //! `index.html` and `Trunk.toml` describe the page for [trunk](https://trunkrs.dev), too, so `trunk serve`
 //! makes a page that works alike. This program knows only what they use, and compiles in a fifth of trunk's time.
 
+mod bindings;
 mod description;
 mod documents;
 mod files;
 mod languages;
 mod manual;
-mod one_file;
 mod order;
 mod search;
 mod styles;
@@ -18,21 +18,20 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use glassraft_hosting::one_file;
 use glassraft_sources::Fingerprint;
-use wasm_bindgen_cli_support::Bindgen;
 
 use description::{Asset, Kind};
 use files::rename_by_content;
 
 const USAGE: &str = "\
-usage: glassraft-bundler MODULE FOLDER [--served]
+usage: glassraft-bundler MODULE FOLDER [--quick]
        glassraft-bundler --after-trunk
 
 MODULE is the page as cargo has compiled it, and the module of web/documents lies beside it. FOLDER is made
 anew, and works below any path of a host. It also gets glassraft.html, the whole page in one file.
 
-  --served  for a server on this machine: the page does not ask the browser to keep it, because other
-            programs use the same address. There is no glassraft.html
+  --quick   leaves the functions of the module unsorted, which saves time and makes the download larger
   --after-trunk
             adds the manual, the search, the languages and the module of web/documents to the page that trunk is making
 ";
@@ -41,7 +40,7 @@ anew, and works below any path of a host. It also gets glassraft.html, the whole
 #[derive(Clone, Copy, PartialEq)]
 enum Mode {
     Plain,
-    Served,
+    Quick,
 }
 
 fn main() -> Result<()> {
@@ -50,7 +49,7 @@ fn main() -> Result<()> {
     match words.as_slice() {
         ["--after-trunk"] => after_trunk(),
         [module, folder] => bundle(Path::new(module), Path::new(folder), Mode::Plain),
-        [module, folder, "--served"] => bundle(Path::new(module), Path::new(folder), Mode::Served),
+        [module, folder, "--quick"] => bundle(Path::new(module), Path::new(folder), Mode::Quick),
         _ => bail!("{USAGE}"),
     }
 }
@@ -76,7 +75,6 @@ fn root() -> PathBuf {
 
 /// Makes the folder. It gets its name when it is complete, so that a server never finds half a page.
 fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
-    let is_served = mode == Mode::Served;
     let partial = folder.with_extension("partial");
     remove(&partial)?;
     fs::create_dir_all(&partial).with_context(|| format!("creating {}", partial.display()))?;
@@ -85,8 +83,7 @@ fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
         let file = root.join(name);
         fs::read_to_string(&file).with_context(|| format!("reading {}", file.display()))
     };
-    // A page whose addresses begin with a slash is not kept by browsers: see start.js.
-    let base = if is_served { "/" } else { "./" };
+    let base = "./";
     let program = Program::make(module, &partial, mode)?;
     let script = description::script(&read("Trunk.toml")?, base, &program.js, &program.wasm)?;
     // A host that compresses the module tells only the compressed size, which the progress bar cannot use.
@@ -105,15 +102,12 @@ fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
     let second_module = module.with_file_name(format!("{}.wasm", documents::CRATE));
     let searchable = search::add(&translated, base, &partial)?;
     let html = documents::add(&searchable, base, &partial, &second_module)?;
-    // The page in one file travels without the manual.
     fs::write(
         partial.join("index.html"),
         manual::add(&html, &root, &partial)?,
     )?;
-    if !is_served {
-        let whole = one_file::make(&html, base, &partial)?;
-        fs::write(partial.join("glassraft.html"), whole)?;
-    }
+    let whole = one_file::make(|name| fs::read(partial.join(name)).ok())?;
+    fs::write(partial.join(one_file::NAME), whole)?;
     remove(folder)?;
     fs::rename(&partial, folder).with_context(|| format!("creating {}", folder.display()))
 }
@@ -134,9 +128,7 @@ struct Program {
 impl Program {
     /// Writes both files into the folder.
     fn make(module: &Path, folder: &Path, mode: Mode) -> Result<Self> {
-        let mut bindgen = Bindgen::new();
-        bindgen.input_path(module).out_name("glassraft");
-        bindgen.web(true)?.typescript(false).generate(folder)?;
+        bindings::generate(module, "glassraft", folder)?;
         // The page keeps its files for use without a network. It knows those that the page names.
         ensure!(
             !folder.join("snippets").exists(),

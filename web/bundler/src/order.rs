@@ -6,13 +6,11 @@
 use std::convert::Infallible;
 
 use anyhow::Result;
-use wasm_encoder::reencode::{Error, Reencode, utils};
+use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module};
-use wasmparser::{
-    CodeSectionReader, CustomSectionReader, FunctionSectionReader, Parser, Payload, TypeRef,
-};
+use wasmparser::{CodeSectionReader, FunctionSectionReader, Parser, Payload, TypeRef};
 
-/// Returns an equivalent module that compresses better.
+/// Returns an equivalent module that compresses better. It must have no names for its functions, which would be out of order.
 pub(crate) fn sort_functions(module: &[u8]) -> Result<Vec<u8>> {
     let mut sorted = Module::new();
     Order::of(module)?.parse_core_module(&mut sorted, Parser::new(0), module)?;
@@ -85,18 +83,6 @@ impl Reencode for Order {
     ) -> Result<(), Error> {
         let mut bodies = self.arrange(section)?.into_iter();
         bodies.try_for_each(|body| self.parse_function_body(code, body))
-    }
-
-    /// Drops the names, which would be out of order. A published module only has those that wasm-bindgen adds.
-    fn parse_custom_section(
-        &mut self,
-        module: &mut Module,
-        section: CustomSectionReader<'_>,
-    ) -> Result<(), Error> {
-        if section.name() == "name" {
-            return Ok(());
-        }
-        utils::parse_custom_section(self, module, section)
     }
 }
 

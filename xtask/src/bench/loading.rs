@@ -4,6 +4,7 @@ use crate::page;
 use crate::setup::Tools;
 use crate::ui::say;
 use anyhow::Result;
+use glassraft_launcher::Purpose;
 use glassraft_webdriver::{Browser, MOUNT, Server, VIEWS};
 use serde_json::json;
 use std::time::Duration;
@@ -20,7 +21,7 @@ const WATCH: &str = "new MutationObserver(() => {
 const TIMES: &str = "window.clusterMs && [performance.getEntriesByName('first-contentful-paint')[0].startTime, clusterMs]";
 
 pub(super) fn measure(tools: &Tools) -> Result<()> {
-    page::build_if_stale()?;
+    page::build_if_stale(Purpose::Publish)?;
     say(format_args!(
         "{VISITS} first visits at {MEGABITS_PER_SECOND} Mbit/s, with a latency of {LATENCY_MS} ms"
     ));

@@ -8,6 +8,7 @@ use crate::setup::{self, Tools};
 use crate::soak::Soak;
 use crate::{api, book, build, clients, conformance, page, programs, rustdoc, wasm};
 use anyhow::{Context, Result, ensure};
+use glassraft_launcher::Purpose;
 use glassraft_webdriver::{Driver, SHARED_DRIVER};
 use std::cell::Cell;
 use std::process::Command;
@@ -31,6 +32,17 @@ pub(super) struct Cases {
     pub(super) follows_cargo_test: bool,
     /// The seed of the samples.
     pub(super) seed: u32,
+}
+
+impl Cases {
+    /// Which build of the app is tested. Optimising the published one takes longer than all browser tests.
+    pub(super) fn purpose(&self) -> Purpose {
+        if self.is_full {
+            Purpose::Publish
+        } else {
+            Purpose::Run
+        }
+    }
 }
 
 /// What a step works with.
@@ -101,7 +113,7 @@ pub(super) static FURTHER: [Step; 13] = [
     },
     Step {
         name: "clients",
-        what: "the test suites of etcd clients, against a simulated cluster",
+        what: "the fixtures for test suites, and with --full the suites of etcd's clients",
         tools: &[Python, Node, Etcd],
         run: |input| clients::test(&input.tools, input.cases.is_full),
     },
@@ -125,9 +137,12 @@ pub(super) static FURTHER: [Step; 13] = [
     },
     Step {
         name: "build",
-        what: "the app's release build and its size",
+        what: "the app, and with --full its published build and its size",
         tools: &[WasmTarget],
-        run: |_| build::build_page(),
+        run: |input| match input.cases.purpose() {
+            Purpose::Publish => build::build_page(),
+            quick => page::build_for_tests(quick).map(drop),
+        },
     },
     Step {
         name: "book",
@@ -177,13 +192,11 @@ const DOCUMENTED_PROGRAMS: [&str; 5] = [
     "xtask",
 ];
 
-/// Chooses the tests for wasm. With the profile and the features of the page, they share its compiled core.
-pub(super) const WASM_TESTS: [&str; 4] = [
-    "--profile=web",
-    "--package=glassraft-web",
-    "--package=glassraft-tests",
-    "--test=golden",
-];
+/// Chooses the tests for wasm. With the profile and the features of the app, they share its compiled core.
+pub(super) fn wasm_tests(purpose: Purpose) -> Vec<&'static str> {
+    let tests = ["--package=glassraft-tests", "--test=golden"];
+    [&purpose.options()[..], &tests].concat()
+}
 
 /// The modules that the step `go` checks.
 const GO_MODULES: [&str; 2] = ["cli/recorder", "cli/tests/lab/src"];
@@ -193,6 +206,9 @@ const THREADS: &str = "RUST_TEST_THREADS";
 
 /// This browser test keeps the processors busy encoding videos, so no other browser runs beside it.
 const ENCODING_TEST: &str = "video::all_formats_hold_the_same_video_of_the_told_length";
+
+/// How the names of the browser tests begin that repeat a check over lessons, languages or window sizes.
+const SWEEP: &str = "sweep_";
 
 fn fmt(_: &Input<'_>) -> Result<()> {
     check(cargo().args(["fmt", "--all", "--check"]))
@@ -301,13 +317,15 @@ fn conformance(input: &Input<'_>) -> Result<()> {
 
 fn wasm(input: &Input<'_>) -> Result<()> {
     let mut tests = wasm::tests(&input.tools)?;
-    check(tests.args(WASM_TESTS).arg("--").args(&input.cases.names))
+    tests.args(wasm_tests(input.cases.purpose()));
+    check(tests.arg("--").args(&input.cases.names))
 }
 
 fn browser(input: &Input<'_>) -> Result<()> {
-    page::build_if_stale()?;
-    // Some tests open the page that this program serves.
-    programs::build(&["glassraft"])?;
+    let app = page::build_for_tests(input.cases.purpose())?;
+    // Some tests open the page that these programs serve, and the second always serves the quick build.
+    programs::build(&["glassraft", "glassraft-launcher"])?;
+    page::build_for_tests(Purpose::Run)?;
     let mut encoding = tests(input, &["--test", "browser"])?;
     let mut tests = tests(input, &["--test", "browser"])?;
     if env::var_os(THREADS).is_none() {
@@ -318,8 +336,14 @@ fn browser(input: &Input<'_>) -> Result<()> {
         );
     }
     let driver = Driver::start(&input.tools.programs()?.chromedriver)?;
-    let run = |command: &mut Command| check(command.env(SHARED_DRIVER, driver.url()));
+    let run = |command: &mut Command| {
+        command.env("GLASSRAFT_DIST", &app);
+        check(command.env(SHARED_DRIVER, driver.url()))
+    };
     let result = if input.cases.names.is_empty() {
+        if !input.cases.is_full {
+            tests.args(["--skip", SWEEP]);
+        }
         run(encoding.arg(ENCODING_TEST)).and(run(tests.args(["--skip", ENCODING_TEST])))
     } else {
         run(&mut tests)
@@ -352,6 +376,20 @@ mod tests {
     #[test]
     fn the_basic_steps_need_nothing_but_rust() {
         assert!(BASIC.iter().all(|step| step.tools.is_empty()));
+    }
+
+    #[test]
+    fn the_jobs_of_the_workflow_run_each_step_once() {
+        let file = crate::root().join(".github/workflows/tests.yml");
+        let workflow = std::fs::read_to_string(file).unwrap();
+        let lists = workflow
+            .lines()
+            .filter_map(|line| line.trim().strip_prefix("steps: "));
+        let mut run = Vec::from_iter(lists.flat_map(str::split_whitespace));
+        let mut all = Vec::from_iter(BASIC.iter().chain(&FURTHER).map(|step| step.name));
+        run.sort_unstable();
+        all.sort_unstable();
+        assert_eq!(run, all);
     }
 
     #[test]

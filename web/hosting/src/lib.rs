@@ -1,0 +1,16 @@
+//! How the app reaches a browser on this machine.
+//!
+//! `cargo run` and the program `glassraft` both serve the app, and agree on [its address](local) and on [how each file is
+//! sent](files). The program uses axum for this. `cargo run` uses the [`Server`] of this crate, because a newcomer would have to
+//! wait for an asynchronous runtime to compile.
+
+pub mod files;
+pub mod gzip;
+pub mod local;
+pub mod one_file;
+
+mod folder;
+mod server;
+
+pub use folder::Folder;
+pub use server::{Request, Response, Server};
